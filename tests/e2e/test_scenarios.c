@@ -13,10 +13,7 @@
 
 static void repeats_pass(const char *options)
 {
-	const int share = suite_share("REHOME_TEST_REPEAT_SHARE");
-
-	/* The low digits of the offset have selected the case. */
-	series_shipped_pass(options, share, suite_offset(1000 * share) / 1000);
+	series_shipped_pass(options, series_repeat_share(), series_repeat_first());
 }
 
 /* A scenario that takes for granted what only a fast machine gives it fails here, and not once in a

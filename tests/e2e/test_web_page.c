@@ -2,6 +2,7 @@
 #include "tests/lib/browser.h"
 #include "tests/lib/chromium.h"
 #include "tests/lib/rehome.h"
+#include "tests/lib/series.h"
 #include "tests/lib/suite.h"
 
 #include <glob.h>
@@ -182,11 +183,17 @@ START_TEST(every_lesson_gives_the_native_score_which_is_kept)
 {
 	glob_t all;
 	char score[80];
+	size_t taken = 0;
 
 	ck_assert_int_eq(glob("sim/lessons/*.lua", 0, NULL, &all), 0);
 	for (size_t i = 0; i < all.gl_pathc; i++) {
 		char *name = basename(all.gl_pathv[i]);
 
+		/* The check of the CSV file needs lesson 4. */
+		if ((int)i % series_repeat_share() != series_repeat_first() &&
+		    strncmp(name, "04-", 3) != 0)
+			continue;
+		taken++;
 		*strrchr(name, '.') = '\0';
 		rehome_write("answers.txt", browser_askf("await takeLesson('%s')", name));
 		ck_assert_int_le(
@@ -203,7 +210,7 @@ START_TEST(every_lesson_gives_the_native_score_which_is_kept)
 	browser_click("#mode-learn");
 	browser_shows("telling.begun && telling.at === 1");
 	browser_click("#story-leave");
-	snprintf(score, sizeof(score), "Done: %zu of %zu", all.gl_pathc, all.gl_pathc);
+	snprintf(score, sizeof(score), "Done: %zu of %zu", taken, all.gl_pathc);
 	says("$('pane-lessons').textContent", score);
 	browser_click("#student-name");
 	browser_type("=A, b");
@@ -428,8 +435,8 @@ START_TEST(every_virtual_scenario_has_the_native_trace_hash)
 
 	ck_assert_int_ge(asprintf(&line,
 				  "%s run --json --no-report sim/scenarios sim/lessons "
-				  "tests/cluster/explored",
-				  rehome_program),
+				  "tests/cluster/explored --shard %d/%d",
+				  rehome_program, 1 + series_repeat_first(), series_repeat_share()),
 			 0);
 	f = popen(line, "r");
 	while (getline(&line, &size, f) > 0) {
@@ -446,7 +453,7 @@ START_TEST(every_virtual_scenario_has_the_native_trace_hash)
 		json_decref(event);
 	}
 	ck_assert_int_eq(pclose(f), 0);
-	ck_assert_uint_gt(json_object_size(native), 400);
+	ck_assert_uint_gt(json_object_size(native), (size_t)(400 / series_repeat_share()));
 	define("all", files);
 	browser_click("#mode-bring");
 	browser_ask("runScenarios(all, all.map(f => f[0])).then(r => window.runs = r, e => "

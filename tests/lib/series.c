@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "tests/lib/rehome.h"
+#include "tests/lib/suite.h"
 
 #define TOLD_MAX 4000 /* Check cuts longer messages */
 
@@ -94,4 +95,15 @@ void series_shipped_pass(const char *options, int share, int first)
 	snprintf(arguments, sizeof(arguments), "sim/scenarios sim/lessons --shard %d/%d %s",
 		 1 + first, share, options);
 	ck_assert_uint_gt(series_passes(arguments), (size_t)(100 / share));
+}
+
+int series_repeat_share(void)
+{
+	return suite_share("REHOME_TEST_REPEAT_SHARE");
+}
+
+/* The low digits of the offset have selected the case, so others are used. */
+int series_repeat_first(void)
+{
+	return suite_offset(1000 * series_repeat_share()) / 1000;
 }
