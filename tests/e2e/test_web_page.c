@@ -179,7 +179,7 @@ START_TEST(play_opens_with_a_call_and_its_failover_can_be_shared)
 }
 END_TEST
 
-START_TEST(every_lesson_gives_the_native_score_which_is_kept)
+START_TEST(lessons_give_the_native_score_which_is_kept)
 {
 	glob_t all;
 	char score[80];
@@ -425,7 +425,7 @@ START_TEST(a_link_stays_text_and_replaces_nothing)
 }
 END_TEST
 
-START_TEST(every_virtual_scenario_has_the_native_trace_hash)
+START_TEST(virtual_scenarios_have_the_native_trace_hash)
 {
 	json_t *files = json_array(), *native = json_object(), *runs;
 	struct sim_error err;
@@ -483,8 +483,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_CASE_WITH(play_opens_with_a_call_and_its_failover_can_be_shared, set_up,
 				tear_down),
-		SUITE_CASE_WITH(every_lesson_gives_the_native_score_which_is_kept, set_up,
-				tear_down),
+		SUITE_CASE_WITH(lessons_give_the_native_score_which_is_kept, set_up, tear_down),
 		SUITE_CASE_WITH(a_written_test_survives_a_reload_and_runs_natively, set_up,
 				tear_down),
 		SUITE_CASE_WITH(a_mistake_is_shown_at_its_line_and_the_page_stays_usable, set_up,
@@ -493,8 +492,7 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(a_dropped_topology_is_shown_and_a_damaged_file_is_explained, set_up,
 				tear_down),
 		SUITE_CASE_WITH(a_link_stays_text_and_replaces_nothing, set_up, tear_down),
-		SUITE_CASE_WITH(every_virtual_scenario_has_the_native_trace_hash, set_up,
-				tear_down),
+		SUITE_CASE_WITH(virtual_scenarios_have_the_native_trace_hash, set_up, tear_down),
 	};
 
 	browser_share();
