@@ -29,10 +29,13 @@ int sim_admin_run(const char *cluster, const char *const *words, size_t n, sim_a
 		  struct sim_error *err);
 
 struct db;
+struct sim_host;
 struct sim_topology;
 /* One line that adds, changes or removes ("add phone SEP000000000009 --model 7960"), done on a database
  * that is open. The programs are not told. */
 int sim_admin_line(struct db *db, const char *line, struct sim_error *err);
+/* The same on the database of a host, which also gets the changes; see sim/host/change.h. */
+int sim_admin_host_line(struct sim_host *host, const char *line, struct sim_error *err);
 /* Suppresses or restores the warnings that sim_admin_line prints, for the whole process. */
 void sim_admin_quiet(bool on);
 /* Can it be understood? What it adds is known in the topology from then on. */

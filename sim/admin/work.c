@@ -20,6 +20,7 @@
 #include "sim/admin/transfer.h"
 #include "sim/admin/unsimulated.h"
 #include "sim/base/nearest.h"
+#include "sim/host/change.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/run_dir.h"
 #include "sim/topology/topology.h"
@@ -506,8 +507,36 @@ void sim_admin_quiet(bool on)
 	quiet = on;
 }
 
-static int do_line(const char *line, struct db *db, struct sim_topology *topology,
-		   struct sim_error *err)
+static bool sets_only(const struct admin_object *o, const char *column)
+{
+	for (size_t i = 0; o->kind->columns[i].name; i++)
+		if (o->text[i] && strcmp(o->kind->columns[i].name, column) != 0)
+			return false;
+	return true;
+}
+
+/* CHANGE_UNKNOWN turns some invariants off, so it is left out where they are not affected. */
+static void add_changes(const struct work *w, struct sim_host *host)
+{
+	const bool changed = w->operation->run == work_change;
+	bool known = w->kind == admin_kind("linegroup") || w->kind == admin_kind("huntlist");
+
+	if (w->kind == admin_kind("line")) {
+		sim_change_add(host, SIM_CHANGE(CHANGE_LINES, .on = true));
+		known = !changed || sets_only(&w->object, "allowcticontrolflag");
+	} else if (!changed && admin_series_applies(w->kind) &&
+		   w->kind != admin_kind("voicemailport")) {
+		sim_change_add(host, SIM_CHANGE(CHANGE_DEVICE_EXISTS,
+						.name = admin_text(&w->object, "name"),
+						.on = w->operation->run == work_add));
+		known = w->series.n <= 1;
+	}
+	if (!known)
+		sim_change_add(host, SIM_CHANGE(CHANGE_UNKNOWN));
+}
+
+static int do_line(const char *line, struct db *db, struct sim_host *host,
+		   struct sim_topology *topology, struct sim_error *err)
 {
 	struct work *w = calloc(1, sizeof(*w));
 	struct shell_words words = { 0 };
@@ -546,6 +575,8 @@ static int do_line(const char *line, struct db *db, struct sim_topology *topolog
 			rc = do_writing(w, w->operation->run, &e);
 		if (rc == DB_EINUSE)
 			work_in_use(w, &e);
+		if (!rc && host)
+			add_changes(w, host);
 		for (size_t i = 0; !rc && !quiet && i < w->admin.warnings_n; i++)
 			if (strstr(w->admin.warnings[i], NOT_SIMULATED))
 				fprintf(stderr, "warning: %s\n", w->admin.warnings[i]);
@@ -562,12 +593,17 @@ static int do_line(const char *line, struct db *db, struct sim_topology *topolog
 
 int sim_admin_line(struct db *db, const char *line, struct sim_error *err)
 {
-	return do_line(line, db, NULL, err);
+	return do_line(line, db, NULL, NULL, err);
+}
+
+int sim_admin_host_line(struct sim_host *host, const char *line, struct sim_error *err)
+{
+	return do_line(line, sim_host_options(host)->db, host, NULL, err);
 }
 
 int sim_admin_expect(const char *line, struct sim_topology *topology, struct sim_error *err)
 {
-	return do_line(line, NULL, topology, err);
+	return do_line(line, NULL, NULL, topology, err);
 }
 
 int sim_admin_run(const char *cluster, const char *const *words, size_t n, sim_admin_ask *ask,

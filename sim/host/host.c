@@ -16,6 +16,7 @@
 #include "sdl/database.h"
 #include "sdl/real.h"
 #include "sim/host/cdr.h"
+#include "sim/host/change.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/fault/wiring.h"
 #include "sim/host/gateway.h"
@@ -88,6 +89,7 @@ void sim_host_free(struct sim_host *host)
 {
 	sim_replication_free(host);
 	sim_cdr_free(host);
+	sim_changes_free(host);
 	if (host->film)
 		host->filming.destroy(host->film);
 	if (host->effects)

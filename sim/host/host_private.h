@@ -177,6 +177,11 @@ struct sim_host {
 	const struct sim_topology *first; /* the one that the cluster started with */
 	uint64_t pool_locations;	  /* a hash; see follow_pools_moved */
 	int64_t change;
+	struct { /* change.c */
+		struct sim_change *of;
+		size_t n;
+		struct sim_memory *strings;
+	} changes;
 	bool plug;	/* the phones program has become ready: its phones are to be plugged in */
 	bool plug_held; /* ... but not before all servers are in service */
 	/* A set of the phones that could not be plugged in, because their groups were empty. */

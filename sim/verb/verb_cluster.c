@@ -7,6 +7,7 @@
 #include "common/base/shell_text.h"
 #include "common/msg/messages.h"
 #include "sim/host/activation.h"
+#include "sim/host/change.h"
 #include "sim/host/fault/power.h"
 #include "sim/host/task.h"
 #include "sim/topology/topology.h"
@@ -109,6 +110,8 @@ int sim_do_poke(struct sim_call *call)
 {
 	struct sim_error unread;
 
+	/* Another process has written to the database, and does not say what. */
+	sim_change_add(call->host, SIM_CHANGE(CHANGE_UNKNOWN));
 	sim_host_poke(call->host);
 	if (sim_host_follow(call->host, &unread) < 0)
 		fprintf(call->out, "%s: %s\n",

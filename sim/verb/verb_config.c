@@ -1,6 +1,6 @@
 /* Verbs that change the configuration of a running cluster, as an administrator does: written to
- * the database, from which programs hear of it (DbChangeNotify, USR-07). Each leaves a note "set
- * KEY VALUE" of what is in force from now on. */
+ * the database, from which programs hear of it (DbChangeNotify, USR-07). Each passes its
+ * change to the checker and the event log; see sim/host/change.h. */
 #include "sim/verb/verb.h"
 
 #include <stdlib.h>
@@ -11,6 +11,7 @@
 #include "sim/admin/admin.h"
 #include "sim/admin/impact.h"
 #include "sim/host/activation.h"
+#include "sim/host/change.h"
 #include "sim/host/fault/fault.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/run_dir.h"
@@ -71,7 +72,8 @@ static int with_impact(struct sim_call *call, int (*change)(struct sim_call *cal
 static int set_group(struct sim_call *call)
 {
 	char names[SIM_NOTE_SIZE];
-	const char *nodes[DB_GROUP_MAX + 1];
+	const char *nodes[DB_GROUP_MAX + 1] = { 0 };
+	struct sim_change change = { .kind = CHANGE_GROUP_MEMBERS, .name = call->args[0] };
 	struct db_group_spec spec = { .name = call->args[0], .nodes = nodes };
 	struct db *db = writable(call);
 	struct db_error e = { 0 };
@@ -85,7 +87,8 @@ static int set_group(struct sim_call *call)
 	if (written(call, db_set_group(db, &spec, &e), &e) < 0)
 		return -1;
 	sim_host_follow_pools(call->host, NULL);
-	sim_host_note(call->host, FAULT_SET, "group/%s %s", call->args[0], call->args[1]);
+	memcpy(change.nodes, nodes, sizeof(change.nodes));
+	sim_change_log(call->host, &change);
 	return 0;
 }
 
@@ -103,7 +106,8 @@ static int set_pool(struct sim_call *call)
 	    written(call, db_change_device_pool(db, call->args[0], call->args[1], &e), &e) < 0)
 		return -1;
 	sim_host_follow_pools(call->host, NULL);
-	sim_host_note(call->host, FAULT_SET, "pool/%s %s", call->args[0], call->args[1]);
+	sim_change_log(call->host,
+		       SIM_CHANGE(CHANGE_POOL_GROUP, .name = call->args[0], .to = call->args[1]));
 	return 0;
 }
 
@@ -153,11 +157,11 @@ static int set_device(struct sim_call *call)
 		return -1;
 	sim_host_follow_pools(call->host, call->args[0]);
 	if (call->args[1])
-		sim_host_note(call->host, FAULT_SET, "device/%s/pool %s", call->args[0],
-			      call->args[1]);
+		sim_change_log(call->host, SIM_CHANGE(CHANGE_DEVICE_POOL, .name = call->args[0],
+						      .to = call->args[1]));
 	if (call->args[2])
-		sim_host_note(call->host, FAULT_SET, "device/%s/cti %s", call->args[0],
-			      call->args[2]);
+		sim_change_log(call->host, SIM_CHANGE(CHANGE_DEVICE_CTI, .name = call->args[0],
+						      .on = !strcmp(call->args[2], "allowed")));
 	return 0;
 }
 
@@ -179,7 +183,8 @@ static int whole(const char *text)
 
 int sim_do_set_line(struct sim_call *call)
 {
-	static const char *const names[] = { "cfa", "cfb", "cfna", "cfof" };
+	static const enum sim_change_kind kinds[] = { CHANGE_CFA, CHANGE_CFB, CHANGE_CFNA,
+						      CHANGE_CFOF };
 	const char *const *args = call->args;
 	struct db_line_spec spec = { .index = 1,
 				     .cfa = forward(args[1]),
@@ -210,10 +215,11 @@ int sim_do_set_line(struct sim_call *call)
 			sim_error_append(call->err, " 'rehome admin list line' lists the lines.");
 		return -1;
 	}
-	for (unsigned i = 0; i < sizeof(names) / sizeof(names[0]); i++)
+	for (unsigned i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++)
 		if (args[1 + i])
-			sim_host_note(call->host, FAULT_SET, "line/%s/%d/%s %s", args[0],
-				      spec.index, names[i], args[1 + i]);
+			sim_change_log(call->host,
+				       SIM_CHANGE(kinds[i], .name = args[0], .line = spec.index,
+						  .to = forward(args[1 + i])));
 	return 0;
 }
 
@@ -238,21 +244,18 @@ int sim_do_associate(struct sim_call *call)
 		    : db_dissociate(db, call->args[0], call->args[1], &e);
 	if (written(call, result, &e) < 0)
 		return -1;
-	sim_host_note(call->host, FAULT_SET, "user/%s/%s %s", call->args[0], call->args[1],
-		      on ? "controls" : "not");
+	sim_change_log(call->host, SIM_CHANGE(CHANGE_USER_DEVICE, .name = call->args[0],
+					      .member = call->args[1], .on = on));
 	if (on)
 		warn(call, db, call->args[1]);
 	return 0;
 }
 
-/* The note's value is one word, so the group is in it without its spaces. */
 int sim_do_user_group(struct sim_call *call)
 {
 	bool in = !strcmp(call->verb->name, "join_group");
 	struct db *db = writable(call);
 	struct db_error e = { 0 };
-	char group[80];
-	size_t n = 0;
 	int result;
 
 	if (!db)
@@ -261,12 +264,8 @@ int sim_do_user_group(struct sim_call *call)
 		    : db_leave_group(db, call->args[0], call->args[1], &e);
 	if (written(call, result, &e) < 0)
 		return -1;
-	for (const char *c = call->args[1]; *c && n + 1 < sizeof(group); c++)
-		if (*c != ' ')
-			group[n++] = *c;
-	group[n] = '\0';
-	sim_host_note(call->host, FAULT_SET, "user/%s/%s %s", call->args[0], group,
-		      in ? "in" : "out");
+	sim_change_log(call->host, SIM_CHANGE(CHANGE_USER_GROUP, .name = call->args[0],
+					      .member = call->args[1], .on = in));
 	warn(call, db, NULL);
 	return 0;
 }
@@ -274,9 +273,7 @@ int sim_do_user_group(struct sim_call *call)
 /* In the words of the command line, on the database that is open here. The note tells what was done. */
 int sim_do_administer(struct sim_call *call)
 {
-	struct db *db = writable(call);
-
-	if (!db || sim_admin_line(db, call->args[0], call->err) < 0)
+	if (!writable(call) || sim_admin_host_line(call->host, call->args[0], call->err) < 0)
 		return -1;
 	sim_host_note(call->host, FAULT_ADMINISTER, "%s", call->args[0]);
 	sim_host_poke(call->host);

@@ -8,6 +8,7 @@
 #include "callmanager/base/process.h"
 #include "common/db/db.h"
 #include "common/msg/address.h"
+#include "sim/admin/admin.h"
 #include "sim/host/fault/fault.h"
 #include "sim/state/mesh.h"
 #include "sim/verb/verb.h"
@@ -293,6 +294,71 @@ START_TEST(an_explanation_that_contradicts_the_checker_is_found)
 }
 END_TEST
 
+/* Another process, such as `rehome admin`, writes to the database and then sends "poke". */
+START_TEST(a_change_by_another_process_is_no_violation_once_it_is_announced)
+{
+	struct sim_error err = { 0 };
+
+	for (int announced = 0; announced <= 1; announced++) {
+		up(false, MUTANTS_NONE);
+		ck_assert_msg(
+			!sim_admin_line(k.db, "add group other ccm2,ccm1", &err) &&
+				!sim_admin_line(
+					k.db, "change devicepool headquarters --group other", &err),
+			"%s", err.text);
+		if (announced)
+			act(SIM_ON_CLUSTER, "poke", NULL, NULL);
+		perform("3,reset CTIP_6001,30");
+		ck_assert_msg(watch_breach(k.watch)->broken == !announced, "%d: %s", announced,
+			      watch_breach(k.watch)->text);
+		down();
+	}
+}
+END_TEST
+
+static void print_fault(void *out, const struct sdl_record_entry *e)
+{
+	if (e->kind == SDL_REC_FAULT)
+		fprintf(out, "%.*s\n", (int)e->payload_len, (const char *)e->payload);
+}
+
+START_TEST(the_checker_follows_changes_in_any_spelling_and_the_log_keeps_its_text)
+{
+	const struct sim_user *ivr;
+	struct sim_reader *reader;
+	char *text;
+	size_t size;
+	FILE *out = checked_memstream(&text, &size);
+
+	up(false, MUTANTS_NONE);
+	ivr = sim_topology_user(k.topology, "ivr");
+	act(SIM_ON_CLUSTER, "administer", "add port --pool Default 'NEW' --dn 6999", NULL);
+	watch_look(k.watch);
+	ck_assert(watch_there(k.watch, "NEW"));
+	act(SIM_ON_CLUSTER, "administer", "remove line NEW 1", NULL);
+	act(SIM_ON_CLUSTER, "administer", "remove port NEW", NULL);
+	act(SIM_ON_CLUSTER, "set_group", "Default", "ccm2, ccm1");
+	act(SIM_ON_CLUSTER, "dissociate", "ivr", "CTIP_6001");
+	act(SIM_ON_CLUSTER, "leave_group", "ivr", "Standard CTI Enabled");
+	watch_look(k.watch);
+	ck_assert(!watch_there(k.watch, "NEW") && watch_lines_changed(k.watch));
+	ck_assert(!watch_controls_now(k.watch, ivr, "CTIP_6001"));
+	ck_assert(watch_controls(k.watch, ivr, "CTIP_6001", sim_host_now(k.host)));
+	ck_assert(!watch_in_user_group_now(k.watch, ivr, "Standard CTI Enabled"));
+
+	reader = sim_reader_new(k.host);
+	sim_reader_read(reader, print_fault, out);
+	sim_reader_destroy(&reader);
+	fclose(out);
+	ck_assert_msg(strstr(text,
+			     "administer remove port NEW\nset group/Default ccm2,ccm1\n"
+			     "set user/ivr/CTIP_6001 not\nset user/ivr/StandardCTIEnabled out\n"),
+		      "%s", text);
+	free(text);
+	down();
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -312,6 +378,8 @@ int main(int argc, char **argv)
 		SUITE_CASE(wan_08_a_phone_that_does_not_leave_srst_is_found),
 		SUITE_CASE(cal_07_a_registered_line_that_another_node_does_not_know_is_found),
 		SUITE_CASE(an_explanation_that_contradicts_the_checker_is_found),
+		SUITE_CASE(a_change_by_another_process_is_no_violation_once_it_is_announced),
+		SUITE_CASE(the_checker_follows_changes_in_any_spelling_and_the_log_keeps_its_text),
 	};
 
 	return suite_main(argc, argv, "cluster/test_progress", cases,

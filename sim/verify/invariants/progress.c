@@ -178,9 +178,7 @@ static void check_route(struct watch *w, uint8_t node, const DaRes *m)
 		    (s->pid.node == node ||
 		     (g->linked[node] >> s->pid.node & g->linked[s->pid.node] >> node & 1)) &&
 		    has_number(s->device, m) && takes_calls(w, s))
-			watch_check(w, WATCH_CALL_ROUTED,
-				    !unregistered ||
-					    watch_config_had(w, "lines", "", INT64_MAX, "changed"),
+			watch_check(w, WATCH_CALL_ROUTED, !unregistered || watch_lines_changed(w),
 				    "node %u treats %s as unregistered, but %s is at node %u", node,
 				    m->dn, s->device->name, s->pid.node);
 }

@@ -295,10 +295,6 @@ static void fault(struct watch *w, const struct sim_fault *f)
 		    : target != FAULT_ON_DATAGRAMS &&
 			      sim_fault_has(f, FAULT_LOSES | FAULT_DELAYS | FAULT_DIVIDES))
 		w->split = true;
-	if (f->kind == FAULT_SET)
-		watch_config_set(w, f->a);
-	if (f->kind == FAULT_ADMINISTER)
-		watch_config_administered(w, f->a);
 	if (target == FAULT_ON_PROGRAM)
 		struck(w, f);
 	if (sim_fault_affects(f, FAULT_SKEWS))
@@ -407,6 +403,7 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 	if (e->kind == SDL_REC_FAULT)
 		sim_fault_parse(&w->fault, e->payload, e->payload_len);
 	w->now_ns = e->time_ns;
+	watch_config_follow(w, w->now_ns);
 	if (w->progress)
 		watch_progress_entry(w, e);
 	watch_predicted_entry(w, e);
@@ -449,6 +446,7 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 void watch_look(struct watch *w)
 {
 	sim_reader_read(w->reader, entry, w);
+	watch_config_follow(w, INT64_MAX);
 	watch_contracts_look(w);
 	watch_pairs_look(w);
 	watch_keepalive_look(w);
@@ -519,7 +517,6 @@ void watch_destroy(struct watch **watch)
 	free(w->lines);
 	free(w->stories);
 	state_destroy(&w->story);
-	watch_config_free(w);
 	free(w);
 	*watch = NULL;
 }

@@ -326,7 +326,7 @@ static void routed(struct watch *w, const DaRes *m)
 
 	/* Who may not reach it is refused for that. */
 	if (l && !w->topology->partitions_n && d->kind != SIM_PHONE &&
-	    !watch_forwarded(w, d, l, "cfna", NULL, w->now_ns))
+	    !watch_forwarded(w, d, l, CHANGE_CFNA, NULL, w->now_ns))
 		watch_check(w, WATCH_NOT_OPEN, m->result != DA_RESULT__DA_NONE,
 			    "a call to %s was rejected although it has a CFNA", m->digits);
 }
@@ -419,13 +419,13 @@ static void redirects(struct watch *w, const struct watched_leg *leg, const CcRe
 	const struct sim_line *l = line_of(w, m->from, &d);
 	const char *to = m->destination;
 	int64_t at_ns = leg->created_ns;
-	bool no_cfof = l && watch_forwarded(w, d, l, "cfof", NULL, at_ns);
+	bool no_cfof = l && watch_forwarded(w, d, l, CHANGE_CFOF, NULL, at_ns);
 
-	if (!leg->app_lost || !l || (no_cfof && watch_forwarded(w, d, l, "cfna", NULL, at_ns)))
+	if (!leg->app_lost || !l || (no_cfof && watch_forwarded(w, d, l, CHANGE_CFNA, NULL, at_ns)))
 		return;
 	watch_check(w, WATCH_APP_FAILED,
-		    watch_forwarded(w, d, l, "cfof", to, at_ns) ||
-			    (no_cfof && watch_forwarded(w, d, l, "cfna", to, at_ns)),
+		    watch_forwarded(w, d, l, CHANGE_CFOF, to, at_ns) ||
+			    (no_cfof && watch_forwarded(w, d, l, CHANGE_CFNA, to, at_ns)),
 		    "a call for %s, whose application failed, goes to %s", m->from, to);
 }
 

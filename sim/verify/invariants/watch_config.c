@@ -1,5 +1,5 @@
-/* The configuration as it was and is: the topology's, and what verbs have set since. Once an administrator
- * has changed something else, nobody knows what was in force before that, and the database what is. */
+/* The configuration over time: that of the topology, and the changes since (sim/host/change.h). After a
+ * CHANGE_UNKNOWN, any earlier value is possible, and the database has the current ones. */
 #include "sim/verify/invariants/watch_private.h"
 
 #include <limits.h>
@@ -7,89 +7,56 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/same_text.h"
 #include "common/db/db.h"
 #include "common/msg/address.h"
 
 /* A change is told within that, and what was under way goes on with what it has read. */
 #define SETTLE_NS 2000000000LL
 
-#define PLENTY	   10  /* devices beyond the topology's: those added later, and duplicates */
-#define VALUE_SIZE 400 /* the longest value is a list of three nodes */
+#define PLENTY 10 /* devices beyond the topology's: those added later, and duplicates */
 
-struct version {
-	int64_t from_ns;
-	char value[VALUE_SIZE];
-};
-
-struct watch_setting {
-	char key[80];
-	struct version *versions; /* oldest first; before them it is as the topology has it */
-	size_t versions_n;
-};
-
-static struct watch_setting *setting(const struct watch *w, const char *key)
+static const struct sim_change *change(const struct watch *w, size_t i)
 {
-	for (size_t i = 0; i < w->settings_n; i++)
-		if (!strcmp(w->settings[i].key, key))
-			return &w->settings[i];
-	return NULL;
+	size_t n;
+
+	return &sim_changes(w->host, &n)[i];
 }
 
-void watch_config_set(struct watch *w, const char *text)
+static bool same_setting(const struct sim_change *a, const struct sim_change *b)
 {
-	char key[80], value[VALUE_SIZE];
-	struct watch_setting *s;
-	struct version *v;
+	return a->kind == b->kind && a->line == b->line && same_text(a->name, b->name) &&
+	       same_text(a->member, b->member);
+}
 
-	if (sscanf(text, "%79s %399s", key, value) != 2)
-		return;
-	/* Once the database is the reference, it holds only for later registrations. */
-	if (w->administered_ns && (!strncmp(key, "group/", 6) || strstr(key, "pool")))
-		w->administered_ns = w->now_ns;
-	s = setting(w, key);
-	if (!s) {
-		w->settings = watch_more(w->settings, w->settings_n, sizeof(*s));
-		s = &w->settings[w->settings_n++];
-		snprintf(s->key, sizeof(s->key), "%s", key);
+/* Whether none of the changes before that one is to the same setting. */
+static bool is_first(const struct watch *w, size_t i)
+{
+	for (size_t k = 0; k < i; k++)
+		if (same_setting(change(w, k), change(w, i)))
+			return false;
+	return true;
+}
+
+static bool regroups(const struct sim_change *c)
+{
+	return c->kind == CHANGE_GROUP_MEMBERS || c->kind == CHANGE_POOL_GROUP ||
+	       c->kind == CHANGE_DEVICE_POOL;
+}
+
+void watch_config_follow(struct watch *w, int64_t until_ns)
+{
+	size_t n;
+	const struct sim_change *all = sim_changes(w->host, &n);
+
+	for (; w->changes_n < n && all[w->changes_n].at_ns <= until_ns; w->changes_n++) {
+		const struct sim_change *c = &all[w->changes_n];
+
+		/* Once the database is the reference, it holds only for later registrations. */
+		if (c->kind == CHANGE_UNKNOWN || (w->administered_ns && regroups(c)))
+			w->administered_ns = c->at_ns;
+		w->settings_n += c->kind != CHANGE_UNKNOWN && is_first(w, w->changes_n);
 	}
-	s->versions = watch_more(s->versions, s->versions_n, sizeof(*v));
-	v = &s->versions[s->versions_n++];
-	v->from_ns = w->now_ns;
-	snprintf(v->value, sizeof(v->value), "%s", value);
-}
-
-/* Devices come and go without a change for others. */
-void watch_config_administered(struct watch *w, const char *text)
-{
-	char verb[12] = "", kind[20] = "", name[40] = "", set[100];
-	const char *options = strstr(text, " --");
-	bool device, known;
-
-	sscanf(text, "%11s %19s %39s", verb, kind, name);
-	if (!strcmp(kind, "linegroup") || !strcmp(kind, "huntlist")) /* no setting here changes */
-		return;
-	if (!strcmp(kind, "line"))
-		watch_config_set(w, "lines changed");
-	if (options && !strcmp(kind, "line") &&
-	    (!strcmp(options, " --allowcticontrolflag t") ||
-	     !strcmp(options, " --allowcticontrolflag f")))
-		return;
-	device = !strcmp(kind, "phone") || !strcmp(kind, "port") || !strcmp(kind, "routepoint");
-	known = !strcmp(verb, "add") || !strcmp(verb, "remove");
-	if (!known || (!device && strcmp(kind, "line") != 0))
-		w->administered_ns = w->now_ns;
-	if (!known || !device)
-		return;
-	snprintf(set, sizeof(set), "device/%s/there %s", name,
-		 strcmp(verb, "remove") != 0 ? "yes" : "no");
-	watch_config_set(w, set);
-}
-
-void watch_config_free(struct watch *w)
-{
-	for (size_t i = 0; i < w->settings_n; i++)
-		free(w->settings[i].versions);
-	free(w->settings);
 }
 
 int64_t watch_since(const struct watch *w, int64_t at_ns)
@@ -98,64 +65,66 @@ int64_t watch_since(const struct watch *w, int64_t at_ns)
 	return w->split || w->replicas.any ? 0 : at_ns - SETTLE_NS;
 }
 
-/* Is one of the values that were in force at that time or later as `is` wants it? */
-static bool any(const struct watch *w, const char *key, const char *first, int64_t since_ns,
-		bool (*is)(const struct watch *w, void *arg, const char *value), void *arg)
+typedef bool value_test(const struct watch *w, const void *arg, const struct sim_change *value);
+
+/* Whether a value that was in force at since_ns or later passes the test. `first` is the setting as the
+ * cluster started. */
+static bool any(const struct watch *w, const struct sim_change *first, int64_t since_ns,
+		value_test *is, const void *arg)
 {
-	const struct watch_setting *s = setting(w, key);
-	size_t n = s ? s->versions_n : 0;
+	const struct sim_change *value = first;
 
 	if (w->administered_ns)
 		return true;
-	if ((n == 0 || s->versions[0].from_ns > since_ns) && is(w, arg, first))
-		return true;
-	for (size_t i = 0; i < n; i++)
-		if ((i + 1 == n || s->versions[i + 1].from_ns > since_ns) &&
-		    is(w, arg, s->versions[i].value))
+	for (size_t i = 0; i < w->changes_n; i++) {
+		const struct sim_change *next = change(w, i);
+
+		if (!same_setting(next, first))
+			continue;
+		if (next->at_ns > since_ns && is(w, arg, value))
 			return true;
-	return false;
+		value = next;
+	}
+	return is(w, arg, value);
 }
 
-static bool same(const struct watch *w, void *arg, const char *value)
+static bool same_value(const struct watch *w, const void *arg, const struct sim_change *value)
 {
+	const struct sim_change *wanted = arg;
+
 	(void)w;
-	return !strcmp(value, arg);
+	return value->on == wanted->on && same_text(value->to, wanted->to);
 }
 
-static bool was(const struct watch *w, const char *key, const char *first, int64_t since_ns,
-		const char *value)
+static bool was(const struct watch *w, const struct sim_change *first, int64_t since_ns, bool on)
 {
-	return any(w, key, first, since_ns, same, (void *)(uintptr_t)value);
+	return any(w, first, since_ns, same_value, SIM_CHANGE(first->kind, .on = on));
 }
 
-bool watch_config_had(const struct watch *w, const char *key, const char *first, int64_t until_ns,
-		      const char *value)
+bool watch_config_had(const struct watch *w, const struct sim_change *first, int64_t until_ns,
+		      const struct sim_change *value)
 {
-	const struct watch_setting *s = setting(w, key);
-
-	for (size_t i = 0; s && i < s->versions_n && s->versions[i].from_ns <= until_ns; i++)
-		if (!strcmp(s->versions[i].value, value))
+	for (size_t i = 0; i < w->changes_n && change(w, i)->at_ns <= until_ns; i++)
+		if (same_setting(change(w, i), first) && same_value(w, value, change(w, i)))
 			return true;
-	return w->administered_ns || !strcmp(first, value);
+	return w->administered_ns || same_value(w, value, first);
+}
+
+bool watch_lines_changed(const struct watch *w)
+{
+	return was(w, SIM_CHANGE(CHANGE_LINES), INT64_MAX, true);
 }
 
 void watch_each_added(const struct watch *w, void (*device)(void *arg, const char *name), void *arg)
 {
-	for (size_t i = 0; i < w->settings_n; i++) {
-		char name[40], what[8];
-
-		if (sscanf(w->settings[i].key, "device/%39[^/]/%7s", name, what) == 2 &&
-		    !strcmp(what, "there"))
-			device(arg, name);
-	}
+	for (size_t i = 0; i < w->changes_n; i++)
+		if (change(w, i)->kind == CHANGE_DEVICE_EXISTS && is_first(w, i))
+			device(arg, change(w, i)->name);
 }
 
 bool watch_there(const struct watch *w, const char *device)
 {
-	char key[80];
-
-	snprintf(key, sizeof(key), "device/%.50s/there", device);
-	return was(w, key, "no", INT64_MAX, "yes");
+	return was(w, SIM_CHANGE(CHANGE_DEVICE_EXISTS, .name = device), INT64_MAX, true);
 }
 
 /* ---- groups -------------------------------------------------------------------------- */
@@ -180,15 +149,12 @@ bool watch_was_full(const struct watch *w, uint32_t node)
 	return running && sdl_program_alarms(running, ALARM_NumDevRegExceeded);
 }
 
-static bool in_members(const struct watch *w, void *arg, const char *members)
+static bool in_members(const struct watch *w, const void *arg, const struct sim_change *group)
 {
 	const struct looking *l = arg;
-	char names[VALUE_SIZE];
-	char *rest = names;
 
-	snprintf(names, sizeof(names), "%s", members);
-	for (char *name; (name = strtok_r(rest, ",", &rest));) {
-		int node = sim_topology_node(w->topology, name);
+	for (size_t i = 0; i < SIM_TOPOLOGY_MEMBERS && group->nodes[i]; i++) {
+		int node = sim_topology_node(w->topology, group->nodes[i]);
 
 		if ((uint32_t)node == l->node)
 			return true;
@@ -200,35 +166,26 @@ static bool in_members(const struct watch *w, void *arg, const char *members)
 	return false;
 }
 
-static bool in_group(const struct watch *w, void *arg, const char *name)
+static bool in_group(const struct watch *w, const void *arg, const struct sim_change *pool)
 {
 	const struct looking *l = arg;
 	const struct sim_topology *t = sim_host_first_topology(w->host);
-	char key[80], members[VALUE_SIZE] = "";
-	size_t n = 0;
+	struct sim_change first = { .kind = CHANGE_GROUP_MEMBERS, .name = pool->to };
 
-	for (size_t i = 0; i < t->groups_n; i++)
-		for (size_t k = 0; !strcmp(t->groups[i].name, name) && k < t->groups[i].nodes_n &&
-				   n < sizeof(members);
-		     k++)
-			n += (size_t)snprintf(members + n, sizeof(members) - n, "%s%s",
-					      k ? "," : "", t->groups[i].nodes[k]);
-	snprintf(key, sizeof(key), "group/%.60s", name);
-	return any(w, key, members, l->since_ns, in_members, arg);
+	for (const struct sim_group *g = t->groups; g < t->groups + t->groups_n; g++)
+		if (same_text(g->name, first.name))
+			memcpy(first.nodes, g->nodes, g->nodes_n * sizeof(*g->nodes));
+	return any(w, &first, l->since_ns, in_members, arg);
 }
 
-static bool in_pool(const struct watch *w, void *arg, const char *name)
+static bool in_pool(const struct watch *w, const void *arg, const struct sim_change *device)
 {
 	const struct looking *l = arg;
 	const struct sim_topology *t = sim_host_first_topology(w->host);
-	const char *group = "";
-	char key[80];
+	const struct sim_pool *p = sim_topology_pool(t, device->to);
 
-	for (size_t i = 0; i < t->pools_n; i++)
-		if (!strcmp(t->pools[i].name, name))
-			group = t->pools[i].group;
-	snprintf(key, sizeof(key), "pool/%.60s", name);
-	return any(w, key, group, l->since_ns, in_group, arg);
+	return any(w, SIM_CHANGE(CHANGE_POOL_GROUP, .name = device->to, .to = p ? p->group : NULL),
+		   l->since_ns, in_group, arg);
 }
 
 static bool runs(const struct watch *w, int node, uint16_t app)
@@ -264,12 +221,12 @@ static bool looked(const struct watch *w, const struct sim_device *d, struct loo
 {
 	const struct sim_device *first =
 		sim_topology_device(sim_host_first_topology(w->host), d->name);
-	char key[80];
 
 	if (w->administered_ns)
 		return l->since_ns <= w->administered_ns || in_database(w, d, l);
-	snprintf(key, sizeof(key), "device/%.50s/pool", d->name);
-	return any(w, key, (first ? first : d)->pool, l->since_ns, in_pool, l);
+	return any(w,
+		   SIM_CHANGE(CHANGE_DEVICE_POOL, .name = d->name, .to = (first ? first : d)->pool),
+		   l->since_ns, in_pool, l);
 }
 
 bool watch_in_group(const struct watch *w, const struct sim_device *d, uint32_t node, int64_t at_ns)
@@ -297,8 +254,8 @@ bool watch_has_member(const struct watch *w, const struct sim_device *d)
 
 bool watch_regrouped(const struct watch *w)
 {
-	for (size_t i = 0; i < w->settings_n; i++)
-		if (!strncmp(w->settings[i].key, "group/", 6) || strstr(w->settings[i].key, "pool"))
+	for (size_t i = 0; i < w->changes_n; i++)
+		if (regroups(change(w, i)))
 			return true;
 	return w->administered_ns != 0;
 }
@@ -324,50 +281,42 @@ bool watch_password(const struct watch *w, const struct sim_user *u, const char 
 }
 
 static bool was_in(const struct watch *w, const struct sim_user *u, const char *group,
-		   int64_t since_ns, const char *where)
+		   int64_t since_ns, bool in)
 {
-	bool in = false;
-	char key[80];
-	int n = snprintf(key, sizeof(key), "user/%.30s/", u->name);
+	struct sim_change first = { .kind = CHANGE_USER_GROUP, .name = u->name, .member = group };
 
 	for (size_t i = 0; i < u->groups_n; i++)
-		in = in || !strcmp(u->groups[i], group);
-	for (const char *c = group; *c && n < (int)sizeof(key) - 1; c++)
-		if (*c != ' ')
-			key[n++] = *c;
-	key[n] = '\0';
-	return was(w, key, in ? "in" : "out", since_ns, where);
+		first.on = first.on || !strcmp(u->groups[i], group);
+	return was(w, &first, since_ns, in);
 }
 
 static bool controlled(const struct watch *w, const struct sim_user *u, const char *device,
 		       int64_t since_ns)
 {
-	bool has = false;
-	char key[80];
+	struct sim_change first = { .kind = CHANGE_USER_DEVICE, .name = u->name, .member = device };
 
-	if (was_in(w, u, "Standard CTI Allow Control of All Devices", since_ns, "in"))
+	if (was_in(w, u, "Standard CTI Allow Control of All Devices", since_ns, true))
 		return true;
 	for (size_t i = 0; i < u->devices_n; i++)
-		has = has || !strcmp(u->devices[i], device);
-	snprintf(key, sizeof(key), "user/%.30s/%.40s", u->name, device);
-	return was(w, key, has ? "controls" : "not", since_ns, "controls");
+		first.on = first.on || !strcmp(u->devices[i], device);
+	return was(w, &first, since_ns, true);
 }
 
 bool watch_in_user_group(const struct watch *w, const struct sim_user *u, const char *group,
 			 int64_t at_ns)
 {
-	return was_in(w, u, group, watch_since(w, at_ns), "in");
+	return was_in(w, u, group, watch_since(w, at_ns), true);
 }
 
 bool watch_outside_user_group(const struct watch *w, const struct sim_user *u, const char *group,
 			      int64_t at_ns)
 {
-	return was_in(w, u, group, watch_since(w, at_ns), "out");
+	return was_in(w, u, group, watch_since(w, at_ns), false);
 }
 
 bool watch_in_user_group_now(const struct watch *w, const struct sim_user *u, const char *group)
 {
-	return was_in(w, u, group, INT64_MAX, "in");
+	return was_in(w, u, group, INT64_MAX, true);
 }
 
 bool watch_controls(const struct watch *w, const struct sim_user *u, const char *device,
@@ -383,10 +332,8 @@ bool watch_controls_now(const struct watch *w, const struct sim_user *u, const c
 
 static bool unrestricted(const struct watch *w, const struct sim_device *d, int64_t since_ns)
 {
-	char key[80];
-
-	snprintf(key, sizeof(key), "device/%.50s/cti", d->name);
-	return was(w, key, d->cti_restricted ? "restricted" : "allowed", since_ns, "allowed");
+	return was(w, SIM_CHANGE(CHANGE_DEVICE_CTI, .name = d->name, .on = !d->cti_restricted),
+		   since_ns, true);
 }
 
 bool watch_unrestricted(const struct watch *w, const struct sim_device *d, int64_t at_ns)
@@ -399,20 +346,15 @@ bool watch_unrestricted_now(const struct watch *w, const struct sim_device *d)
 	return unrestricted(w, d, INT64_MAX);
 }
 
-static const char *or_off(const char *dn)
-{
-	return dn && *dn ? dn : "off";
-}
-
 bool watch_forwarded(const struct watch *w, const struct sim_device *d, const struct sim_line *l,
-		     const char *forward, const char *dn, int64_t at_ns)
+		     enum sim_change_kind forward, const char *dn, int64_t at_ns)
 {
-	const char *first = !strcmp(forward, "cfof") ? l->cfof : l->cfna;
-	char key[80];
+	const struct sim_change first = { .kind = forward,
+					  .name = d->name,
+					  .line = l->index ? l->index : (int)(l - d->lines) + 1,
+					  .to = forward == CHANGE_CFOF ? l->cfof : l->cfna };
 
-	snprintf(key, sizeof(key), "line/%.40s/%d/%.8s", d->name,
-		 l->index ? l->index : (int)(l - d->lines) + 1, forward);
-	return was(w, key, or_off(first), watch_since(w, at_ns), or_off(dn));
+	return any(w, &first, watch_since(w, at_ns), same_value, SIM_CHANGE(forward, .to = dn));
 }
 
 /* ---- services, parameters ------------------------------------------------------------ */

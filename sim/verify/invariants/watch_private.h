@@ -3,6 +3,7 @@
 #ifndef SIM_EXPLORE_WATCH_PRIVATE_H
 #define SIM_EXPLORE_WATCH_PRIVATE_H
 
+#include "sim/host/change.h"
 #include "sim/host/fault/fault.h"
 #include "sim/verify/invariants/watch.h"
 
@@ -117,9 +118,9 @@ struct watch {
 	int64_t delayed_ns;  /* until then, frames may be held by a line that is no longer slow */
 	int64_t faulted_ns;  /* of the last fault or repair */
 	int64_t troubled_ns; /* when a line or a program was last as it should not be */
-	struct watch_setting *settings;
-	size_t settings_n;
-	int64_t administered_ns; /* by then changes were made of which no note tells; 0 = never */
+	size_t changes_n;    /* how many of sim_changes() are in force */
+	size_t settings_n;   /* how many different settings those have changed */
+	int64_t administered_ns; /* of the last CHANGE_UNKNOWN; 0 = never */
 	struct watch_app *apps;
 	struct watch_calls *calls;
 	struct watch_contracts *contracts;
@@ -180,14 +181,15 @@ bool watch_rehomer_left(const struct watch *w, struct sdl_pid station);
 
 /* watch_config.c: what is configured, in force shortly before at_ns or since (ever, if somebody may
  * not have heard of a change). */
-struct watch_setting;
-/* Takes "KEY VALUE". */
-void watch_config_set(struct watch *w, const char *text);
-/* Takes "OPERATION KIND NAME ..." */
-void watch_config_administered(struct watch *w, const char *text);
+/* Puts the host's changes up to that time in force. */
+void watch_config_follow(struct watch *w, int64_t until_ns);
+/* Whether the setting, whose value was `first` at the start, may have had the value of `value` at or before until_ns. */
+bool watch_config_had(const struct watch *w, const struct sim_change *first, int64_t until_ns,
+		      const struct sim_change *value);
+/* Whether a line may have been added, changed or removed. */
+bool watch_lines_changed(const struct watch *w);
 /* A device that was not there at first: is it now? */
 bool watch_there(const struct watch *w, const char *device);
-void watch_config_free(struct watch *w);
 int64_t watch_since(const struct watch *w, int64_t at_ns);
 /* Was the node a member of the device's group; the first one that is activated? */
 bool watch_in_group(const struct watch *w, const struct sim_device *d, uint32_t node,
@@ -211,9 +213,9 @@ unsigned watch_parameter(const struct watch *w, const char *name, unsigned none)
 bool watch_controls_now(const struct watch *w, const struct sim_user *u, const char *device);
 bool watch_unrestricted(const struct watch *w, const struct sim_device *d, int64_t at_ns);
 bool watch_unrestricted_now(const struct watch *w, const struct sim_device *d);
-/* Was that the line's forward, "cfna" or "cfof"? dn NULL: was there none? */
+/* Was that the line's forward, CHANGE_CFNA or CHANGE_CFOF? dn NULL: was there none? */
 bool watch_forwarded(const struct watch *w, const struct sim_device *d, const struct sim_line *l,
-		     const char *forward, const char *dn, int64_t at_ns);
+		     enum sim_change_kind forward, const char *dn, int64_t at_ns);
 /* How long a program has run by now; 0 = it does not. */
 int64_t watch_up_for(struct watch *w, uint8_t node, uint16_t app);
 

@@ -26,13 +26,19 @@ static void note(struct watch *w, const struct sim_fault *f)
 	}
 }
 
-static void check_old(struct watch *w, uint8_t node, const char *key, const char *first,
-		      const char *value)
+/* `first` is the setting as the cluster started; the node has read `on` and `to` for it. */
+static void check_old(struct watch *w, uint8_t node, const struct sim_change *first, bool on,
+		      const char *to)
 {
+	struct sim_change value = *first;
+	char text[SIM_NOTE_SIZE];
+
+	value.on = on;
+	value.to = to;
+	sim_change_text(&value, text, sizeof(text));
 	watch_check(w, WATCH_STALE_CONFIG,
-		    watch_config_had(w, key, first, w->replicas.since_ns[node], value),
-		    "node %u has read %s = %s, which was set after it became stale", node, key,
-		    value);
+		    watch_config_had(w, first, w->replicas.since_ns[node], &value),
+		    "node %u has read %s, which was set after it became stale", node, text);
 }
 
 /* The forwards of a shared number may have been set through another device. */
@@ -48,22 +54,21 @@ static bool is_shared(const struct sim_topology *t, const struct sim_line *line)
 static void check_device(struct watch *w, uint8_t node, const DbDeviceRes *res)
 {
 	const struct sim_device *d = sim_topology_device(w->topology, res->name);
-	char key[80];
 
 	if (!res->device)
 		return;
-	snprintf(key, sizeof(key), "device/%.50s/%s", res->name, d ? "cti" : "there");
 	if (!d) {
-		check_old(w, node, key, "no", "yes");
+		check_old(w, node, SIM_CHANGE(CHANGE_DEVICE_EXISTS, .name = res->name), true, NULL);
 		return;
 	}
-	check_old(w, node, key, d->cti_restricted ? "restricted" : "allowed",
-		  res->device->cti_allowed ? "allowed" : "restricted");
+	check_old(w, node,
+		  SIM_CHANGE(CHANGE_DEVICE_CTI, .name = res->name, .on = !d->cti_restricted),
+		  res->device->cti_allowed, NULL);
 	if (!res->device->n_line || !d->lines_n || is_shared(w->topology, &d->lines[0]))
 		return;
-	snprintf(key, sizeof(key), "line/%.40s/1/cfof", res->name);
-	check_old(w, node, key, d->lines[0].cfof && *d->lines[0].cfof ? d->lines[0].cfof : "off",
-		  res->device->line[0]->cfof ? res->device->line[0]->cfof : "off");
+	check_old(w, node,
+		  SIM_CHANGE(CHANGE_CFOF, .name = res->name, .line = 1, .to = d->lines[0].cfof),
+		  false, res->device->line[0]->cfof);
 }
 
 void watch_replica_entry(struct watch *w, const struct sdl_record_entry *e)

@@ -26,8 +26,4 @@ bool watch_replica_rests(const struct watch *w, char *why, size_t size);
 /* Compares the forwards of a station's lines with the shared database. */
 void census_forwards(struct census *c, struct sdl_process *station);
 
-/* watch_config.c: whether a setting may have had that value at or before until_ns. */
-bool watch_config_had(const struct watch *w, const char *key, const char *first, int64_t until_ns,
-		      const char *value);
-
 #endif
