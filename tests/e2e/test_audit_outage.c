@@ -194,8 +194,33 @@ START_TEST(the_fixes_of_wan_findings_work)
 	assert_findings(audit_json(0, "lab.db"), "note:site-without-srst:NYC");
 	r = audit_json(0, "lab.db --site nyc=cm-nyc1");
 	assert_findings(r, "");
-	audit_assert(state(r, "WAN of NYC"), "moves",
-		     "[{'from':'sub','to':'cm-nyc1','devices':['EAST1']}]");
+	audit_assert(state(r, "WAN of NYC"), "moves", "[]");
+}
+END_TEST
+
+START_TEST(a_primary_across_the_wan_is_reported_if_the_site_has_a_server)
+{
+	const json_t *r;
+
+	audit_lab("nodes = { 'hq1', 'hq2', 'br1' }, groups = { g = { 'br1', 'hq1', 'hq2' } },"
+		  "pools = { hq = 'g', branch = 'g', shop = 'g' },"
+		  "sites = { branch = { nodes = { 'br1' }, pools = { 'branch' } },"
+		  "shop = { pools = { { 'shop', srst = true } } } },"
+		  "phones = { { 'HQ1', count = 2, dn = '1001', pool = 'hq' },"
+		  "{ 'BR1', dn = '2001', pool = 'branch' }, { 'SHOP1', dn = '3001', pool = 'shop' "
+		  "} },");
+	r = audit_json(0, "lab.db --no-report");
+	assert_findings(r, "note:primary-across-wan:main");
+	audit_assert(finding(r, "primary-across-wan"), "devices", "['HQ1','HQ2']");
+	assert_has(finding(r, "primary-across-wan"), "summary", "with br1, although hq1 is");
+	apply(finding(r, "primary-across-wan"));
+	assert_findings(audit_json(0, "lab.db --no-report"), "");
+
+	admin("change group g --members hq2,br1");
+	r = audit_json(0, "lab.db --no-report");
+	assert_findings(r, "note:primary-across-wan:branch");
+	audit_assert(state(r, "WAN of branch"), "moves",
+		     "[{'from':'hq2','to':'br1','devices':['BR1']}]");
 }
 END_TEST
 
@@ -224,7 +249,7 @@ START_TEST(a_full_server_at_the_site_is_an_overload)
 	locate("p", "Far");
 	admin("add parameter callmanager 'Maximum Number of Registered Devices' c --paramvalue 2");
 	assert_findings(audit_json(0, "lab.db --site far=c --site hub_none=a,b"),
-			"warning:overloaded-backup:c");
+			"warning:overloaded-backup:c note:primary-across-wan:Far");
 }
 END_TEST
 
@@ -483,6 +508,7 @@ int main(int argc, char **argv)
 		CASE(a_guess_about_the_headquarters_does_not_remove_its_finding),
 		SUITE_LOOP(stored_answers_give_the_same_findings_as_the_options, 0, 2),
 		CASE(the_fixes_of_wan_findings_work),
+		CASE(a_primary_across_the_wan_is_reported_if_the_site_has_a_server),
 		CASE(a_wan_failure_has_two_sides),
 		CASE(a_full_server_at_the_site_is_an_overload),
 		CASE(an_application_is_cut_off_with_its_site),

@@ -110,7 +110,7 @@ audit_check_run audit_check_capacity, audit_check_group, audit_check_service;
 audit_check_prepare audit_prepare_capacity, audit_prepare_service;
 /* finding_site.c */
 audit_check_run audit_check_srst, audit_check_assumed_server, audit_check_site_server,
-	audit_check_router, audit_check_application_wan;
+	audit_check_site_primary, audit_check_router, audit_check_application_wan;
 audit_check_prepare audit_prepare_routers;
 /* finding_maintenance.c */
 audit_check_run audit_check_order, audit_check_step, audit_check_restarted_application;

@@ -115,6 +115,8 @@ struct audit_finding *audit_dialed_loss(const struct audit *a, const struct audi
 /* finding_design.c: the nodes whose first backup is that one. The guides limit their number. */
 uint32_t audit_primaries_of(const struct audit *a, unsigned backup);
 #define AUDIT_PRIMARIES_MAX 2
+/* The CallManagers that groups use, without a publisher that the guides keep free of phones. */
+uint32_t audit_phone_servers(struct audit *a);
 
 /* ---- reservations.c: these change the summary, and need finding->devices -------------- */
 

@@ -40,6 +40,20 @@ static unsigned named_publisher(struct audit *a)
 	return n == 1 ? (unsigned)sim_topology_node(a->topology, names[0]) : 0;
 }
 
+uint32_t audit_phone_servers(struct audit *a)
+{
+	unsigned reserved = named_publisher(a);
+	size_t phones = 0;
+
+	for (size_t i = 0; i < a->sites_n; i++)
+		phones += a->sites[i].phones.n;
+	if (phones > LARGE_CLUSTER)
+		reserved = reserved ? reserved : audit_publisher(a);
+	else if (__builtin_popcount(audit_callmanagers(a)) <= 2)
+		reserved = 0;
+	return serving_nodes(a) & ~(1u << reserved);
+}
+
 /* In a small cluster the guides allow it, and it is only a note if other nodes could take the phones. */
 struct audit_outcome audit_check_publisher(struct audit *a, const struct audit_subject *s)
 {

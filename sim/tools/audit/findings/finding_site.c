@@ -181,35 +181,52 @@ struct audit_outcome audit_check_assumed_server(struct audit *a, const struct au
 	return audit_failed(finding);
 }
 
-/* A group that other sites use stays as it is, and the site's pools get a new one. */
-static struct audit_finding *check_group(struct audit *a, const struct audit_failure *f,
-					 const struct sim_group *g)
+/* Gives the marked pools a group that begins with `local`, followed by the site's other members. A group
+ * that other sites use stays as it is, and the pools get a new one. Returns whether they do. */
+static bool fix_group(struct audit *a, struct audit_finding *finding, const struct sim_group *g,
+		      unsigned local, const bool *pools)
 {
-	const char *local =
-		audit_node(a, (unsigned)__builtin_ctz(f->wan->nodes & audit_callmanagers(a)));
-	const char *members = "",
-		   *name = audit_format(a, "%.40s-%td", local, g - a->topology->groups + 1);
-	bool *pools = audit_alloc(a, a->pools_n, sizeof(bool)), shared = false;
-	struct audit_finding *finding = add_phones(a, f, g, pools);
+	const struct audit_site *site = audit_node_site(a, local);
+	const char *members = audit_node(a, local),
+		   *name = audit_format(a, "%.40s-%td", members, g - a->topology->groups + 1);
+	bool shared = false;
+	size_t n = 1;
 
-	if (!finding)
-		return NULL;
-	audit_finding_about(finding, audit_format(a, "%s %s", f->wan->name, g->name));
 	for (size_t i = 0; i < a->pools_n; i++)
-		shared = shared || (a->pools[i].group == g && a->pools[i].place->site != f->wan);
-	for (size_t i = 0; i < g->nodes_n && i < DB_GROUP_MAX - 1; i++)
-		members = audit_format(a, "%s%s,", members, g->nodes[i]);
-	members = audit_format(a, "%s%s", members, local);
-	finding->advice = audit_format(a,
-				       shared ? "Give the site's pools a group that includes %s."
-					      : "Make %s a member of the group.",
-				       local);
+		shared = shared || (a->pools[i].group == g && a->pools[i].place->site != site);
+	for (int here = 1; here >= 0; here--)
+		for (size_t i = 0; i < g->nodes_n && n < DB_GROUP_MAX; i++) {
+			const unsigned node = (unsigned)sim_topology_node(a->topology, g->nodes[i]);
+
+			if (node != local && audit_has(site->nodes, node) == here) {
+				members = audit_format(a, "%s,%s", members, g->nodes[i]);
+				n++;
+			}
+		}
 	AUDIT_FIX(a, finding, shared ? "add" : "change", "group", shared ? name : g->name,
 		  "--members", members);
 	for (size_t i = 0; shared && i < a->pools_n; i++)
 		if (pools[i])
 			AUDIT_FIX(a, finding, "change", "devicepool", a->pools[i].name, "--group",
 				  name);
+	return shared;
+}
+
+static struct audit_finding *check_group(struct audit *a, const struct audit_failure *f,
+					 const struct sim_group *g)
+{
+	const unsigned local = (unsigned)__builtin_ctz(f->wan->nodes & audit_callmanagers(a));
+	bool *pools = audit_alloc(a, a->pools_n, sizeof(bool));
+	struct audit_finding *finding = add_phones(a, f, g, pools);
+
+	if (!finding)
+		return NULL;
+	audit_finding_about(finding, audit_format(a, "%s %s", f->wan->name, g->name));
+	finding->advice = audit_format(a,
+				       fix_group(a, finding, g, local, pools)
+					       ? "Give the site's pools a group that includes %s."
+					       : "Make %s a member of the group.",
+				       audit_node(a, local));
 	write_scenario(a, finding, f->wan, false);
 	return finding;
 }
@@ -222,6 +239,79 @@ struct audit_outcome audit_check_site_server(struct audit *a, const struct audit
 	for (size_t i = 0;
 	     site->wan && site->nodes & audit_callmanagers(a) && i < a->topology->groups_n; i++)
 		if ((finding = check_group(a, site->wan, &a->topology->groups[i])))
+			last = finding;
+	return audit_outcome(last, NULL);
+}
+
+/* The first member of the group that is one of those nodes, or 0. */
+static unsigned first_member(const struct audit *a, const struct sim_group *g, uint32_t nodes)
+{
+	for (size_t i = 0; i < g->nodes_n; i++) {
+		const unsigned node = (unsigned)sim_topology_node(a->topology, g->nodes[i]);
+
+		if (audit_has(nodes, node))
+			return node;
+	}
+	return 0;
+}
+
+/* `servers` are those of the site that can take its phones. */
+static struct audit_finding *check_primary(struct audit *a, const struct audit_site *site,
+					   const struct sim_group *g, uint32_t servers)
+{
+	const unsigned primary = first_member(a, g, audit_callmanagers(a));
+	const struct audit_site *far = primary ? audit_node_site(a, primary) : site;
+	const char *name = site->alias && strcmp(site->alias, AUDIT_HUB) ? site->alias : site->name;
+	unsigned local = first_member(a, g, servers);
+	struct audit_finding *finding = NULL;
+	bool *pools = NULL;
+
+	if (far == site || !(site->wan || far->wan))
+		return NULL;
+	/* If the phones lose the whole group, another finding says so and has the fix. */
+	if (!local && (site->wan || audit_finding_of(a, "group-", g->name, NULL)))
+		return NULL;
+	local = local ? local : (unsigned)__builtin_ctz(servers);
+	AUDIT_EACH_INDEX (i, &site->phones) {
+		const struct audit_device *d = &a->devices[i];
+
+		if (d->pool->group != g || audit_healthy(a)->at[i] != primary ||
+		    audit_placeholder(a, d->pool))
+			continue;
+		if (!finding) {
+			finding = audit_finding_add(a, AUDIT_PAIR, "primary-across-wan", name);
+			pools = audit_alloc(a, a->pools_n, sizeof(bool));
+		}
+		json_array_append(finding->devices, d->name);
+		pools[d->pool - a->pools] = true;
+	}
+	if (!finding)
+		return NULL;
+	audit_finding_about(finding, audit_format(a, "%s %s", name, g->name));
+	finding->summary = audit_format(
+		a,
+		"Group %s registers %s at site %s across the WAN with %s, although %s is at that "
+		"site. Each WAN failure causes a failover.",
+		g->name, audit_count(a, json_array_size(finding->devices), "phone"), name,
+		audit_node(a, primary), audit_node(a, local));
+	audit_mention_places(a, finding, 1u << primary | 1u << local);
+	finding->advice =
+		audit_format(a,
+			     fix_group(a, finding, g, local, pools)
+				     ? "Give the site's pools a group that begins with %s."
+				     : "Make %s the first member of the group.",
+			     audit_node(a, local));
+	return finding;
+}
+
+struct audit_outcome audit_check_site_primary(struct audit *a, const struct audit_subject *s)
+{
+	const struct audit_site *site = &a->sites[s->i];
+	const uint32_t servers = site->nodes ? site->nodes & audit_phone_servers(a) : 0;
+	struct audit_finding *last = NULL, *finding;
+
+	for (size_t i = 0; servers && i < a->topology->groups_n; i++)
+		if ((finding = check_primary(a, site, &a->topology->groups[i], servers)))
 			last = finding;
 	return audit_outcome(last, NULL);
 }
