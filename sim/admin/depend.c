@@ -110,7 +110,7 @@ int work_depends(struct work *w, struct db_error *e)
 	int rc;
 
 	param_set_defaults(&set);
-	rc = work_key(w, false, e);
+	rc = work_key(w, &w->object, false, e);
 	if (!rc)
 		rc = db_each_parameter(w->db, read_parameter, &set, e);
 	if (rc)

@@ -93,6 +93,11 @@ static void overview(FILE *out)
 		term(out, "", kind->name, key);
 		fprintf(out, "%s\n", kind->help);
 	}
+	for (const struct admin_alias *a = admin_aliases; a->name; a++) {
+		term(out, "", a->name, "");
+		fprintf(out, "the same as %s\n", a->kind);
+	}
+	fputs("\nInstead of the NAME of an existing device, you can give its number.\n", out);
 }
 
 void sim_admin_help(const char *const *words, size_t n, FILE *out)

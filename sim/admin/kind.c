@@ -32,12 +32,21 @@ bool admin_same_name(const char *name, const char *word, size_t length)
 	return !*name;
 }
 
+const struct admin_alias admin_aliases[] = {
+	{ "css", "searchspace" },
+	{ "dn", "number" },
+	{ "pool", "devicepool" },
+	{ "site", "location" },
+	{ 0 },
+};
+
 const struct admin_kind *admin_kind(const char *name)
 {
 	const struct admin_kind *k;
 
-	if (!strcmp(name, "site"))
-		name = "location";
+	for (const struct admin_alias *a = admin_aliases; a->name; a++)
+		if (!strcmp(name, a->name))
+			name = a->kind;
 	for (size_t i = 0; (k = admin_kind_at(i)); i++)
 		if (admin_same_name(k->name, name, strlen(name)))
 			return k;

@@ -16,7 +16,11 @@
 
 /* The table; NULL behind the last. */
 const struct admin_kind *admin_kind_at(size_t i);
-/* By name; NULL if there is none. */
+/* Other names of kinds. Ends with an entry whose name is NULL. */
+extern const struct admin_alias {
+	const char *name, *kind;
+} admin_aliases[];
+/* By name or alias; NULL if there is none. */
 const struct admin_kind *admin_kind(const char *name);
 /* Compares a name with `length` bytes of user input, ignoring hyphens and underscores in both. */
 bool admin_same_name(const char *name, const char *word, size_t length);

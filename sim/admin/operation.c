@@ -25,7 +25,7 @@ int work_read_password(struct work *w, struct db_error *e)
 
 int work_add(struct work *w, struct db_error *e)
 {
-	int rc = work_key(w, true, e);
+	int rc = work_key(w, &w->object, true, e);
 
 	if (!rc && admin_series_applies(w->kind))
 		return admin_series_add(&w->admin, &w->series, &w->object, e);
@@ -41,13 +41,16 @@ int work_change(struct work *w, struct db_error *e)
 
 	which = (struct admin_object){ .kind = w->kind };
 	/* A word beyond the keys is what add takes there: change service ccm2 ctimanager --isactive t. */
-	rc = admin_key(&which, w->words, w->words_n, false, e);
-	return rc ? rc : admin_change(&w->admin, &which, to, e);
+	rc = work_key(w, &which, false, e);
+	to->of = &which;
+	if (!rc)
+		rc = work_change_matching(w, &which, e);
+	return rc || w->changed ? rc : admin_change(&w->admin, &which, to, e);
 }
 
 int work_remove(struct work *w, struct db_error *e)
 {
-	int rc = work_key(w, false, e);
+	int rc = work_key(w, &w->object, false, e);
 
 	return rc ? rc : admin_remove(&w->admin, &w->object, e);
 }

@@ -177,7 +177,7 @@ static int show(void *arg, const struct admin_kind *kind, const char *const *val
 
 int work_show(struct work *w, struct db_error *e)
 {
-	int rc = work_key(w, false, e);
+	int rc = work_key(w, &w->object, false, e);
 
 	return rc ? rc : admin_read(&w->admin, &w->object, show, w, e);
 }
@@ -232,6 +232,8 @@ void work_done(struct work *w)
 		if (series->n > 1)
 			fprintf(w->out, "%s %s to %s: %d added\n", w->kind->plural, key,
 				series->last, series->n);
+		else if (w->changed)
+			fprintf(w->out, "%s %s: %zu changed\n", w->kind->plural, key, w->changed);
 		else
 			fprintf(w->out, "%s %s: %s\n", w->kind->title, key, w->operation->done);
 		print_impact(w);
@@ -239,6 +241,8 @@ void work_done(struct work *w)
 	}
 	result = json_pack("{s:s, s:s, s:s, s:o}", "kind", w->kind->name, "key", key, "done",
 			   w->operation->done, "warnings", warnings_json(w));
+	if (w->changed)
+		json_object_set_new(result, "changed", json_integer((json_int_t)w->changed));
 	if (series->count) {
 		json_object_set_new(result, "added", json_integer(series->n));
 		json_object_set_new(result, "last", sim_json_text(series->last));

@@ -273,6 +273,21 @@ static int restore_cells(struct import *im, struct db_error *e)
 	return 0;
 }
 
+/* An export of nodes can be imported before that of the locations, which have nothing but a name. */
+static int add_location_of_node(struct admin *a, const struct admin_object *node,
+				struct db_error *e)
+{
+	const char *name = admin_text(node, "fklocation");
+	struct admin_object location = { .kind = admin_kind("location"), .text = { name } };
+	char pkid[DB_PKID];
+	int rc = name ? admin_refer(a, ADMIN_REF_LOCATION, name, pkid, sizeof(pkid), e) : 0;
+
+	if (rc != DB_ENOTFOUND)
+		return rc;
+	admin_warn(a, "added the location '%.100s' of node %.100s", name, admin_text(node, "name"));
+	return admin_add(a, &location, e);
+}
+
 static int take_row(struct import *im, struct db_error *e)
 {
 	struct work *w = im->w;
@@ -285,6 +300,8 @@ static int take_row(struct import *im, struct db_error *e)
 		if (im->columns[i] >= 0 && *im->csv.cells[i])
 			o->text[im->columns[i]] = im->csv.cells[i];
 	rc = admin_key(o, NULL, 0, true, e);
+	if (!rc && w->admin.restoring && w->kind == admin_kind("node"))
+		rc = add_location_of_node(&w->admin, o, e);
 	if (rc)
 		return rc;
 	rc = w->update || !adds ? update(im, o, e) : ADMIN_ABSENT;

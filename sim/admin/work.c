@@ -53,7 +53,8 @@ const struct work_operation work_operations[] = {
 	  .writes = true,
 	  .sets = true,
 	  .usage = "TYPE KEY... --COLUMN VALUE...",
-	  .help = "Change an object. An empty VALUE clears the column.",
+	  .help = "Change an object, or all that match a pattern such as 'SEP*'. An empty VALUE "
+		  "clears the column.",
 	  .read = work_read_password,
 	  .run = work_change },
 	{ .name = "remove",
@@ -323,11 +324,6 @@ static int take_words(struct work *w, const char *const *words, size_t n, struct
 	return rc;
 }
 
-int work_key(struct work *w, bool adding, struct db_error *e)
-{
-	return admin_key(&w->object, w->words, w->words_n, adding, e);
-}
-
 /* ---- the database -------------------------------------------------------------------- */
 
 static int open_database(struct work *w, struct db_error *e)
@@ -558,7 +554,7 @@ static int do_line(const char *line, struct db *db, struct sim_host *host,
 		/* The options of change say what is to be different, keys too. */
 		if (w->operation->run == work_change)
 			w->object = (struct admin_object){ .kind = w->kind };
-		rc = work_key(w, w->operation->run == work_add, &e);
+		rc = work_key(w, &w->object, w->operation->run == work_add, &e);
 		if (w->operation->run == work_add)
 			name = admin_text(&w->object, "name");
 		if (!rc && w->operation->run == work_add && admin_series_applies(w->kind))

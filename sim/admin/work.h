@@ -17,13 +17,14 @@ struct work {
 	const struct admin_kind *kind; /* NULL: the operation is about none */
 	const char *words[WORK_WORDS_MAX];
 	size_t words_n;
+	char device[DB_NAME];	    /* words[0], if the user gave its number */
 	struct admin_object object; /* texts of the options */
 	const char *cluster, *database, *columns, *topology, *ctimanagers, *keys;
 	struct admin_series series; /* --dn and --count */
 	struct admin_impact impact; /* of a change */
 	FILE *in;		    /* what is imported */
 	bool json, details, update;
-	size_t added, changed; /* by an import */
+	size_t added, changed; /* by an import, or by a change with a pattern */
 	json_t *bat_report;    /* of an import from Bulk Administration; work_imported frees it */
 	char path[300];	       /* of the database */
 	char dir[100];	       /* of the running cluster; "" = stopped */
@@ -65,8 +66,12 @@ extern const struct work_option work_options[];
 
 /* Takes the words apart, opens, does it, closes. The exit status. */
 int work_run(struct work *w, const char *const *words, size_t n);
-/* The key that the words say, into w->object. */
-int work_key(struct work *w, bool adding, struct db_error *e);
+
+/* selection.c: stores the key that the words give in o. Unless adding, a number can stand for its device. */
+int work_key(struct work *w, struct admin_object *o, bool adding, struct db_error *e);
+/* If the first column of `which` is a pattern and not itself a name, applies w->object to each object that
+ * matches, and counts them in w->changed. */
+int work_change_matching(struct work *w, const struct admin_object *which, struct db_error *e);
 
 /* Reports an unknown object type, and suggests similar ones. */
 int work_no_kind(const char *word, struct db_error *e);

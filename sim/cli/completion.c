@@ -453,6 +453,9 @@ static void complete_admin(struct look *l)
 		for (size_t i = 0; admin_kind_at(i); i++)
 			if (admin_kind_at(i)->can & o->can)
 				tell(l, admin_kind_at(i)->name);
+		for (const struct admin_alias *a = admin_aliases; a->name; a++)
+			if (admin_kind(a->kind)->can & o->can)
+				tell(l, a->name);
 	} else if (kind) {
 		open_admin(l);
 		complete_kind(l, o, kind);
