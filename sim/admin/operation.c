@@ -107,7 +107,7 @@ int work_create(struct work *w, struct db_error *e)
 		return SIM_USAGE;
 	rc = db_create(&db, path, e);
 	if (!rc && topology && sim_topology_fill(topology, db, w->err) < 0) {
-		rc = db_error_set(e, DB_EINPUT, "%.500s", w->err->text);
+		rc = SIM_USAGE;
 		remove(path);
 	}
 	db_close(&db);

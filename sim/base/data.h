@@ -28,6 +28,13 @@ void *sim_memory_alloc(struct sim_memory *memory, size_t size); /* zeroed */
 const char *sim_memory_text(struct sim_memory *memory, const char *text);
 
 /* ---- file.c -------------------------------------------------------------------------- */
+struct data_mistake {
+	const char *text;
+	const char *word; /* that it is about, or NULL */
+	bool stops;	  /* it comes from data_stop, so an earlier mistake may have caused it */
+	int line;	  /* of a finding (data_check.h); otherwise 0 */
+};
+
 struct sim_data {
 	struct sim_memory *memory;
 	struct sim_error *err;
@@ -38,11 +45,14 @@ struct sim_data {
 	const char *what;    /* it is: "a topology" */
 	const char *anchor;  /* name of the element that is being read: its lines come after it */
 	const char *section; /* if set, the anchor is looked for after this key first */
+	/* If set, it gets each mistake in place of *err, and reading continues where it can. */
+	void (*collect)(struct sim_data *d, const struct data_mistake *mistake);
+	size_t mistakes; /* collected so far */
 	lua_State *L;
 	size_t used;
 };
 
-/* 0, or -1 with the sentence. read is left at the first error. */
+/* 0, or -1 with the sentence. Without d->collect, read is left at the first error. */
 int sim_data_read(struct sim_data *d, void (*read)(struct sim_data *d, void *arg), void *arg);
 /* The whole file; free(). NULL with the sentence, in which it is called what. */
 char *sim_data_file(const char *path, const char *what, struct sim_error *err);
@@ -51,9 +61,12 @@ char *sim_data_file(const char *path, const char *what, struct sim_error *err);
  * beginning) that holds it; 1 when it is not found. */
 int sim_data_line(const char *source, const char *anchor, const char *quoted);
 
-/* ---- field.c: of the table on top of the stack; all errors leave through data_stop ---- */
+/* ---- field.c: of the table on top of the stack; errors go to one of the first two ------ */
 __attribute__((noreturn, format(printf, 3, 4))) void
 data_stop(struct sim_data *d, const char *quoted, const char *format, ...);
+/* Returns if mistakes are collected, and is otherwise the same as data_stop. */
+__attribute__((format(printf, 3, 4))) void data_mistake(struct sim_data *d, const char *quoted,
+							const char *format, ...);
 /* It may hold only these keys, and positions up to `positions` (-1 = any). */
 void data_only(struct sim_data *d, const char *what, const char *const *keys, int positions);
 /* A text, or a whole number as text; NULL when absent. */

@@ -62,7 +62,7 @@ static bool get_note(struct data_check *c, const char *key, bool name, struct no
 {
 	lua_State *L = c->d->L;
 
-	if (!c->scan.code)
+	if (!c->scan.has_notes)
 		return false;
 	*note = (struct note){ .c = c, .index = -1 };
 	lua_getfield(L, LUA_REGISTRYINDEX, NOTES);
@@ -168,18 +168,22 @@ size_t data_list_length(struct sim_data *d, const char *what)
 
 		if (lua_isinteger(L, -2) && (size_t)lua_tointeger(L, -2) - 1 < n)
 			continue;
-		if (!key)
-			data_stop(d, field,
-				  "%s: entry %s would be ignored; number the entries from 1, "
-				  "without a gap or nil",
-				  what, luaL_tolstring(L, -2, NULL));
+		if (!key) {
+			data_mistake(d, field,
+				     "%s: entry %s would be ignored; number the entries from 1, "
+				     "without a gap or nil",
+				     what, luaL_tolstring(L, -2, NULL));
+			lua_pop(L, 3);
+			break;
+		}
 		if (lua_istable(L, -1))
-			data_stop(d, key,
-				  "%s is a list, so '%s = ...' would be ignored; write { \"%s\", "
-				  "... } as an entry",
-				  what, key, key);
+			data_mistake(
+				d, key,
+				"%s is a list, so '%s = ...' would be ignored; write { \"%s\", "
+				"... } as an entry",
+				what, key, key);
 		/* It can be a helper of the file itself, such as a counter. */
-		if (c->ignored_line)
+		if (c->ignored_line || lua_istable(L, -1))
 			continue;
 		c->ignored_line = sim_data_line(d->source, what, key);
 		snprintf(c->ignored, sizeof(c->ignored),

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #define WARNINGS_MAX 10
+#define ERRORS_MAX   200
 
 static int line_at(const char *code, const char *at)
 {
@@ -47,16 +48,19 @@ static int line_of(const struct data_check *c, int item)
 static void report(const struct data_check *c, int item, bool fatal)
 {
 	const struct finding *f = &c->findings[item];
-	char first[40] = "";
+	char first[40] = "", text[600], word[100];
 
 	if (f->earlier)
 		snprintf(first, sizeof(first), " (the first is on line %d)",
 			 line_of(c, f->earlier - 1));
-	if (fatal)
-		sim_fail(c->d->err, SIM_USAGE, "%s:%d: %s%s", c->d->name, line_of(c, item), f->text,
-			 first);
+	snprintf(text, sizeof(text), "%s%s", f->text, first);
+	snprintf(word, sizeof(word), "%.*s", SPAN(c->scan.items[item].value));
+	if (!fatal)
+		warn(c->d, line_of(c, item), "%s", text);
+	else if (c->d->collect)
+		c->d->collect(c->d, &(struct data_mistake){ text, word, false, line_of(c, item) });
 	else
-		warn(c->d, line_of(c, item), "%s%s", f->text, first);
+		sim_fail(c->d->err, SIM_USAGE, "%s:%d: %s", c->d->name, line_of(c, item), text);
 }
 
 static void report_warnings(const struct data_check *c, bool complete)
@@ -87,14 +91,15 @@ int data_check_end(struct data_check **check, int result)
 	struct data_check *c = *check;
 	int fatal = 0;
 
-	while (fatal < c->scan.items_n && c->findings[fatal].level < (result ? DOUBT : ERROR))
-		fatal++;
-	if (fatal < c->scan.items_n) {
-		report(c, fatal, true);
+	for (int i = 0; i < c->scan.items_n && fatal < (c->d->collect ? ERRORS_MAX : 1); i++)
+		if (c->findings[i].level >= (result ? DOUBT : ERROR)) {
+			report(c, i, true);
+			fatal++;
+		}
+	if (fatal)
 		result = -1;
-	} else {
+	else
 		report_warnings(c, result == 0);
-	}
 	for (int i = 0; i < c->scan.items_n; i++)
 		free(c->findings[i].text);
 	free(c->findings);

@@ -8,9 +8,7 @@
 #include "common/base/checked.h"
 #include "sim/base/grow.h"
 
-#define BUILD "rehome_build_"
-/* A constructor with more names is always rewritten, which avoids comparing all pairs. */
-#define COMPARED_MAX   32
+#define BUILD	       "rehome_build_"
 #define INTEGER_DIGITS 18
 
 struct edit {
@@ -26,6 +24,8 @@ struct scanner {
 	size_t words;		 /* names and strings so far */
 	struct edit *edits;
 	size_t edits_n;
+	struct sim_lua_token *keys; /* room for those of one constructor */
+	size_t keys_max;
 };
 
 static int add_item(struct scanner *s, struct data_item item)
@@ -138,19 +138,45 @@ static struct data_item scan_field(struct scanner *s)
 	return f;
 }
 
-static bool needs_check(const struct data_item *items, int first)
+/* The key of a field as Lua reads it, or an empty token if only Lua can tell. */
+static struct sim_lua_token plain_key(const struct data_item *f)
 {
-	int n = 0;
+	struct sim_lua_token key;
+
+	if (!f->bracket)
+		return f->key;
+	key = sim_lua_token(f->key.at + 1);
+	if (key.kind != SIM_LUA_STRING || memchr(key.at, '\\', key.n) ||
+	    sim_lua_token(key.at + key.n).at != f->bracket)
+		return (struct sim_lua_token){ 0 };
+	return (struct sim_lua_token){ key.kind, key.at + 1, key.n - 2 };
+}
+
+static int by_key(const void *a, const void *b)
+{
+	const struct sim_lua_token *x = a, *y = b;
+
+	return x->n != y->n ? (x->n > y->n) - (x->n < y->n) : memcmp(x->at, y->at, x->n);
+}
+
+/* A rewritten text is compiled again, which takes a third of the time of reading it. */
+static bool needs_check(struct scanner *s, int first)
+{
+	const struct data_item *items = s->out->items;
+	size_t n = 0;
 
 	for (int i = first; i >= 0; i = items[i].next) {
-		const struct sim_lua_token *key = &items[i].key;
-
-		if (items[i].form != DATA_PLAIN || items[i].bracket || ++n > COMPARED_MAX)
+		if (n == s->keys_max)
+			s->keys = sim_grow(s->keys, s->keys_max++, sizeof(*s->keys));
+		s->keys[n] = plain_key(&items[i]);
+		if (items[i].form != DATA_PLAIN || !s->keys[n++].n)
 			return true;
-		for (int k = first; k != i; k = items[k].next)
-			if (items[k].key.n == key->n && !memcmp(items[k].key.at, key->at, key->n))
-				return true;
 	}
+	if (n > 1)
+		qsort(s->keys, n, sizeof(*s->keys), by_key);
+	for (size_t i = 1; i < n; i++)
+		if (!by_key(&s->keys[i - 1], &s->keys[i]))
+			return true;
 	return false;
 }
 
@@ -178,6 +204,7 @@ static void scan_table(struct scanner *s)
 	for (step(s); !at_close(s);) {
 		struct data_item f = scan_field(s);
 
+		s->out->has_notes |= f.form != DATA_PLAIN;
 		f.position = f.key.n ? 0 : ++positions;
 		if (f.key.n || f.form != DATA_PLAIN) {
 			const int i = add_item(s, f);
@@ -188,7 +215,7 @@ static void scan_table(struct scanner *s)
 		if (!at_close(s))
 			step(s);
 	}
-	if (needs_check(s->out->items, first))
+	if (needs_check(s, first))
 		rewrite_table(s, first, open, s->now.at);
 	step(s);
 }
@@ -226,6 +253,7 @@ void data_scan(struct data_scan *scan, const char *text)
 	if (s.edits_n)
 		apply_edits(&s, text);
 	free(s.edits);
+	free(s.keys);
 }
 
 void data_scan_free(struct data_scan *scan)

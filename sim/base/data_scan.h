@@ -42,7 +42,8 @@ struct data_item {
 struct data_scan {
 	struct data_item *items;
 	int items_n;
-	char *code; /* the rewritten text; NULL if no constructor needs a check */
+	bool has_notes; /* a field is only a name, or an unusual number */
+	char *code;	/* the rewritten text; NULL if no constructor needs a check */
 };
 
 /* The text must be valid Lua, and is borrowed. */

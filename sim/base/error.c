@@ -18,10 +18,8 @@ int sim_fail(struct sim_error *err, enum sim_exit status, const char *format, ..
 	return -1;
 }
 
-int sim_fail_db(struct sim_error *err, const char *who, const struct db_error *e)
+bool sim_storage_failed(const struct db_error *e)
 {
-	enum sim_exit status;
-
 	switch (e->code) {
 	case DB_EACCESS:
 	case DB_ELOCKED:
@@ -29,11 +27,16 @@ int sim_fail_db(struct sim_error *err, const char *who, const struct db_error *e
 	case DB_EREADONLY:
 	case DB_ECORRUPT:
 	case DB_EIO:
-		status = SIM_FAILED;
-		break;
+		return true;
 	default:
-		status = SIM_USAGE;
+		return false;
 	}
+}
+
+int sim_fail_db(struct sim_error *err, const char *who, const struct db_error *e)
+{
+	const enum sim_exit status = sim_storage_failed(e) ? SIM_FAILED : SIM_USAGE;
+
 	return sim_fail(err, status, "%s%s%s", who ? who : "", who ? ": " : "", e->text);
 }
 

@@ -2,6 +2,8 @@
 #ifndef SIM_BASE_ERROR_H
 #define SIM_BASE_ERROR_H
 
+#include <stdbool.h>
+
 struct db_error;
 
 /* Exit statuses. */
@@ -27,6 +29,8 @@ int sim_fail_db(struct sim_error *err, const char *who, const struct db_error *e
 /* Reports a usage error caused by the word `culprit`. */
 int sim_blame(struct sim_error *err, const char *culprit, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
+/* Whether the error is one of the storage, and not of the input. */
+bool sim_storage_failed(const struct db_error *e);
 /* Appends to the message, as far as it fits. */
 void sim_error_append(struct sim_error *err, const char *text);
 

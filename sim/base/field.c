@@ -66,18 +66,45 @@ static int error_line(const struct sim_data *d, const char *quoted)
 	       sim_data_line(section, d->anchor, quoted);
 }
 
-void data_stop(struct sim_data *d, const char *quoted, const char *format, ...)
+__attribute__((format(printf, 4, 0))) static void report(struct sim_data *d, const char *quoted,
+							 bool stops, const char *format, va_list ap)
 {
 	char text[800];
-	va_list ap;
 
-	va_start(ap, format);
 	vsnprintf(text, sizeof(text), format, ap);
-	va_end(ap);
-	sim_fail(d->err, SIM_USAGE, "%s:%d: %s", d->name, error_line(d, quoted), text);
+	d->mistakes++;
+	if (d->collect)
+		d->collect(d, &(struct data_mistake){ text, quoted, stops, 0 });
+	else
+		sim_fail(d->err, SIM_USAGE, "%s:%d: %s", d->name, error_line(d, quoted), text);
+}
+
+__attribute__((noreturn)) static void leave(struct sim_data *d)
+{
 	lua_pushnil(d->L);
 	lua_error(d->L);
 	abort();
+}
+
+void data_stop(struct sim_data *d, const char *quoted, const char *format, ...)
+{
+	va_list ap;
+
+	va_start(ap, format);
+	report(d, quoted, true, format, ap);
+	va_end(ap);
+	leave(d);
+}
+
+void data_mistake(struct sim_data *d, const char *quoted, const char *format, ...)
+{
+	va_list ap;
+
+	va_start(ap, format);
+	report(d, quoted, false, format, ap);
+	va_end(ap);
+	if (!d->collect)
+		leave(d);
 }
 
 /* ---- fields of the table on top of the stack ----------------------------------------- */
@@ -90,36 +117,43 @@ static void unknown_field(struct sim_data *d, const char *what, const char *name
 
 	for (const char *const *k = keys; *k; k++)
 		sdl_text_put(&list, "%s%s", k == keys ? "; valid fields are: " : ", ", *k);
-	data_stop(d, name, "%s has no field '%s'%s", what, name, valid);
+	data_mistake(d, name, "%s has no field '%s'%s", what, name, valid);
 }
 
 /* A table may hold only these keys; keys are names, or positions up to `positions`. */
 void data_only(struct sim_data *d, const char *what, const char *const *keys, int positions)
 {
+	const size_t before = d->mistakes;
+
 	lua_pushnil(d->L);
 	while (lua_next(d->L, -2)) {
 		bool known = false;
 
 		lua_pop(d->L, 1);
 		if (lua_type(d->L, -1) == LUA_TSTRING) {
-			for (const char *const *k = keys; *k; k++)
-				known = known || !strcmp(*k, lua_tostring(d->L, -1));
+			const char *name = lua_tostring(d->L, -1);
+
+			for (const char *const *k = keys; *k && !known; k++)
+				known = !strcmp(*k, name);
 			if (!known)
-				unknown_field(d, what, lua_tostring(d->L, -1), keys);
+				unknown_field(d, what, name, keys);
 		} else if (!lua_isinteger(d->L, -1) || lua_tointeger(d->L, -1) < 1 ||
 			   (positions >= 0 && lua_tointeger(d->L, -1) > positions)) {
 			const char *value;
 
-			lua_rawget(d->L, -2);
+			lua_pushvalue(d->L, -1);
+			lua_rawget(d->L, -3);
 			value = lua_isstring(d->L, -1) ? lua_tostring(d->L, -1) : NULL;
-			data_stop(d, value,
-				  "%s: %s%.100s%s has no field name; write it as NAME = VALUE, or "
-				  "check the braces around it",
-				  what, value ? "'" : "an entry", value ? value : "",
-				  value ? "'" : "");
+			data_mistake(
+				d, value,
+				"%s: %s%.100s%s has no field name; write it as NAME = VALUE, or "
+				"check the braces around it",
+				what, value ? "'" : "an entry", value ? value : "",
+				value ? "'" : "");
+			lua_pop(d->L, 1);
 		}
 	}
-	if (positions < 0 && !*keys)
+	if (positions < 0 && !*keys && d->mistakes == before)
 		data_list_length(d, what);
 }
 
@@ -132,11 +166,13 @@ const char *data_text(struct sim_data *d, const char *what, const char *key)
 	lua_getfield(d->L, -1, key);
 	if (lua_type(d->L, -1) == LUA_TSTRING || lua_isinteger(d->L, -1)) {
 		text = sim_memory_text(d->memory, lua_tostring(d->L, -1));
-		if (strlen(text) > 128)
-			data_stop(d, key, "%s: %s is longer than 128 characters", what, key);
+		if (strlen(text) > 128) {
+			data_mistake(d, key, "%s: %s is longer than 128 characters", what, key);
+			text = NULL;
+		}
 	} else if (!lua_isnil(d->L, -1)) {
-		data_stop(d, key, "%s: %s has to be a text, not a %s", what, key,
-			  luaL_typename(d->L, -1));
+		data_mistake(d, key, "%s: %s has to be a text, not a %s", what, key,
+			     luaL_typename(d->L, -1));
 	}
 	lua_pop(d->L, 1);
 	return text;
@@ -150,12 +186,12 @@ int data_number(struct sim_data *d, const char *what, const char *key, int none,
 
 	if (type == LUA_TNUMBER && whole) {
 		if (n < min || n > max)
-			data_stop(d, key, "%s: %s = %lld: allowed is %d to %d", what, key,
-				  (long long)n, min, max);
+			data_mistake(d, key, "%s: %s = %lld: allowed is %d to %d", what, key,
+				     (long long)n, min, max);
 		value = (int)n;
 	} else if (!lua_isnil(d->L, -1)) {
-		data_stop(d, key, "%s: %s has to be a whole number, not a %s", what, key,
-			  luaL_typename(d->L, -1));
+		data_mistake(d, key, "%s: %s has to be a whole number, not a %s", what, key,
+			     luaL_typename(d->L, -1));
 	}
 	lua_pop(d->L, 1);
 	data_check_number(d, key);
@@ -171,8 +207,8 @@ bool data_flag(struct sim_data *d, const char *what, const char *key, bool none)
 	if (lua_isboolean(d->L, -1))
 		value = lua_toboolean(d->L, -1);
 	else if (!lua_isnil(d->L, -1))
-		data_stop(d, key, "%s: %s has to be true or false, not a %s", what, key,
-			  luaL_typename(d->L, -1));
+		data_mistake(d, key, "%s: %s has to be true or false, not a %s", what, key,
+			     luaL_typename(d->L, -1));
 	lua_pop(d->L, 1);
 	return value;
 }
@@ -181,19 +217,23 @@ bool data_flag(struct sim_data *d, const char *what, const char *key, bool none)
 const char **data_texts_here(struct sim_data *d, const char *what, size_t *n)
 {
 	const char **list;
+	size_t length;
 
-	if (!lua_istable(d->L, -1))
-		data_stop(d, NULL, "%s has to be a list of names, not a %s", what,
-			  luaL_typename(d->L, -1));
+	*n = 0;
+	if (!lua_istable(d->L, -1)) {
+		data_mistake(d, NULL, "%s has to be a list of names, not a %s", what,
+			     luaL_typename(d->L, -1));
+		return NULL;
+	}
 	data_only(d, what, (const char *const[]){ NULL }, -1);
-	*n = lua_rawlen(d->L, -1);
-	list = sim_memory_alloc(d->memory, (*n + 1) * sizeof(*list));
-	for (size_t i = 0; i < *n; i++) {
-		lua_rawgeti(d->L, -1, (lua_Integer)i + 1);
-		if (lua_type(d->L, -1) != LUA_TSTRING)
-			data_stop(d, NULL, "%s: name %zu is a %s, not a text", what, i + 1,
-				  luaL_typename(d->L, -1));
-		list[i] = sim_memory_text(d->memory, lua_tostring(d->L, -1));
+	length = lua_rawlen(d->L, -1);
+	list = sim_memory_alloc(d->memory, (length + 1) * sizeof(*list));
+	for (size_t i = 0; i < length; i++) {
+		if (lua_rawgeti(d->L, -1, (lua_Integer)i + 1) == LUA_TSTRING)
+			list[(*n)++] = sim_memory_text(d->memory, lua_tostring(d->L, -1));
+		else
+			data_mistake(d, NULL, "%s: name %zu is a %s, not a text", what, i + 1,
+				     luaL_typename(d->L, -1));
 		lua_pop(d->L, 1);
 	}
 	return list;
@@ -224,22 +264,23 @@ static int by_name(const void *a, const void *b)
 const char **data_names(struct sim_data *d, const char *key, size_t *n)
 {
 	const char **names;
-	size_t i = 0;
+	size_t all = 0;
 
 	*n = 0;
 	lua_getfield(d->L, -1, key);
-	if (lua_isnil(d->L, -1))
-		return NULL;
+	if (!lua_isnil(d->L, -1) && !lua_istable(d->L, -1))
+		data_mistake(d, key, "%s has to be a table, not a %s", key,
+			     luaL_typename(d->L, -1));
 	if (!lua_istable(d->L, -1))
-		data_stop(d, key, "%s has to be a table, not a %s", key, luaL_typename(d->L, -1));
-	for (lua_pushnil(d->L); lua_next(d->L, -2); lua_pop(d->L, 1)) {
-		if (lua_type(d->L, -2) != LUA_TSTRING)
-			data_stop(d, key, "%s: write { name = ... }", key);
-		(*n)++;
-	}
-	names = sim_memory_alloc(d->memory, (*n + 1) * sizeof(*names));
+		return NULL;
 	for (lua_pushnil(d->L); lua_next(d->L, -2); lua_pop(d->L, 1))
-		names[i++] = sim_memory_text(d->memory, lua_tostring(d->L, -2));
+		all++;
+	names = sim_memory_alloc(d->memory, (all + 1) * sizeof(*names));
+	for (lua_pushnil(d->L); lua_next(d->L, -2); lua_pop(d->L, 1))
+		if (lua_type(d->L, -2) == LUA_TSTRING)
+			names[(*n)++] = sim_memory_text(d->memory, lua_tostring(d->L, -2));
+	if (*n < all)
+		data_mistake(d, key, "%s: write { name = ... }", key);
 	qsort(names, *n, sizeof(*names), by_name);
 	return names;
 }

@@ -105,7 +105,7 @@ static int run(struct reading *r, const char *code, const char *rewritten)
 	lua_insert(d->L, -2);
 	d->err->text[0] = '\0';
 	if (lua_pcall(d->L, 2, 0, 0) == LUA_OK)
-		return 0;
+		return d->mistakes ? -1 : 0;
 	if (!d->err->text[0])
 		sim_fail(d->err, SIM_USAGE, "%s: %s", d->name,
 			 lua_isstring(d->L, -1) ? lua_tostring(d->L, -1) : "cannot be read");
@@ -118,6 +118,7 @@ int sim_data_read(struct sim_data *d, void (*read)(struct sim_data *d, void *arg
 	char *code = sim_blank_normalized(d->text, SIM_SYNTAX_LUA);
 	int result;
 
+	d->mistakes = 0;
 	if (!d->source)
 		d->source = d->text;
 	d->L = lua_newstate(allocate, d);

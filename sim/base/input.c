@@ -145,8 +145,16 @@ char *sim_input_file(const char *path, size_t max, size_t *n)
 		return NULL;
 	}
 	copy = checked_memstream(&text, n);
-	for (size_t i = 0; !error && (c = sim_input_byte(&in)) != EOF; i++)
-		error = i == max ? EFBIG : putc_unlocked(c, copy) == EOF ? ENOMEM : 0;
+	for (size_t i = 0; !error && (c = sim_input_byte(&in)) != EOF;) {
+		char block[8192];
+		size_t length = 1;
+
+		block[0] = (char)c;
+		if (in.encoding == SIM_BYTES && in.pending_at >= in.pending_n)
+			length += fread(block + 1, 1, sizeof(block) - 1, in.file);
+		i += length;
+		error = i > max ? EFBIG : fwrite(block, 1, length, copy) < length ? ENOMEM : 0;
+	}
 	if (ferror(in.file))
 		error = errno;
 	fclose(in.file);

@@ -20,12 +20,16 @@ static const char *long_bracket_end(const char *p)
 
 static const char *skip_blanks(const char *p)
 {
-	for (p += strspn(p, BLANKS); p[0] == '-' && p[1] == '-'; p += strspn(p, BLANKS)) {
-		const char *bracket = long_bracket_end(p + 2);
+	for (;;) {
+		const char *bracket;
 
+		while (*p == ' ' || (*p >= '\t' && *p <= '\r'))
+			p++;
+		if (p[0] != '-' || p[1] != '-')
+			return p;
+		bracket = long_bracket_end(p + 2);
 		p = bracket ? bracket : p + strcspn(p, "\r\n");
 	}
-	return p;
 }
 
 static const char *string_end(const char *p)

@@ -2,7 +2,7 @@
  * topology.h - what a cluster consists of: nodes, groups, pools, devices, users, parameters.
  *
  * The source is a Lua file that returns one table and does nothing else, or sim_topology_generate for
- * `up --nodes N`. It is checked as a whole when it is loaded; errors name file and line.
+ * `up --nodes N`. It is checked as a whole when it is loaded; an error lists all mistakes with their lines.
  * sim_topology_fill writes all of it into an empty database. sim_topology_read reads from a database
  * the parts that the harness needs; the servers read the rest themselves.
  *
@@ -101,6 +101,9 @@ struct sim_device {
 	 * is NULL if the phone was read from a database, which stores only a hash. */
 	bool outside;
 	const char *digest_user, *digest_password;
+	/* The entry of the file that defines it: its name, and its position in its list, from 1. */
+	const char *entry;
+	size_t position;
 };
 
 struct sim_dial_rules { /* of SIP phones; each a pattern and perhaps a time-out: "8,..... 0" */

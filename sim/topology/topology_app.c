@@ -43,21 +43,23 @@ static void read_managers(struct loader *l, const char *what, struct sim_applica
 			  what);
 	for (size_t i = 0; i < a->ctimanagers_n; i++)
 		if (!sim_topology_node(l->t, a->ctimanagers[i]))
-			data_stop(&l->d, a->ctimanagers[i], "%s: there is no node %s%s", what,
-				  a->ctimanagers[i],
-				  sim_nearest_node(&near, l->t, a->ctimanagers[i]));
+			data_mistake(&l->d, a->ctimanagers[i], "%s: there is no node %s%s", what,
+				     a->ctimanagers[i],
+				     sim_nearest_node(&near, l->t, a->ctimanagers[i]));
 }
 
-static void read_app(struct loader *l, struct sim_application *a)
+static void read_app(struct loader *l, size_t i, void *apps)
 {
+	struct sim_application *a = (struct sim_application *)apps + i;
 	struct sim_nearest near;
 	struct sim_app_spec spec;
 	struct sim_error err;
 	const struct sim_user *user;
 	char what[200];
 
+	a->name = l->d.anchor;
 	snprintf(what, sizeof(what), "application %s", a->name);
-	if (!lua_istable(l->d.L, -1))
+	if (lua_getfield(l->d.L, -1, a->name) != LUA_TTABLE)
 		data_stop(&l->d, NULL, "%s: write %s = { ... }", what, a->name);
 	topology_only(l, what, "app", 0);
 	a->kind = topology_string(l, what, "kind");
@@ -69,7 +71,7 @@ static void read_app(struct loader *l, struct sim_application *a)
 	read_managers(l, what, a);
 	user = sim_topology_user(l->t, a->user);
 	if (!user && !a->password)
-		data_stop(&l->d, "user", "%s: there is no user %s%s", what, a->user,
+		data_stop(&l->d, a->user, "%s: there is no user %s%s", what, a->user,
 			  sim_nearest_user(&near, l->t, a->user));
 	a->config = read_config(l, what);
 	sim_app_spec_of(a, &spec);
@@ -81,15 +83,8 @@ void topology_read_apps(struct loader *l)
 {
 	const char **names = data_names(&l->d, "apps", &l->t->apps_n);
 
-	l->d.section = "apps";
 	l->t->apps = sim_topology_alloc(l->t, (l->t->apps_n + 1) * sizeof(*l->t->apps));
-	for (size_t i = 0; i < l->t->apps_n; i++) {
-		l->d.anchor = l->t->apps[i].name = names[i];
-		lua_getfield(l->d.L, -1, names[i]);
-		read_app(l, &l->t->apps[i]);
-		lua_pop(l->d.L, 1);
-	}
-	l->d.anchor = l->d.section = NULL;
+	topology_each_entry(l, "apps", names, l->t->apps_n, read_app, l->t->apps);
 	lua_pop(l->d.L, 1);
 }
 

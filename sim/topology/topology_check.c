@@ -1,7 +1,6 @@
 /* What refers to what in a topology, before any program or database sees it. */
-#include "sim/topology/topology_private.h"
+#include "sim/topology/topology_list.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,132 +13,56 @@
 #include "common/base/param.h"
 #include "common/base/phone_model.h"
 #include "common/db/db.h"
-#include "sim/base/data.h"
 #include "sim/topology/nearest.h"
 
 #define SHARERS_COMPARED 100 /* bounds the work for a number that thousands of devices share */
 
-__attribute__((format(printf, 5, 6))) static int wrong(const struct sim_topology *t,
-						       struct sim_error *err, const char *anchor,
-						       const char *quoted, const char *format, ...)
-{
-	char text[800];
-	va_list ap;
-
-	va_start(ap, format);
-	vsnprintf(text, sizeof(text), format, ap);
-	va_end(ap);
-	return sim_fail(err, SIM_USAGE, "%s:%d: %s", t->path,
-			t->source ? sim_data_line(t->source, anchor, quoted) : 1, text);
-}
-
-/* An array whose elements start with their name. */
-struct named {
-	const char *what;
-	const void *items;
-	size_t n, size;
-};
-#define NAMED(what, array) ((struct named){ what, array, array##_n, sizeof(*(array)) })
-
-static const char *name_at(struct named list, size_t i)
-{
-	return *(const char *const *)((const char *)list.items + i * list.size);
-}
-
-/* Checks a name that `owner` refers to. */
-static int require(const struct sim_topology *t, const char *owner, struct named list,
-		   const char *name, struct sim_error *err)
-{
-	struct sim_nearest near;
-
-	for (size_t i = 0; i < list.n; i++)
-		if (!strcmp(name_at(list, i), name))
-			return 0;
-	sim_nearest_begin(&near, name);
-	for (size_t i = 0; i < list.n; i++)
-		sim_nearest_try(&near, name_at(list, i));
-	return wrong(t, err, owner, name, "%s: there is no %s %s%s", owner, list.what, name,
-		     list.n ? sim_nearest_says(&near) : "; the topology defines none");
-}
-
-static int optional(const struct sim_topology *t, const char *owner, struct named list,
-		    const char *name, struct sim_error *err)
-{
-	return name && *name ? require(t, owner, list, name, err) : 0;
-}
-
-static int check_nodes(const struct sim_topology *t, struct sim_error *err)
+static void check_nodes(const struct sim_topology *t, struct topology_mistakes *m)
 {
 	for (size_t i = 0; i < t->nodes_n; i++) {
 		const char *name = t->nodes[i].name;
 
+		if (!topology_enter(m, "nodes", name, i + 1))
+			continue;
 		if (!node_name_valid(name))
-			return wrong(t, err, "nodes", name,
-				     "'%.200s' cannot be the name of a node: " NODE_NAME_RULE,
-				     name);
-		for (size_t k = 0; k < i; k++)
-			if (!strcmp(t->nodes[k].name, name))
-				return wrong(t, err, "nodes", name, "node %s is defined twice",
-					     name);
+			topology_mistake(m, NULL,
+					 "'%.200s' cannot be the name of a node: " NODE_NAME_RULE,
+					 name);
+		else if ((size_t)sim_topology_node(t, name) <= i)
+			topology_mistake(m, NULL, "node %s is defined twice", name);
 	}
-	return 0;
 }
 
-static int check_groups(const struct sim_topology *t, struct sim_error *err)
+static void check_groups(struct loader *l, struct topology_mistakes *m)
 {
-	struct sim_nearest near;
+	const struct sim_topology *t = l->t;
+	char what[200];
 
-	for (size_t i = 0; i < t->groups_n; i++) {
-		const struct sim_group *g = &t->groups[i];
-
-		for (size_t m = 0; m < g->nodes_n; m++) {
-			if (!sim_topology_node(t, g->nodes[m]))
-				return wrong(t, err, "groups", g->nodes[m],
-					     "group %s: there is no node %s%s", g->name,
-					     g->nodes[m], sim_nearest_node(&near, t, g->nodes[m]));
-			for (size_t k = 0; k < m; k++)
-				if (!strcmp(g->nodes[k], g->nodes[m]))
-					return wrong(t, err, "groups", g->nodes[m],
-						     "group %s lists %s twice", g->name,
-						     g->nodes[m]);
+	for (const struct sim_group *g = t->groups; g < t->groups + t->groups_n; g++) {
+		topology_enter(m, "groups", g->name, 0);
+		snprintf(what, sizeof(what), "group %s", g->name);
+		for (size_t i = 0; i < g->nodes_n; i++) {
+			REQUIRE(l, what, "node", g->nodes[i], t->nodes);
+			for (size_t k = 0; k < i; k++)
+				if (!strcmp(g->nodes[k], g->nodes[i]))
+					topology_mistake(m, g->nodes[i], "%s lists %s twice", what,
+							 g->nodes[i]);
 		}
 	}
-	for (size_t i = 0; i < t->pools_n; i++) {
-		bool known = false;
-
-		sim_nearest_begin(&near, t->pools[i].group);
-		for (size_t g = 0; g < t->groups_n; g++)
-			known = known || !strcmp(t->groups[g].name, t->pools[i].group);
-		for (size_t g = 0; !known && g < t->groups_n; g++)
-			sim_nearest_try(&near, t->groups[g].name);
-		if (!known)
-			return wrong(t, err, "pools", t->pools[i].group,
-				     "pool %s: there is no group %s%s", t->pools[i].name,
-				     t->pools[i].group, sim_nearest_says(&near));
+	for (const struct sim_pool *p = t->pools; p < t->pools + t->pools_n; p++) {
+		snprintf(what, sizeof(what), "pool %s", p->name);
+		if (topology_enter(m, "pools", p->name, 0))
+			REQUIRE(l, what, "group", p->group, t->groups);
 	}
-	return 0;
 }
 
-static int check_model(const struct sim_topology *t, const struct sim_device *d,
-		       struct sim_error *err)
-{
-	char why[200];
-
-	if (phone_model_allows(phone_model((uint32_t)d->model), d->sip, d->lines_n, why,
-			       sizeof(why)))
-		return 0;
-	return wrong(t, err, d->name, NULL, "%s: %s", d->name, why);
-}
-
-static int check_dial_rules(const struct sim_topology *t, const struct sim_dial_rules *set,
-			    struct sim_error *err)
+static void check_dial_rules(const struct sim_dial_rules *set, struct topology_mistakes *m)
 {
 	char pattern[DIAL_PATTERN_MAX + 2], why[100];
 
 	if (set->rules_n == 0 || set->rules_n > DIAL_RULES_MAX)
-		return wrong(t, err, "dial_rules", set->name,
-			     "dial rules %s: a set must have 1 to %d patterns", set->name,
-			     DIAL_RULES_MAX);
+		topology_mistake(m, NULL, "dial rules %s: a set must have 1 to %d patterns",
+				 set->name, DIAL_RULES_MAX);
 	for (size_t i = 0; i < set->rules_n; i++) {
 		const char *rule = set->rules[i];
 		size_t n = strcspn(rule, " ");
@@ -147,167 +70,163 @@ static int check_dial_rules(const struct sim_topology *t, const struct sim_dial_
 
 		snprintf(pattern, sizeof(pattern), "%.*s", (int)n, rule);
 		if (!dial_rule_valid(pattern, why, sizeof(why)))
-			return wrong(t, err, "dial_rules", rule, "dial rules %s: '%s': %s",
-				     set->name, rule, why);
-		if (!*time || strspn(time, "0123456789") != strlen(time) || strlen(time) > 3 ||
-		    atoi(time) > DIAL_TIMEOUT_MAX)
-			return wrong(t, err, "dial_rules", rule,
-				     "dial rules %s: '%s': only a timeout of 0 to %d seconds can "
-				     "follow the pattern",
-				     set->name, rule, DIAL_TIMEOUT_MAX);
+			topology_mistake(m, rule, "dial rules %s: '%s': %s", set->name, rule, why);
+		else if (!*time || strspn(time, "0123456789") != strlen(time) || strlen(time) > 3 ||
+			 atoi(time) > DIAL_TIMEOUT_MAX)
+			topology_mistake(
+				m, rule,
+				"dial rules %s: '%s': only a timeout of 0 to %d seconds can "
+				"follow the pattern",
+				set->name, rule, DIAL_TIMEOUT_MAX);
 	}
-	return 0;
 }
 
-static int check_line(const struct sim_topology *t, const char *device, const struct sim_line *line,
-		      struct sim_error *err)
+static void check_line(struct loader *l, const char *device, const struct sim_line *line)
 {
 	const char *spaces[] = { line->css,	 line->cfa_css,	 line->cfb_css,
 				 line->cfna_css, line->cfur_css, line->cfof_css };
 
-	if (line->partition &&
-	    require(t, device, NAMED("partition", t->partitions), line->partition, err) < 0)
-		return -1;
+	if (line->partition)
+		REQUIRE(l, device, "partition", line->partition, l->t->partitions);
 	for (size_t i = 0; i < sizeof(spaces) / sizeof(spaces[0]); i++)
-		if (optional(t, device, NAMED("calling search space", t->spaces), spaces[i], err) <
-		    0)
-			return -1;
-	return optional(t, device, NAMED("pickup group", t->pickup_groups), line->pickup_group,
-			err);
+		REFERENCE(l, device, "calling search space", spaces[i], l->t->spaces);
+	REFERENCE(l, device, "pickup group", line->pickup_group, l->t->pickup_groups);
 }
 
-static int check_dial_plan(const struct sim_topology *t, struct sim_error *err)
+static void check_dial_plan(struct loader *l, struct topology_mistakes *m)
 {
 	static const char *const usual[] = { "PreDot", "PreDot Trailing-#", "Trailing-#",
 					     "NoDigits" };
-	const struct named discards = { "discard instruction", usual,
-					sizeof(usual) / sizeof(*usual), sizeof(*usual) };
-	const struct named partitions = NAMED("partition", t->partitions);
+	const size_t usual_n = sizeof(usual) / sizeof(*usual);
+	const struct sim_topology *t = l->t;
 
-	for (size_t i = 0; i < t->spaces_n; i++)
-		for (size_t k = 0; k < t->spaces[i].partitions_n; k++)
-			if (require(t, t->spaces[i].name, partitions, t->spaces[i].partitions[k],
-				    err) < 0)
-				return -1;
-	for (size_t i = 0; i < t->patterns_n; i++) {
+	for (const struct sim_space *s = t->spaces; s < t->spaces + t->spaces_n; s++) {
+		topology_enter(m, "search_spaces", s->name, 0);
+		for (size_t k = 0; k < s->partitions_n; k++)
+			REQUIRE(l, s->name, "partition", s->partitions[k], t->partitions);
+	}
+	for (size_t i = 0; i < t->dial_rules_n; i++)
+		if (topology_enter(m, "dial_rules", t->dial_rules[i].name, 0))
+			check_dial_rules(&t->dial_rules[i], m);
+	for (size_t i = 0, seen[2] = { 0 }; i < t->patterns_n; i++) {
 		const struct sim_pattern *p = &t->patterns[i];
 		const char *what = *p->pattern ? p->pattern : "the empty pattern";
 		struct discard discard;
 		const bool known = p->discard && discard_parse(&discard, p->discard);
 
-		if (optional(t, what, partitions, p->partition, err) < 0 ||
-		    optional(t, what, discards, known ? NULL : p->discard, err) < 0 ||
-		    optional(t, what, NAMED("calling search space", t->spaces), p->css, err) < 0)
-			return -1;
+		topology_enter(m, p->route ? "route_patterns" : "translations", p->pattern,
+			       ++seen[p->route]);
+		REFERENCE(l, what, "partition", p->partition, t->partitions);
+		REFERENCE(l, what, "discard instruction", known ? NULL : p->discard, usual);
+		REFERENCE(l, what, "calling search space", p->css, t->spaces);
 	}
-	for (size_t i = 0; i < t->park_numbers_n; i++)
-		if (optional(t, t->park_numbers[i].pattern, partitions,
-			     t->park_numbers[i].partition, err) < 0)
-			return -1;
-	return 0;
+	for (size_t i = 0; i < t->park_numbers_n; i++) {
+		topology_enter(m, "park_numbers", t->park_numbers[i].pattern, i + 1);
+		REFERENCE(l, t->park_numbers[i].pattern, "partition", t->park_numbers[i].partition,
+			  t->partitions);
+	}
 }
 
-static int check_device(const struct sim_topology *t, const struct sim_device *d,
-			struct sim_error *err)
+static void check_device(struct loader *l, const struct sim_device *d, struct topology_mistakes *m)
 {
-	if (require(t, d->name, NAMED("pool", t->pools), d->pool, err) < 0 ||
-	    optional(t, d->name, NAMED("calling search space", t->spaces), d->css, err) < 0 ||
-	    optional(t, d->name, NAMED("set of dial rules", t->dial_rules), d->dial_rules, err) < 0)
-		return -1;
-	if (strlen(d->name) > 15)
-		return wrong(t, err, d->name, NULL,
-			     "%s: a device name can have at most 15 characters", d->name);
-	if (d->kind == SIM_PHONE && check_model(t, d, err) < 0)
-		return -1;
+	const bool sound = topology_enter_device(m, d);
+	char why[200];
+
+	if (sound && strlen(d->name) > 15)
+		topology_mistake(m, NULL, "%s: a device name can have at most 15 characters",
+				 d->name);
+	if (d->name != d->entry) /* count has copied the rest */
+		return;
+	if (sound && d->kind == SIM_PHONE &&
+	    !phone_model_allows(phone_model((uint32_t)d->model), d->sip, d->lines_n, why,
+				sizeof(why)))
+		topology_mistake(m, NULL, "%s: %s", d->name, why);
+	REQUIRE(l, d->name, "pool", d->pool, l->t->pools);
+	REFERENCE(l, d->name, "calling search space", d->css, l->t->spaces);
+	REFERENCE(l, d->name, "set of dial rules", d->dial_rules, l->t->dial_rules);
 	for (size_t i = 0; i < d->lines_n; i++)
-		if (check_line(t, d->name, &d->lines[i], err) < 0)
-			return -1;
-	return 0;
+		check_line(l, d->name, &d->lines[i]);
 }
 
-static int check_devices(const struct sim_topology *t, struct sim_error *err)
-{
-	int result = 0;
-
-	for (size_t i = 0; i < t->dial_rules_n && result == 0; i++)
-		result = check_dial_rules(t, &t->dial_rules[i], err);
-	for (size_t i = 0; i < t->devices_n && result == 0; i++)
-		result = check_device(t, &t->devices[i], err);
-	return result;
-}
-
-/* Names that differ only in case are neighbors. */
-static int by_name(const void *a, const void *b)
-{
-	const char *const *x = a, *const *y = b;
-	int order = strcasecmp(*x, *y);
-
-	return order ? order : strcmp(*x, *y);
-}
+struct named {
+	const char *name;
+	const struct sim_device *device;
+};
 
 static int ignoring_case(const void *a, const void *b)
 {
-	return strcasecmp(*(const char *const *)a, *(const char *const *)b);
+	return strcasecmp(((const struct named *)a)->name, ((const struct named *)b)->name);
+}
+
+/* Names that differ only in case are neighbors. Equal names keep the order of the file. */
+static int by_name(const void *a, const void *b)
+{
+	const struct named *x = a, *y = b;
+	int order = ignoring_case(a, b);
+
+	order = order ? order : strcmp(x->name, y->name);
+	return order || !x->device ? order : (x->device > y->device) - (x->device < y->device);
 }
 
 /* The device's own spelling, chosen as in db_name.h; or NULL. */
-static const char *spelling(const char **sorted, size_t n, const char *name)
+static const char *spelling(const struct named *sorted, size_t n, const char *name)
 {
-	const char **found = bsearch(&name, sorted, n, sizeof(*sorted), by_name);
+	const struct named key = { name, NULL };
+	const struct named *found = bsearch(&key, sorted, n, sizeof(*sorted), by_name);
 
 	if (found)
-		return *found;
-	found = bsearch(&name, sorted, n, sizeof(*sorted), ignoring_case);
-	while (found && found > sorted && !strcasecmp(found[-1], name))
+		return found->name;
+	found = bsearch(&key, sorted, n, sizeof(*sorted), ignoring_case);
+	while (found && found > sorted && !strcasecmp(found[-1].name, name))
 		found--;
-	return found ? *found : NULL;
+	return found ? found->name : NULL;
 }
 
-static int check_controlled(const struct sim_topology *t, const struct sim_user *u,
-			    const char **sorted, struct sim_error *err)
+static void check_controlled(const struct sim_topology *t, const struct sim_user *u,
+			     const struct named *sorted, struct topology_mistakes *m)
 {
 	struct sim_nearest near;
 
-	for (size_t k = 0; k < u->devices_n; k++) {
+	topology_enter(m, "users", u->name, 0);
+	for (size_t k = 0; k < u->devices_n && !m->stopped; k++) {
 		const char *name = spelling(sorted, t->devices_n, u->devices[k]);
 
-		if (!name)
-			return wrong(t, err, u->name, u->devices[k],
-				     "user %s: there is no device %s%s", u->name, u->devices[k],
-				     sim_nearest_device(&near, t, u->devices[k]));
-		u->devices[k] = name;
+		if (name) {
+			u->devices[k] = name;
+			continue;
+		}
+		topology_mistake(m, u->devices[k], "user %s: there is no device %s%s", u->name,
+				 u->devices[k], sim_nearest_device(&near, t, u->devices[k]));
+		topology_lacks_device(m);
 	}
-	return 0;
 }
 
 /* Release 68d249a accepted names that differ only in case, so they are not an error here. */
-static int check_device_names(const struct sim_topology *t, struct sim_error *err)
+static void check_device_names(const struct sim_topology *t, struct topology_mistakes *m)
 {
-	const char **sorted = calloc(t->devices_n + 1, sizeof(*sorted));
+	struct named *sorted = checked_calloc(t->devices_n + 1, sizeof(*sorted));
 	bool warned = false;
-	int result = 0;
 
-	if (!sorted)
-		abort();
 	for (size_t i = 0; i < t->devices_n; i++)
-		sorted[i] = t->devices[i].name;
+		sorted[i] = (struct named){ t->devices[i].name, &t->devices[i] };
 	qsort(sorted, t->devices_n, sizeof(*sorted), by_name);
-	for (size_t i = 1; i < t->devices_n && result == 0; i++) {
-		if (!strcmp(sorted[i], sorted[i - 1])) {
-			result = wrong(t, err, NULL, sorted[i], "device %s is defined twice",
-				       sorted[i]);
-		} else if (!warned && !strcasecmp(sorted[i], sorted[i - 1])) {
+	for (size_t i = 1; i < t->devices_n; i++) {
+		const char *name = sorted[i].name, *before = sorted[i - 1].name;
+
+		if (!strcmp(name, before)) {
+			if (topology_enter_device(m, sorted[i].device))
+				topology_mistake(m, NULL, "device %s is defined twice", name);
+		} else if (!warned && !strcasecmp(name, before)) {
 			fprintf(stderr,
 				"warning: %s: the device names %s and %s differ only in case, "
 				"which CUCM does not allow; rename one\n",
-				t->path, sorted[i - 1], sorted[i]);
+				t->path, before, name);
 			warned = true;
 		}
 	}
-	for (size_t i = 0; i < t->users_n && result == 0; i++)
-		result = check_controlled(t, &t->users[i], sorted, err);
+	for (size_t i = 0; i < t->users_n; i++)
+		check_controlled(t, &t->users[i], sorted, m);
 	free(sorted);
-	return result;
 }
 
 struct appearance {
@@ -435,26 +354,27 @@ static const char *nearest_parameter(struct sim_nearest *near, const char *name)
 	return sim_nearest_listed_by(near, "rehome reference parameters");
 }
 
-static int check_users(const struct sim_topology *t, struct sim_error *err)
+static void check_users(const struct sim_topology *t, struct topology_mistakes *m)
 {
+	const char *known = ""; /* users tend to be in the same groups */
 	struct sim_nearest near;
 	struct db *fresh = NULL;
-	int rc = 0;
 
-	for (size_t i = 0; i < t->users_n; i++) {
-		const struct sim_user *u = &t->users[i];
-
-		for (size_t k = 0; k < u->groups_n && !rc; k++)
-			if (!user_group(&fresh, u->groups[k], &near))
-				rc = wrong(t, err, u->name, u->groups[k],
-					   "user %s: there is no user group '%s'%s", u->name,
-					   u->groups[k], sim_nearest_says(&near));
+	for (const struct sim_user *u = t->users; u < t->users + t->users_n; u++) {
+		topology_enter(m, "users", u->name, 0);
+		for (size_t k = 0; k < u->groups_n && !m->stopped; k++)
+			if ((*known && !strcmp(known, u->groups[k])) ||
+			    user_group(&fresh, u->groups[k], &near))
+				known = u->groups[k];
+			else
+				topology_mistake(m, u->groups[k],
+						 "user %s: there is no user group '%s'%s", u->name,
+						 u->groups[k], sim_nearest_says(&near));
 	}
 	db_close(&fresh);
-	return rc;
 }
 
-static int check_parameters(const struct sim_topology *t, struct sim_error *err)
+static void check_parameters(const struct sim_topology *t, struct topology_mistakes *m)
 {
 	struct sim_nearest near;
 	struct param_set set;
@@ -465,20 +385,26 @@ static int check_parameters(const struct sim_topology *t, struct sim_error *err)
 		enum param_id id = param_by_name(NULL, p->name);
 		char why[300];
 
+		if (!topology_enter(m, "parameters", p->name, 0))
+			continue;
 		if (id == PARAM_IDS)
-			return wrong(t, err, "parameters", p->name, "there is no parameter '%s'%s",
-				     p->name, nearest_parameter(&near, p->name));
-		if (param_set_parse(&set, id, p->value, why, sizeof(why)) < 0)
-			return wrong(t, err, "parameters", p->name, "%s", why);
+			topology_mistake(m, NULL, "there is no parameter '%s'%s", p->name,
+					 nearest_parameter(&near, p->name));
+		else if (param_set_parse(&set, id, p->value, why, sizeof(why)) < 0)
+			topology_mistake(m, NULL, "%s", why);
 	}
-	return 0;
 }
 
-int sim_topology_check(const struct sim_topology *topology, struct sim_error *err)
+void topology_check(struct loader *l)
 {
-	if (check_nodes(topology, err) < 0 || check_groups(topology, err) < 0 ||
-	    check_dial_plan(topology, err) < 0 || check_devices(topology, err) < 0 ||
-	    check_device_names(topology, err) < 0 || check_users(topology, err) < 0)
-		return -1;
-	return check_parameters(topology, err);
+	struct topology_mistakes *m = &l->mistakes;
+
+	check_nodes(l->t, m);
+	check_groups(l, m);
+	check_dial_plan(l, m);
+	for (size_t i = 0; i < l->t->devices_n; i++)
+		check_device(l, &l->t->devices[i], m);
+	check_device_names(l->t, m);
+	check_users(l->t, m);
+	check_parameters(l->t, m);
 }

@@ -25,34 +25,8 @@ static int broken(const struct sim_topology *t, const struct db_error *e, struct
 	return sim_fail(err, SIM_USAGE, "topology %s: %s", t->name, e->text);
 }
 
-/* The line of partition i, which earlier ones of the same name do not have. */
-static int partition_line(const struct sim_topology *t, size_t i)
-{
-	const char *at = t->source ? strstr(t->source, "partitions") : NULL;
-	const size_t n = strlen(t->partitions[i]);
-	size_t namesakes = 0;
-	int line = 1;
-
-	for (size_t k = 0; k < i; k++)
-		namesakes += !strcmp(t->partitions[k], t->partitions[i]);
-	while (at && n && (at = strstr(at + 1, t->partitions[i])))
-		if (strchr("\"'", at[-1]) && at[n] == at[-1] && namesakes-- == 0)
-			break;
-	if (!at)
-		return t->source ? sim_data_line(t->source, NULL, "partitions") : 0;
-	for (const char *c = t->source; c < at; c++)
-		line += *c == '\n';
-	return line;
-}
-
-/* Sets *line, and returns -1. */
-static int failed_at(int *line, int at)
-{
-	*line = at;
-	return -1;
-}
-
-static int fill_nodes(const struct sim_topology *t, struct db *db, struct db_error *e, int *line)
+static void fill_nodes(const struct sim_topology *t, struct db *db, struct db_error *e,
+		       struct topology_mistakes *m)
 {
 	for (size_t i = 0; i < t->nodes_n; i++) {
 		enum db_service services[4];
@@ -68,24 +42,25 @@ static int fill_nodes(const struct sim_topology *t, struct db *db, struct db_err
 			services[spec.n_services++] = DB_SERVICE_WEBDIALER;
 		if (t->nodes[i].management)
 			services[spec.n_services++] = DB_SERVICE_MANAGEMENT;
-		if (db_add_node(db, &spec, e) < 0)
-			return -1;
+		if (topology_enter(m, "nodes", spec.name, i + 1) && db_add_node(db, &spec, e) < 0)
+			topology_refused(m, NULL, e);
 	}
 	for (size_t i = 0; i < t->groups_n; i++) {
 		struct db_group_spec spec = { .name = t->groups[i].name,
 					      .nodes = t->groups[i].nodes,
 					      .n_nodes = t->groups[i].nodes_n };
 
-		if (db_add_group(db, &spec, e) < 0)
-			return -1;
+		if (topology_enter(m, "groups", spec.name, 0) && db_add_group(db, &spec, e) < 0)
+			topology_refused(m, NULL, e);
 	}
 	for (size_t i = 0; i < t->pools_n; i++)
-		if (db_add_device_pool(db, t->pools[i].name, t->pools[i].group, e) < 0)
-			return -1;
+		if (topology_enter(m, "pools", t->pools[i].name, 0) &&
+		    db_add_device_pool(db, t->pools[i].name, t->pools[i].group, e) < 0)
+			topology_refused(m, NULL, e);
 	for (size_t i = 0; i < t->partitions_n; i++)
-		if (db_add_partition(db, t->partitions[i], e) < 0)
-			return failed_at(line, partition_line(t, i));
-	return 0;
+		if (topology_enter(m, "partitions", t->partitions[i], i + 1) &&
+		    db_add_partition(db, t->partitions[i], e) < 0)
+			topology_refused(m, NULL, e);
 }
 
 /* "8,..... 0": a pattern, and how long to wait after it. */
@@ -105,20 +80,20 @@ static int fill_rules(const struct sim_dial_rules *from, struct db *db, struct d
 	return db_add_dial_rules(db, from->name, rules, n, e);
 }
 
-static int fill_dial_plan(const struct sim_topology *t, struct db *db, struct db_error *e,
-			  int *line)
+static void fill_dial_plan(const struct sim_topology *t, struct db *db, struct db_error *e,
+			   struct topology_mistakes *m)
 {
 	for (size_t i = 0; i < t->spaces_n; i++)
-		if (db_add_search_space(db, t->spaces[i].name, t->spaces[i].partitions,
+		if (topology_enter(m, "search_spaces", t->spaces[i].name, 0) &&
+		    db_add_search_space(db, t->spaces[i].name, t->spaces[i].partitions,
 					t->spaces[i].partitions_n, e) < 0)
-			return failed_at(
-				line, sim_data_line(t->source, "search_spaces", t->spaces[i].name));
+			topology_refused(m, NULL, e);
 	for (size_t i = 0; i < t->dial_rules_n; i++)
-		if (fill_rules(&t->dial_rules[i], db, e) < 0)
-			return -1;
-	if (topology_fill_trunks(t, db, e, line) < 0)
-		return -1;
-	for (size_t i = 0, translations = 0; i < t->patterns_n; i++) {
+		if (topology_enter(m, "dial_rules", t->dial_rules[i].name, 0) &&
+		    fill_rules(&t->dial_rules[i], db, e) < 0)
+			topology_refused(m, NULL, e);
+	topology_fill_trunks(t, db, e, m);
+	for (size_t i = 0, seen[2] = { 0 }; i < t->patterns_n; i++) {
 		const struct sim_pattern *p = &t->patterns[i];
 		const struct db_pattern_spec spec = {
 			.pattern = p->pattern,
@@ -134,26 +109,23 @@ static int fill_dial_plan(const struct sim_topology *t, struct db *db, struct db
 			.route = p->trunk ? p->trunk : p->route_list,
 		};
 
-		translations += !p->route;
-		if (db_add_pattern(db, &spec, e) < 0)
-			return failed_at(
-				line, p->route ? topology_entry_line(t->source, "route_patterns",
-								     t->patterns + translations,
-								     i - translations, sizeof(*p))
-					       : topology_entry_line(t->source, "translations",
-								     t->patterns, i, sizeof(*p)));
+		if (topology_enter(m, p->route ? "route_patterns" : "translations", p->pattern,
+				   ++seen[p->route]) &&
+		    db_add_pattern(db, &spec, e) < 0)
+			topology_refused(m, NULL, e);
 	}
 	for (size_t i = 0; i < t->pickup_groups_n; i++)
-		if (db_add_pickup_group(db, t->pickup_groups[i].name, t->pickup_groups[i].number,
+		if (topology_enter(m, "pickup_groups", t->pickup_groups[i].name, i + 1) &&
+		    db_add_pickup_group(db, t->pickup_groups[i].name, t->pickup_groups[i].number,
 					e) < 0)
-			return failed_at(line, ENTRY_LINE(t, pickup_groups, i));
+			topology_refused(m, NULL, e);
 	for (size_t i = 0; i < t->park_numbers_n; i++) {
 		const struct sim_park_number *p = &t->park_numbers[i];
 
-		if (db_add_park_number(db, p->pattern, p->partition, p->node, e) < 0)
-			return failed_at(line, ENTRY_LINE(t, park_numbers, i));
+		if (topology_enter(m, "park_numbers", p->pattern, i + 1) &&
+		    db_add_park_number(db, p->pattern, p->partition, p->node, e) < 0)
+			topology_refused(m, NULL, e);
 	}
-	return 0;
 }
 
 /* Phones are called by their number on the box; the database counts models its own way. */
@@ -219,8 +191,8 @@ static int add_device(void *arg, struct db_error *e)
 	return db_add_device(add->db, add->spec, e);
 }
 
-static int fill_devices(const struct sim_topology *t, struct db *db, struct sim_progress *bulk,
-			struct db_error *e)
+static void fill_devices(const struct sim_topology *t, struct db *db, struct sim_progress *bulk,
+			 struct db_error *e, struct topology_mistakes *m)
 {
 	for (size_t i = 0; i < t->devices_n; i++) {
 		const struct sim_device *d = &t->devices[i];
@@ -239,22 +211,23 @@ static int fill_devices(const struct sim_topology *t, struct db *db, struct sim_
 		struct addition add = { db, &spec };
 
 		sim_progress_show(bulk, "Storing devices: %zu of %zu", i, t->devices_n);
-		/* sim_topology_check has warned of a name that differs from another only in case. */
+		if (!topology_enter_device(m, d))
+			continue;
+		/* topology_check has warned of a name that differs from another only in case. */
 		if (add_device(&add, e) < 0 &&
 		    (bulk || strcmp(e->key, "RH_DEVICE_CASE") != 0 ||
 		     db_with_released_names(db, add_device, &add, e) < 0))
-			return -1;
-		for (size_t k = 0; k < d->lines_n; k++)
+			topology_refused(m, NULL, e);
+		for (size_t k = 0; k < d->lines_n && !m->faulty; k++)
 			if (fill_line(db, d, k, e) < 0)
-				return -1;
-		if (d->enbloc && db_set_enbloc(db, d->name, true, e) < 0)
-			return -1;
+				topology_refused(m, d->lines[k].dn, e);
+		if (d->enbloc && !m->faulty && db_set_enbloc(db, d->name, true, e) < 0)
+			topology_refused(m, "enbloc", e);
 	}
-	return 0;
 }
 
-static int fill_users(const struct sim_topology *t, struct db *db, struct sim_progress *bulk,
-		      struct db_error *e)
+static void fill_users(const struct sim_topology *t, struct db *db, struct sim_progress *bulk,
+		       struct db_error *e, struct topology_mistakes *m)
 {
 	for (size_t i = 0; i < t->users_n; i++) {
 		const struct sim_user *u = &t->users[i];
@@ -265,25 +238,26 @@ static int fill_users(const struct sim_topology *t, struct db *db, struct sim_pr
 					     .cost = DB_COST_MINIMAL };
 
 		sim_progress_show(bulk, "Storing users: %zu of %zu", i, t->users_n);
-		if (db_add_user(db, &spec, e) < 0)
-			return -1;
-		for (size_t k = 0; k < u->groups_n; k++)
+		if (topology_enter(m, "users", u->name, 0) && db_add_user(db, &spec, e) < 0)
+			topology_refused(m, NULL, e);
+		for (size_t k = 0; k < u->groups_n && !m->faulty; k++)
 			if (db_join_group(db, u->name, u->groups[k], e) < 0)
-				return -1;
-		for (size_t k = 0; k < u->devices_n; k++)
+				topology_refused(m, u->groups[k], e);
+		for (size_t k = 0; k < u->devices_n && !m->faulty; k++)
 			if (db_associate(db, u->name, u->devices[k], e) < 0)
-				return -1;
+				topology_refused(m, u->devices[k], e);
 	}
-	return 0;
 }
 
-static int fill_sites(const struct sim_topology *t, struct db *db, struct db_error *e)
+static void fill_sites(const struct sim_topology *t, struct db *db, struct db_error *e,
+		       struct topology_mistakes *m)
 {
-	int rc = 0;
-
-	for (size_t i = 0; i < t->sites_n && !rc; i++) {
+	for (size_t i = 0; i < t->sites_n; i++) {
 		const struct sim_site *site = &t->sites[i];
+		int rc;
 
+		if (!topology_enter(m, "sites", site->name, 0))
+			continue;
 		rc = db_declare_site(db, site->name, e);
 		for (size_t k = 0; k < site->nodes_n && !rc; k++)
 			rc = db_place_node(db, site->nodes[k], site->name, e);
@@ -305,8 +279,9 @@ static int fill_sites(const struct sim_topology *t, struct db *db, struct db_err
 					&(struct db_application){ .name = site->apps[k],
 								  .location = site->name },
 					e);
+		if (rc)
+			topology_refused(m, NULL, e);
 	}
-	return rc;
 }
 
 static int fill_app(const struct sim_topology *t, const struct sim_application *a, struct db *db,
@@ -319,7 +294,8 @@ static int fill_app(const struct sim_topology *t, const struct sim_application *
 		.name = a->name,
 		.kind = a->kind,
 		.user = a->user,
-		.wrong_password = a->password && user && strcmp(a->password, user->password) != 0,
+		.wrong_password = a->password && user && user->password &&
+				  strcmp(a->password, user->password) != 0,
 		.config = a->config,
 		.clock = a->clock,
 		.key = a->key,
@@ -345,13 +321,13 @@ static int fill_app(const struct sim_topology *t, const struct sim_application *
 	return rc;
 }
 
-static int fill_apps(const struct sim_topology *t, struct db *db, struct db_error *e)
+static void fill_apps(const struct sim_topology *t, struct db *db, struct db_error *e,
+		      struct topology_mistakes *m)
 {
-	int rc = 0;
-
-	for (size_t i = 0; i < t->apps_n && !rc; i++)
-		rc = fill_app(t, &t->apps[i], db, e);
-	return rc;
+	for (size_t i = 0; i < t->apps_n; i++)
+		if (topology_enter(m, "apps", t->apps[i].name, 0) &&
+		    fill_app(t, &t->apps[i], db, e))
+			topology_refused(m, NULL, e);
 }
 
 static const enum db_service services[] = {
@@ -381,49 +357,75 @@ static int fill_flag(struct db *db, enum param_id id, bool on, struct db_error *
 		  : 0;
 }
 
-static int fill_parameters(const struct sim_topology *t, struct db *db, struct db_error *e)
+static void fill_parameters(const struct sim_topology *t, struct db *db, struct db_error *e,
+			    struct topology_mistakes *m)
 {
-	for (size_t i = 0; i < t->parameters_n; i++) {
-		const struct sim_parameter *p = &t->parameters[i];
-		const struct param_def *def = param_def(param_by_name(NULL, p->name));
+	for (const struct sim_parameter *p = t->parameters;
+	     p && p < t->parameters + t->parameters_n; p++) {
+		const struct param_def *def;
 
+		if (!topology_enter(m, "parameters", p->name, 0))
+			continue;
+		def = param_def(param_by_name(NULL, p->name));
 		if (db_set_parameter(db, services[def->service], def->name, p->value, NULL, e) < 0)
-			return -1;
+			topology_refused(m, NULL, e);
 	}
-	if (fill_flag(db, PARAM_REALISTIC_MODE, t->realistic, e) < 0)
-		return -1;
-	return fill_flag(db, PARAM_AUTO_RESTART, t->auto_restart, e);
+	if (topology_enter(m, NULL, NULL, 0) &&
+	    (fill_flag(db, PARAM_REALISTIC_MODE, t->realistic, e) < 0 ||
+	     fill_flag(db, PARAM_AUTO_RESTART, t->auto_restart, e) < 0))
+		topology_refused(m, NULL, e);
 }
 
-/* bulk is set during a bulk load, which cannot continue after a failed write. */
-static int fill(const struct sim_topology *topology, struct db *db, struct sim_progress *bulk,
-		struct sim_error *err)
+/* Each write has its own savepoint, so the transaction continues after a refusal. */
+static void fill_entries(const struct sim_topology *t, struct db *db, struct sim_progress *bulk,
+			 struct db_error *e, struct topology_mistakes *m)
+{
+	fill_nodes(t, db, e, m);
+	fill_dial_plan(t, db, e, m);
+	fill_devices(t, db, bulk, e, m);
+	fill_users(t, db, bulk, e, m);
+	topology_fill_digest_users(t, db, e, m);
+	topology_fill_records(t, TOPOLOGY_AFTER_DEVICES, db, e, m);
+	fill_sites(t, db, e, m);
+	fill_apps(t, db, e, m);
+	fill_parameters(t, db, e, m);
+}
+
+void topology_try_fill(const struct sim_topology *t, struct topology_mistakes *m)
 {
 	struct db_error e = { 0 };
-	int line = 0;
+	struct db *db;
+
+	if (db_memory(&db, &e) < 0)
+		return;
+	if (db_begin(db, &e) == 0)
+		fill_entries(t, db, NULL, &e, m);
+	db_rollback(db);
+	db_close(&db);
+}
+
+/* bulk is set during a bulk load. Without undo, a failed write stays half done. */
+static int fill(const struct sim_topology *t, struct db *db, struct sim_progress *bulk, bool undo,
+		struct sim_error *err)
+{
+	struct topology_mistakes m = { .path = t->path, .source = t->source, .first_only = !undo };
+	struct db_error e = { 0 };
 
 	if (db_begin(db, &e) < 0)
-		return broken(topology, &e, err);
-	if (fill_nodes(topology, db, &e, &line) < 0 ||
-	    fill_dial_plan(topology, db, &e, &line) < 0 ||
-	    fill_devices(topology, db, bulk, &e) < 0 || fill_users(topology, db, bulk, &e) < 0 ||
-	    topology_fill_digest_users(topology, db, &e) < 0 ||
-	    topology_fill_records(topology, TOPOLOGY_AFTER_DEVICES, db, &e, &line) < 0 ||
-	    fill_sites(topology, db, &e) < 0 || fill_apps(topology, db, &e) < 0 ||
-	    fill_parameters(topology, db, &e) < 0) {
+		return broken(t, &e, err);
+	fill_entries(t, db, bulk, &e, &m);
+	if (topology_mistakes_end(&m, err) < 0) {
 		db_rollback(db);
-		if (line)
-			return sim_fail(err, SIM_USAGE, "%s:%d: %s", topology->path, line, e.text);
-		return broken(topology, &e, err);
+		return sim_storage_failed(&e) ? broken(t, &e, err) : -1;
 	}
 	if (db_commit(db, &e) < 0 || db_forget_changes(db, &e) < 0)
-		return broken(topology, &e, err);
+		return broken(t, &e, err);
 	return 0;
 }
 
 int sim_topology_fill(const struct sim_topology *topology, struct db *db, struct sim_error *err)
 {
-	return fill(topology, db, NULL, err);
+	return fill(topology, db, NULL, true, err);
 }
 
 /* Faster, but a failed write stays half done, which could change its error message. */
@@ -435,7 +437,7 @@ static bool fill_without_journal(const struct sim_topology *t, uint64_t seed, st
 		return false;
 	db_seed(*db, seed);
 	db_journal(*db, false);
-	if (sim_topology_fill(t, *db, &ignored) < 0) {
+	if (fill(t, *db, NULL, false, &ignored) < 0) {
 		db_close(db);
 		return false;
 	}
@@ -471,8 +473,8 @@ bool sim_topology_bulk_load(const struct sim_topology *topology, const char *pat
 
 	if (db_create(&db, path, &e) < 0)
 		return false;
-	loaded = db_load_begin(db, false, &e) == 0 && fill(topology, db, progress, &err) == 0 &&
-		 db_load_end(db, &e) == 0;
+	loaded = db_load_begin(db, false, &e) == 0 &&
+		 fill(topology, db, progress, false, &err) == 0 && db_load_end(db, &e) == 0;
 	db_close(&db);
 	if (!loaded)
 		remove(path);

@@ -24,8 +24,8 @@ static int read_auto_answer(struct loader *l, const char *what)
 	if (!strcmp(how, "headset"))
 		return 1;
 	if (strcmp(how, "speaker"))
-		data_stop(&l->d, "auto_answer",
-			  "%s: auto_answer must be \"speaker\" or \"headset\"", what);
+		data_mistake(&l->d, "auto_answer",
+			     "%s: auto_answer must be \"speaker\" or \"headset\"", what);
 	return 2;
 }
 
@@ -69,9 +69,9 @@ static void refuse_beside_lines(struct loader *l, const char *what)
 
 		lua_pop(l->d.L, 1);
 		if (there && !topology_field("device", f->name))
-			data_stop(&l->d, f->name,
-				  "%s: %s is a line field; move it into an entry of lines", what,
-				  f->name);
+			data_mistake(&l->d, f->name,
+				     "%s: %s is a line field; move it into an entry of lines", what,
+				     f->name);
 	}
 }
 
@@ -110,8 +110,11 @@ static void read_lines(struct loader *l, const char *what, struct sim_device *d)
 
 static struct sim_device *add_device(struct loader *l)
 {
-	if (l->t->devices_n == SIM_TOPOLOGY_DEVICES)
-		data_stop(&l->d, "count", "more than %d devices", SIM_TOPOLOGY_DEVICES);
+	if (l->t->devices_n == SIM_TOPOLOGY_DEVICES) {
+		data_mistake(&l->d, "count", "more than %d devices", SIM_TOPOLOGY_DEVICES);
+		l->mistakes.stopped = true;
+		data_stop(&l->d, NULL, "too many devices");
+	}
 	if (l->t->devices_n == l->devices_size) {
 		l->devices_size = l->devices_size ? l->devices_size * 2 : 32;
 		l->t->devices = realloc(l->t->devices, l->devices_size * sizeof(*l->t->devices));
@@ -160,8 +163,8 @@ bool topology_udp(struct loader *l, const char *what)
 	if (!transport || !strcmp(transport, "tcp"))
 		return false;
 	if (strcmp(transport, "udp"))
-		data_stop(&l->d, "transport", "%s: transport must be \"tcp\" or \"udp\"", what);
-	return true;
+		data_mistake(&l->d, "transport", "%s: transport must be \"tcp\" or \"udp\"", what);
+	return !strcmp(transport, "udp");
 }
 
 static void read_model(struct loader *l, struct sim_device *d)
@@ -185,10 +188,11 @@ static void read_model(struct loader *l, struct sim_device *d)
 	data_check_number(&l->d, "model");
 	if (d->kind == SIM_PHONE) {
 		model = phone_model_named(text);
-		if (!model)
-			data_stop(&l->d, NULL, "%s: there is no phone of model %.100s%s", d->name,
-				  text, sim_nearest_model(&near, text));
-		d->model = model->box ? model->box : model->number;
+		if (model)
+			d->model = model->box ? model->box : model->number;
+		else
+			data_mistake(&l->d, "model", "%s: there is no phone of model %.100s%s",
+				     d->name, text, sim_nearest_model(&near, text));
 	} else if (type != LUA_TNIL) {
 		d->model = -1; /* only for the warning about it */
 	}
@@ -205,14 +209,15 @@ static void read_voice_mail(struct loader *l, struct sim_device *d)
 	d->model = PHONE_MODEL_VOICE_MAIL;
 }
 
-static void read_device(struct loader *l, enum sim_kind kind, const char *key)
+static void read_device(struct loader *l, size_t i, void *kind)
 {
-	struct sim_device d = { .kind = kind };
+	struct sim_device d = { .kind = *(enum sim_kind *)kind, .position = i + 1 };
+	const char *key = l->d.section;
 	const char *name;
 	size_t first = l->t->devices_n;
 	int count;
 
-	if (!lua_istable(l->d.L, -1))
+	if (lua_rawgeti(l->d.L, -1, (lua_Integer)i + 1) != LUA_TTABLE)
 		data_stop(&l->d, key,
 			  "%s: each entry must be a table such as { \"NAME\", dn = \"1001\" }",
 			  key);
@@ -225,7 +230,7 @@ static void read_device(struct loader *l, enum sim_kind kind, const char *key)
 	d.name = name ? name : topology_string(l, key, "name");
 	if (!d.name || !*d.name)
 		data_stop(&l->d, key, "%s: a device needs a name", key);
-	l->d.anchor = d.name;
+	l->d.anchor = d.entry = d.name;
 	if (lua_getfield(l->d.L, -1, "name") == LUA_TSTRING &&
 	    strcasecmp(d.name, lua_tostring(l->d.L, -1)) != 0)
 		data_stop(&l->d, "name", "%s has a second name, %s; remove one of them", d.name,
@@ -252,25 +257,28 @@ static void read_device(struct loader *l, enum sim_kind kind, const char *key)
 	if (!d.pool && l->t->pools_n == 1)
 		d.pool = l->t->pools[0].name;
 	if (!d.pool)
-		data_stop(&l->d, NULL,
+		data_stop(&l->d, l->t->pools_n ? NULL : "pools",
 			  "%s: a device needs a pool (USR-03); set pool to a name from pools",
 			  d.name);
 	count = topology_number(l, d.name, "device", "count");
 	read_lines(l, d.name, &d);
 	*add_device(l) = d;
 	repeat(l, first, count);
-	l->d.anchor = NULL;
 }
 
 void topology_read_devices(struct loader *l, enum sim_kind kind, const char *key)
 {
-	lua_getfield(l->d.L, -1, key);
-	if (!lua_isnil(l->d.L, -1) && !lua_istable(l->d.L, -1))
-		data_stop(&l->d, key, "%s must be a list", key);
-	for (size_t i = 1, n = data_list_length(&l->d, key); i <= n; i++) {
-		lua_rawgeti(l->d.L, -1, (lua_Integer)i);
-		read_device(l, kind, key);
-		lua_pop(l->d.L, 1);
-	}
+	topology_push_list(l, key);
+	topology_each_entry(l, key, NULL, data_list_length(&l->d, key), read_device, &kind);
 	lua_pop(l->d.L, 1);
+}
+
+bool topology_enter_device(struct topology_mistakes *m, const struct sim_device *d)
+{
+	static const char *const keys[] = {
+		[SIM_PHONE] = "phones", [SIM_PORT] = "ports", [SIM_ROUTE_POINT] = "route_points"
+	};
+
+	return topology_enter(m, sim_device_is_voice_mail(d) ? "voice_mail_ports" : keys[d->kind],
+			      d->entry ? d->entry : d->name, d->position);
 }

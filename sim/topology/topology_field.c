@@ -32,7 +32,7 @@ const struct topology_field topology_fields[] = {
 const struct topology_field *topology_field(const char *table, const char *name)
 {
 	for (const struct topology_field *f = topology_fields; f->name; f++)
-		if (!strcmp(f->name, name) && !strcmp(f->table, table))
+		if (*f->name == *name && !strcmp(f->name, name) && !strcmp(f->table, table))
 			return f;
 	return NULL;
 }
@@ -44,7 +44,9 @@ void topology_each_field(topology_visit *visit, void *arg)
 	topology_each_record_field(visit, arg);
 }
 
+/* The fields of a table. The loader keeps a list of these. */
 struct allowed {
+	struct allowed *next;
 	const char *table;
 	const char *names[sizeof(topology_fields) / sizeof(topology_fields[0])];
 	size_t n;
@@ -63,14 +65,21 @@ static void allow(void *arg, const struct topology_field *f)
 
 void topology_only(struct loader *l, const char *what, const char *table, int positions)
 {
-	struct allowed a = { .table = table };
+	struct allowed *a = l->allowed;
 
-	for (const struct topology_field *f = topology_fields; f->name; f++)
-		allow(&a, f);
-	if (!a.n)
-		topology_each_record_field(allow, &a);
+	while (a && strcmp(a->table, table) != 0)
+		a = a->next;
+	if (!a) {
+		a = sim_topology_alloc(l->t, sizeof(*a));
+		*a = (struct allowed){ .next = l->allowed, .table = table };
+		l->allowed = a;
+		for (const struct topology_field *f = topology_fields; f->name; f++)
+			allow(a, f);
+		if (!a->n)
+			topology_each_record_field(allow, a);
+	}
 	l->checking_fields = true;
-	data_only(&l->d, what, a.names, positions);
+	data_only(&l->d, what, a->names, positions);
 	l->checking_fields = false;
 }
 
@@ -92,12 +101,14 @@ int topology_integer(struct loader *l, const char *what, const char *name, int n
 	if (type == LUA_TNIL)
 		return none;
 	if (type != LUA_TNUMBER)
-		data_stop(&l->d, name, "%s: %s must be an integer, not a %s", what, name,
-			  lua_typename(l->d.L, type));
-	if (!whole || n < min || n > max)
-		data_stop(&l->d, name, "%s: %s must be an integer from %d to %d", what, name, min,
-			  max);
-	return (int)n;
+		data_mistake(&l->d, name, "%s: %s must be an integer, not a %s", what, name,
+			     lua_typename(l->d.L, type));
+	else if (!whole || n < min || n > max)
+		data_mistake(&l->d, name, "%s: %s must be an integer from %d to %d", what, name,
+			     min, max);
+	else
+		return (int)n;
+	return none;
 }
 
 static bool has_default(const char *name)
@@ -111,17 +122,20 @@ static bool has_default(const char *name)
 
 const char *topology_string(struct loader *l, const char *what, const char *name)
 {
-	int type;
+	const int type = lua_getfield(l->d.L, -1, name);
+	const bool text = type == LUA_TSTRING || lua_isinteger(l->d.L, -1);
 
-	data_check_text(&l->d, name);
-	if (data_is_unquoted(&l->d, name) && has_default(name))
-		data_check_default(&l->d, name);
-	type = lua_getfield(l->d.L, -1, name);
-	if (type != LUA_TNIL && type != LUA_TSTRING && !lua_isinteger(l->d.L, -1))
-		data_stop(&l->d, name, "%s: %s must be a string, not a %s", what, name,
-			  lua_typename(l->d.L, type));
 	lua_pop(l->d.L, 1);
-	return data_text(&l->d, what, name);
+	if (text)
+		return data_text(&l->d, what, name);
+	if (type != LUA_TNIL) {
+		data_check_text(&l->d, name);
+		data_mistake(&l->d, name, "%s: %s must be a string, not a %s", what, name,
+			     lua_typename(l->d.L, type));
+	} else if (data_is_unquoted(&l->d, name) && has_default(name)) {
+		data_check_default(&l->d, name);
+	}
+	return NULL;
 }
 
 bool topology_flag(struct loader *l, const char *what, const char *table, const char *name)

@@ -1,112 +1,157 @@
 #include "sim/topology/topology_list.h"
 
 #include <lauxlib.h>
+#include <stdlib.h>
 #include <string.h>
 
-#include "common/base/e164.h"
 #include "sim/topology/nearest.h"
 
-#define BLANKS " \t\r\n"
+/* The sorted names of an array. */
+struct name_index {
+	struct name_index *next;
+	const void *items;
+	const char *names[];
+};
 
 static const char *name_at(const void *items, size_t i, size_t size)
 {
 	return *(const char *const *)((const char *)items + i * size);
 }
 
-const char *topology_reference(struct loader *l, const char *owner, const char *what,
-			       const char *name, const void *items, size_t n, size_t size)
+static int by_name(const void *a, const void *b)
+{
+	return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+bool topology_has(struct loader *l, const char *name, const void *items, size_t n, size_t size)
+{
+	struct name_index *index = l->indexes;
+
+	if (!name || !items)
+		return false;
+	while (index && index->items != items)
+		index = index->next;
+	if (!index) {
+		index = sim_topology_alloc(l->t, sizeof(*index) + n * sizeof(*index->names));
+		index->next = l->indexes;
+		index->items = items;
+		for (size_t i = 0; i < n; i++)
+			index->names[i] = name_at(items, i, size);
+		qsort(index->names, n, sizeof(*index->names), by_name);
+		l->indexes = index;
+	}
+	return bsearch(&name, index->names, n, sizeof(*index->names), by_name);
+}
+
+void topology_require(struct loader *l, const char *owner, const char *what, const char *name,
+		      const void *items, size_t n, size_t size)
 {
 	struct sim_nearest near;
 
+	if (l->mistakes.stopped || topology_has(l, name, items, n, size))
+		return;
+	sim_nearest_begin(&near, name);
+	for (size_t i = 0; i < n; i++)
+		sim_nearest_try(&near, name_at(items, i, size));
+	data_mistake(&l->d, name, "%s: there is no %s %s%s", owner, what, name,
+		     n ? sim_nearest_says(&near) : "; the topology defines none");
+}
+
+const char *topology_reference(struct loader *l, const char *owner, const char *what,
+			       const char *name, const void *items, size_t n, size_t size)
+{
 	if (!name || !*name)
 		return NULL;
-	sim_nearest_begin(&near, name);
-	for (size_t i = 0; i < n; i++) {
-		const char *known = name_at(items, i, size);
+	topology_require(l, owner, what, name, items, n, size);
+	return name;
+}
 
-		if (!strcmp(known, name))
-			return name;
-		sim_nearest_try(&near, known);
+struct call {
+	struct loader *l;
+	void (*read)(struct loader *l, size_t i, void *arg);
+	size_t i;
+	void *arg;
+};
+
+static int call_read(lua_State *L)
+{
+	const struct call *c = lua_touserdata(L, 1);
+
+	c->read(c->l, c->i, c->arg);
+	return 0;
+}
+
+void topology_each_entry(struct loader *l, const char *section, const char **names, size_t n,
+			 void (*read)(struct loader *l, size_t i, void *arg), void *arg)
+{
+	lua_State *L = l->d.L;
+	const int top = lua_gettop(L);
+
+	l->d.section = section;
+	for (size_t i = 0; i < n; i++) {
+		l->d.anchor = names ? names[i] : NULL;
+		if (!topology_enter(&l->mistakes, section, l->d.anchor, names ? 0 : i + 1))
+			break;
+		lua_pushcfunction(L, call_read);
+		lua_pushlightuserdata(L, &(struct call){ l, read, i, arg });
+		lua_pushvalue(L, top);
+		/* data_stop() raises nil. */
+		if (lua_pcall(L, 2, 0, 0) != LUA_OK && (!l->d.collect || !lua_isnil(L, -1)))
+			lua_error(L);
+		lua_settop(L, top);
 	}
-	data_stop(&l->d, name, "%s: there is no %s %s%s", owner, what, name,
-		  n ? sim_nearest_says(&near) : "; the topology defines none");
+	l->d.anchor = l->d.section = NULL;
+	if (!topology_enter(&l->mistakes, NULL, NULL, 0))
+		data_stop(&l->d, NULL, "too many mistakes");
+}
+
+size_t topology_push_list(struct loader *l, const char *key)
+{
+	topology_enter(&l->mistakes, key, NULL, 0);
+	if (lua_getfield(l->d.L, -1, key) != LUA_TNIL && !lua_istable(l->d.L, -1))
+		data_mistake(&l->d, key, "%s must be a list", key);
+	return lua_istable(l->d.L, -1) ? lua_rawlen(l->d.L, -1) : 0;
+}
+
+struct list {
+	const char *table;
+	char *elements;
+	size_t size;
+	topology_read_entry *read;
+	const void *arg;
+};
+
+static void read_element(struct loader *l, size_t i, void *arg)
+{
+	const struct list *list = arg;
+	const char **element = (void *)(list->elements + i * list->size);
+	lua_State *L = l->d.L;
+
+	*element = "";
+	if (lua_rawgeti(L, -1, (lua_Integer)i + 1) != LUA_TTABLE ||
+	    lua_rawgeti(L, -1, 1) != LUA_TSTRING)
+		data_stop(&l->d, l->d.section,
+			  "%s: each entry must be a table that starts with a name or number in "
+			  "quotes",
+			  l->d.section);
+	l->d.anchor = *element = sim_topology_text(l->t, lua_tostring(L, -1));
+	lua_pop(L, 1);
+	topology_only(l, l->d.anchor, list->table, 1);
+	list->read(l, l->d.anchor, element, list->arg);
 }
 
 void *topology_read_list(struct loader *l, const char *key, const char *table, size_t size,
 			 size_t *n, topology_read_entry *read, const void *arg)
 {
-	lua_State *L = l->d.L;
-	char *elements;
+	struct list list = { table, NULL, size, read, arg };
 
-	lua_getfield(L, -1, key);
-	*n = lua_istable(L, -1) ? lua_rawlen(L, -1) : 0;
-	if (!lua_isnil(L, -1) && !lua_istable(L, -1))
-		data_stop(&l->d, key, "%s must be a list", key);
-	if (lua_istable(L, -1))
+	*n = topology_push_list(l, key);
+	if (lua_istable(l->d.L, -1))
 		data_only(&l->d, key, (const char *const[]){ NULL }, -1);
-	elements = sim_topology_alloc(l->t, (*n + 1) * size);
-	l->d.section = key;
-	for (size_t i = 0; i < *n; i++) {
-		l->d.anchor = NULL;
-		if (lua_rawgeti(L, -1, (lua_Integer)i + 1) != LUA_TTABLE ||
-		    lua_rawgeti(L, -1, 1) != LUA_TSTRING)
-			data_stop(
-				&l->d, key,
-				"%s: each entry must be a table that starts with a name or number "
-				"in quotes",
-				key);
-		l->d.anchor = sim_topology_text(l->t, lua_tostring(L, -1));
-		lua_pop(L, 1);
-		topology_only(l, l->d.anchor, table, 1);
-		read(l, l->d.anchor, elements + i * size, arg);
-		lua_pop(L, 1);
-	}
-	l->d.anchor = l->d.section = NULL;
-	lua_pop(L, 1);
-	return elements;
-}
-
-/* Whether the brace at `at` opens a list entry that starts with `name`. Backslashes are ignored,
- * because Lua strings double them. */
-static bool opens_entry(const char *source, const char *at, const char *name)
-{
-	const char *before = at;
-	char quote;
-
-	while (before > source && strchr(BLANKS, before[-1]))
-		before--;
-	at += 1 + strspn(at + 1, BLANKS);
-	quote = *at;
-	if ((before > source && before[-1] == '=') || (quote != '"' && quote != '\''))
-		return false;
-	for (at++;; at++, name++) {
-		at += strspn(at, "\\");
-		name += strspn(name, "\\");
-		if (!*name || *name != *at)
-			return !*name && *at == quote;
-	}
-}
-
-int topology_entry_line(const char *source, const char *key, const void *items, size_t i,
-			size_t size)
-{
-	const char *name = name_at(items, i, size);
-	const char *at = source ? strstr(source, key) : NULL;
-	size_t namesakes = 0;
-	int line = 1;
-
-	if (!at)
-		return 0;
-	for (size_t k = 0; k < i; k++)
-		namesakes += !strcmp(e164_plain(name_at(items, k, size)), e164_plain(name));
-	while ((at = strchr(at + 1, '{')))
-		if (opens_entry(source, at, name) && namesakes-- == 0)
-			break;
-	if (!at)
-		return sim_data_line(source, NULL, key);
-	while (source < at)
-		line += *source++ == '\n';
-	return line;
+	list.elements = sim_topology_alloc(l->t, (*n + 1) * size);
+	topology_each_entry(l, key, NULL, *n, read_element, &list);
+	lua_pop(l->d.L, 1);
+	return list.elements;
 }
 
 void *topology_grown(struct sim_topology *t, void *array, size_t n, size_t size)

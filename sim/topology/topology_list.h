@@ -4,7 +4,14 @@
 
 #include "sim/topology/topology_reader.h"
 
-/* Checks a reference to one of n elements of `size` bytes. Returns NULL for an empty name. */
+/* Whether one of n elements of `size` bytes has the name. The array must not change afterwards. */
+bool topology_has(struct loader *l, const char *name, const void *items, size_t n, size_t size);
+/* Reports a mistake unless it has. */
+void topology_require(struct loader *l, const char *owner, const char *what, const char *name,
+		      const void *items, size_t n, size_t size);
+#define REQUIRE(l, owner, what, name, array)                                                       \
+	topology_require(l, owner, what, name, array, array##_n, sizeof(*(array)))
+/* The same for an optional reference. Returns the name, or NULL if it is empty. */
 const char *topology_reference(struct loader *l, const char *owner, const char *what,
 			       const char *name, const void *items, size_t n, size_t size);
 #define REFERENCE(l, owner, what, name, array)                                                     \
@@ -15,12 +22,6 @@ typedef void topology_read_entry(struct loader *l, const char *name, void *eleme
 /* Reads the list in field `key`, whose entries have the fields of `table`. */
 void *topology_read_list(struct loader *l, const char *key, const char *table, size_t size,
 			 size_t *n, topology_read_entry *read, const void *arg);
-
-/* The line of element i of the list in field `key`, or of that field if the name is computed. */
-int topology_entry_line(const char *source, const char *key, const void *items, size_t i,
-			size_t size);
-#define ENTRY_LINE(t, list, i)                                                                     \
-	topology_entry_line((t)->source, #list, (t)->list, i, sizeof(*(t)->list))
 
 /* Makes room for element n. The capacity doubles whenever n is a power of two. */
 void *topology_grown(struct sim_topology *t, void *array, size_t n, size_t size);

@@ -11,8 +11,29 @@
 #include "sim/topology/topology_sip.h"
 #include "sim/topology/topology_unused.h"
 
+#define TRIED_MAX 5000 /* devices, users and sites; storing more would delay the report */
+
+static void read_node(struct loader *l, size_t i, void *nodes)
+{
+	struct sim_node *node = (struct sim_node *)nodes + i;
+
+	*node = (struct sim_node){ .name = "", .callmanager = true, .ctimanager = true };
+	if (lua_rawgeti(l->d.L, -1, (lua_Integer)i + 1) == LUA_TTABLE) {
+		topology_only(l, "a node", "node", 1);
+		node->callmanager = topology_flag(l, "a node", "node", "callmanager");
+		node->ctimanager = topology_flag(l, "a node", "node", "ctimanager");
+		node->webdialer = topology_flag(l, "a node", "node", "webdialer");
+		node->management = topology_flag(l, "a node", "node", "management");
+		lua_rawgeti(l->d.L, -1, 1);
+	}
+	if (lua_type(l->d.L, -1) != LUA_TSTRING)
+		data_stop(&l->d, "nodes", "node %zu needs a name", i + 1);
+	node->name = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
+}
+
 static void read_nodes(struct loader *l)
 {
+	topology_enter(&l->mistakes, NULL, NULL, 0);
 	lua_getfield(l->d.L, -1, "nodes");
 	if (!lua_istable(l->d.L, -1) || lua_rawlen(l->d.L, -1) == 0)
 		data_stop(&l->d, "nodes", "a topology needs nodes = { \"ccm1\", ... }");
@@ -21,75 +42,56 @@ static void read_nodes(struct loader *l)
 		data_stop(&l->d, "nodes", "%zu nodes: a cluster has at most %d", l->t->nodes_n,
 			  SIM_TOPOLOGY_NODES);
 	l->t->nodes = sim_topology_alloc(l->t, l->t->nodes_n * sizeof(*l->t->nodes));
-	for (size_t i = 0; i < l->t->nodes_n; i++) {
-		struct sim_node *node = &l->t->nodes[i];
-
-		node->callmanager = node->ctimanager = true;
-		lua_rawgeti(l->d.L, -1, (lua_Integer)i + 1);
-		if (lua_istable(l->d.L, -1)) {
-			topology_only(l, "a node", "node", 1);
-			node->callmanager = topology_flag(l, "a node", "node", "callmanager");
-			node->ctimanager = topology_flag(l, "a node", "node", "ctimanager");
-			node->webdialer = topology_flag(l, "a node", "node", "webdialer");
-			node->management = topology_flag(l, "a node", "node", "management");
-			lua_rawgeti(l->d.L, -1, 1);
-			lua_remove(l->d.L, -2);
-		}
-		if (lua_type(l->d.L, -1) != LUA_TSTRING)
-			data_stop(&l->d, "nodes", "node %zu needs a name", i + 1);
-		node->name = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
-		lua_pop(l->d.L, 1);
-	}
+	topology_each_entry(l, "nodes", NULL, l->t->nodes_n, read_node, l->t->nodes);
 	lua_pop(l->d.L, 1);
 }
 
-static void read_groups(struct loader *l)
+/* Reads the map in field `key` into an array of structs that start with their name. */
+static void *read_map(struct loader *l, const char *key, size_t size, size_t *n,
+		      void (*read)(struct loader *l, size_t i, void *elements))
 {
-	const char **names = data_names(&l->d, "groups", &l->t->groups_n);
+	const char **names = data_names(&l->d, key, n);
+	char *elements = sim_topology_alloc(l->t, (*n + 1) * size);
 
-	l->d.section = "groups";
-	l->t->groups = sim_topology_alloc(l->t, (l->t->groups_n + 1) * sizeof(*l->t->groups));
-	for (size_t i = 0; i < l->t->groups_n; i++) {
-		struct sim_group *g = &l->t->groups[i];
-		char what[200];
-		const char **nodes;
-
-		l->d.anchor = g->name = names[i];
-		snprintf(what, sizeof(what), "group %s", g->name);
-		lua_getfield(l->d.L, -1, g->name);
-		nodes = data_texts_here(&l->d, what, &g->nodes_n);
-		if (g->nodes_n < 1 || g->nodes_n > SIM_TOPOLOGY_MEMBERS)
-			data_stop(&l->d, NULL, "group %s has %zu members; it must have 1 to %d",
-				  g->name, g->nodes_n, SIM_TOPOLOGY_MEMBERS);
-		for (size_t m = 0; m < g->nodes_n; m++)
-			g->nodes[m] = nodes[m];
-		lua_pop(l->d.L, 1);
-	}
-	l->d.anchor = l->d.section = NULL;
+	for (size_t i = 0; i < *n; i++)
+		memcpy(elements + i * size, &names[i], sizeof(names[i]));
+	topology_each_entry(l, key, names, *n, read, elements);
 	lua_pop(l->d.L, 1);
+	return elements;
+}
+#define READ_MAP(l, key, array, read)                                                              \
+	((array) = read_map(l, key, sizeof(*(array)), &array##_n, read))
+
+static void read_group(struct loader *l, size_t i, void *groups)
+{
+	struct sim_group *g = (struct sim_group *)groups + i;
+	char what[200];
+	const char **nodes;
+	size_t n;
+
+	snprintf(what, sizeof(what), "group %s", g->name);
+	lua_getfield(l->d.L, -1, g->name);
+	nodes = data_texts_here(&l->d, what, &n);
+	if (n < 1 || n > SIM_TOPOLOGY_MEMBERS)
+		data_stop(&l->d, NULL, "group %s has %zu members; it must have 1 to %d", g->name, n,
+			  SIM_TOPOLOGY_MEMBERS);
+	memcpy(g->nodes, nodes, n * sizeof(*nodes));
+	g->nodes_n = n;
 }
 
-static void read_pools(struct loader *l)
+static void read_pool(struct loader *l, size_t i, void *pools)
 {
-	const char **names = data_names(&l->d, "pools", &l->t->pools_n);
+	struct sim_pool *p = (struct sim_pool *)pools + i;
 
-	l->t->pools = sim_topology_alloc(l->t, (l->t->pools_n + 1) * sizeof(*l->t->pools));
-	for (size_t i = 0; i < l->t->pools_n; i++) {
-		lua_getfield(l->d.L, -1, names[i]);
-		if (lua_type(l->d.L, -1) != LUA_TSTRING)
-			data_stop(&l->d, names[i], "pool %s: write %s = \"GROUP\"", names[i],
-				  names[i]);
-		l->t->pools[i].name = names[i];
-		l->t->pools[i].group = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
-		lua_pop(l->d.L, 1);
-	}
-	lua_pop(l->d.L, 1);
+	if (lua_getfield(l->d.L, -1, p->name) != LUA_TSTRING)
+		data_stop(&l->d, NULL, "pool %s: write %s = \"GROUP\"", p->name, p->name);
+	p->group = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
 }
 
 /* Names of parameters ignore case, so Lua does not see every repetition. */
-static void check_parameter(struct loader *l, size_t i, size_t given[PARAM_IDS])
+static void check_parameter(struct loader *l, const struct sim_parameter *all, size_t i)
 {
-	const char *name = l->t->parameters[i].name, *value = l->t->parameters[i].value;
+	const char *name = all[i].name, *value = all[i].value;
 	const enum param_id id = param_by_name(NULL, name);
 
 	if (id == PARAM_IDS)
@@ -98,101 +100,66 @@ static void check_parameter(struct loader *l, size_t i, size_t given[PARAM_IDS])
 		data_check_text(&l->d, name);
 	else
 		data_check_number(&l->d, name);
-	if (given[id] && strcasecmp(l->t->parameters[given[id] - 1].value, value) != 0)
-		data_stop(&l->d, name,
-			  "parameter '%s' is given twice, also as '%s'; remove one of them", name,
-			  l->t->parameters[given[id] - 1].name);
-	given[id] = i + 1;
+	while (i--)
+		if (all[i].value && !strcasecmp(all[i].name, name) &&
+		    strcasecmp(all[i].value, value) != 0)
+			data_stop(&l->d, name,
+				  "parameter '%s' is given twice, also as '%s'; remove one of them",
+				  name, all[i].name);
 }
 
-static void read_parameters(struct loader *l)
+static void read_parameter(struct loader *l, size_t i, void *parameters)
 {
-	size_t given[PARAM_IDS] = { 0 };
-	const char **names = data_names(&l->d, "parameters", &l->t->parameters_n);
+	struct sim_parameter *p = (struct sim_parameter *)parameters + i;
 
-	l->t->parameters =
-		sim_topology_alloc(l->t, (l->t->parameters_n + 1) * sizeof(*l->t->parameters));
-	for (size_t i = 0; i < l->t->parameters_n; i++) {
-		l->t->parameters[i].name = names[i];
-		lua_getfield(l->d.L, -1, names[i]);
-		if (lua_isboolean(l->d.L, -1))
-			l->t->parameters[i].value = lua_toboolean(l->d.L, -1) ? "True" : "False";
-		else if (lua_type(l->d.L, -1) == LUA_TSTRING || lua_isinteger(l->d.L, -1))
-			l->t->parameters[i].value =
-				sim_topology_text(l->t, lua_tostring(l->d.L, -1));
-		else
-			data_stop(
-				&l->d, names[i],
-				"parameter %s must be a string, whole number or boolean, not a %s",
-				names[i], luaL_typename(l->d.L, -1));
-		lua_pop(l->d.L, 1);
-		check_parameter(l, i, given);
-	}
+	if (lua_getfield(l->d.L, -1, p->name) == LUA_TBOOLEAN)
+		p->value = lua_toboolean(l->d.L, -1) ? "True" : "False";
+	else if (lua_type(l->d.L, -1) == LUA_TSTRING || lua_isinteger(l->d.L, -1))
+		p->value = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
+	else
+		data_stop(&l->d, NULL,
+			  "parameter %s must be a string, whole number or boolean, not a %s",
+			  p->name, luaL_typename(l->d.L, -1));
 	lua_pop(l->d.L, 1);
+	check_parameter(l, parameters, i);
+	sim_topology_apply(l->t, p);
 }
 
-static void read_users(struct loader *l)
+static void read_user(struct loader *l, size_t i, void *users)
 {
-	const char **names = data_names(&l->d, "users", &l->t->users_n);
+	struct sim_user *u = (struct sim_user *)users + i;
+	char what[200];
 
-	l->d.section = "users";
-	l->t->users = sim_topology_alloc(l->t, (l->t->users_n + 1) * sizeof(*l->t->users));
-	for (size_t i = 0; i < l->t->users_n; i++) {
-		struct sim_user *u = &l->t->users[i];
-		char what[200];
-
-		l->d.anchor = u->name = names[i];
-		snprintf(what, sizeof(what), "user %s", u->name);
-		lua_getfield(l->d.L, -1, u->name);
-		if (!lua_istable(l->d.L, -1))
-			data_stop(&l->d, NULL, "%s: write %s = { ... }", what, u->name);
-		topology_only(l, what, "user", 0);
-		u->application = topology_flag(l, what, "user", "application");
-		u->password = topology_string(l, what, "password");
-		if (!u->password)
-			data_stop(&l->d, NULL, "%s needs a password", what);
-		u->display = topology_string(l, what, "display");
-		if (u->display && u->application)
-			data_stop(&l->d, "display",
-				  "%s is an application user; only end users have a display name",
-				  what);
-		u->groups = data_texts(&l->d, what, "groups", &u->groups_n);
-		u->devices = data_texts(&l->d, what, "devices", &u->devices_n);
-		lua_pop(l->d.L, 1);
-	}
-	l->d.anchor = l->d.section = NULL;
-	lua_pop(l->d.L, 1);
+	snprintf(what, sizeof(what), "user %s", u->name);
+	if (lua_getfield(l->d.L, -1, u->name) != LUA_TTABLE)
+		data_stop(&l->d, NULL, "%s: write %s = { ... }", what, u->name);
+	topology_only(l, what, "user", 0);
+	u->application = topology_flag(l, what, "user", "application");
+	u->password = topology_string(l, what, "password");
+	u->display = topology_string(l, what, "display");
+	u->groups = data_texts(&l->d, what, "groups", &u->groups_n);
+	u->devices = data_texts(&l->d, what, "devices", &u->devices_n);
+	if (!u->password)
+		data_stop(&l->d, NULL, "%s needs a password", what);
+	if (u->display && u->application)
+		data_stop(&l->d, "display",
+			  "%s is an application user; only end users have a display name", what);
 }
 
 /* ---- the dial plan ------------------------------------------------------------------- */
 
-static void read_spaces(struct loader *l)
+static void read_space(struct loader *l, size_t i, void *spaces)
 {
-	const char **names = data_names(&l->d, "search_spaces", &l->t->spaces_n);
+	struct sim_space *s = (struct sim_space *)spaces + i;
 
-	l->t->spaces = sim_topology_alloc(l->t, (l->t->spaces_n + 1) * sizeof(*l->t->spaces));
-	for (size_t i = 0; i < l->t->spaces_n; i++) {
-		struct sim_space *s = &l->t->spaces[i];
-
-		s->name = names[i];
-		s->partitions = data_texts(&l->d, "search_spaces", names[i], &s->partitions_n);
-	}
-	lua_pop(l->d.L, 1);
+	s->partitions = data_texts(&l->d, "search_spaces", s->name, &s->partitions_n);
 }
 
-static void read_dial_rules(struct loader *l)
+static void read_dial_rules(struct loader *l, size_t i, void *sets)
 {
-	const char **names = data_names(&l->d, "dial_rules", &l->t->dial_rules_n);
+	struct sim_dial_rules *r = (struct sim_dial_rules *)sets + i;
 
-	l->t->dial_rules =
-		sim_topology_alloc(l->t, (l->t->dial_rules_n + 1) * sizeof(*l->t->dial_rules));
-	for (size_t i = 0; i < l->t->dial_rules_n; i++) {
-		struct sim_dial_rules *r = &l->t->dial_rules[i];
-
-		r->name = names[i];
-		r->rules = data_texts(&l->d, "dial_rules", names[i], &r->rules_n);
-	}
-	lua_pop(l->d.L, 1);
+	r->rules = data_texts(&l->d, "dial_rules", r->name, &r->rules_n);
 }
 
 static void read_pattern(struct loader *l, const char *key, struct sim_pattern *p)
@@ -256,11 +223,13 @@ static void read_topology(struct sim_data *d, void *arg)
 	if (topology_flag(l, "a topology", "topology", "management"))
 		for (size_t i = 0; i < l->t->nodes_n; i++)
 			l->t->nodes[i].management = true;
-	read_groups(l);
-	read_pools(l);
+	READ_MAP(l, "groups", l->t->groups, read_group);
+	READ_MAP(l, "pools", l->t->pools, read_pool);
+	topology_enter(&l->mistakes, "partitions", NULL, 0);
 	l->t->partitions = data_texts(&l->d, "topology", "partitions", &l->t->partitions_n);
-	read_spaces(l);
-	read_dial_rules(l);
+	topology_enter(&l->mistakes, NULL, NULL, 0);
+	READ_MAP(l, "search_spaces", l->t->spaces, read_space);
+	READ_MAP(l, "dial_rules", l->t->dial_rules, read_dial_rules);
 	topology_read_trunks(l);
 	read_patterns(l, "translations", false);
 	read_patterns(l, "route_patterns", true);
@@ -271,34 +240,46 @@ static void read_topology(struct sim_data *d, void *arg)
 	topology_read_devices(l, SIM_PORT, "ports");
 	topology_read_devices(l, SIM_PHONE, "voice_mail_ports");
 	topology_read_records(l, TOPOLOGY_AFTER_DEVICES);
-	read_users(l);
+	READ_MAP(l, "users", l->t->users, read_user);
 	topology_read_apps(l);
 	topology_read_sites(l);
-	read_parameters(l);
-	for (size_t i = 0; i < l->t->parameters_n; i++)
-		sim_topology_apply(l->t, &l->t->parameters[i]);
+	READ_MAP(l, "parameters", l->t->parameters, read_parameter);
+	l->complete = true;
+}
+
+static void collect(struct sim_data *d, const struct data_mistake *x)
+{
+	struct loader *l = (struct loader *)d;
+
+	if (d->anchor)
+		l->mistakes.entry.name = d->anchor;
+	if (x->line)
+		topology_finding(&l->mistakes, x->line, x->word, x->text);
+	else if (!x->stops || !l->mistakes.faulty)
+		topology_mistake(&l->mistakes, x->word, "%s%s", x->text,
+				 l->checking_fields ? " (see 'rehome reference topologies')" : "");
 }
 
 int sim_topology_parse(struct sim_topology **topology, const char *name, const char *text,
 		       struct sim_error *err)
 {
-	struct loader l = { .t = sim_topology_new() };
+	struct loader l = { .t = sim_topology_new(), .mistakes = { .path = name, .source = text } };
 	int result;
 
-	l.d = (struct sim_data){ .memory = l.t->memory, .err = err, .name = name, .text = text };
+	l.d = (struct sim_data){
+		.memory = l.t->memory, .err = err, .name = name, .text = text, .collect = collect
+	};
+	l.t->name = l.t->path = sim_topology_text(l.t, name);
+	l.t->source = sim_topology_text(l.t, text);
 	result = sim_data_read(&l.d, read_topology, &l);
-	if (l.checking_fields) {
-		size_t n = strlen(err->text);
-
-		snprintf(err->text + n, sizeof(err->text) - n,
-			 " (see 'rehome reference topologies')");
-	}
-	if (result == 0) {
-		l.t->name = sim_topology_text(l.t, name);
-		l.t->path = l.t->name;
-		l.t->source = sim_topology_text(l.t, text);
-		result = sim_topology_check(l.t, err);
-	}
+	if (l.complete)
+		topology_check(&l);
+	/* The caller will not get as far as its own database. */
+	if (l.complete && l.mistakes.n && !l.mistakes.stopped &&
+	    l.t->devices_n + l.t->users_n + l.t->sites_n <= TRIED_MAX)
+		topology_try_fill(l.t, &l.mistakes);
+	if (topology_mistakes_end(&l.mistakes, err) < 0)
+		result = -1;
 	if (result < 0)
 		sim_topology_destroy(&l.t);
 	else

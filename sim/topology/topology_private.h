@@ -8,8 +8,11 @@
 void *sim_topology_alloc(struct sim_topology *topology, size_t size);
 const char *sim_topology_text(struct sim_topology *topology, const char *text);
 
-/* Checks what refers to what. */
-int sim_topology_check(const struct sim_topology *topology, struct sim_error *err);
+/* Writes the entries that have no mistake into an empty database, and collects what it refuses. */
+struct topology_mistakes;
+void topology_try_fill(const struct sim_topology *t, struct topology_mistakes *m);
+/* topology_enter() for the entry that defines the device. */
+bool topology_enter_device(struct topology_mistakes *m, const struct sim_device *d);
 /* For files only: explore gives the devices of a shared line different values on purpose. */
 void sim_topology_warn_of_shared_lines(const struct sim_topology *t);
 

@@ -3,15 +3,32 @@
 #define SIM_HARNESS_TOPOLOGY_READER_H
 
 #include "sim/base/data.h"
+#include "sim/topology/topology_mistake.h"
 #include "sim/topology/topology_private.h"
 
 struct loader {
-	struct sim_data d;
+	struct sim_data d; /* first, so that d->collect finds the loader */
 	struct sim_topology *t;
 	size_t devices_size;
-	bool checking_fields; /* still set if an unknown field stopped the reader */
-	const char *culprit;  /* the name that a site was refused for, or NULL */
+	struct topology_mistakes mistakes;
+	bool checking_fields; /* a mistake is an unknown field */
+	bool complete;	      /* all sections were read */
+	struct name_index *indexes;
+	struct allowed *allowed;
+	const char **numbers; /* of all lines, as NUMBER/PARTITION; made on first use */
+	size_t numbers_n;
+	const char *culprit; /* the name that a site was refused for, or NULL */
 };
+
+/* topology_list.c: calls `read` for each of the n entries of the table on top of the stack, which
+ * is also on top for `read`. A data_stop() ends only that entry. `names` is NULL for a list. */
+void topology_each_entry(struct loader *l, const char *section, const char **names, size_t n,
+			 void (*read)(struct loader *l, size_t i, void *arg), void *arg);
+/* Pushes field `key`, and returns the length of that list. */
+size_t topology_push_list(struct loader *l, const char *key);
+
+/* topology_check.c: checks what refers to what. */
+void topology_check(struct loader *l);
 
 /* topology_field.c: data_only, data_number and data_flag for a table of topology_field.def. */
 void topology_only(struct loader *l, const char *what, const char *table, int positions);

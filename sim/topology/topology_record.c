@@ -115,40 +115,43 @@ void topology_each_record_field(topology_visit *visit, void *arg)
 
 /* ---- from Lua ------------------------------------------------------------------------------- */
 
-static bool is_line(const struct sim_line *line, const char *number)
+static void list_numbers(struct loader *l)
 {
-	const char *dn = line->dn + (*line->dn == '\\');
-	size_t n = strlen(dn);
+	char text[300];
 
-	number += *number == '\\';
-	if (strncmp(number, dn, n) != 0)
-		return false;
-	if (!line->partition || !*line->partition)
-		return !number[n];
-	return number[n] == '/' && !strcmp(number + n + 1, line->partition);
+	for (size_t i = 0; i < l->t->devices_n; i++)
+		for (size_t k = 0; k < l->t->devices[i].lines_n; k++) {
+			const struct sim_line *line = &l->t->devices[i].lines[k];
+			const char *partition = line->partition ? line->partition : "";
+
+			snprintf(text, sizeof(text), "%s%s%s", line->dn + (*line->dn == '\\'),
+				 *partition ? "/" : "", partition);
+			l->numbers =
+				topology_grown(l->t, l->numbers, l->numbers_n, sizeof(*l->numbers));
+			l->numbers[l->numbers_n++] = sim_topology_text(l->t, text);
+		}
 }
 
 static const char *check_number(struct loader *l, const char *owner, const char *number)
 {
-	for (size_t i = 0; i < l->t->devices_n; i++)
-		for (size_t k = 0; k < l->t->devices[i].lines_n; k++)
-			if (is_line(&l->t->devices[i].lines[k], number))
-				return number;
-	data_stop(&l->d, number,
-		  "%s: no device has the line %s; write a number that is in a partition as "
-		  "NUMBER/PARTITION",
-		  owner, number);
+	if (!l->numbers)
+		list_numbers(l);
+	if (topology_has(l, number + (*number == '\\'), l->numbers, l->numbers_n,
+			 sizeof(*l->numbers)))
+		return number;
+	data_mistake(&l->d, number,
+		     "%s: no device has the line %s; write a number that is in a partition as "
+		     "NUMBER/PARTITION",
+		     owner, number);
+	topology_lacks_device(&l->mistakes);
+	return number;
 }
 
-static bool has(const struct sim_topology *t, enum db_record type, const char *name)
+static bool has(struct loader *l, enum db_record type, const char *name)
 {
-	const struct admin_kind *kind = db_record_kind(type);
-	const struct array a = array_of(t, type);
+	const struct array a = array_of(l->t, type);
 
-	for (size_t i = 0; name && i < a.n; i++)
-		if (!strcmp(*DB_GET(const char *, a.items + i * kind->size, kind->columns), name))
-			return true;
-	return false;
+	return topology_has(l, name, a.items, a.n, db_record_kind(type)->size);
 }
 
 /* Returns the name, or NULL if it is empty. */
@@ -170,13 +173,13 @@ static const char *check_reference(struct loader *l, const char *owner,
 	case ADMIN_REF_POOL:
 		return REFERENCE(l, owner, "pool", name, t->pools);
 	case ADMIN_REF_WAYOUT:
-		return has(t, DB_RECORD_GATEWAY, name) || (t->gateways_n && !t->sip_trunks_n)
+		return has(l, DB_RECORD_GATEWAY, name) || (t->gateways_n && !t->sip_trunks_n)
 			       ? REFERENCE(l, owner, what, name, t->gateways)
 			       : REFERENCE(l, owner, what, name, t->sip_trunks);
 	case ADMIN_REF_LOCALGROUP:
 		return REFERENCE(l, owner, what, name, t->local_route_groups);
 	case ADMIN_REF_ROUTEGROUP:
-		return has(t, DB_RECORD_LOCAL_ROUTE_GROUP, name)
+		return has(l, DB_RECORD_LOCAL_ROUTE_GROUP, name)
 			       ? name
 			       : REFERENCE(l, owner, what, name, t->route_groups);
 	case ADMIN_REF_FIXEDGROUP:
@@ -199,8 +202,8 @@ static int read_keyword(struct loader *l, const char *owner, const struct admin_
 		if (!strcmp(word, c->words[i]))
 			return i + 1;
 	if (word)
-		data_stop(&l->d, word, "%s: %s must be %s", owner, c->key,
-			  keywords(c, "\"", "\"", " or ", text));
+		data_mistake(&l->d, word, "%s: %s must be %s", owner, c->key,
+			     keywords(c, "\"", "\"", " or ", text));
 	return c->initial;
 }
 
@@ -215,9 +218,11 @@ static const char *read_text(struct loader *l, const struct admin_kind *kind, co
 	if (c->reference == ADMIN_REF_POOL && l->t->pools_n == 1)
 		return l->t->pools[0].name;
 	if (c->reference != ADMIN_REF_GROUP)
-		data_stop(&l->d, NULL, "%s %s needs a %s", kind->title, owner, c->key);
+		data_stop(&l->d, c->reference == ADMIN_REF_POOL && !l->t->pools_n ? "pools" : NULL,
+			  "%s %s needs a %s", kind->title, owner, c->key);
 	if (l->t->groups_n != 1)
-		data_stop(&l->d, NULL, "%s needs a group: the CallManagers that it runs on", owner);
+		data_stop(&l->d, l->t->groups_n ? NULL : "groups",
+			  "%s needs a group: the CallManagers that it runs on", owner);
 	return l->t->groups[0].name;
 }
 
@@ -227,7 +232,7 @@ static struct db_names read_members(struct loader *l, const struct admin_kind *k
 	struct db_names members;
 
 	members.names = data_texts(&l->d, owner, c->key, &members.n);
-	/* Finding a number takes long. The database refuses other lists that are too long. */
+	/* The database refuses other lists that are too long. */
 	if (c->list->reference == ADMIN_REF_NUMBER && members.n > (size_t)c->max)
 		data_stop(&l->d, NULL, "%s has %zu members; a %s can have at most %d", owner,
 			  members.n, kind->title, c->max);
@@ -253,8 +258,7 @@ static void read_record(struct loader *l, const char *name, void *record, const 
 {
 	const struct admin_kind *kind = arg;
 
-	*DB_SET(const char *, record, kind->columns) =
-		check_reference(l, name, kind->columns->reference, name);
+	check_reference(l, name, kind->columns->reference, name);
 	for (const struct admin_column *c = kind->columns; c->name; c++) {
 		if (!c->key)
 			continue;
@@ -290,21 +294,37 @@ void topology_read_records(struct loader *l, enum topology_stage stage)
 
 /* ---- to and from the database --------------------------------------------------------------- */
 
-int topology_fill_records(const struct sim_topology *t, enum topology_stage stage, struct db *db,
-			  struct db_error *e, int *line)
+/* A value from a fixed list, such as a protocol, can be "not found" too, but no faulty entry can be the reason. */
+static void refuse(const struct admin_kind *kind, const struct db_error *e,
+		   struct topology_mistakes *m)
 {
-	int rc = 0;
+	const struct admin_column *c = kind->columns;
 
+	while (c->name && !(c->limits && c->reference && !c->list &&
+			    strstr(e->text, admin_reference(c->reference)->what)))
+		c++;
+	if (c->name && e->code == DB_ENOTFOUND)
+		topology_mistake(m, c->key, "%s", e->text);
+	else
+		topology_refused(m, NULL, e);
+}
+
+void topology_fill_records(const struct sim_topology *t, enum topology_stage stage, struct db *db,
+			   struct db_error *e, struct topology_mistakes *m)
+{
 	for (enum db_record type = 0; type < DB_RECORDS; type++) {
-		const size_t size = db_record_kind(type)->size;
+		const struct admin_kind *kind = db_record_kind(type);
 		const struct array a = array_of(t, type);
 
-		for (size_t i = 0; lists[type].stage == stage && i < a.n && !rc; i++)
-			if ((rc = db_add_record(db, type, a.items + i * size, e)))
-				*line = topology_entry_line(t->source, lists[type].key, a.items, i,
-							    size);
+		for (size_t i = 0; lists[type].stage == stage && i < a.n; i++) {
+			const void *record = a.items + i * kind->size;
+
+			if (topology_enter(m, lists[type].key,
+					   *DB_GET(const char *, record, kind->columns), i + 1) &&
+			    db_add_record(db, type, record, e))
+				refuse(kind, e, m);
+		}
 	}
-	return rc;
 }
 
 struct keeper {

@@ -13,10 +13,9 @@ enum topology_stage {
 
 /* Reads the lists from the Lua table. */
 void topology_read_records(struct loader *l, enum topology_stage stage);
-/* Returns 0 or one of DB_CODES. On failure, sets *line to that of the refused entry in the
- * topology's source, or to 0. */
-int topology_fill_records(const struct sim_topology *t, enum topology_stage stage, struct db *db,
-			  struct db_error *e, int *line);
+/* Writes the lists into the database, and collects what it refuses. */
+void topology_fill_records(const struct sim_topology *t, enum topology_stage stage, struct db *db,
+			   struct db_error *e, struct topology_mistakes *m);
 /* Replaces the lists with those of the database. Returns 0 or one of DB_CODES. */
 int topology_load_records(struct sim_topology *t, enum topology_stage stage, struct db *db,
 			  struct db_error *e);

@@ -40,7 +40,8 @@ static void read_trunk(struct loader *l, const char *name, void *element, const 
 	trunk->name = name;
 	trunk->pool = REFERENCE(l, name, "pool", topology_string(l, name, "pool"), t->pools);
 	if (!trunk->pool && t->pools_n != 1)
-		data_stop(&l->d, NULL, "%s needs a pool, whose group is where it runs", name);
+		data_stop(&l->d, t->pools_n ? NULL : "pools",
+			  "%s needs a pool, whose group is where it runs", name);
 	if (!trunk->pool)
 		trunk->pool = t->pools[0].name;
 	trunk->all_nodes = topology_flag(l, name, "sip_trunk", "all_nodes");
@@ -112,14 +113,14 @@ void topology_read_digest(struct loader *l, struct sim_device *d)
 
 /* ---- to and from the database --------------------------------------------------------------- */
 
-int topology_fill_trunks(const struct sim_topology *t, struct db *db, struct db_error *e, int *line)
+void topology_fill_trunks(const struct sim_topology *t, struct db *db, struct db_error *e,
+			  struct topology_mistakes *m)
 {
-	int rc = 0;
-
-	for (size_t i = 0; i < t->sip_trunks_n && !rc; i++)
-		if ((rc = db_add_trunk(db, &t->sip_trunks[i], e)))
-			*line = ENTRY_LINE(t, sip_trunks, i);
-	return rc ? rc : topology_fill_records(t, TOPOLOGY_AFTER_TRUNKS, db, e, line);
+	for (size_t i = 0; i < t->sip_trunks_n; i++)
+		if (topology_enter(m, "sip_trunks", t->sip_trunks[i].name, i + 1) &&
+		    db_add_trunk(db, &t->sip_trunks[i], e))
+			topology_refused(m, NULL, e);
+	topology_fill_records(t, TOPOLOGY_AFTER_TRUNKS, db, e, m);
 }
 
 static int fill_digest_user(const struct sim_device *d, struct db *db, struct db_error *e)
@@ -143,14 +144,13 @@ static int fill_digest_user(const struct sim_device *d, struct db *db, struct db
 	return rc ? rc : db_set_digest_user(db, d->name, d->digest_user, e);
 }
 
-int topology_fill_digest_users(const struct sim_topology *t, struct db *db, struct db_error *e)
+void topology_fill_digest_users(const struct sim_topology *t, struct db *db, struct db_error *e,
+				struct topology_mistakes *m)
 {
-	int rc = 0;
-
-	for (size_t i = 0; i < t->devices_n && !rc; i++)
-		if (t->devices[i].outside)
-			rc = fill_digest_user(&t->devices[i], db, e);
-	return rc;
+	for (size_t i = 0; i < t->devices_n; i++)
+		if (t->devices[i].outside && topology_enter_device(m, &t->devices[i]) &&
+		    fill_digest_user(&t->devices[i], db, e))
+			topology_refused(m, "digest_user", e);
 }
 
 static int keep_trunk(void *arg, const struct db_trunk *row)

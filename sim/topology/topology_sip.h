@@ -12,12 +12,14 @@ void topology_read_route(struct loader *l, const char *what, struct sim_pattern 
 /* Reads the digest fields of the device on top of the Lua stack. */
 void topology_read_digest(struct loader *l, struct sim_device *d);
 
-/* These return 0 or one of DB_CODES. *line is set as by topology_fill_records(). */
-int topology_fill_trunks(const struct sim_topology *t, struct db *db, struct db_error *e,
-			 int *line);
+/* These two collect what the database refuses. */
+void topology_fill_trunks(const struct sim_topology *t, struct db *db, struct db_error *e,
+			  struct topology_mistakes *m);
 /* Call it after the devices and users have been written. */
-int topology_fill_digest_users(const struct sim_topology *t, struct db *db, struct db_error *e);
-/* Replaces the topology's trunks, route groups and route lists with those of the database. */
+void topology_fill_digest_users(const struct sim_topology *t, struct db *db, struct db_error *e,
+				struct topology_mistakes *m);
+/* Replaces the topology's trunks, route groups and route lists with those of the database. Returns 0
+ * or one of DB_CODES. */
 int topology_load_trunks(struct sim_topology *t, struct db *db, struct db_error *e);
 
 /* Adds a trunk of which only the name is known; see sim_topology_expect(). */

@@ -54,14 +54,15 @@ static void read_pools(struct loader *l, const char *what, struct sim_site *site
 	lua_pop(L, 1);
 }
 
-static void read_site(struct loader *l, const char *name)
+static void read_site(struct loader *l, size_t i, void *names)
 {
+	const char *name = ((const char **)names)[i];
 	struct sim_site site = { .name = name };
 	struct sim_error err;
 	char what[200];
 
 	snprintf(what, sizeof(what), "site %s", name);
-	if (!lua_istable(l->d.L, -1))
+	if (lua_getfield(l->d.L, -1, name) != LUA_TTABLE)
 		data_stop(&l->d, NULL, "%s: write %s = { pools = { ... } }", what, name);
 	topology_only(l, what, "site", 0);
 	site.nodes = data_texts(&l->d, what, "nodes", &site.nodes_n);
@@ -69,7 +70,8 @@ static void read_site(struct loader *l, const char *name)
 	read_pools(l, what, &site);
 	if (sim_topology_add_site(l->t, &site, &err) < 0) {
 		l->culprit = sim_topology_text(l->t, err.culprit);
-		data_stop(&l->d, l->culprit, "%.700s", err.text);
+		data_mistake(&l->d, l->culprit, "%.700s", err.text);
+		l->mistakes.stopped |= l->t->sites_n == SIM_SITES_MAX;
 	}
 }
 
@@ -78,15 +80,8 @@ void topology_read_sites(struct loader *l)
 	size_t n;
 	const char **names = data_names(&l->d, "sites", &n);
 
-	l->d.section = "sites";
-	for (size_t i = 0; i < n; i++) {
-		l->d.anchor = names[i];
-		lua_getfield(l->d.L, -1, names[i]);
-		read_site(l, names[i]);
-		lua_pop(l->d.L, 1);
-	}
+	topology_each_entry(l, "sites", names, n, read_site, names);
 	sim_sites_assign_routers(l->t);
-	l->d.anchor = l->d.section = NULL;
 	lua_pop(l->d.L, 1);
 }
 
