@@ -196,7 +196,10 @@ static void check_controlled(const struct sim_topology *t, const struct sim_user
 			continue;
 		}
 		topology_mistake(m, u->devices[k], "user %s: there is no device %s%s", u->name,
-				 u->devices[k], sim_nearest_device(&near, t, u->devices[k]));
+				 u->devices[k],
+				 m->n < TOPOLOGY_HINTS_MAX
+					 ? sim_nearest_device(&near, t, u->devices[k])
+					 : "");
 		topology_lacks_device(m);
 	}
 }

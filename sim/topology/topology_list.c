@@ -50,8 +50,14 @@ void topology_require(struct loader *l, const char *owner, const char *what, con
 
 	if (l->mistakes.stopped || topology_has(l, name, items, n, size))
 		return;
+	/* It may be an entry without a name, or be in a section that could not be read. */
+	if (l->mistakes.n &&
+	    (n ? *name && topology_has(l, "", items, n, size) : l->faulty_section)) {
+		l->mistakes.faulty = true;
+		return;
+	}
 	sim_nearest_begin(&near, name);
-	for (size_t i = 0; i < n; i++)
+	for (size_t i = 0; i < n && l->mistakes.n < TOPOLOGY_HINTS_MAX; i++)
 		sim_nearest_try(&near, name_at(items, i, size));
 	data_mistake(&l->d, name, "%s: there is no %s %s%s", owner, what, name,
 		     n ? sim_nearest_says(&near) : "; the topology defines none");

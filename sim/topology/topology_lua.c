@@ -19,6 +19,9 @@ static void read_node(struct loader *l, size_t i, void *nodes)
 
 	*node = (struct sim_node){ .name = "", .callmanager = true, .ctimanager = true };
 	if (lua_rawgeti(l->d.L, -1, (lua_Integer)i + 1) == LUA_TTABLE) {
+		if (lua_rawgeti(l->d.L, -1, 1) == LUA_TSTRING)
+			l->d.anchor = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
+		lua_pop(l->d.L, 1);
 		topology_only(l, "a node", "node", 1);
 		node->callmanager = topology_flag(l, "a node", "node", "callmanager");
 		node->ctimanager = topology_flag(l, "a node", "node", "ctimanager");
@@ -253,6 +256,7 @@ static void collect(struct sim_data *d, const struct data_mistake *x)
 
 	if (d->anchor)
 		l->mistakes.entry.name = d->anchor;
+	l->faulty_section |= !x->line && !l->mistakes.entry.name && !l->mistakes.entry.position;
 	if (x->line)
 		topology_finding(&l->mistakes, x->line, x->word, x->text);
 	else if (!x->stops || !l->mistakes.faulty)

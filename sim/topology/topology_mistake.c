@@ -11,6 +11,7 @@
 #include "sim/base/grow.h"
 
 #define SHOWN_MAX 20
+#define TRIED_MAX 200  /* a faulty section with more entries is assumed to have any name */
 #define TEXT_MAX  1800 /* a scenario passes on 2000 bytes of an error */
 
 struct topology_mistake {
@@ -127,15 +128,13 @@ static bool is_of_section(const struct topology_mistake *x)
 	return !x->finding && !x->entry.name && !x->entry.position;
 }
 
-/* Whether the cause may have kept the item from being read. */
+/* Whether a finding or a faulty section may have kept the item from being read. */
 static bool affects(const struct topology_mistake *cause, const struct outline_item *item)
 {
-	if (cause->finding)
-		return is_entry_on(item, cause->line);
-	if (is_of_section(cause))
-		return outline_is(&item->section,
-				  cause->entry.section ? cause->entry.section : cause->word);
-	return item == cause->item;
+	return cause->finding
+		       ? is_entry_on(item, cause->line)
+		       : outline_is(&item->section,
+				    cause->entry.section ? cause->entry.section : cause->word);
 }
 
 /* Whether the word, without a partition, is one of the `count` names that start with the token. */
@@ -183,38 +182,58 @@ static bool is_in_devices(const struct topology_mistake *x)
 	return !key || same(key, "phones") || strstr(key, "ports") || same(key, "route_points");
 }
 
+/* The same mistake again, as in a loop. */
+static bool repeats(const struct topology_mistake *x, const struct topology_mistake *earlier)
+{
+	return earlier->order < x->order && x->line == earlier->line &&
+	       (same(x->text, earlier->text) ||
+		(!x->item && !earlier->item && same(x->word, earlier->word) &&
+		 same(x->entry.section, earlier->entry.section)));
+}
+
+/* Whether x refers to the item, which is faulty. */
+static bool refers_to(const struct topology_mistake *x, const struct topology_mistake *cause,
+		      const struct outline_item *item)
+{
+	if (item == x->item)
+		return false;
+	return x->lacks_device ? defines(item, cause->word, x->word)
+			       : outline_is(&item->name, x->word);
+}
+
 static bool follows(const struct outline *o, const struct topology_mistake *x,
 		    const struct topology_mistake *cause)
 {
-	const bool device = x->lacks_device && is_in_devices(cause);
-	/* Other entries keep their names, so references to them cause no mistake. */
-	const bool unnamed = !cause->entry.name && (cause->finding || cause->order < x->order);
+	const struct outline_item *own = x->item, *other = cause->item;
+	size_t tried = 0;
 
 	if (x->finding || x == cause)
 		return false;
-	if (cause->order < x->order && x->line == cause->line &&
-	    (same(x->text, cause->text) ||
-	     (!x->item && !cause->item && same(x->word, cause->word) &&
-	      same(x->entry.section, cause->entry.section))))
-		return true; /* a repetition, as in a loop */
-	if (cause->finding &&
-	    (!cause->item || same(x->word, cause->word) ||
-	     (x->item ? x->item->first <= cause->line && cause->line <= x->item->last
-		      : x->line == cause->line)))
+	if (repeats(x, cause))
 		return true;
-	if (device && !cause->item)
+	if (cause->finding && (!other || same(x->word, cause->word) ||
+			       (own ? own->first <= cause->line && cause->line <= own->last
+				    : x->line == cause->line)))
 		return true;
-	/* "pools", for an entry that would have used the only pool. */
-	if (unnamed && !same(x->word, x->entry.section) &&
+	/* A faulty entry other than a device keeps its name, so references to it are no mistakes. */
+	if (x->lacks_device ? !is_in_devices(cause)
+			    : cause->entry.name || (!cause->finding && cause->order > x->order))
+		return false;
+	if (!cause->finding && !is_of_section(cause)) {
+		const bool nameless =
+			!other || (!cause->entry.name && other->name.kind != SIM_LUA_STRING);
+
+		return (x->lacks_device && nameless) || (other && refers_to(x, cause, other));
+	}
+	/* The word is a section if x says that it is empty, as for a device that needs a pool. */
+	if (!same(x->word, x->entry.section) &&
 	    (cause->finding
-		     ? outline_is(&cause->item->section, x->word)
-		     : is_of_section(cause) && (same(x->word, "pools") || same(x->word, "groups") ||
-						same(x->word, "nodes"))))
+		     ? outline_is(&other->section, x->word)
+		     : same(x->word, "pools") || same(x->word, "groups") || same(x->word, "nodes")))
 		return true;
-	for (size_t i = 0; (device || unnamed) && i < o->n; i++)
-		if (&o->items[i] != x->item && affects(cause, &o->items[i]) &&
-		    (device ? defines(&o->items[i], cause->word, x->word)
-			    : outline_is(&o->items[i].name, x->word)))
+	for (size_t i = 0; i < o->n; i++)
+		if (affects(cause, &o->items[i]) &&
+		    (++tried > TRIED_MAX || refers_to(x, cause, &o->items[i])))
 			return true;
 	return false;
 }
@@ -237,11 +256,13 @@ static void report(struct topology_mistakes *m, struct sim_error *err)
 	sim_fail(err, SIM_USAGE, "%s", "");
 	for (struct topology_mistake *x = m->items; x < m->items + m->n; x++) {
 		char *choices = strstr(x->text, "; valid ");
+		const char *hint = choices ? strstr(choices, "; did you mean") : NULL;
 
 		if (x->hidden)
 			continue;
-		if (choices && strstr(err->text, choices))
-			*choices = '\0';
+		/* Lists of names would crowd out the later mistakes. */
+		if (choices && (strlen(err->text) > TEXT_MAX / 3 || strstr(err->text, choices)))
+			memmove(choices, hint ? hint : "", hint ? strlen(hint) + 1 : 1);
 		snprintf(line, sizeof(line), "%s%s:%d: %s", shown ? "\n" : "", m->path, x->line,
 			 x->text);
 		if (shown &&

@@ -17,7 +17,8 @@
 #include "sim/base/error.h"
 #include "sim/topology/topology_outline.h"
 
-#define TOPOLOGY_MISTAKES_MAX 200 /* bounds the work, because each suggestion searches all names */
+#define TOPOLOGY_MISTAKES_MAX 200 /* collecting stops there */
+#define TOPOLOGY_HINTS_MAX    20 /* later mistakes suggest no name, because that searches all names */
 
 struct topology_entry {
 	const char *section; /* "phones"; NULL at the top level of the file */

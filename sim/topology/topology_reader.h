@@ -12,6 +12,7 @@ struct loader {
 	size_t devices_size;
 	struct topology_mistakes mistakes;
 	bool checking_fields; /* a mistake is an unknown field */
+	bool faulty_section;  /* a mistake is outside all entries */
 	bool complete;	      /* all sections were read */
 	struct name_index *indexes;
 	struct allowed *allowed;

@@ -18,10 +18,10 @@ static const char *const file[][6] = {
 	{ "realistic = false,", "realistic = 'no',", "realstic = false," },
 	{ "nodes = { 'a', 'b'," },
 	{ "{ 'c' },", "{ 'c', ctimanger = false },", "{ 'c', webdialer = 1 }," },
-	{ "'d',", "'a',", "'d:e',", "4," },
+	{ "'d',", "'a',", "'d:e'," },
 	{ "}, groups = { g = { 'a', 'b' }," },
 	{ "h = { 'c' },", "h = { 'x' },", "h = {},", "h = 'c',", "h = { 'c', 'c' }," },
-	{ "}, pools = { p = 'g'," },
+	{ "}, pools = { o = 'g', p = 'g'," },
 	{ "q = 'h',", "q = 'nowhere',", "q = {},", "q = h," },
 	{ "}, partitions = { 'in'," },
 	{ "'out',", "'in',", "out," },
@@ -32,7 +32,7 @@ static const char *const file[][6] = {
 	  "{ 'gw', protocol = 'MGCP', pol = 'q' },", "'gw',",
 	  "{ 'gw', protocol = 'MGCP', pool = 'p', prefix = 'x y' }," },
 	{ "}, route_groups = {" },
-	{ "{ 'rg', trunks = { 'gw' } },", "{ 'rg', trunks = { 'wg' } },",
+	{ "{ 'rg', trunks = { 'gw' } },", "{ 'rg', trunks = { 'gw' }, algorithm = 1 },",
 	  "{ 'rg', trunks = { gw } }," },
 	{ "}, route_lists = {" },
 	{ "{ 'rl', route_groups = { 'rg' }, group = 'h' },", "{ 'rl', route_groups = { 'rg' } }," },
@@ -163,11 +163,17 @@ START_TEST(a_faulty_section_hides_the_references_to_it)
 {
 	has_lines("return { nodes = { 'a' }, groups = { g = { 'a' } },\npols = { p = 'g' },\n"
 		  "phones = { { 'SEP1', dn = '1' }, { 'SEP2', dn = '2', pool = 'p' },\n"
-		  "{ 'SEP3', dn = '3', pool = 'x' } } }",
+		  "{ 'SEP3', dn = '3', pool = 'p', ring = 0 } } }",
 		  "2 4 ");
 	has_lines(HEAD "phones = { SEP1 = { dn = '1' } },\n"
 		       "users = { u = { password = 'x', devices = { 'SEP1' } },\nv = {} } }",
 		  "2 4 ");
+	has_lines("return { nodes = { 'a' },\ngroups = 1,\npools = { p = 'g' } }", "2 ");
+	has_lines(HEAD
+		  "phones = { {} },\nusers = { u = { password = 'x', devices = { 'SEP1' } } } }",
+		  "2 ");
+	has_lines(HEAD "route_groups = { 1 },\nroute_lists = { { 'l', route_groups = { 'r' } } } }",
+		  "2 ");
 	has_lines("return {\nnode = { 'a' },\ngroups = { g = { 'a' } } }", "2 ");
 }
 END_TEST
