@@ -1,4 +1,5 @@
-/* rehome new: a scenario or lesson that runs as it stands, or a transcript for --rewrite to complete. */
+/* rehome new: a topology, scenario or lesson that is ready to use, or a transcript for --rewrite to
+ * complete. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -188,7 +189,7 @@ static void write_lesson(FILE *f, const struct sim_topology *t, const char *topo
 
 static int make(const char *path, const char *kind, const char *topology, struct sim_error *err)
 {
-	const bool lesson = !strcmp(kind, "lesson");
+	const bool lesson = !strcmp(kind, "lesson"), copy = !strcmp(kind, "topology");
 	struct cast cast = { .topology = topology };
 	struct sim_topology *t;
 	struct sim_output out;
@@ -203,6 +204,11 @@ static int make(const char *path, const char *kind, const char *topology, struct
 		sim_fail(err, SIM_USAGE,
 			 "new: the lesson needs a phone with a backup CallManager, and %s has none",
 			 topology);
+	else if (copy && !t->source)
+		sim_fail(err, SIM_USAGE,
+			 "new: %s is a database; a new topology is a copy of a built-in one or a "
+			 "file",
+			 topology);
 	else
 		result = sim_output_open(&out, path, SIM_OUTPUT_REPLACE, err);
 	if (result < 0) {
@@ -210,7 +216,9 @@ static int make(const char *path, const char *kind, const char *topology, struct
 		return -1;
 	}
 	find_cast(t, &cast);
-	if (lesson)
+	if (copy)
+		fputs(t->source, out.file);
+	else if (lesson)
 		write_lesson(out.file, t, topology);
 	else if (!strcmp(kind, "transcript"))
 		write_transcript(out.file, &cast);
@@ -234,9 +242,13 @@ int sim_new_command(struct sim_command *command, struct sim_error *err)
 		return sim_fail(err, SIM_USAGE, "new: the name is too long");
 	snprintf(path, sizeof(path), "%s%s", name,
 		 n > k && !strcmp(name + n - k, ending) ? "" : ending);
-	if (make(path, kind, topology ? topology : "three-nodes", err) < 0)
+	if (!topology)
+		topology = strcmp(kind, "topology") ? "three-nodes" : "company";
+	if (make(path, kind, topology, err) < 0)
 		return -1;
-	if (!strcmp(kind, "lesson"))
+	if (!strcmp(kind, "topology"))
+		printf("%s: created; start it with: rehome up %s\n", path, SHELL_WORD(path));
+	else if (!strcmp(kind, "lesson"))
 		printf("%s: created; take it with: rehome lesson %s\n", path, SHELL_WORD(path));
 	else
 		printf("%s: created; run it with: rehome run %s --host=virtual%s\n", path,

@@ -214,7 +214,21 @@ START_TEST(new_leaves_what_is_there_and_refuses_what_it_does_not_know)
 	rehome_says("File exists");
 	ck_assert_int_eq(rehome_run("new scenario %s/none --topology nowhere", rehome_place), 2);
 	ck_assert_int_eq(rehome_run("new poem %s/p", rehome_place), 2);
-	rehome_says("valid choices: lesson, scenario, transcript");
+	rehome_says("valid choices: lesson, scenario, topology, transcript");
+}
+END_TEST
+
+START_TEST(a_new_topology_passes_the_audit)
+{
+	ck_assert_int_eq(rehome_run("new topology %s/lab", rehome_place), 0);
+	ck_assert_int_eq(rehome_run("audit %s/lab.lua --no-report", rehome_place), 0);
+	rehome_says("No findings");
+	rehome_says("phones use SRST");
+	ck_assert_int_eq(rehome_run("admin create %s/lab.db --topology company", rehome_place), 0);
+	ck_assert_int_eq(
+		rehome_run("new topology %s/copy --topology %s/lab.db", rehome_place, rehome_place),
+		2);
+	rehome_says("is a database");
 }
 END_TEST
 
@@ -260,6 +274,7 @@ int main(int argc, char **argv)
 		CASE(a_new_transcript_states_the_latest_format),
 		SUITE_STRESS(what_new_makes_runs_whatever_the_cluster, set_up, rehome_tear_down),
 		CASE(new_leaves_what_is_there_and_refuses_what_it_does_not_know),
+		CASE(a_new_topology_passes_the_audit),
 		CASE(what_new_makes_passes_on_real_programs),
 	};
 
