@@ -72,7 +72,7 @@ static void check_dial_rules(const struct sim_dial_rules *set, struct topology_m
 		if (!dial_rule_valid(pattern, why, sizeof(why)))
 			topology_mistake(m, rule, "dial rules %s: '%s': %s", set->name, rule, why);
 		else if (!*time || strspn(time, "0123456789") != strlen(time) || strlen(time) > 3 ||
-			 atoi(time) > DIAL_TIMEOUT_MAX)
+			 strtol(time, NULL, 10) > DIAL_TIMEOUT_MAX)
 			topology_mistake(
 				m, rule,
 				"dial rules %s: '%s': only a timeout of 0 to %d seconds can "

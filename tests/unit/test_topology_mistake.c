@@ -97,7 +97,7 @@ static void has_lines(const char *text, const char *expected)
 	char lines[200] = "";
 
 	for (const char *at = said; (at = strstr(at, "t.lua:")); at++)
-		sprintf(lines + strlen(lines), "%d ", atoi(at + strlen("t.lua:")));
+		sprintf(lines + strlen(lines), "%ld ", strtol(at + strlen("t.lua:"), NULL, 10));
 	ck_assert_msg(!strcmp(lines, expected), "expected lines %s:\n%s\n%.2000s", expected, said,
 		      text);
 }
