@@ -213,6 +213,7 @@ struct sim_host {
 	bool standing;
 	bool separate; /* a point has been set at a signal that a mass failover would combine */
 	unsigned damage;
+	bool noisy; /* see sim_host_noise */
 };
 
 /* Fills what both hosts share; declares the programs of the topology. */

@@ -86,6 +86,7 @@ int sim_host_noise(struct sim_host *host, const struct sim_noise *noise, struct 
 		return sim_fail(err, SIM_USAGE,
 				"noise needs the simulation backend (--host=virtual)");
 	sim_fault_log(host, FAULT_NOISE, .values = { noise->lost, noise->duplicated, noise->late });
+	host->noisy = noise->lost || noise->duplicated || noise->late;
 	host->ops->noise(host, noise);
 	return 0;
 }

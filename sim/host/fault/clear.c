@@ -45,7 +45,7 @@ void sim_host_end_faults(struct sim_host *host)
 
 	sim_host_forget_points(host);
 	sim_wan_restore_all(host);
-	if (sim_host_is_virtual(host) && sim_host_outside_at(host, 0))
+	if (host->noisy || (sim_host_is_virtual(host) && sim_host_outside_at(host, 0)))
 		sim_host_noise(host, &(struct sim_noise){ 0 }, &unread);
 	for (struct sim_program *p = host->programs; p < host->programs + host->programs_n; p++) {
 		/* A point without a signal removes all of the program's points. */
