@@ -7,6 +7,8 @@
 
 #include "sdl/view/text.h"
 
+struct PhoneCommand;
+
 enum display_state {
 	DISPLAY_IDLE,
 	DISPLAY_DIALING,
@@ -33,5 +35,9 @@ const char *display_name(enum display_state state);
  * tone, or the tone of a call that has failed. */
 void display_put(struct sdl_text *text, uint64_t call, enum display_state state,
 		 enum display_audio audio);
+
+/* Writes "2 (sub1)" in the answer to `show`, or "2" if the command has no name for the node. The number
+ * stays first, because released clients parse it. */
+void display_put_node(struct sdl_text *text, const struct PhoneCommand *show, unsigned node);
 
 #endif

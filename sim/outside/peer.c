@@ -145,7 +145,7 @@ static int on_plug(struct sdl_process *self, const struct sdl_signal *sig)
 	return switch_on(self);
 }
 
-static void describe(struct sdl_process *self, struct sdl_text *text)
+static void describe(struct sdl_process *self, const PhoneCommand *show, struct sdl_text *text)
 {
 	const struct peer *peer = sdl_data(self);
 	char address[SDL_ADDRESS_SIZE];
@@ -153,16 +153,19 @@ static void describe(struct sdl_process *self, struct sdl_text *text)
 	sdl_text_put(text, "%s at %s%s", peer_is_trunk(peer) ? "trunk peer" : "outside phone",
 		     sdl_address_text(peer->address, address),
 		     sdl_state(self) == PEER_OFF ? ", unplugged" : "");
-	for (size_t i = 0; i < peer->plug->n_node && !peer_is_trunk(peer); i++)
-		sdl_text_put(text, ", %sregistered at node %u",
-			     peer->bindings[i].registered ? "" : "not ", peer->bindings[i].node);
+	for (size_t i = 0; i < peer->plug->n_node && !peer_is_trunk(peer); i++) {
+		sdl_text_put(text, ", %sregistered at node ",
+			     peer->bindings[i].registered ? "" : "not ");
+		display_put_node(text, show, peer->bindings[i].node);
+	}
 	for (unsigned i = 0; i < peer->calls_n; i++) {
 		const struct peer_call *call = &peer->calls[i];
 		const ProtobufCEnumValue *state = protobuf_c_enum_descriptor_get_value(
 			&outside_call__state__descriptor, call->shown_state);
 
-		sdl_text_put(text, "; call with %s at node %u: %s", call->party, call->node,
-			     state ? state->name : "new");
+		sdl_text_put(text, "; call with %s at node ", call->party);
+		display_put_node(text, show, call->node);
+		sdl_text_put(text, ": %s", state ? state->name : "new");
 	}
 }
 
@@ -191,7 +194,7 @@ static int on_command(struct sdl_process *self, const struct sdl_signal *sig)
 	struct sdl_text text = sdl_text_in(shown, sizeof(shown));
 
 	if (!strcmp(command->verb, "show")) {
-		describe(self, &text);
+		describe(self, command, &text);
 		why = shown;
 	} else if (peer_media_command(self, sig)) {
 		return next;

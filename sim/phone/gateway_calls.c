@@ -9,6 +9,7 @@
 #include "common/base/cti_error.h"
 #include "common/base/srst.h"
 #include "common/msg/clone.h"
+#include "sim/base/display.h"
 #include "sim/phone/keys.h"
 
 #define DEFAULT_CALLER "5550100"
@@ -322,13 +323,15 @@ static uint32_t respond(struct sdl_process *self, const PhoneCommand *m, struct 
 	return CTIERR_SUCCESS;
 }
 
-static void show(struct sdl_process *self, struct sdl_text *text)
+static void show(struct sdl_process *self, const PhoneCommand *m, struct sdl_text *text)
 {
 	const struct gateway *g = sdl_data(self);
 
 	sdl_text_put(text, "%s", sim_gateway.states[sdl_state(self)].name);
-	if (sdl_state(self) == GATEWAY_REGISTERED)
-		sdl_text_put(text, " at node %u", g->at);
+	if (sdl_state(self) == GATEWAY_REGISTERED) {
+		sdl_text_put(text, " at node ");
+		display_put_node(text, m, g->at);
+	}
 	sdl_text_put(text, "; %u channel%s in use", gateway_calls(g),
 		     gateway_calls(g) == 1 ? "" : "s");
 	if (g->failure)
@@ -375,7 +378,7 @@ static uint32_t command(struct sdl_process *self, const PhoneCommand *m, char wh
 		action.digits = m->number;
 		return result ? result : act_on(self, m, is_connected, &action, &text);
 	case KEY_SHOW:
-		show(self, &text);
+		show(self, m, &text);
 		return CTIERR_SUCCESS;
 	default:
 		return respond(self, m, &text);

@@ -422,20 +422,21 @@ int sim_phone_on_lamp(struct sdl_process *self, const struct sdl_signal *sig)
 	return sdl_state(self);
 }
 
-/* "registered at 1, call 17 on line 1 connected": what a user sees. */
-static void describe(struct sdl_process *self, char *buf, size_t size)
+/* "registered at 1 (ccm1), call 17 on line 1 connected": what a user sees. */
+static void describe(struct sdl_process *self, const PhoneCommand *show, char *buf, size_t size)
 {
 	const struct sim_phone *phone = sdl_data(self);
 	struct sdl_text text = sdl_text_in(buf, size);
 
-	if (!sdl_pid_none(phone->place.station) && sim_srst_active(self))
+	if (!sdl_pid_none(phone->place.station) && sim_srst_active(self)) {
 		sdl_text_put(&text, "registered at its SRST router, in fallback");
-	else if (!sdl_pid_none(phone->place.station))
-		sdl_text_put(&text, "registered at %u", (unsigned)phone->place.station.node);
-	else if (sdl_state(self) == PHONE_OFF)
-		sdl_text_put(&text, "unplugged");
-	else
-		sdl_text_put(&text, "registered nowhere");
+	} else if (!sdl_pid_none(phone->place.station)) {
+		sdl_text_put(&text, "registered at ");
+		display_put_node(&text, show, phone->place.station.node);
+	} else {
+		sdl_text_put(&text,
+			     sdl_state(self) == PHONE_OFF ? "unplugged" : "registered nowhere");
+	}
 	if (phone->lamps && !sdl_pid_none(phone->place.station))
 		sdl_text_put(&text, ", message waiting");
 	phone->protocol->describe(self, &text);
@@ -446,7 +447,7 @@ int sim_phone_on_command(struct sdl_process *self, const struct sdl_signal *sig)
 	struct sim_phone *phone = sdl_data(self);
 	const PhoneCommand *command = sig->msg;
 	enum phone_key key = sim_phone_key(command->verb);
-	char text[200] = "";
+	char text[320] = "";
 	uint32_t result = CTIERR_SUCCESS;
 	int next = sdl_state(self);
 
@@ -456,7 +457,7 @@ int sim_phone_on_command(struct sdl_process *self, const struct sdl_signal *sig)
 		result = CTIERR_COMMAND_NOT_IMPLEMENTED_ON_DEVICE;
 		snprintf(text, sizeof(text), "%s", sim_phone_keys());
 	} else if (key == KEY_SHOW) {
-		describe(self, text, sizeof(text));
+		describe(self, command, text, sizeof(text));
 	} else if (next == PHONE_PRESERVED && key != KEY_HANG_UP) {
 		result = CTIERR_OPERATION_NOT_AVAILABLE_IN_CURRENT_STATE;
 		strcpy(text, "the CallManager is lost: a preserved call can only be ended");

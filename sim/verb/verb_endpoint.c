@@ -156,9 +156,9 @@ static int read_audio(const struct sim_call *call, PhoneCommand *m, char path[PA
 int sim_do_phone(struct sim_call *call)
 {
 	PhoneCommand m = PHONE_COMMAND__INIT;
-	const bool gateway =
-		sim_gateway_named(sim_host_options(call->host)->topology, call->subject);
-	char path[PATH_MAX];
+	const struct sim_topology *t = sim_host_options(call->host)->topology;
+	const bool gateway = sim_gateway_named(t, call->subject);
+	char path[PATH_MAX], *names[SIM_TOPOLOGY_NODES];
 
 	if ((!gateway && check_line(call) < 0) || read_audio(call, &m, path) < 0)
 		return -1;
@@ -174,6 +174,9 @@ int sim_do_phone(struct sim_call *call)
 		m.number = (char *)call->args[0];
 	m.has_line = value(call, "line") != NULL;
 	m.line = m.has_line ? (uint32_t)strtoul(value(call, "line"), NULL, 10) : 0;
+	if (call->verb == sim_verb(SIM_ON_PHONE, "show") && call->interactive && !call->compared)
+		for (m.node_names = names; m.n_node_names < t->nodes_n; m.n_node_names++)
+			names[m.n_node_names] = (char *)(uintptr_t)t->nodes[m.n_node_names].name;
 	return command(call, PHONES_PHONE_INIT, SIG_PhoneCommand, &m);
 }
 
