@@ -39,8 +39,8 @@ static void reads(const char *selector, const char *text)
 /* Its queue takes calls, and she can take them. */
 static void serves(void)
 {
-	reads("#service .r0", "your phone at node");
-	reads("#service .r0", "queue at node");
+	reads("#service .r0", "your phone at ccm");
+	reads("#service .r0", "queue at ccm");
 }
 
 static void set_up_browser(void)

@@ -217,12 +217,12 @@ function people() {
 function service() {
 	const cm = state.ctimanager, p = state.phone, q = state.queue;
 	const item = (good, text) => el('li', { class: good ? 'r0' : 'r1' }, text);
-	const at = (name, l) => !l ? item(false, name + ' is not open yet') : l.node ? item(true, name + ' at node ' + l.node) :
+	const at = (name, l) => !l ? item(false, name + ' is not open yet') : l.node ? item(true, name + ' at ' + l.node_name) :
 		item(false, name + ' is out of service' + (l.cause ? ': ' + l.cause : ''));
 	$('all').classList.toggle('before', !live);
 	$('service').replaceChildren(item(live, live ? 'live' : 'not connected'));
 	if (live)
-		$('service').append(cm ? item(true, 'CTIManager of node ' + cm) : item(false, 'no CTIManager: reconnecting'),
+		$('service').append(cm ? item(true, 'CTIManager of ' + state.ctimanager_name) : item(false, 'no CTIManager: reconnecting'),
 			at('your phone', p), q === false ? '' : at('queue', q));
 	$('who').textContent = p ? title(p.name, p.dn) : state.device;
 	$('own').textContent = p ? p.dn : '';

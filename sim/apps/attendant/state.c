@@ -7,6 +7,7 @@
 
 #include <utlist.h>
 
+#include "sim/apps/framework/node_names.h"
 #include "sim/base/json_text.h"
 #include "sim/base/nearest.h"
 
@@ -52,6 +53,11 @@ static json_t *calls(const struct attendant *a, const struct sim_desk *desk, int
 	return all;
 }
 
+static json_t *node_name(uint8_t node)
+{
+	return sim_json_text(node ? sim_app_node_name(node) : "");
+}
+
 static json_t *line(const struct attendant *a, const struct desk_line *l)
 {
 	static const char *const lamps[] = { "idle", "rings", "busy", "out", "unknown" };
@@ -59,11 +65,11 @@ static json_t *line(const struct attendant *a, const struct desk_line *l)
 	enum attendant_lamp lamp = attendant_lamp(a, l, &party);
 
 	party = party ? party : "";
-	return json_pack("{s:s, s:s, s:o, s:s, s:s, s:o, s:s, s:i, s:s}", "device", l->device, "dn",
-			 l->dn, "name", sim_json_text(people_name(&a->people, l->dn)), "lamp",
+	return json_pack("{s:s, s:s, s:o, s:s, s:s, s:o, s:s, s:i, s:o, s:s}", "device", l->device,
+			 "dn", l->dn, "name", sim_json_text(people_name(&a->people, l->dn)), "lamp",
 			 lamps[lamp], "party", party, "with",
 			 sim_json_text(people_name(&a->people, party)), "forward", l->forward,
-			 "node", l->node, "cause",
+			 "node", l->node, "node_name", node_name(l->node), "cause",
 			 l->in_service || !l->cause ? "" : cti_out_of_service_cause_name(l->cause));
 }
 
@@ -105,8 +111,9 @@ json_t *attendant_state(const struct attendant *a, int64_t now_ms)
 {
 	const struct desk_line *own = a->own.lines, *queue = a->queue.lines;
 
-	return json_pack("{s:s, s:i, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:b, s:o, s:o}", "phones",
-			 sim_attendant.phones, "ctimanager", a->own.ctimanager, "device",
+	return json_pack("{s:s, s:i, s:o, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:b, s:o, s:o}",
+			 "phones", sim_attendant.phones, "ctimanager", a->own.ctimanager,
+			 "ctimanager_name", node_name(a->own.ctimanager), "device",
 			 a->settings->phone, "phone", own ? line(a, own) : json_null(), "queue",
 			 queue		      ? line(a, queue)
 			 : a->settings->queue ? json_null()

@@ -3,10 +3,11 @@
  *
  * The page gets all of it whenever something has changed:
  *	{ "phones": "which ones it supports",
- *	  "ctimanager": node or 0, "phone": {line}, "queue": {line} or null,
+ *	  "ctimanager": node or 0, "ctimanager_name", "phone": {line}, "queue": {line} or null,
  *	  "waiting": [call], "calls": [call], "lines": [{line}], "found": [[name, number]], "more": bool,
  *	  "past": [[kind, name, number, minute of the day]] }
- *	line: device, dn, name, lamp ("idle" "rings" "busy" "out" "unknown"), party, with (name), forward, node, cause
+ *	line: device, dn, name, lamp ("idle" "rings" "busy" "out" "unknown"), party, with (name), forward, node,
+ *	      node_name, cause
  *	call: id, party, name, text, state, may: [verbs], consult: id or "", s (seconds so far)
  * and asks { "verb": "transfer", "call": id, "to": "1002" }.
  */

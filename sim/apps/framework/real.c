@@ -10,6 +10,7 @@
 #include "sim/apps/framework/app.h"
 #include "sim/apps/framework/frame.h"
 #include "sim/apps/framework/keep.h"
+#include "sim/apps/framework/node_names.h"
 #include "sim/base/gate.h"
 
 struct arguments {
@@ -155,6 +156,8 @@ static int open_desk(void *arg, struct sdl_real *real)
 {
 	struct beside *b = arg;
 
+	if (sdl_real_run_dir(real))
+		sim_app_read_node_names(sdl_real_run_dir(real));
 	return b->desk->open(b->app, real);
 }
 

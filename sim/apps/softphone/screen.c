@@ -7,6 +7,7 @@
 #include <string.h>
 #include <wchar.h>
 
+#include "sim/apps/framework/node_names.h"
 #include "sim/apps/softphone/terminal.h"
 
 #define CALLS_ROWS  5 /* at least */
@@ -112,7 +113,8 @@ static void draw_line(const struct terminal *t)
 	int end;
 
 	if (t->desk->ctimanager)
-		snprintf(where, sizeof(where), "CTIManager of node %u", t->desk->ctimanager);
+		snprintf(where, sizeof(where), "CTIManager of %.24s",
+			 sim_app_node_name(t->desk->ctimanager));
 	else if (line)
 		snprintf(where, sizeof(where), "no CTIManager");
 	end = COLS - 2 - (int)strlen(where);
@@ -121,10 +123,11 @@ static void draw_line(const struct terminal *t)
 	else if (!line->in_service)
 		put(0, 1, end, "%s  out of service: %s", line->dn, line->device);
 	else if (*line->forward)
-		put(0, 1, end, "%s  all calls go to %s; %s at node %u", line->dn, line->forward,
-		    line->device, line->node);
+		put(0, 1, end, "%s  all calls go to %s; %s at %s", line->dn, line->forward,
+		    line->device, sim_app_node_name(line->node));
 	else
-		put(0, 1, end, "%s  %s, in service at node %u", line->dn, line->device, line->node);
+		put(0, 1, end, "%s  %s, in service at %s", line->dn, line->device,
+		    sim_app_node_name(line->node));
 	put(0, end + 1, COLS, "%s", where);
 	bar(0, A_REVERSE);
 }
