@@ -65,36 +65,92 @@ void sdl_log_rotate(int fd, const char *path)
 	}
 }
 
-#define CHUNK (1 << 20)
-
-/* Returns 0 or an errno value. */
-static int append(const char *path, char **text, size_t *len)
+bool sdl_log_has_lost(const char *path)
 {
-	FILE *from = fopen(path, "re");
-	size_t n;
+	char lost[PATH_MAX];
 
-	if (!from)
-		return errno == ENOENT ? 0 : errno;
+	snprintf(lost, sizeof(lost), "%s.lost", path);
+	return access(lost, F_OK) == 0;
+}
+
+static bool is_named(FILE *file, const char *path)
+{
+	struct stat own, named;
+
+	return file && !fstat(fileno(file), &own) && !stat(path, &named) &&
+	       own.st_ino == named.st_ino;
+}
+
+/* An incomplete line is left for the next call. */
+static bool read_line(struct sdl_log_reader *r)
+{
+	const ssize_t n = getline(&r->line, &r->size, r->file);
+
+	if (n > 0 && r->line[n - 1] == '\n') {
+		r->line[n - 1] = '\0';
+		return true;
+	}
+	fseek(r->file, n > 0 ? -n : 0, SEEK_CUR);
+	return false;
+}
+
+/* PATH.1 is next unless it is the file that has just been read. */
+static bool open_next(struct sdl_log_reader *r)
+{
+	char older[PATH_MAX];
+	FILE *next;
+
+	snprintf(older, sizeof(older), "%s.1", r->path);
+	next = is_named(r->file, older) ? NULL : fopen(older, "re");
+	if (!next)
+		next = fopen(r->path, "re");
+	if (!next)
+		return false;
+	if (r->file)
+		fclose(r->file);
+	r->file = next;
+	return true;
+}
+
+const char *sdl_log_next(struct sdl_log_reader *r)
+{
 	do {
-		*text = checked_realloc(*text, *len + CHUNK + 1);
-		*len += n = fread(*text + *len, 1, CHUNK, from);
-	} while (n > 0);
-	(*text)[*len] = '\0';
-	fclose(from);
-	return 0;
+		if (r->file && read_line(r))
+			return r->line;
+		if (is_named(r->file, r->path)) {
+			errno = 0;
+			return NULL;
+		}
+		/* Lines may have been added just before the rotation. */
+		if (r->file && read_line(r))
+			return r->line;
+	} while (open_next(r));
+	errno = errno == ENOENT ? 0 : errno;
+	return NULL;
+}
+
+void sdl_log_close(struct sdl_log_reader *r)
+{
+	if (r->file)
+		fclose(r->file);
+	free(r->line);
 }
 
 char *sdl_log_read(const char *path)
 {
-	static const char *const endings[] = { ".lost", ".1", "" };
-	char file[PATH_MAX], *text = checked_strdup("");
-	size_t len = 0;
-	int error = 0;
+	struct sdl_log_reader reader = { .path = path };
+	char *text;
+	size_t size;
+	FILE *out = checked_memstream(&text, &size);
+	int error;
 
-	for (size_t i = 0; i < sizeof(endings) / sizeof(endings[0]) && !error; i++) {
-		snprintf(file, sizeof(file), "%s%s", path, endings[i]);
-		error = append(file, &text, &len);
-	}
+	if (sdl_log_has_lost(path))
+		fputs(SDL_LOG_LOST, out);
+	for (const char *line; (line = sdl_log_next(&reader));)
+		fprintf(out, "%s\n", line);
+	error = errno;
+	sdl_log_close(&reader);
+	fclose(out);
 	if (!error)
 		return text;
 	free(text);

@@ -47,6 +47,13 @@ void sim_json_print(FILE *out, json_t *value)
 	json_decref(value);
 }
 
+void sim_json_print_line(FILE *out, json_t *value)
+{
+	json_dumpf(value, out, JSON_COMPACT);
+	fputc('\n', out);
+	json_decref(value);
+}
+
 json_t *sim_json_parse(const char *text, size_t n, size_t flags, json_error_t *error)
 {
 	char *copy = checked_calloc(1, n + 1);

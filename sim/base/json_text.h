@@ -12,6 +12,8 @@ json_t *sim_json_text(const char *text);
 const char *sim_json_string(const json_t *object, const char *key);
 /* What a command with --json prints: the whole value, for people too, and a line's end. Ends the value. */
 void sim_json_print(FILE *out, json_t *value);
+/* The same on one line, for a stream of values. */
+void sim_json_print_line(FILE *out, json_t *value);
 
 /* json_loadb for users' input: also accepts a byte order mark and Unicode spaces between tokens. */
 json_t *sim_json_parse(const char *text, size_t n, size_t flags, json_error_t *error);

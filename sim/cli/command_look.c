@@ -1,4 +1,4 @@
-/* Verbs that look into the files of a running cluster: sql, alarms, trace. */
+/* Verbs that look into the files of a running cluster: sql, trace. */
 #include "sim/cli/cli.h"
 
 #include <dirent.h>
@@ -11,15 +11,12 @@
 #include "common/db/db_cluster.h"
 #include "common/sql/sql.h"
 #include "common/db/db.h"
-#include "common/log/alarm_syslog.h"
-#include "sdl/log_file.h"
 #include "sdl/real.h"
 #include "sdl/view/trace.h"
 #include "sim/base/json_text.h"
 #include "sim/base/sql.h"
 #include "sim/host/fault/replication.h"
 #include "sim/verb/control.h"
-#include "sim/host/alarm_log.h"
 #include "sim/host/record_dir.h"
 #include "sim/host/run_dir.h"
 #include "sim/host/process_types.h"
@@ -107,74 +104,6 @@ int sim_cmd_sql(struct sim_command *command, struct sim_error *err)
 				       json ? stderr : stdout, err);
 	}
 	return result;
-}
-
-/* ---- alarms -------------------------------------------------------------------------- */
-
-static json_t *alarm_json(const char *stamped)
-{
-	char syslog[ALARM_SYSLOG_MAX];
-	struct alarm_stamp stamp;
-	const char *line = alarm_unstamp(stamped, &stamp);
-	struct alarm_line a;
-	json_t *params, *alarm;
-
-	if (alarm_parse(&a, line) < 0)
-		return json_pack("{s:o}", "text", sim_json_text(line));
-	params = json_object();
-	for (size_t i = 0; i < a.params_n; i++)
-		json_object_set_new(params, a.params[i].name, sim_json_text(a.params[i].value));
-	alarm = json_pack("{s:o, s:i, s:o, s:o, s:o}", "facility", sim_json_text(a.facility),
-			  "severity", a.severity, "name", sim_json_text(a.name), "parameters",
-			  params, "text", sim_json_text(a.text));
-	if (alarm_syslog(syslog, stamped) == 0) {
-		json_object_set_new(alarm, "time", json_string(stamp.time));
-		json_object_set_new(alarm, "syslog", sim_json_text(syslog));
-	}
-	return alarm;
-}
-
-static void print_alarms(const char *log, bool syslog)
-{
-	char *text = sim_alarm_log_as(log, syslog ? SIM_ALARM_SYSLOG : SIM_ALARM_PLAIN);
-
-	fputs(text, stdout);
-	free(text);
-}
-
-static void tell_alarms(char *text)
-{
-	json_t *all = json_array();
-
-	while (text && *text)
-		json_array_append_new(all, alarm_json(strsep(&text, "\n")));
-	sim_json_print(stdout, all);
-}
-
-int sim_cmd_alarms(struct sim_command *command, struct sim_error *err)
-{
-	char dir[SIM_RUN_DIR_SIZE], path[SIM_RUN_DIR_SIZE + 16];
-	const bool json = sim_command_value(command, "json") != NULL;
-	const bool syslog = sim_command_value(command, "syslog") != NULL;
-	size_t note = 0;
-	char *text;
-
-	if (find(command, dir, err) < 0)
-		return -1;
-	snprintf(path, sizeof(path), "%s/alarms.log", dir);
-	text = sdl_log_read(path);
-	if (!text)
-		return sim_fail(err, SIM_UNKNOWN, "%s: %s", path, strerror(errno));
-	if (!strncmp(text, SDL_LOG_LOST, strlen(SDL_LOG_LOST))) {
-		note = strlen(SDL_LOG_LOST);
-		fputs(SDL_LOG_LOST, json || syslog ? stderr : stdout);
-	}
-	if (json)
-		tell_alarms(text + note);
-	else
-		print_alarms(text + note, syslog);
-	free(text);
-	return 0;
 }
 
 /* ---- trace --------------------------------------------------------------------------- */
@@ -292,13 +221,6 @@ static json_t *entry_json(char *line)
 	return o;
 }
 
-static void put_line(json_t *o)
-{
-	json_dumpf(o, stdout, JSON_COMPACT);
-	putchar('\n');
-	json_decref(o);
-}
-
 static void tell_entries(struct sdl_trace *trace, const struct sdl_record *record)
 {
 	struct sdl_record_cursor cursor = { 0 };
@@ -308,14 +230,15 @@ static void tell_entries(struct sdl_trace *trace, const struct sdl_record *recor
 	sdl_trace_prepare(trace, record);
 	while ((e = sdl_record_next(record, &cursor))) {
 		if (sdl_trace_line(trace, e, line, sizeof(line)) > 0)
-			put_line(entry_json(line));
+			sim_json_print_line(stdout, entry_json(line));
 		for (const char *more; (more = sdl_trace_more(trace));) {
 			snprintf(line, sizeof(line), "%s", more);
-			put_line(entry_json(line));
+			sim_json_print_line(stdout, entry_json(line));
 		}
 	}
 	if (cursor.lost > 0)
-		put_line(json_pack("{s:I}", "lost_bytes", (json_int_t)cursor.lost));
+		sim_json_print_line(stdout,
+				    json_pack("{s:I}", "lost_bytes", (json_int_t)cursor.lost));
 }
 
 /* dir "": the name is a path. */

@@ -1,4 +1,5 @@
 /* `rehome alarms` and `rehome trace` on a running cluster. cluster/test_logs has the details. */
+#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
@@ -25,6 +26,46 @@ static void has_recent_time(const char *label, const char *format)
 	ck_assert_int_gt(timegm(&utc), time(NULL) - 600);
 }
 
+static void alarms_can_be_filtered(void)
+{
+	/* The arguments, what they show, and what they hide. */
+	static const char *const rows[][3] = {
+		{ "1004", "-DeviceUnregistered: %[DeviceName=SEP000000000004]", "SEP000000000001" },
+		{ "'sdllink*' --node ccm3", "[NodeID=ccm3]: SDL link in service", "[NodeID=ccm1]" },
+		{ "--severity notice", "-5-SDLLinkISV", "-6-" },
+		{ "--severity 5 --json", "\"SDLLinkISV\"", "\"DeviceRegistered\"" },
+		{ "EndPointUnregistered --syslog", "[Reason=9]", "EndPointRegistered" },
+		{ "SDLLinkIS", "no alarm matches 'SDLLinkIS'; did you mean 'SDLLinkISV'?", "%UC_" },
+	};
+
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		char words[100];
+
+		snprintf(words, sizeof(words), "alarms %s", rows[i][0]);
+		rehome_until(0, words, rows[i][1]);
+		ck_assert_msg(!rehome_said(rows[i][2]), "%s: %.2000s", words, rehome_output);
+	}
+	ck_assert_int_eq(rehome_run("alarms --node ccm9"), 2);
+	rehome_says("there is no node 'ccm9'");
+	ck_assert_int_eq(rehome_run("alarms --severity eror"), 2);
+	rehome_says("did you mean 'error'?");
+}
+
+/* Shuts the cluster down, which ends the command. */
+static void alarms_can_be_followed(void)
+{
+	rehome_script(
+		"",
+		"\"$program\" alarms 1005 --follow --json >followed & follower=$!\n"
+		"until grep -qs DeviceRegistered followed; do kill -0 $follower; sleep 0.02; done\n"
+		"\"$program\" reset 1005\n"
+		"until grep -q '^{.*DeviceUnregistered.*}$' followed; do kill -0 $follower; sleep "
+		"0.02; done\n"
+		"\"$program\" down --discard\n"
+		"wait $follower\n"
+		"test \"$(grep -vc SEP000000000005 followed)\" = 0\n");
+}
+
 START_TEST(alarms_have_their_time_and_traces_follow_a_call)
 {
 	DONE("reset SEP000000000004");
@@ -36,6 +77,7 @@ START_TEST(alarms_have_their_time_and_traces_follow_a_call)
 	DONE("alarms");
 	ck_assert_int_eq(strncmp(rehome_output, "%UC_", 4), 0);
 	rehome_says("[Reason=callManagerReset]");
+	alarms_can_be_filtered();
 
 	DONE("phone SEP000000000002 call 1003");
 	rehome_until(0, "trace ccm1:callmanager", "state=RingIn");
@@ -44,6 +86,7 @@ START_TEST(alarms_have_their_time_and_traces_follow_a_call)
 	DONE("trace ccm1:callmanager --json");
 	rehome_tells((const char *[]){ "\"type\":\"AppInfo\",\"data\":\"Digit analysis: match(",
 				       "\\n|DialingPattern=1003\\n", NULL });
+	alarms_can_be_followed();
 }
 END_TEST
 

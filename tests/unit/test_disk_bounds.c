@@ -1,4 +1,5 @@
 /* Records and logs take bounded space, however often programs restart. */
+#include <errno.h>
 #include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -120,6 +121,34 @@ START_TEST(a_log_of_two_writers_keeps_its_newest_lines_in_order)
 }
 END_TEST
 
+START_TEST(a_reader_follows_a_log_through_rotations)
+{
+	enum { LINE = 65536, PER_FILE = SDL_LOG_MAX / LINE };
+	/* Before each read: no rotation, one, and two. */
+	static const int bursts[] = { 3, PER_FILE, 2 * PER_FILE };
+	struct sdl_log_reader reader = { .path = "a.log" };
+	int fd, lines = 0, seen = 0;
+
+	ck_assert(!sdl_log_next(&reader) && errno == 0);
+	fd = sdl_log_open("a.log");
+	for (size_t b = 0; b < sizeof(bursts) / sizeof(bursts[0]); b++) {
+		for (int i = 0; i < bursts[b]; i++) {
+			sdl_log_rotate(fd, "a.log");
+			ck_assert_int_eq(dprintf(fd, "%*d\n", LINE - 1, lines++), LINE);
+		}
+		for (const char *line; (line = sdl_log_next(&reader));)
+			ck_assert_int_eq(strtol(line, NULL, 10), seen++);
+		ck_assert_int_eq(seen, lines);
+	}
+	dprintf(fd, "half ");
+	ck_assert_ptr_null(sdl_log_next(&reader));
+	dprintf(fd, "a line\n");
+	ck_assert_pstr_eq(sdl_log_next(&reader), "half a line");
+	sdl_log_close(&reader);
+	close(fd);
+}
+END_TEST
+
 START_TEST(an_endless_repeat_stops_keeping_passed_bundles)
 {
 	static struct sim_run run = { .verdict = SIM_PASSED, .bundle = "b" };
@@ -160,6 +189,7 @@ int main(int argc, char **argv)
 		CASE(of_full_records_the_current_one_and_two_more_stay),
 		CASE(an_endless_repeat_stops_keeping_passed_bundles),
 		CASE(a_log_of_two_writers_keeps_its_newest_lines_in_order),
+		CASE(a_reader_follows_a_log_through_rotations),
 		CASE(a_held_log_is_not_rotated_and_one_rotation_loses_nothing),
 	};
 
