@@ -15,6 +15,7 @@
 #define COLUMNS_USUAL 80
 #define COLUMNS_LEAST 20
 #define COLUMNS_HELP  100
+#define ROWS_USUAL    24
 #define INDENT_LEAST  2
 
 static unsigned columns_of(int fd)
@@ -23,6 +24,13 @@ static unsigned columns_of(int fd)
 
 	return ioctl(fd, TIOCGWINSZ, &w) == 0 && w.ws_col > COLUMNS_LEAST ? w.ws_col
 									  : COLUMNS_USUAL;
+}
+
+unsigned sim_wrap_rows(void)
+{
+	struct winsize w;
+
+	return ioctl(STDOUT_FILENO, TIOCGWINSZ, &w) == 0 && w.ws_row > 1 ? w.ws_row : ROWS_USUAL;
 }
 
 unsigned sim_wrap_columns(void)

@@ -31,6 +31,8 @@ void sim_wrap_help(const char *text);
 void sim_wrap_report(const char *text);
 /* How wide the terminal is. */
 unsigned sim_wrap_columns(void);
+/* How many lines it has. */
+unsigned sim_wrap_rows(void);
 /* Wraps at that width. A no-break space is written as a plain one. */
 void sim_wrap_to(FILE *out, const char *text, unsigned columns);
 

@@ -46,6 +46,7 @@
 
 #define DOWN_MS	    180000
 #define PATIENCE_MS 10000
+#define HEIGHT_SIZE 12
 
 static int number(const struct sim_command *c, const char *name, int none)
 {
@@ -219,20 +220,31 @@ static int save(struct sim_command *command, struct sim_error *err)
 	return 0;
 }
 
+/* Piped output has all rows, because scripts written for a release look for them. */
+static void fit_status(const struct sim_command *command, const char **args,
+		       char height[HEIGHT_SIZE])
+{
+	if (sim_command_value(command, "filter") || sim_command_value(command, "height"))
+		return;
+	snprintf(height, HEIGHT_SIZE, "%u", sim_wrap_rows());
+	if (isatty(STDOUT_FILENO))
+		args[sim_verb_option(command->verb, "height", strlen("height"))] = height;
+	else
+		args[sim_verb_option(command->verb, "details", strlen("details"))] = "true";
+}
+
 static int in_cluster(struct sim_command *command, struct sim_error *err)
 {
 	int at = sim_verb_option(command->verb, "directory", strlen("directory"));
-	char dir[SIM_RUN_DIR_SIZE];
+	char dir[SIM_RUN_DIR_SIZE], height[HEIGHT_SIZE];
 	const char *args[SIM_ARGS_MAX];
 	int status;
 
 	if (find(command, dir, err) < 0)
 		return err->status;
 	memcpy(args, command->args, sizeof(args));
-	/* Scripts written for a release look for the rows of healthy links. */
-	if (command->verb->run == sim_do_status && !isatty(STDOUT_FILENO) &&
-	    !sim_command_value(command, "filter"))
-		args[sim_verb_option(command->verb, "details", strlen("details"))] = "true";
+	if (command->verb->run == sim_do_status)
+		fit_status(command, args, height);
 	if (at >= 0 && !args[at])
 		args[at] = ".";
 	if (at >= 0 && access(args[at], F_OK) != 0) {

@@ -3,11 +3,10 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <sys/ioctl.h>
 #include <termios.h>
 #include <unistd.h>
 
-#define ROWS_USUAL 24
+#include "sim/base/wrap.h"
 
 static const char words[] = "Press <enter> for 1 line, <space> for one page, or <q> to quit";
 
@@ -27,7 +26,6 @@ static unsigned ask(unsigned page)
 
 void shell_page(const char *text)
 {
-	struct winsize size = { 0 };
 	struct termios before, keys;
 	unsigned page, left;
 
@@ -36,8 +34,7 @@ void shell_page(const char *text)
 		fputs(text, stdout);
 		return;
 	}
-	ioctl(STDOUT_FILENO, TIOCGWINSZ, &size);
-	page = left = (size.ws_row > 1 ? size.ws_row : ROWS_USUAL) - 1;
+	page = left = sim_wrap_rows() - 1;
 	keys = before;
 	keys.c_lflag &= ~(tcflag_t)(ICANON | ECHO);
 	tcsetattr(STDIN_FILENO, TCSADRAIN, &keys);

@@ -8,6 +8,7 @@
 
 #include "common/base/checked.h"
 #include "common/msg/address.h"
+#include "sim/host/fault/power.h"
 #include "sim/host/host_private.h"
 #include "sim/topology/trunk_place.h"
 
@@ -115,6 +116,29 @@ bool effect_lasts(const struct effect *e, unsigned properties)
 	return false;
 }
 
+static bool is_in_force(const struct effects *all, const struct target *t)
+{
+	const struct sim_fault_def *def = sim_fault_def(t->kind);
+
+	if (t->repairs || t->ended_ns || t->replaced || def->target == FAULT_ON_SITE ||
+	    (def->properties & FAULT_CONFIGURES))
+		return false;
+	if (!(def->properties & FAULT_STOPS))
+		return true;
+	/* No entry ends the fault of a program that is not meant to run, or of a node without any. */
+	if (t->node)
+		return sim_host_power(all->host, t->node) != SIM_POWER_ON;
+	return t->a && t->a->is && !t->a->is->deactivated && !t->a->is->removed;
+}
+
+bool effects_is_active(const struct effects *all, size_t index)
+{
+	for (const struct target *t = all->list[index]->targets; t; t = t->next)
+		if (is_in_force(all, t))
+			return true;
+	return false;
+}
+
 /* ---- fault entries ---- */
 
 static void drop_order(struct effects *all)
@@ -167,15 +191,22 @@ static struct effect *effect_of(struct effects *all, const struct sdl_record_ent
 	return e;
 }
 
+static bool names_same(const struct target *newer, const struct target *t)
+{
+	return t->a == newer->a && t->b == newer->b && t->site == newer->site &&
+	       t->node == newer->node &&
+	       (!t->name || (newer->name && !strcmp(t->name, newer->name)));
+}
+
 static bool undoes(const struct target *repair, const struct target *t)
 {
 	const struct sim_fault_def *def = sim_fault_def(t->kind);
 
 	if (repair->kind == FAULT_START && !(def->properties & (FAULT_HIDES_CHANGES | FAULT_SKEWS)))
 		return t->a == repair->a;
-	return def->end == repair->kind && t->a == repair->a && t->b == repair->b &&
-	       t->site == repair->site &&
-	       (!t->name || (repair->name && !strcmp(t->name, repair->name)));
+	/* A path is either cut or slow, so the repair of one also ends the other. */
+	return (def->end == repair->kind || (def->target == FAULT_ON_PAIR && t->b)) &&
+	       names_same(repair, t);
 }
 
 static void add_target(struct effects *all, struct effect *e, struct target like, const char *name)
@@ -187,9 +218,11 @@ static void add_target(struct effects *all, struct effect *e, struct target like
 	t->name = name ? checked_strdup(name) : NULL;
 	if (!t->repairs && !sim_fault_def(t->kind)->end)
 		t->ended_ns = now_ns;
-	for (size_t i = all->n; t->repairs && i-- > 0 && i + RECENT_MAX > all->n;)
+	for (size_t i = all->n; i-- > 0 && i + RECENT_MAX > all->n;)
 		for (struct target *old = all->list[i]->targets; old; old = old->next)
-			if (!old->repairs && !old->ended_ns && undoes(t, old)) {
+			if (!t->repairs) {
+				old->replaced |= old->kind == t->kind && names_same(t, old);
+			} else if (!old->repairs && !old->ended_ns && undoes(t, old)) {
 				old->ended_ns = now_ns;
 				undid = true;
 			}
@@ -210,6 +243,8 @@ static void add_targets(struct effects *all, struct effect *e, const struct sim_
 	struct sim_error unread;
 	int site;
 
+	if (on == FAULT_ON_NODE)
+		t.node = (uint8_t)sim_server_number(sim_host_options(all->host)->topology, f->a);
 	for (const struct state_program *p = all->state->programs; p; p = p->next) {
 		const int side = sim_fault_names(f, p->name);
 

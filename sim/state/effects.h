@@ -50,6 +50,9 @@ size_t effects_count(const struct effects *all);
  *
  *	[{ "fault": "kill ccm1", "effect": "8 phones moved to ccm2 in 4 ms", "line": 3, "index": 0 }] */
 json_t *effects_json(struct effects *all, size_t from);
+/* Whether the fault with that index is still in force. False for a configuration change, and for a WAN
+ * failure, whose state is that of sim_wan_link(). */
+bool effects_is_active(const struct effects *all, size_t index);
 
 /* A phone, an application or (with an empty name) the servers that a test has looked at. The servers
  * count only if nothing else is checked, because they notice every fault. */

@@ -23,7 +23,9 @@ struct target {
 	const struct state_program *a, *b; /* b: the other end of a link */
 	char *name;			   /* of a phone, or of the outside end of a link */
 	unsigned site;
+	uint8_t node; /* of FAULT_ON_NODE */
 	bool repairs;
+	bool replaced;	  /* by a newer entry of the same kind, such as another delay */
 	int64_t ended_ns; /* 0 = it lasts */
 	struct target *next;
 };

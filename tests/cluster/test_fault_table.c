@@ -154,6 +154,13 @@ static enum state_standing standing_of(const char *device)
 	return x.standing;
 }
 
+/* Whether anything precedes the title on a terminal. */
+static bool status_shows_a_fault(void)
+{
+	ck_assert_int_eq(verb_typed(SIM_ON_CLUSTER, "status", "", "height", "24", NULL), 0);
+	return strncmp(verbs.text, "topology ", 9) != 0;
+}
+
 START_TEST(clear_faults_ends_the_fault_unless_it_is_a_configuration_change)
 {
 	const enum sim_fault_kind kind = fault_row(_i);
@@ -164,7 +171,12 @@ START_TEST(clear_faults_ends_the_fault_unless_it_is_a_configuration_change)
 	fault_inject(kind);
 	verbs_advance(40);
 	ck_assert_msg(entries(kind), "%s was not logged", def->name);
+	/* The overload has ended by itself in Code Red. */
+	ck_assert_msg(status_shows_a_fault() == (def->end && kind != FAULT_OVERLOAD &&
+						 !(def->properties & FAULT_CONFIGURES)),
+		      "%s: %s", def->name, verbs.text);
 	ask("clear_faults", NULL, NULL);
+	ck_assert_msg(!status_shows_a_fault(), "%s: %s", def->name, verbs.text);
 	for (size_t i = 0; i < sim_host_options(verbs.host)->topology->devices_n; i++)
 		ck_assert_int_eq(
 			standing_of(sim_host_options(verbs.host)->topology->devices[i].name),

@@ -67,7 +67,8 @@ START_TEST(reports_and_errors_fit_and_data_is_as_in_a_pipe)
 	fits("kill ccm9", 2, "rehome: kill: there is no target");
 	fits("kill ccm1", 0, "");
 	fits("restart ccm1", 2, "rehome: restart: ccm1 is down; run 'rehome start ccm1'");
-	fits("status", 0, "topology examples");
+	fits("status", 0, "kill ccm1: ");
+	rehome_says("\ntopology examples");
 	fits("status --effects", 0, "kill ccm1");
 	for (const struct sim_verb *v = verbs; v < verbs + n; v++)
 		if (v->task == SIM_TASK_INSPECT && (v->where & SIM_COMMAND) &&
@@ -180,7 +181,7 @@ START_TEST(a_wide_table_of_the_cluster_is_folded_by_columns)
 		rehome_run("import docs/examples/three-sites --database %s/a.db", rehome_place), 0);
 	ck_assert_int_eq(rehome_run("up %s/a.db", rehome_place), 0);
 	fits("status", 0, "topology");
-	rehome_says("STATE\n    RUNS ON\n    TRUNKS\n");
+	rehome_tells((const char *[]){ "\nPOOL ", "STATE\n    RUNS ON\n    TRUNKS\n", NULL });
 	fits("status hq-sub2.example.com", 0, "");
 	rehome_says("\nTRK-PSTN ");
 }

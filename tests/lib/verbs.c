@@ -2,6 +2,7 @@
 
 #include <check.h>
 #include <stdio.h>
+#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -61,23 +62,47 @@ void verbs_down(void)
 	verbs.text = NULL;
 }
 
-int verb_do(enum sim_subject subject, const char *name, const char *who, const char *first,
-	    const char *second)
+static int run(struct sim_call *call)
 {
-	struct sim_call call = { .verb = sim_verb(subject, name),
-				 .host = verbs.host,
-				 .subject = who,
-				 .args = { first, second },
-				 .err = &verbs.err };
 	size_t size;
 	int result;
 
 	free(verbs.text);
 	verbs.text = NULL;
-	call.out = open_memstream(&verbs.text, &size);
-	result = sim_verb_run(&call);
-	fclose(call.out);
+	call->host = verbs.host;
+	call->err = &verbs.err;
+	call->out = open_memstream(&verbs.text, &size);
+	result = sim_verb_run(call);
+	fclose(call->out);
 	return result;
+}
+
+int verb_do(enum sim_subject subject, const char *name, const char *who, const char *first,
+	    const char *second)
+{
+	return run(&(struct sim_call){
+		.verb = sim_verb(subject, name), .subject = who, .args = { first, second } });
+}
+
+int verb_typed(enum sim_subject subject, const char *name, const char *who, ...)
+{
+	struct sim_call call = {
+		.verb = sim_verb(subject, name), .subject = who, .watch = true, .interactive = true
+	};
+	va_list ap;
+
+	va_start(ap, who);
+	for (const char *option; (option = va_arg(ap, const char *));) {
+		unsigned at = 0;
+
+		while (at < sim_verb_args(call.verb) &&
+		       strcmp(call.verb->args[at].name, option) != 0)
+			at++;
+		ck_assert_uint_lt(at, sim_verb_args(call.verb));
+		call.args[at] = va_arg(ap, const char *);
+	}
+	va_end(ap);
+	return run(&call);
 }
 
 void verbs_advance(int seconds)

@@ -32,6 +32,9 @@ void verbs_down(void);
 /* who: the phone or application; arguments may be NULL. What the verb returns. */
 int verb_do(enum sim_subject subject, const char *name, const char *who, const char *first,
 	    const char *second);
+/* The same as typed on the command line, with arguments by name: "height", "24", NULL. */
+int verb_typed(enum sim_subject subject, const char *name, const char *who, ...)
+	__attribute__((sentinel));
 void verbs_advance(int seconds);
 /* The last text has that, or has it not. */
 void verb_says(const char *what);

@@ -20,13 +20,14 @@
 #include "sim/verb/device_number.h"
 #include "sim/verb/replication.h"
 #include "sim/verb/show/outside_state.h"
+#include "sim/verb/show/pool_state.h"
 #include "sim/verb/show/snapshot.h"
 #include "sim/verb/show/trunk_state.h"
 #include "sim/verb/wan.h"
 
 #define SINCE(at_ns) state_seconds(sim_host_now(s->host) - (at_ns)).text
 
-enum { ARG_JSON, ARG_PROGRAMS, ARG_FILM, ARG_EFFECTS, ARG_DETAILS, ARG_FILTER };
+enum { ARG_JSON, ARG_PROGRAMS, ARG_FILM, ARG_EFFECTS, ARG_DETAILS, ARG_FILTER, ARG_HEIGHT };
 
 /* How many rows a table has, and how many of those are ready, in service or registered. */
 struct tally {
@@ -181,39 +182,54 @@ static const char *unregistered_state(const struct cluster_state *s, const struc
 	return "no CallManager";
 }
 
-static struct tally show_devices(const struct cluster_state *s, bool released, FILE *out)
+static struct tally count_devices(const struct cluster_state *s)
+{
+	const struct sim_topology *topology = sim_host_options(s->host)->topology;
+	struct tally n = { .all = topology->devices_n };
+
+	for (size_t i = 0; i < topology->devices_n; i++)
+		n.up += is_registered(s, topology->devices[i].name);
+	return n;
+}
+
+/* With `places`, each row ends with the device's pool and site. */
+static void show_devices(const struct cluster_state *s, bool released, bool places, FILE *out)
 {
 	static const char *const kinds[] = { "phone", "port", "route point" };
 	const struct sim_topology *topology = sim_host_options(s->host)->topology;
 	struct sim_table *t = sim_table_new();
-	struct tally n = { .all = topology->devices_n };
 
-	sim_table_row(t, "DEVICE\tKIND\tNUMBER\tREGISTERED AT\tSTATE");
+	sim_table_row(t, "DEVICE\tKIND\tNUMBER\tREGISTERED AT\tSTATE%s",
+		      places ? "\tPOOL\tSITE" : "");
 	for (size_t i = 0; i < topology->devices_n; i++) {
 		const struct sim_device *d = &topology->devices[i];
 		const bool unplugged = sim_host_is_unplugged(s->host, d->name);
+		char place[2 * DB_NAME + 2] = "";
 		size_t rows = 0;
 
+		if (places)
+			snprintf(
+				place, sizeof(place), "\t%s\t%s", d->pool ? d->pool : "-",
+				sim_site_name(topology, sim_site_of_pool(topology, d->pool, NULL)));
 		/* What a silent CallManager last had is shown only if no other has the device. */
 		for (enum state_source from = SOURCE_ANSWER; from <= SOURCE_LOG && !rows; from++)
 			STATE_EACH (station, s, d->name, ROLE_STATION)
 				if (station->program->source == from && ++rows)
-					sim_table_row(t, "%s\t%s\t%s\t%s\t%s%s%s", d->name,
+					sim_table_row(t, "%s\t%s\t%s\t%s\t%s%s%s%s", d->name,
 						      kinds[d->kind], d->lines[0].dn,
 						      state_node_name(s, station->at).text,
 						      station->state,
 						      from == SOURCE_LOG ? " (last known)" : "",
-						      unplugged ? ", unplugged" : "");
-		n.up += is_registered(s, d->name);
+						      unplugged ? ", unplugged" : "", place);
 		if (!rows)
-			sim_table_row(t, "%s\t%s\t%s\t%s\t%s", d->name, kinds[d->kind],
+			sim_table_row(t, "%s\t%s\t%s\t%s\t%s%s", d->name, kinds[d->kind],
 				      d->lines[0].dn, "-",
 				      unplugged	 ? "unplugged"
 				      : released ? ""
-						 : unregistered_state(s, d));
+						 : unregistered_state(s, d),
+				      place);
 	}
 	sim_table_print(&t, out);
-	return n;
 }
 
 static void show_providers(const struct cluster_state *s, FILE *out)
@@ -254,6 +270,21 @@ static void show_effects(const struct sim_call *call)
 	json_decref(list);
 }
 
+static bool name_matches(const char *filter, const char *name)
+{
+	return !strcasecmp(filter, name) || !fnmatch(filter, name, FNM_CASEFOLD);
+}
+
+/* Whether the filter, which may be NULL, matches a pool or the site of one. */
+static bool names_place(const struct sim_topology *t, const char *filter)
+{
+	for (size_t i = 0; filter && i < t->pools_n; i++)
+		if (name_matches(filter, t->pools[i].name) ||
+		    name_matches(filter, sim_site_name(t, t->pools[i].site)))
+			return true;
+	return false;
+}
+
 /* Whether a cell matches, or a part of one such as ccm1 in ccm1:callmanager. */
 static bool row_matches(const char *heading, const char *row, const char *filter)
 {
@@ -262,10 +293,11 @@ static bool row_matches(const char *heading, const char *row, const char *filter
 		char cell[300];
 
 		n = gap ? (size_t)(gap - row) - at : strlen(row + at);
-		if (!strncmp(title, "PID", 3) || !strncmp(title, "SIGNALS", 7))
+		if (!strncmp(title, "PID", 3) || !strncmp(title, "SIGNALS", 7) ||
+		    !strncmp(title, "DEVICES", 7) || !strncmp(title, "UNREGISTERED", 12))
 			continue; /* these look like directory numbers */
 		snprintf(cell, sizeof(cell), "%.*s", (int)n, row + at);
-		if (!strcasecmp(filter, cell) || !fnmatch(filter, cell, FNM_CASEFOLD))
+		if (name_matches(filter, cell))
 			return true;
 		for (char *rest = cell, *part; (part = strtok_r(rest, ":,\\", &rest));)
 			if (!fnmatch(filter, part + (*part == ' '), FNM_CASEFOLD))
@@ -309,30 +341,82 @@ static int show_matches(const struct sim_call *call, char *tables)
 				"status: nothing matches '%s'; use * for part of a name", filter);
 }
 
+/* The first table: the devices, their pools, or both for a filter that names a pool or site. */
+static void show_overview(const struct sim_call *call, const struct cluster_state *s, FILE *out)
+{
+	const struct sim_topology *t = sim_host_options(call->host)->topology;
+	const bool places = names_place(t, call->args[ARG_FILTER]);
+	const bool fits = !call->args[ARG_HEIGHT] || call->args[ARG_DETAILS] ||
+			  call->args[ARG_FILTER] ||
+			  t->devices_n < strtoull(call->args[ARG_HEIGHT], NULL, 10);
+
+	if (fits)
+		show_devices(s, false, places, out);
+	if (places)
+		fputc('\n', out);
+	if (places || !fits)
+		sim_pools_print(s, out);
+	if (!fits)
+		fputs("To list devices, add a pool or site as a filter, or --details.\n", out);
+	state_print_gaps(s, out);
+	fputc('\n', out);
+}
+
+static void show_title(const struct sim_host_options *o, FILE *out)
+{
+	if (o->cluster) /* scripts read the network and the directory from the first line */
+		fprintf(out, "%s%s%s on 127.%d.0.0/24, %s\n",
+			strstr(o->topology->name, "topology") ? "" : "topology ", o->topology->name,
+			o->realistic ? " in realistic mode" : "", o->cluster, o->dir);
+}
+
+/* Everything above the tables. */
+static void show_summary(const struct sim_call *call, const struct cluster_state *s,
+			 struct tally programs, struct tally links)
+{
+	const bool screen = call->args[ARG_HEIGHT] != NULL;
+	struct pool_state *pools;
+	struct tally devices;
+
+	if (screen)
+		sim_other_faults_print(call->host, call->out);
+	pools = sim_pool_state(s);
+	devices = count_devices(s);
+	if (screen)
+		sim_wan_faults_print(s, pools, call->out);
+	show_title(sim_host_options(call->host), call->out);
+	fprintf(call->out,
+		"%zu of %zu devices registered, %zu of %zu programs ready, %zu of %zu links in "
+		"service",
+		devices.up, devices.all, programs.up, programs.all, links.up, links.all);
+	sim_wan_summarize(s, pools, call->out);
+	fputc('\n', call->out);
+	if (!screen)
+		sim_wan_faults_print(s, pools, call->out);
+	free(pools);
+}
+
 static int show_tables(const struct sim_call *call, struct cluster_state *s)
 {
 	const struct sim_host_options *o = sim_host_options(call->host);
 	/* Transcripts and scenarios can match the released layout. */
 	const bool released = call->compared || !call->interactive;
 	const bool all = released || call->args[ARG_DETAILS];
-	struct tally devices = { 0 }, programs, links;
+	struct tally programs, links;
 	int result = 0;
 	char *tables;
 	size_t size;
 	FILE *out = checked_memstream(&tables, &size);
 
-	if (!released) {
-		devices = show_devices(s, released, out);
-		state_print_gaps(s, out);
-		fputc('\n', out);
-	}
+	if (!released)
+		show_overview(call, s, out);
 	programs = show_programs(s, out);
 	sim_sites_print(call->host, out);
 	links = show_links(s, all, out);
 	show_stale(call, out);
 	if (released) {
 		fputc('\n', out);
-		show_devices(s, released, out);
+		show_devices(s, released, false, out);
 		state_print_gaps(s, out);
 	}
 	sim_outside_status(s, out);
@@ -345,17 +429,10 @@ static int show_tables(const struct sim_call *call, struct cluster_state *s)
 	if (call->args[ARG_FILTER]) {
 		result = show_matches(call, tables);
 	} else {
-		if (o->cluster) /* scripts read the network and the directory from the first line */
-			fprintf(call->out, "%s%s%s on 127.%d.0.0/24, %s\n",
-				strstr(o->topology->name, "topology") ? "" : "topology ",
-				o->topology->name, o->realistic ? " in realistic mode" : "",
-				o->cluster, o->dir);
-		if (!released)
-			fprintf(call->out,
-				"%zu of %zu devices registered, %zu of %zu programs ready, %zu of "
-				"%zu links in service\n",
-				devices.up, devices.all, programs.up, programs.all, links.up,
-				links.all);
+		if (released)
+			show_title(o, call->out);
+		else
+			show_summary(call, s, programs, links);
 		fprintf(call->out, "%s%s", o->cluster || !released ? "\n" : "", tables);
 	}
 	free(tables);
