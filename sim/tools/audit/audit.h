@@ -235,6 +235,8 @@ struct audit {
 	size_t apps_n;
 	struct audit_failure *failures; /* in order of scope; the first is the healthy cluster */
 	size_t failures_n;
+	struct audit_indexes
+		wide_failures;	  /* those that are not audit_is_local; set by audit_run */
 	struct audit_site *sites; /* see sites.h */
 	size_t sites_n;
 	struct audit_place *places;

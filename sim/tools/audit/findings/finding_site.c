@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "common/base/same_text.h"
 #include "sim/base/lua_text.h"
 #include "sim/tools/audit/simulate/service.h"
 #include "sim/tools/audit/simulate/sites.h"
@@ -390,43 +389,55 @@ struct audit_outcome audit_check_application_wan(struct audit *a, const struct a
 	return audit_outcome(last, NULL);
 }
 
-/* By place: the address of its SRST router, or else the name; NULL without a particular router. */
+struct router {
+	const char *address;		 /* or else its name; NULL without a particular router */
+	const struct audit_place *first; /* that has it */
+};
+
+/* By place. */
 void *audit_prepare_routers(struct audit *a)
 {
-	const char **routers = (const char **)audit_alloc(a, a->places_n, sizeof(*routers));
+	struct router *routers = audit_alloc(a, a->places_n, sizeof(*routers));
+	json_t *addresses = audit_json_scratch(a, json_object());
+	json_t *firsts = audit_json_scratch(a, json_object());
+	size_t n;
 
+	for (const char **row =
+		     audit_query(a, "SELECT name, ipaddr1 FROM srst WHERE ipaddr1 <> ''", NULL, &n);
+	     n; n--, row += 2)
+		if (!json_object_get(addresses, row[0]))
+			json_object_set_new_nocheck(addresses, row[0], json_string_nocheck(row[1]));
 	for (size_t i = 0; i < a->places_n; i++) {
-		const char *name = a->places[i].srst, **address;
-		size_t n;
+		const char *name = a->places[i].srst, *address;
 
 		if (!name || !strcasecmp(name, DB_SRST_DEFAULT_GATEWAY))
 			continue;
-		address = audit_query(
-			a, "SELECT ipaddr1 FROM srst WHERE name = ?1 AND ipaddr1 <> ''", name, &n);
-		routers[i] = n ? address[0] : name;
+		address = json_string_value(json_object_get(addresses, name));
+		address = address ? address : name;
+		if (!json_object_get(firsts, address))
+			json_object_set_new_nocheck(firsts, address, json_integer((json_int_t)i));
+		routers[i] = (struct router){
+			address, &a->places[json_integer_value(json_object_get(firsts, address))]
+		};
 	}
-	return (void *)routers;
+	return routers;
 }
 
 /* The simulation gives each site a router, so this follows from the configuration. */
 struct audit_outcome audit_check_router(struct audit *a, const struct audit_subject *s)
 {
-	const struct audit_place *p = &a->places[s->i], *first = a->places;
-	const char *const *routers = (const char *const *)s->prepared;
+	const struct router *router = (const struct router *)s->prepared + s->i;
+	const struct audit_place *p = &a->places[s->i], *first = router->first;
 	struct audit_finding *finding;
 
-	if (!routers[s->i])
-		return audit_passed();
-	while (!same_text(routers[first - a->places], routers[s->i]))
-		first++;
-	if (first->site == p->site)
+	if (!first || first->site == p->site)
 		return audit_passed();
 	finding = audit_finding_add(a, AUDIT_SITE, "srst-at-other-site", p->pool);
 	finding->summary = audit_format(
 		a,
 		"Pools %s and %s have different locations, but the same SRST "
 		"router, %s. A WAN failure cuts one of them off from it.",
-		first->pool, p->pool, strcmp(first->srst, p->srst) ? routers[s->i] : p->srst);
+		first->pool, p->pool, strcmp(first->srst, p->srst) ? router->address : p->srst);
 	finding->advice = "Give each pool the router of its own site, unless both locations share "
 			  "one WAN link.";
 	audit_fix_menu(a, finding, "devicepool", p->pool, "fksrst");

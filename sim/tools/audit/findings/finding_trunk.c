@@ -89,15 +89,17 @@ static void fix_nodes(struct audit *a, struct audit_finding *finding, const stru
 /* Reports the mildest failure that leaves it without a node. */
 static struct audit_outcome check_nodes(struct audit *a, const struct placed *p)
 {
-	const struct audit_failure *first = a->failures, *end = a->failures + a->failures_n;
+	const struct audit_failure *first = NULL, *end = a->failures + a->failures_n;
 	struct audit_finding *finding;
 
 	if ((p->pool && audit_unchecked(a, "devicepool", p->pool)) ||
 	    (p->group && audit_unchecked(a, "group", p->group)))
 		return audit_not_checked(AUDIT_PLACEHOLDER);
-	while (first < end && (!audit_is_inside(first) || !takes_down(a, p->nodes, first)))
-		first++;
-	if (first == end)
+	AUDIT_EACH_INDEX (i, &a->wide_failures)
+		if (!first && audit_is_inside(&a->failures[i]) &&
+		    takes_down(a, p->nodes, &a->failures[i]))
+			first = &a->failures[i];
+	if (!first)
 		return audit_passed();
 	finding = add(a, first->scope == AUDIT_PAIR ? AUDIT_NOTE : AUDIT_WARNING,
 		      audit_format(a, "%s-%s", p->kind, placements[first->scope][0]), p->name);

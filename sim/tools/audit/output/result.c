@@ -61,11 +61,21 @@ static json_t *pools_json(const struct audit *a, const struct audit_failure *f)
 	struct effect {
 		size_t moved, lost, srst;
 		uint32_t to;
-	} *effects = checked_calloc(a->pools_n, sizeof(*effects));
+	} * effects;
+	size_t first = a->pools_n, end = 0; /* the range of the pools of its devices */
 	json_t *pools = json_array();
 
 	AUDIT_EACH_INDEX (i, audit_affected(a, f)) {
-		struct effect *e = &effects[a->devices[i].pool - a->pools];
+		const size_t pool = (size_t)(a->devices[i].pool - a->pools);
+
+		first = pool < first ? pool : first;
+		end = pool < end ? end : pool + 1;
+	}
+	if (!end)
+		return pools;
+	effects = checked_calloc(end - first, sizeof(*effects));
+	AUDIT_EACH_INDEX (i, audit_affected(a, f)) {
+		struct effect *e = &effects[a->devices[i].pool - &a->pools[first]];
 		unsigned at = audit_at(a, f->state, i);
 
 		e->lost += audit_lost(a, f, i);
@@ -75,7 +85,7 @@ static json_t *pools_json(const struct audit *a, const struct audit_failure *f)
 			e->to |= 1u << at;
 		}
 	}
-	for (size_t i = 0; i < a->pools_n; i++) {
+	for (size_t i = 0; i < end - first; i++) {
 		json_t *to;
 
 		if (!effects[i].moved && !effects[i].lost && !effects[i].srst)
@@ -85,8 +95,8 @@ static json_t *pools_json(const struct audit *a, const struct audit_failure *f)
 			if (audit_has(effects[i].to, node))
 				json_array_append_new(to, node_name(a, node));
 		json_array_append_new(pools, json_pack("{s:o, s:o, s:o, s:o, s:o}", "name",
-						       sim_json_text(a->pools[i].name), "moved",
-						       integer(effects[i].moved), "to", to,
+						       sim_json_text(a->pools[first + i].name),
+						       "moved", integer(effects[i].moved), "to", to,
 						       "out_of_service", integer(effects[i].lost),
 						       "in_srst", integer(effects[i].srst)));
 	}

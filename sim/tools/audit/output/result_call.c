@@ -173,11 +173,13 @@ static void add_change(json_t *list, json_t *entry, const json_t *healthy, size_
 	json_decref(entry);
 }
 
-/* Marks the numbers, and then the sites, that have a call which the failure changes. */
+/* Marks the numbers that have a call which the failure changes, and then the first caller of each
+ * site that has one. */
 static bool *find_changes(const struct audit *a, const struct audit_failure *f)
 {
 	const size_t numbers = a->numbers_n + a->pilots_n;
-	bool *changed = checked_calloc(numbers + a->sites_n, sizeof(bool)),
+	const struct audit_plan *plan = a->plan;
+	bool *changed = checked_calloc(numbers + plan->callers_n + 1, sizeof(bool)),
 	     *sites = changed + numbers;
 
 	for (const struct audit_change *c = f->state->changes;
@@ -185,14 +187,13 @@ static bool *find_changes(const struct audit *a, const struct audit_failure *f)
 		if (c->index < audit_first_dialed(a))
 			changed[c->index % numbers] = true;
 		else if (c->index < audit_first_service(a))
-			sites[a->plan->callers[(c->index - audit_first_dialed(a)) /
-					       a->plan->dials_n]
-				      .site -
-			      a->sites] = true;
-	if (!audit_is_local(f))
-		memset(sites, true, a->sites_n);
-	else if (f->wan)
-		sites[f->wan - a->sites] = true;
+			sites[plan->callers[(c->index - audit_first_dialed(a)) / plan->dials_n]
+				      .site->callers.of[0]] = true;
+	for (size_t i = 0; !audit_is_local(f) && i < a->sites_n; i++)
+		if (a->sites[i].callers.n)
+			sites[a->sites[i].callers.of[0]] = true;
+	if (f->wan && f->wan->callers.n)
+		sites[f->wan->callers.of[0]] = true;
 	return changed;
 }
 
@@ -377,16 +378,14 @@ static json_t *dial_json(struct audit *a, const struct audit_failure *f, const j
 {
 	const struct audit_plan *plan = a->plan;
 	json_t *list = json_array();
-	size_t position = 0;
+	const bool *end = changed + plan->callers_n;
 
-	for (size_t k = 0; k < plan->callers_n; k++) {
-		const struct audit_site *site = plan->callers[k].site;
+	for (const bool *k = changed; (k = memchr(k, true, (size_t)(end - k))); k++) {
+		const struct audit_site *site = plan->callers[k - changed].site;
 
-		if (site->callers.of[0] != k)
-			continue;
-		for (size_t i = 0; changed[site - a->sites] && i < plan->dials_n; i++)
-			add_change(list, site_json(a, f, site, i), healthy, position + i);
-		position += plan->dials_n;
+		for (size_t i = 0; i < plan->dials_n; i++)
+			add_change(list, site_json(a, f, site, i), healthy,
+				   site->rank * plan->dials_n + i);
 	}
 	return list;
 }

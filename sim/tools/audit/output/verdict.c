@@ -30,7 +30,7 @@ static bool say_emergency(FILE *out, const json_t *result)
 	const json_t *lists[] = { json_object_get(result, "findings"),
 				  json_object_get(json_object_get(result, "baseline"),
 						  "unchanged") };
-	json_t *names = json_array();
+	json_t *names = json_array(), *listed = json_object();
 	bool always = false, elsewhere = false;
 	size_t n;
 	char *text;
@@ -48,10 +48,14 @@ static bool say_emergency(FILE *out, const json_t *result)
 			else
 				always = always || !audit_size(k, "failures");
 			AUDIT_EACH (f, k, "failures")
-				if (!audit_lists(names, json_string_value(f)))
+				if (!json_object_get(listed, json_string_value(f))) {
+					json_object_set_new(listed, json_string_value(f),
+							    json_true());
 					json_array_append_new(names,
 							      json_string(json_string_value(f)));
+				}
 		}
+	json_decref(listed);
 	n = json_array_size(names);
 	text = audit_join(names, NAMES_MAX);
 	if (elsewhere)

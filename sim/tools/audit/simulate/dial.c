@@ -76,7 +76,12 @@ static void read_callers(struct audit *a)
 void audit_list_callers(struct audit *a)
 {
 	read_callers(a);
-	for (size_t i = 0; i < a->plan->callers_n; i++)
-		audit_add_index(a, &a->sites[a->plan->callers[i].site - a->sites].callers, i);
+	for (size_t i = 0, sites = 0; i < a->plan->callers_n; i++) {
+		struct audit_site *site = &a->sites[a->plan->callers[i].site - a->sites];
+
+		if (!site->callers.n)
+			site->rank = sites++;
+		audit_add_index(a, &site->callers, i);
+	}
 	audit_add_emergency_numbers(a);
 }

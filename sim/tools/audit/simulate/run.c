@@ -10,7 +10,9 @@
 #include "sim/tools/audit/simulate/maintenance.h"
 #include "sim/tools/audit/simulate/service.h"
 
-#define BRIEF_MAX 100 /* failures in one task */
+/* Local failures share forks. A fork costs more in a larger cluster, so their number is limited. */
+#define BRIEF_PER_TASK 100
+#define BRIEF_TASKS    32
 
 enum task_kind { FAILURE, POWER_LOSS, APPLICATION, MAINTENANCE, BRANCHES, BRIEF };
 
@@ -129,6 +131,7 @@ static bool can_undo(const struct audit *a)
 static void add_failures(struct run *r)
 {
 	struct audit *a = r->audit;
+	const size_t share = a->failures_n / BRIEF_TASKS;
 	struct task *t = NULL;
 	bool branches = false;
 
@@ -146,7 +149,8 @@ static void add_failures(struct run *r)
 		if (!t)
 			*(t = &r->tasks[r->tasks_n++]) = (struct task){ BRIEF, .failure = f };
 		audit_add_index(a, &t->brief, (size_t)(f - a->failures));
-		if (t->brief.n == BRIEF_MAX || (f->branch && !can_undo(a)))
+		if ((t->brief.n >= BRIEF_PER_TASK && t->brief.n >= share) ||
+		    (f->branch && !can_undo(a)))
 			t = NULL;
 	}
 }
@@ -275,6 +279,9 @@ int audit_run(struct audit *a, struct sim_error *err)
 	size_t size = 0, used = 0;
 	int result;
 
+	for (size_t i = 0; i < a->failures_n; i++)
+		if (!audit_is_local(&a->failures[i]))
+			audit_add_index(a, &a->wide_failures, i);
 	take_state(a, (struct audit_state){ 0 }, audit_calls_n(a), NULL, &size);
 	a->failures->state = take_state(a, (struct audit_state){ 0 }, audit_calls_n(a),
 					audit_alloc(a, size, 1), &used);

@@ -21,6 +21,7 @@ struct audit_site {
 		named; /* those that are assumed because their name or description has that of the site */
 	size_t devices_n; /* includes trunks and gateways */
 	struct audit_indexes phones, callers, ways;
+	size_t rank; /* among the sites with callers, in the order of their first ones */
 	struct audit_indexes gateways; /* of its pools, whatever their own location */
 	bool srst;		       /* one of its pools has it */
 	struct audit_failure *wan;     /* NULL if it has no WAN link */

@@ -150,6 +150,15 @@ static void judge(struct audit *a, const struct audit_failure *f, const struct a
 	}
 }
 
+static void judge_site(struct audit *a, const struct audit_failure *f,
+		       const struct audit_site *site, size_t dial, struct verdict *v)
+{
+	if (v->finding && !audit_is_like(f, v->finding->failures.of[0]))
+		return;
+	AUDIT_EACH_INDEX (k, &site->callers)
+		judge(a, f, &a->plan->callers[k], dial, v);
+}
+
 static const char *doubt_about(const struct audit *a, const struct audit_site *site)
 {
 	if (has_patterns(a, site))
@@ -170,15 +179,19 @@ struct audit_outcome audit_check_srst_calls(struct audit *a, const struct audit_
 	struct verdict v = { 0 };
 
 	for (size_t dial = 0; site->srst && dial < a->plan->dials_n; dial++) {
+		/* The only local failure that matters; it is judged at its place in the order. */
+		const struct audit_failure *own = audit_is_branch(site) ? site->wan : NULL;
+
 		v.finding = NULL;
-		for (const struct audit_failure *f = a->failures; f < a->failures + a->failures_n;
-		     f++) {
-			if ((audit_is_local(f) && f != site->wan) ||
-			    (v.finding && !audit_is_like(f, v.finding->failures.of[0])))
-				continue;
-			AUDIT_EACH_INDEX (k, &site->callers)
-				judge(a, f, &a->plan->callers[k], dial, &v);
+		AUDIT_EACH_INDEX (i, &a->wide_failures) {
+			if (own && own < &a->failures[i]) {
+				judge_site(a, own, site, dial, &v);
+				own = NULL;
+			}
+			judge_site(a, &a->failures[i], site, dial, &v);
 		}
+		if (own)
+			judge_site(a, own, site, dial, &v);
 		finding = v.finding ? v.finding : finding;
 	}
 	return audit_outcome(finding, v.unknown ? doubt_about(a, site) : NULL);
