@@ -3,8 +3,7 @@
 #include "common/base/prng.h"
 
 #include <ctype.h>
-#include <inttypes.h>
-#include <stdio.h>
+#include <stdint.h>
 
 void guid_draw(struct prng *prng, char text[GUID_SIZE])
 {
@@ -13,9 +12,12 @@ void guid_draw(struct prng *prng, char text[GUID_SIZE])
 
 	high = (high & ~UINT64_C(0xF000)) | 0x4000;
 	low = (low & ~(UINT64_C(3) << 62)) | UINT64_C(1) << 63;
-	snprintf(text, GUID_SIZE,
-		 "%08" PRIx64 "-%04" PRIx64 "-%04" PRIx64 "-%04" PRIx64 "-%012" PRIx64, high >> 32,
-		 (high >> 16) & 0xFFFF, high & 0xFFFF, low >> 48, low & UINT64_C(0xFFFFFFFFFFFF));
+	for (int i = 0; i < 32; i++) {
+		if (i == 8 || i == 12 || i == 16 || i == 20)
+			*text++ = '-';
+		*text++ = "0123456789abcdef"[(i < 16 ? high : low) >> (60 - i % 16 * 4) & 15];
+	}
+	*text = '\0';
 }
 
 bool guid_valid(const char *text)

@@ -52,6 +52,9 @@ const struct phone_model *phone_model_named(const char *text)
 
 	if (!text[digits])
 		return digits < 10 ? listed((uint32_t)strtoul(text, NULL, 10)) : NULL;
+	for (size_t i = 0; (m = phone_model_at(i)); i++) /* exports have the exact name */
+		if (!strcmp(text, m->name))
+			return m;
 	text = without_vendor(text);
 	for (size_t i = 0; (m = phone_model_at(i)); i++)
 		if (!strcasecmp(text, without_vendor(m->name)) ||

@@ -46,9 +46,9 @@ void utf8_small(char *text)
 		unsigned char *p = (unsigned char *)text;
 		unsigned letter;
 
-		n = utf8_letter(text);
-		if (n == 1) {
-			*p = (unsigned char)small(*p);
+		n = *p < 0x80 ? 1 : utf8_letter(text);
+		if (*p >= 'A' && *p <= 'Z') {
+			*p += 'a' - 'A';
 		} else if (n == 2) { /* and so has the small one */
 			letter = small((p[0] & 0x1fu) << 6 | (p[1] & 0x3fu));
 			p[0] = (unsigned char)(0xc0 | letter >> 6);

@@ -3,7 +3,10 @@
 
 #include "common/db/db_private.h"
 
-#define CHANGE_TRIGGERS " FROM sqlite_schema WHERE type = 'trigger' AND name GLOB 'change_*'"
+/* All that only write to the change logs. */
+#define CHANGE_TRIGGERS                                                                            \
+	" FROM sqlite_schema WHERE type = 'trigger'"                                               \
+	" AND (name GLOB 'change_*' OR name = 'pool_route_group_insert')"
 
 int db_load_begin(struct db *db, bool undo, struct db_error *err)
 {

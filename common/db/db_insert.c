@@ -2,48 +2,59 @@
 #include "common/db/db_field.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "common/db/db_private.h"
 
 const char admin_empty[] = "";
 
-/* "tkclass = 1, tkmodel = 72" as columns, or as values. */
-static void append_constants(sqlite3_str *s, const char *constant, bool values)
-{
-	for (const char *c = constant; c && *c;) {
-		const int name = (int)strcspn(c, " "), all = (int)strcspn(c, ",");
+/* An import builds a statement for each row, and this is much faster than sqlite3_str_appendf(). */
+struct items {
+	char text[4096];
+	size_t n;
+};
 
-		sqlite3_str_appendf(s, ", %.*s", values ? all - name - 3 : name,
-				    values ? c + name + 3 : c);
-		c += all;
-		c += strspn(c, ", ");
-	}
+static void add_item(struct items *list, const char *item, size_t n)
+{
+	if (list->n + n + 2 >= sizeof(list->text))
+		abort();
+	memcpy(list->text + list->n, ", ", 2);
+	memcpy(list->text + list->n + 2, item, n);
+	list->text[list->n += n + 2] = '\0';
 }
 
 int db_insert(struct db *db, const char *table, const char *constant, const struct db_value *values,
 	      size_t n, char pkid[DB_PKID])
 {
 	sqlite3_str *s = sqlite3_str_new(NULL);
+	struct items columns, row;
 	sqlite3_stmt *stmt;
 	int rc;
 
-	sqlite3_str_appendf(s, "INSERT INTO %s (pkid", table);
-	append_constants(s, constant, false);
-	for (size_t i = 0; i < n; i++)
-		sqlite3_str_appendf(s, ", %s", values[i].column);
-	sqlite3_str_appendall(s, ") VALUES (?");
-	append_constants(s, constant, true);
-	for (size_t i = 0; i < n; i++)
-		sqlite3_str_appendall(s, ", ?");
-	sqlite3_str_appendall(s, ")");
+	columns.n = row.n = 0;
+	*columns.text = *row.text = '\0';
+	for (const char *c = constant; c && *c;
+	     c += strspn(c, ", ")) { /* "tkclass = 1, tkmodel = 72" */
+		const size_t name = strcspn(c, " "), all = strcspn(c, ",");
+
+		add_item(&columns, c, name);
+		add_item(&row, c + name + 3, all - name - 3);
+		c += all;
+	}
+	for (size_t i = 0; i < n; i++) {
+		add_item(&columns, values[i].column, strlen(values[i].column));
+		add_item(&row, "?", 1);
+	}
+	sqlite3_str_appendf(s, "INSERT INTO %s (pkid%s) VALUES (?%s)", table, columns.text,
+			    row.text);
 	db_pkid(db, pkid);
 	stmt = db_bind(db, db_prepare(db, s), "s", pkid);
 	for (size_t i = 0; stmt && i < n; i++) {
 		const char *text = values[i].text;
 
 		sqlite3_bind_text(stmt, (int)i + 2, *text || text == admin_empty ? text : NULL, -1,
-				  SQLITE_TRANSIENT);
+				  SQLITE_STATIC);
 	}
 	db_row(stmt, &rc);
 	return rc;

@@ -523,7 +523,8 @@ int db_copy_to(struct db *db, const char *path, struct db_error *err)
 		return rc;
 	snprintf(doing, sizeof(doing), "Copying the database to '%.200s'", path);
 	/* VACUUM is slower, but a file's pages would leave the copy in WAL mode. */
-	rc = sqlite3_get_autocommit(db->sq) && pragma_is(db->sq, "PRAGMA journal_mode", "memory")
+	rc = sqlite3_get_autocommit(db->sq) &&
+			     (db->image || pragma_is(db->sq, "PRAGMA journal_mode", "memory"))
 		     ? copy_memory(db, path, doing, err)
 		     : copy_file(db, path, doing, err);
 	if (rc)

@@ -62,12 +62,13 @@
 	" WHERE m.fk" user " = ?1 AND m.tkuserassociation = 1 AND d.name > ?2 ORDER BY d.name"
 
 /* A standard CTI group has the name of its role. */
+/* The plus sign keeps SQLite from building a temporary index in each run. */
 #define DB_GROUPS_AND_ROLES(user)                                                                  \
 	"SELECT g.name, r.name FROM " user "dirgroupmap AS m JOIN dirgroup AS g"                   \
-	" ON g.pkid = m.fkdirgroup LEFT JOIN functionroledirgroupmap AS x ON x.fkdirgroup = "      \
-	"g.pkid"                                                                                   \
-	" LEFT JOIN functionrole AS r ON r.pkid = x.fkfunctionrole WHERE m.fk" user " = ?1"        \
-	" ORDER BY 1, 2"
+	" ON g.pkid = m.fkdirgroup LEFT JOIN functionroledirgroupmap AS x"                         \
+	" ON +x.fkdirgroup = +m.fkdirgroup LEFT JOIN functionrole AS r ON r.pkid = "               \
+	"x.fkfunctionrole"                                                                         \
+	" WHERE m.fk" user " = ?1"
 
 /* What determines the groups that a phone requires. AXL stores no value for "No Rollover". */
 #define DB_PHONE_RIGHTS(tables, condition)                                                         \

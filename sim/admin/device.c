@@ -57,12 +57,22 @@ static int insert(void *arg, struct db_error *err)
 	return admin_insert(add->admin, add->object, err);
 }
 
+/* Without a product, a trigger finds it and writes the whole row again. */
+static int find_product(struct admin *a, struct admin_object *o, struct db_error *err)
+{
+	return admin_look(a, "SELECT enum FROM typeproduct WHERE tkmodel = ?1", 1,
+			  (const char *[]){ o->text[COLUMN(o, "tkmodel")] }, o->link,
+			  sizeof(o->link), err);
+}
+
 int admin_device_add(struct admin *a, struct admin_object *o, struct db_error *err)
 {
 	struct addition add = { a, o };
 	const bool twin = admin_device_is_twin(a, o);
-	int rc = admin_insert(a, o, err);
+	int rc = o->kind->link ? find_product(a, o, err) : 0;
 
+	if (!rc)
+		rc = admin_insert(a, o, err);
 	if (rc != DB_ECONSTRAINT || !a->restoring ||
 	    strcmp(err->key, twin ? "RH_DEVICE_CASE" : "RH_DEVICE_LONG") != 0)
 		return rc;
@@ -83,13 +93,15 @@ struct phone {
 /* Zeroes for a device that does not exist. */
 static int read_phone(struct admin *a, const char *name, struct phone *p, struct db_error *err)
 {
+#define PHONE_NAMED                                                                                \
+	"SELECT tkmodel || ' ' || tkdeviceprotocol || ' ' || (SELECT count(*)"                     \
+	" FROM devicenumplanmap WHERE fkdevice = d.pkid) FROM device AS d WHERE d.name = "
 	char row[64] = "", *end;
-	int rc = admin_look(a,
-			    "SELECT tkmodel || ' ' || tkdeviceprotocol || ' ' || (SELECT count(*)"
-			    " FROM devicenumplanmap WHERE fkdevice = d.pkid) FROM device AS d"
-			    " WHERE d.name = " DB_DEVICE_SPELLING("?1"),
-			    1, &name, row, sizeof(row), err);
+	int rc = admin_look(a, PHONE_NAMED "?1", 1, &name, row, sizeof(row), err);
 
+	if (!rc && !*row)
+		rc = admin_look(a, PHONE_NAMED DB_DEVICE_SPELLING("?1"), 1, &name, row, sizeof(row),
+				err);
 	p->model = (int)strtol(row, &end, 10);
 	p->sip = strtol(end, &end, 10) == DB_PROTOCOL_SIP;
 	p->lines = number_of(end);

@@ -122,9 +122,14 @@ static int find_column(const struct admin_kind *kind, const char *name, size_t l
 
 int admin_column(const struct admin_kind *kind, const char *name, size_t length)
 {
-	int found = find_column(kind, name, length);
 	char underscored[64];
+	int found;
 
+	/* Code gives the full name, for every row of an import. */
+	for (const struct admin_column *c = kind->columns; c->name; c++)
+		if (*c->name == *name && !strncmp(c->name, name, length) && !c->name[length])
+			return (int)(c - kind->columns);
+	found = find_column(kind, name, length);
 	if (found < 0 && admin_same_name("site", name, length))
 		return find_column(kind, "fklocation", strlen("fklocation"));
 	if (found >= 0 || length > sizeof(underscored))

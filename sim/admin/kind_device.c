@@ -211,6 +211,7 @@ const struct admin_kind admin_device_kinds[] = {
 	  .can = ADMIN_CAN_ALL,
 	  .table = "device",
 	  .constant = "tkclass = 1",
+	  .link = "tkproduct",
 	  .from = "device AS t",
 	  .where = "t.tkclass = 1 AND t.tkmodel <> 72",
 	  .order = "t.name",

@@ -33,16 +33,19 @@ static int make_number(struct admin *a, const struct admin_object *o, const char
 			 forwards, err);
 }
 
+#define IN_PARTITION                                                                               \
+	"SELECT pkid FROM numplan WHERE coalesce(fkroutepartition, '') = coalesce(?2, '') AND "
+
+/* The given spelling comes first. */
 static int find_number(struct admin *a, const char *dn, const char *partition, char pkid[DB_PKID],
 		       struct db_error *err)
 {
 	const char *texts[2] = { dn, partition };
 
-	return admin_look(
-		a,
-		"SELECT pkid FROM numplan WHERE coalesce(fkroutepartition, '') = coalesce(?2, '')"
-		" AND " E164_SQL_SAME("dnorpattern", "?1") " ORDER BY dnorpattern <> ?1",
-		2, texts, pkid, DB_PKID, err);
+	return admin_look(a,
+			  IN_PARTITION "dnorpattern = ?1 UNION ALL " IN_PARTITION E164_SQL_SAME(
+				  "dnorpattern", "?1") " LIMIT 1",
+			  2, texts, pkid, DB_PKID, err);
 }
 
 static void set_default(struct admin_object *o, int column, int value)
@@ -60,9 +63,12 @@ static int set_limits(struct admin *a, struct admin_object *o, struct db_error *
 	const char *device = admin_text(o, "fkdevice");
 	char class[16];
 	int max_calls = o->text[max] ? (int)strtol(o->text[max], NULL, 10) : 0, busy_trigger = 0;
-	int rc = admin_look(a, "SELECT tkclass FROM device WHERE name = " DB_DEVICE_SPELLING("?1"),
-			    1, &device, class, sizeof(class), err);
+	int rc;
 
+	if (o->text[max] && *o->text[max] && o->text[busy] && *o->text[busy])
+		return 0;
+	rc = admin_look(a, "SELECT tkclass FROM device WHERE name = " DB_DEVICE_SPELLING("?1"), 1,
+			&device, class, sizeof(class), err);
 	if (rc)
 		return rc;
 	db_line_limits((enum db_class)strtol(class, NULL, 10), &max_calls, &busy_trigger);

@@ -108,13 +108,15 @@ static int find_exactly(struct admin *a, struct admin_object *o, struct db_error
 /* Also tries the other spelling of a number that starts with a plus sign. */
 static int find_either(struct admin *a, struct admin_object *o, struct db_error *err)
 {
-	const int dn = admin_column(o->kind, "dnorpattern", strlen("dnorpattern"));
+	const int rc = find_exactly(a, o, err);
+	const int dn = rc == DB_ENOTFOUND
+			       ? admin_column(o->kind, "dnorpattern", strlen("dnorpattern"))
+			       : -1;
 	const char *given = dn < 0 ? NULL : o->text[dn];
 	char other[sizeof(o->spelling)];
 	struct db_error ignored;
-	int rc = find_exactly(a, o, err);
 
-	if (rc != DB_ENOTFOUND || !given || !e164_other(other, sizeof(other), given))
+	if (!given || !e164_other(other, sizeof(other), given))
 		return rc;
 	o->text[dn] = other;
 	if (find_exactly(a, o, &ignored)) {

@@ -7,8 +7,11 @@
 
 #include <sqlite3.h>
 
+#include "common/base/quick_text.h"
+
 struct admin_statement {
 	char *sql;
+	size_t length;
 	sqlite3_stmt *stmt;
 };
 
@@ -50,13 +53,13 @@ void admin_warn(struct admin *a, const char *format, ...)
 	va_end(ap);
 }
 
-/* Those used last stand first: an import has a handful. */
 static sqlite3_stmt *prepared(struct admin *a, const char *sql)
 {
-	struct admin_statement s = { 0 };
+	struct admin_statement s = { .length = strlen(sql) };
 	size_t i = 0;
 
-	while (i < a->statements_n && strcmp(a->statements[i].sql, sql) != 0)
+	while (i < a->statements_n &&
+	       (a->statements[i].length != s.length || strcmp(a->statements[i].sql, sql) != 0))
 		i++;
 	if (i < a->statements_n)
 		return a->statements[i].stmt;
@@ -141,7 +144,6 @@ int admin_look(struct admin *a, const char *sql, size_t n, const char *const *te
 	       size_t size, struct db_error *err)
 {
 	sqlite3_stmt *stmt = admin_sql(a, sql, n, texts, err);
-	const unsigned char *text;
 	int rc;
 
 	out[0] = '\0';
@@ -149,8 +151,7 @@ int admin_look(struct admin *a, const char *sql, size_t n, const char *const *te
 		return DB_EIO;
 	rc = sqlite3_step(stmt);
 	if (rc == SQLITE_ROW) {
-		text = sqlite3_column_text(stmt, 0);
-		snprintf(out, size, "%s", text ? (const char *)text : "");
+		text_copy(out, size, (const char *)sqlite3_column_text(stmt, 0));
 	} else if (rc != SQLITE_DONE) {
 		rc = db_last_error(a->db, "Looking up a name", err);
 		sqlite3_reset(stmt);

@@ -12,7 +12,8 @@
 static const char *written(const struct admin_object *o, const char *name)
 {
 	for (size_t i = 0; o->kind->columns[i].name; i++)
-		if (!strcmp(o->kind->columns[i].name, name) && o->text[i] && *o->text[i])
+		if (*o->kind->columns[i].name == *name && o->text[i] && *o->text[i] &&
+		    !strcmp(o->kind->columns[i].name, name))
 			return *o->bound[i] ? o->bound[i] : o->text[i];
 	return NULL;
 }

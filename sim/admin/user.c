@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <jansson.h>
+
 #include "common/base/phone_model.h"
 #include "common/db/db_name.h"
 #include "common/db/db_phone_rights.h"
@@ -143,9 +145,26 @@ void sim_admin_warn_of(struct db *db, const char *user, const char *device, FILE
 	admin_close(&a);
 }
 
+/* Whether a list of user groups that was just stored gives the user no CTI rights to warn of. An import
+ * has the same few lists for thousands of users. */
+static bool grants_no_cti(struct admin *a, const char *user, const char *groups)
+{
+	char key[400];
+	struct db_user u;
+
+	if (!a->known_keys || snprintf(key, sizeof(key), "groups:%s", groups) >= (int)sizeof(key))
+		return false;
+	if (!json_object_get(a->known_keys, key) && db_user_by_id(a->db, user, &u, NULL) == 0)
+		json_object_set_new_nocheck(
+			a->known_keys, key,
+			json_boolean(!(u.groups & (DB_GROUP_CTI_ENABLED | DB_GROUP_CONTROL_ALL))));
+	return json_is_true(json_object_get(a->known_keys, key));
+}
+
 static int warn_of_list(struct admin *a, const struct admin_object *o, struct db_error *err)
 {
 	const char *devices = o->text[admin_column(o->kind, "devices", 7)];
+	const char *groups = o->text[admin_column(o->kind, "usergroups", 10)];
 	char *names = devices ? strdup(devices) : NULL;
 	int rc = 0;
 
@@ -155,7 +174,9 @@ static int warn_of_list(struct admin *a, const struct admin_object *o, struct db
 	     name = strtok_r(NULL, ", ", &save))
 		rc = warn_of_device(a, userid(o), name, err);
 	free(names);
-	if (!rc && o->text[admin_column(o->kind, "usergroups", 10)])
+	if (rc || (groups && grants_no_cti(a, userid(o), groups)))
+		return rc;
+	if (groups)
 		rc = warn_of_groups(a, userid(o), err);
 	return rc || !devices ? rc : warn_of_phones(a, userid(o), NULL, err);
 }

@@ -60,13 +60,20 @@ size_t sim_blank_end(const char *text, size_t n)
 	return n;
 }
 
+static bool is_visible_ascii(char c)
+{
+	return c > ' ' && c <= '~';
+}
+
 void sim_blank_trim(char *text)
 {
-	const char *start = text + sim_blank_span(text);
-	size_t n = sim_blank_end(start, strlen(start));
+	const char *start;
+	size_t n;
 
-	if (!text[n])
+	if (is_visible_ascii(*text) && is_visible_ascii(text[strlen(text) - 1]))
 		return;
+	start = text + sim_blank_span(text);
+	n = sim_blank_end(start, strlen(start));
 	memmove(text, start, n);
 	text[n] = '\0';
 }

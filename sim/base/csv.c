@@ -134,13 +134,48 @@ static bool quotes_end(struct csv *csv, int *c)
 	return true;
 }
 
+/* A fast path for the cells without blanks or quotes, which are most of a large file. Reads until it
+ * meets another byte or needs more room, and returns where the cell that it has stopped in begins. */
+static size_t read_simple_cells(struct csv *csv, size_t *n)
+{
+	const int separator = (unsigned char)csv->separator;
+	const size_t cells_max = csv->wide ? CSV_WIDE_CELLS_MAX : CSV_CELLS_MAX;
+	const size_t end = csv->room;
+	size_t begin = *n, at = *n;
+	char *const text = csv->text;
+	FILE *const in = csv->in;
+
+	if ((separator <= '"' && separator != '\t') || separator > '~' || csv->copy ||
+	    csv->has_ahead || csv->input.encoding != SIM_BYTES ||
+	    csv->input.pending_at < csv->input.pending_n)
+		return begin;
+	while (at < end) {
+		const int c = getc_unlocked(in);
+
+		if (c != separator && c > '"') {
+			text[at++] = (char)c;
+		} else if (c == separator && csv->n < csv->cells_room && csv->n < cells_max) {
+			csv->quoted[csv->n++ - 1] = false;
+			text[at++] = '\0';
+			begin = at;
+		} else {
+			ungetc(c, in);
+			break;
+		}
+	}
+	csv->unterminated = csv->unterminated || at > *n;
+	csv->row_bytes += at - *n;
+	*n = at;
+	return begin;
+}
+
 /* What ends a cell: the separator, '\n', EOF; or -2 with *why. The cell, without its quotes, goes to
  * the text. */
 static int read_cell(struct csv *csv, size_t *n, const char **why)
 {
-	int c = past_blanks(csv, next(csv));
-	bool quoted = c == '"';
-	size_t begin = *n;
+	const size_t begin = read_simple_cells(csv, n);
+	int c = *n == begin ? past_blanks(csv, next(csv)) : next(csv);
+	const bool quoted = *n == begin && c == '"';
 
 	csv->quoted[csv->n - 1] = quoted;
 	if (quoted)

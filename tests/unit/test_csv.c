@@ -146,6 +146,28 @@ START_TEST(too_much_and_zero_bytes_are_refused)
 }
 END_TEST
 
+/* Rows after the first take a fast path until a blank or quote appears. */
+START_TEST(later_rows_follow_the_same_rules_as_the_first)
+{
+	char text[200] = "h,i\nab, c d ,\"e\",,f\r\ng";
+	const char *why = NULL;
+
+	memset(text + strlen(text), ',', CSV_CELLS_MAX);
+	reads(text, strlen(text));
+	row_is("h|i", 1);
+	row_is("ab|c d|e||f", 2);
+	ck_assert(!csv.quoted[0] && csv.quoted[2] && !csv.quoted[3]);
+	ck_assert_int_eq(csv_read(&csv, &why), -1);
+	ck_assert_str_eq(why, "it has too many cells");
+	done();
+	reads("h,i\na\"b\"\n", 9);
+	row_is("h|i", 1);
+	ck_assert_int_eq(csv_read(&csv, &why), -1);
+	ck_assert_ptr_nonnull(strstr(why, "in the middle of a cell"));
+	done();
+}
+END_TEST
+
 START_TEST(what_is_written_is_read_again)
 {
 	const char *const cells[] = { "plain",	    "a,b", "say \"hello\"",
@@ -176,6 +198,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(tables_are_read_as_spreadsheets_save_them),
 		SUITE_CASE(too_much_and_zero_bytes_are_refused),
 		SUITE_CASE(what_is_written_is_read_again),
+		SUITE_CASE(later_rows_follow_the_same_rules_as_the_first),
 		SUITE_LOOP(a_sep_line_bars_and_windows_1252_are_read, 0, 3),
 		SUITE_CASE(a_wide_reader_takes_thousands_of_cells_and_stray_quotes),
 	};

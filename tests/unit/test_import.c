@@ -37,6 +37,18 @@ START_TEST(nodes_are_inferred_from_groups_and_keep_deactivated_services)
 }
 END_TEST
 
+START_TEST(each_user_with_the_same_groups_is_warned_of)
+{
+	bat_import("#enduser.csv\nUSER ID,LAST NAME,ACCESS CONTROL GROUP 1\n"
+		   "a,A,Standard CCM End Users\n"
+		   "b,B,Standard CTI Allow Control of All Devices\n"
+		   "c,C,Standard CTI Allow Control of All Devices\n");
+	ck_assert(!bat_noted("warnings", "unencrypted", "a"));
+	ck_assert(bat_noted("warnings", "unencrypted", "b"));
+	ck_assert(bat_noted("warnings", "unencrypted", "c"));
+}
+END_TEST
+
 START_TEST(group_members_are_matched_with_servers)
 {
 	static const char *const exports[] = {
@@ -496,6 +508,7 @@ int main(int argc, char **argv)
 		CASE(the_clause_of_a_search_space_follows_its_partitions),
 		CASE(nodes_are_inferred_from_groups_and_keep_deactivated_services),
 		CASE(a_lone_phone_file_gets_placeholders),
+		CASE(each_user_with_the_same_groups_is_warned_of),
 		CASE(an_update_follows_changed_models_protocols_and_lines),
 		CASE(a_shared_number_takes_the_first_value_of_each_setting),
 		CASE(unsupported_devices_and_forwards_are_named),

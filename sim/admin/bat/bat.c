@@ -82,7 +82,8 @@ int bat_each(struct bat *bat, enum bat_file file,
 
 	for (const struct bat_row *row = bat->rows[file]; row; row = row->next)
 		total++;
-	json_object_clear(bat->names);
+	if (!bat->names_fixed)
+		json_object_clear(bat->names);
 	for (struct bat_row *row = bat->rows[file]; row && !rc; row = row->next) {
 		bat->fault.row = NULL;
 		if (!row->invalid)

@@ -105,7 +105,7 @@ int bat_fail(struct bat_place at, struct db_error *e, const char *format, ...)
 static bool is_one_of(const char *text, const char *const *words)
 {
 	for (; *words; words++)
-		if (strcasecmp(text, *words) == 0)
+		if ((*text | 0x20) == (**words | 0x20) && strcasecmp(text, *words) == 0)
 			return true;
 	return false;
 }
@@ -135,7 +135,8 @@ bool bat_is_default(const char *text)
 						"None",	 "Off",	 "0",	    "-1",
 						"FALSE", NULL };
 
-	return is_one_of(sheet_flag(text), defaults);
+	/* Most cells of an export are such values, so the slower translation comes last. */
+	return is_one_of(text, defaults) || is_one_of(sheet_flag(text), defaults);
 }
 
 void bat_flatten(char *text)

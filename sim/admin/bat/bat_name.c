@@ -5,12 +5,13 @@
 
 #include <sqlite3.h>
 
+#include "common/base/quick_text.h"
 #include "common/base/utf8.h"
 #include "sim/admin/sentence.h"
 
 void bat_lower(const char *text, char lower[BAT_NAME_SIZE])
 {
-	snprintf(lower, BAT_NAME_SIZE, "%s", text);
+	text_copy(lower, BAT_NAME_SIZE, text);
 	utf8_small(lower);
 }
 

@@ -332,7 +332,9 @@ bool bat_lacks_device(struct bat *bat, const char *name)
 
 int bat_check_numbers(struct bat *bat, struct db_error *e)
 {
-	int rc = 0;
+	char recorded[2]; /* whether there is an earlier reason that may have to be removed */
+	int rc = admin_look(bat->admin, "SELECT 1 FROM rehomeunchecked", 0, NULL, recorded,
+			    sizeof(recorded), e);
 
 	for (const struct bat_number *n = bat->numbers; n && !rc; n = n->hh.next) {
 		const char *why = bat_lacks_device(bat, n->name)
@@ -340,6 +342,8 @@ int bat_check_numbers(struct bat *bat, struct db_error *e)
 					  : n->lost_forward;
 		struct bat_draft d;
 
+		if (!why && !*recorded)
+			continue;
 		bat_draft(&d, bat_kind(BAT_NUMBER));
 		rc = key_of(bat, &n->first, &d.object.text[0], &d.object.text[1], e);
 		if (!rc && n->saved)

@@ -221,6 +221,23 @@ static void take_warnings(struct bat *bat, const char *name)
 	a->warnings_n = 0;
 }
 
+/* Like admin_update, but the stored lists are known to be empty, and need not be read. */
+static int set_first_lists(struct bat *bat, const struct admin_object *o, struct db_error *e)
+{
+	const struct admin_object key = { .kind = o->kind, .text = { o->text[0] } };
+	struct admin_object to = { .kind = o->kind };
+	bool any = false;
+
+	for (size_t i = 1; o->kind->columns[i].name; i++)
+		if (o->text[i] && *o->text[i]) {
+			to.text[i] = o->text[i];
+			any = true;
+		}
+	if (!any)
+		return ADMIN_SAME;
+	return admin_change(bat->admin, &key, &to, e) ? e->code : ADMIN_CHANGED;
+}
+
 int bat_save(struct bat *bat, struct bat_draft *d, struct db_error *e)
 {
 	struct admin_object *o = &d->object;
@@ -231,7 +248,9 @@ int bat_save(struct bat *bat, struct bat_draft *d, struct db_error *e)
 	assume_default(bat, d, false);
 	if (check_needed(d, false, e))
 		return e->code;
-	rc = d->outcome == BAT_ADDED ? ADMIN_ABSENT : admin_update(bat->admin, o, e);
+	rc = d->outcome == BAT_ADDED ? ADMIN_ABSENT
+	     : d->first_lists	     ? set_first_lists(bat, o, e)
+				     : admin_update(bat->admin, o, e);
 	d->outcome = rc == ADMIN_ABSENT ? BAT_ADDED
 		     : rc == ADMIN_SAME ? BAT_UNCHANGED
 					: BAT_CHANGED;

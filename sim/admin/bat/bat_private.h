@@ -173,6 +173,7 @@ struct bat {
 	struct bat_settings *settings;
 	size_t comparisons;  /* of names, by bat_suggest */
 	bool was_configured; /* the database had devices or device pools */
+	bool names_fixed;    /* no object is added or renamed, so bat_each keeps the names */
 	bool plain_plus;     /* the database has numbers that start with an unescaped + */
 };
 
@@ -210,7 +211,8 @@ struct bat_draft {
 	struct admin_object object;
 	struct bat_place at[ADMIN_COLUMNS_MAX];
 	enum bat_outcome outcome;
-	bool invented;		  /* no row describes it */
+	bool invented;	  /* no row describes it */
+	bool first_lists; /* it has only the lists of an object that this import has added */
 	char name[BAT_NAME_SIZE]; /* the key, once it is saved */
 };
 

@@ -4,6 +4,7 @@
 #include <fnmatch.h>
 #include <string.h>
 
+#include "common/base/quick_text.h"
 #include "sim/admin/unchecked.h"
 
 /* The settings that decide what an audit finds, as patterns for TYPE.column. */
@@ -131,7 +132,9 @@ static bool is_unused(const struct admin_object *o, const char *column)
 
 	if (strncmp(column, prefix, strlen(prefix)) != 0 || !strchr("cd", *forward))
 		return false;
-	snprintf(name, sizeof(name), "%s%s", forward, *forward == 'c' ? "destination" : "dn");
+	text_copy(name, sizeof(name), forward);
+	text_copy(name + strlen(name), sizeof(name) - strlen(name),
+		  *forward == 'c' ? "destination" : "dn");
 	destination = admin_text(o, name);
 	return !destination || !*destination;
 }

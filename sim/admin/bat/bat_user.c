@@ -184,6 +184,7 @@ static int write_rights(struct bat *bat, struct bat_row *row, struct db_error *e
 			bat_set(&d, "usergroups", groups_of(bat, row), d.at[0]);
 		if (bat_get(row, BAT_F_USER_DEVICE, 1))
 			bat_set(&d, "devices", devices_of(bat, row, d.object.text[0]), d.at[0]);
+		d.first_lists = row->outcome == BAT_ADDED;
 		if (bat_save(bat, &d, e))
 			return e->code;
 	}
@@ -222,8 +223,10 @@ int bat_write_rights(struct bat *bat, struct db_error *e)
 {
 	int rc = bat_each(bat, BAT_END_USER, write_rights, e);
 
+	bat->names_fixed = true;
 	if (!rc)
 		rc = bat_each(bat, BAT_APP_USER, write_rights, e);
+	bat->names_fixed = false;
 	for (void *i = json_object_iter(bat->controllers); i && !rc;
 	     i = json_object_iter_next(bat->controllers, i))
 		rc = associate(bat, json_object_iter_key(i), json_object_iter_value(i), e);
