@@ -21,6 +21,9 @@
 #define BENCH_EXPORT_NODES 8
 #define BENCH_CHAIN_PHONES 20 /* at each site, on average */
 
+#define BENCH_SITES	   10000 /* of bench_sites_create, at full size */
+#define BENCH_SITE_DEVICES 5	 /* what such a site counts as for --devices */
+
 /* Writes the CSV files into a folder, which is created if necessary. 0, or -1 with *err. */
 int bench_export_write(const char *folder, size_t devices, struct sim_error *err);
 /* Creates the database that the import of that export gives, by copying a kept one if possible. */
@@ -30,6 +33,9 @@ int bench_export_keep(const char *database, size_t devices, struct sim_error *er
 
 /* export_chain.c: creates the database of a chain with that many sites, which differ from each other. */
 int bench_export_chain(const char *database, size_t sites, struct sim_error *err);
+
+/* row_sites.c: the same from a topology, in which each site has SRST, a phone and a gateway. */
+int bench_sites_create(const char *database, size_t sites, struct sim_error *err);
 
 /* ---- for both generators ---- */
 

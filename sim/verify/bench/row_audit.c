@@ -39,6 +39,12 @@ static const struct shape {
 	  "sites",
 	  { "audit.chain", "audit.chain.site", "audit.chain.memory" },
 	  NULL },
+	{ bench_sites_create,
+	  BENCH_SITES,
+	  BENCH_SITE_DEVICES,
+	  "sites",
+	  { [EACH_US] = "audit.gateways.site" },
+	  NULL },
 };
 
 struct costs {
@@ -133,7 +139,8 @@ static void report(struct bench *bench, const struct shape *shape, const struct 
 
 int bench_row_audit(struct bench *bench, struct sim_error *err)
 {
-	for (const struct shape *shape = shapes; shape < shapes + 2; shape++) {
+	for (const struct shape *shape = shapes; shape < shapes + sizeof(shapes) / sizeof(*shapes);
+	     shape++) {
 		const size_t most = (bench->devices_max + shape->devices - 1) / shape->devices;
 		const size_t size = most < shape->size ? most : shape->size;
 		struct costs s[2] = { { .size = (size + 9) / 10 }, { .size = size } };
@@ -141,7 +148,8 @@ int bench_row_audit(struct bench *bench, struct sim_error *err)
 		if (measure(bench, shape, s, err) < 0)
 			return -1;
 		for (enum figure which = 0; which < FIGURES; which++)
-			report(bench, shape, s, which);
+			if (shape->names[which])
+				report(bench, shape, s, which);
 	}
 	return 0;
 }
