@@ -277,9 +277,10 @@ struct db_line_spec {
 	 * NULL (or 0) leaves what is there; "" removes it. */
 	const char *cfa, *cfb, *cfb_int, *cfna, *cfna_int, *cfur, *cfur_int;
 	const char *cfof; /* forward on failure: devicefailuredn */
-	/* Calling search spaces by name: of the line, and of its forwards (internal and external alike);
-	 * NULL leaves what is there. */
+	/* Calling search spaces by name: of the line, and of its forwards. NULL leaves what is there. */
 	const char *css, *cfa_css, *cfb_css, *cfna_css, *cfur_css, *cfof_css;
+	const char *cfb_int_css, *cfna_int_css, *cfur_int_css; /* NULL: as for external calls */
+	const char *description;
 	const char *alerting_name;
 	int cfna_duration_s; /* 0 as NULL above; -1 = back to the service parameter */
 	int auto_answer;     /* typeautoanswer: 1 headset, 2 speakerphone; 0 as above; -1 = off */
@@ -287,6 +288,8 @@ struct db_line_spec {
 };
 /* Replaces each limit that is 0 with its default on a device of that class. */
 void db_line_limits(enum db_class device_class, int *max_calls, int *busy_trigger);
+/* Adds a number that is on no device. */
+int db_add_number(struct db *db, const struct db_line_spec *spec, struct db_error *err);
 /* Puts the number on the device, making the number first if it does not exist. */
 int db_add_line(struct db *db, const char *device, const struct db_line_spec *spec,
 		struct db_error *err);
@@ -328,6 +331,9 @@ int db_add_pattern(struct db *db, const struct db_pattern_spec *spec, struct db_
 
 /* A call pickup group with a number of its own. */
 int db_add_pickup_group(struct db *db, const char *name, const char *dn, struct db_error *err);
+/* Moves the group's own number to a partition, or with NULL to none. */
+int db_set_pickup_partition(struct db *db, const char *name, const char *partition,
+			    struct db_error *err);
 /* Puts the number (and so all devices that carry it) into the group, out of any other; group NULL:
  * into none. */
 int db_set_pickup_group(struct db *db, const char *dn, const char *partition, const char *group,
@@ -344,6 +350,10 @@ struct db_user_spec {
 	bool no_login; /* password is ignored, and the user cannot log in */
 };
 int db_add_user(struct db *db, const struct db_user_spec *spec, struct db_error *err);
+/* Whether the text is such a hash, at a cost that the password parameters allow. */
+bool db_is_password_hash(const char *text);
+/* Stores a hash as struct db_user has it. NULL removes the password. */
+int db_set_password_hash(struct db *db, const char *userid, const char *hash, struct db_error *err);
 int db_set_password(struct db *db, const char *userid, const char *password, enum db_cost cost,
 		    struct db_error *err);
 /* User groups by name ("Standard CTI Enabled"); both directions may be repeated. */

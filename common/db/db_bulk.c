@@ -34,6 +34,22 @@ int db_load_end(struct db *db, struct db_error *err)
 	return q.rc ? q.rc : db_forget_changes(db, err);
 }
 
+int db_index_sites(struct db *db, bool on, struct db_error *err)
+{
+	static const char *const keys[] = {
+		"location (name)", "srst (name)", "routegroup (name)",
+		"siptrunkdestination (address COLLATE NOCASE, coalesce(port, 5060))"
+	};
+	struct db_query q = { db, "Indexing the sites", err, 0 };
+
+	/* Pages that spill into the WAL get slower to find as it grows. */
+	db_query_run(&q, "PRAGMA cache_size = %d", on ? -262144 : -1024);
+	for (int i = 0; i < (int)(sizeof(keys) / sizeof(keys[0])); i++)
+		db_query_run(&q, on ? "CREATE INDEX loading_%d ON %s" : "DROP INDEX loading_%d", i,
+			     keys[i]);
+	return q.rc;
+}
+
 void db_journal(struct db *db, bool on)
 {
 	db->load.no_undo = !on;

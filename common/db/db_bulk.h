@@ -11,6 +11,12 @@
 int db_load_begin(struct db *db, bool undo, struct db_error *err);
 int db_load_end(struct db *db, struct db_error *err);
 
+/* Adds or drops indexes for the names of locations, SRST references and route groups and for trunk
+ * destinations, without which each write of such an object reads its whole table. They are not part
+ * of the schema, so drop them in the same transaction. This pays off above DB_MANY_SITES such objects. */
+#define DB_MANY_SITES 200
+int db_index_sites(struct db *db, bool on, struct db_error *err);
+
 /* For a database in memory. While this is off, writes are faster but cannot be rolled back, so
  * discard or recycle the database after any error. Call it outside a transaction. */
 void db_journal(struct db *db, bool on);

@@ -144,8 +144,9 @@ static int line_failed(struct db *db, struct db_error *err, const char *device,
 						     { "index", index } };
 
 	snprintf(index, sizeof(index), "%d", spec->index);
-	snprintf(doing, sizeof(doing), "Line %d of device '%.128s'", spec->index, device);
-	return db_explain(db, err, doing, facts);
+	snprintf(doing, sizeof(doing), "Line %d of device '%.128s'", spec->index,
+		 device ? device : "");
+	return db_explain(db, err, device ? doing : "Adding a number", facts);
 }
 
 /* SQLite's code, or 0; *pkid is empty if the number does not exist. */
@@ -192,9 +193,10 @@ static int set_number(struct db *db, const char *pkid, const struct db_line_spec
 	char forward[DB_PKID];
 	int rc = db_exec(db, DB_S_NUMBER_SET,
 			 "snnnnnnnt"
-			 "iis",
+			 "iist",
 			 pkid, s->cfb, s->cfb_int, s->cfna, s->cfna_int, s->cfur, s->cfur_int,
-			 s->cfof, s->alerting_name, s->cfna_duration_s, s->auto_answer, allow);
+			 s->cfof, s->alerting_name, s->cfna_duration_s, s->auto_answer, allow,
+			 s->description);
 
 	if (!rc && s->cfa) {
 		db_pkid(db, forward);
@@ -207,20 +209,27 @@ static int set_number(struct db *db, const char *pkid, const struct db_line_spec
 static int set_number_css(struct db *db, const char *number, const struct db_line_spec *s,
 			  struct db_error *err)
 {
-	const char *const names[] = { s->css,	   s->cfb_css,	s->cfna_css,
-				      s->cfur_css, s->cfof_css, s->cfa_css };
-	char pkid[6][DB_PKID];
+	const char *const names[] = { s->css,
+				      s->cfb_css,
+				      s->cfna_css,
+				      s->cfur_css,
+				      s->cfof_css,
+				      s->cfa_css,
+				      s->cfb_int_css ? s->cfb_int_css : s->cfb_css,
+				      s->cfna_int_css ? s->cfna_int_css : s->cfna_css,
+				      s->cfur_int_css ? s->cfur_int_css : s->cfur_css };
+	char pkid[9][DB_PKID];
 	static const struct db_fact none[DB_FACTS_MAX];
 
-	for (size_t i = 0; i < 6; i++) {
+	for (size_t i = 0; i < 9; i++) {
 		int rc = db_need_optional(db, DB_S_CSS_PKID, "calling search space", names[i],
 					  pkid[i], err);
 
 		if (rc)
 			return rc;
 	}
-	if (db_exec(db, DB_S_NUMBER_SET_CSS, "ssssss", number, pkid[0], pkid[1], pkid[2], pkid[3],
-		    pkid[4]) ||
+	if (db_exec(db, DB_S_NUMBER_SET_CSS, "sssssssss", number, pkid[0], pkid[1], pkid[2],
+		    pkid[3], pkid[4], pkid[6], pkid[7], pkid[8]) ||
 	    (pkid[5][0] && db_exec(db, DB_S_NUMBER_SET_CFA_CSS, "ss", number, pkid[5])))
 		return db_explain(db, err, "Setting calling search spaces", none);
 	return 0;
@@ -228,14 +237,15 @@ static int set_number_css(struct db *db, const char *number, const struct db_lin
 
 static bool sets_css(const struct db_line_spec *s)
 {
-	return s->css || s->cfa_css || s->cfb_css || s->cfna_css || s->cfur_css || s->cfof_css;
+	return s->css || s->cfa_css || s->cfb_css || s->cfna_css || s->cfur_css || s->cfof_css ||
+	       s->cfb_int_css || s->cfna_int_css || s->cfur_int_css;
 }
 
 static bool sets_number(const struct db_line_spec *s)
 {
 	return s->cfa || s->cfb || s->cfb_int || s->cfna || s->cfna_int || s->cfur || s->cfur_int ||
 	       s->cfof || s->alerting_name || s->cfna_duration_s || s->auto_answer ||
-	       s->cti_restricted;
+	       s->cti_restricted || s->description;
 }
 
 /* The number of the line: found or made, with the settings that the spec gives. */
@@ -264,6 +274,17 @@ static int number_of(struct db *db, const char *device, const struct db_line_spe
 	if (rc)
 		return line_failed(db, err, device, spec);
 	return sets_css(spec) ? set_number_css(db, pkid, spec, err) : 0;
+}
+
+int db_add_number(struct db *db, const struct db_line_spec *spec, struct db_error *err)
+{
+	char pkid[DB_PKID];
+	int rc;
+
+	if (!spec->dn || !*spec->dn)
+		return db_error_set(err, DB_EINPUT, "The number is missing.");
+	rc = db_write_begin(db, err);
+	return rc ? rc : db_write_end(db, number_of(db, NULL, spec, false, pkid, err), err);
 }
 
 static int device_class(struct db *db, const char *pkid)
@@ -523,6 +544,19 @@ int db_add_pickup_group(struct db *db, const char *name, const char *dn, struct 
 	    db_exec(db, DB_S_PICKUP_ADD, "sss", pkid, name, number))
 		rc = db_explain(db, err, "Adding a pickup group", facts);
 	return db_write_end(db, rc, err);
+}
+
+int db_set_pickup_partition(struct db *db, const char *name, const char *partition,
+			    struct db_error *err)
+{
+	const struct db_fact facts[DB_FACTS_MAX] = { { "group", name },
+						     { "partition", partition } };
+	char pkid[DB_PKID];
+	const int rc = db_need_optional(db, DB_S_PARTITION_PKID, "partition", partition, pkid, err);
+
+	if (rc || !db_exec(db, DB_S_PICKUP_PARTITION, "ts", name, pkid))
+		return rc;
+	return db_explain(db, err, "Changing a pickup group", facts);
 }
 
 int db_set_pickup_group(struct db *db, const char *dn, const char *partition, const char *group,

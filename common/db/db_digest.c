@@ -9,7 +9,16 @@
 int db_set_digest_password(struct db *db, const char *userid, const char *password,
 			   struct db_error *err)
 {
-	char user[DB_PKID], pkid[DB_PKID], ha1[SIP_DIGEST_SIZE];
+	char ha1[SIP_DIGEST_SIZE] = "";
+
+	if (password && *password)
+		sip_digest_ha1(userid, DB_DIGEST_REALM, password, ha1);
+	return db_set_digest_hash(db, userid, ha1, err);
+}
+
+int db_set_digest_hash(struct db *db, const char *userid, const char *ha1, struct db_error *err)
+{
+	char user[DB_PKID], pkid[DB_PKID];
 	int failed, rc = db_write_begin(db, err);
 
 	if (rc)
@@ -17,8 +26,7 @@ int db_set_digest_password(struct db *db, const char *userid, const char *passwo
 	rc = db_need(db, DB_S_ENDUSER_PKID, "end user", userid, user, err);
 	if (rc)
 		return db_write_end(db, rc, err);
-	if (password && *password) {
-		sip_digest_ha1(userid, DB_DIGEST_REALM, password, ha1);
+	if (*ha1) {
 		db_pkid(db, pkid);
 		failed = db_exec(db, DB_S_DIGEST_SET, "sss", pkid, user, ha1);
 	} else {

@@ -29,7 +29,17 @@
 					     first, fact, NULL })
 #define NAME(called, about)                                                                        \
 	"name", .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF, .fact = (called), .help = (about)
-#define DESCRIPTION "description", .how = ADMIN_BRIEF, .help = "free-form description"
+#define DESCRIPTION                                                                                \
+	"description", .how = ADMIN_BRIEF, .key = "description", .help = "free-form description"
+#define PATTERN(more, about)                                                                       \
+	"dnorpattern", .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF | (more), .fact = "dn",       \
+		       .help = (about)
+#define IN_PARTITION                                                                               \
+	"fkroutepartition", .how = ADMIN_KEY | ADMIN_BRIEF, .reference = ADMIN_REF_PARTITION,      \
+			    .fact = "partition", .key = "partition",                               \
+			    .help = "partition; can also follow the number, as in 1000/Internal"
+#define OF_TYPE	     "kind", .how = ADMIN_KEY | ADMIN_NEEDED, .key = "type", .help = "type of the object"
+#define PATTERN_HELP "pattern of 0-9 * # \\+, the wildcards X [2-5] ! + ?, and a dot for PreDot"
 
 #define GROUP_NAME "up to 50 letters, digits, spaces, dots, underscores and dashes"
 #define LIST_NAME  "letters, digits, spaces, dots, underscores and dashes; unique among devices"
@@ -131,6 +141,41 @@ const struct admin_kind admin_route_kinds[] = {
 	{ .name = NULL },
 };
 
+#define NUMBERS(record, usage)                                                                     \
+	RECORD(record, "numplan"), .constant = "tkpatternusage = " #usage,                         \
+				   .where = "t.tkpatternusage = " #usage,                          \
+				   .order = "t.dnorpattern, 2", .depends = DB_KIND_NUMBER
+
+const struct admin_kind admin_pattern_kinds[] = {
+	{ NUMBERS(park_number, 0), .name = "parknumber", .title = "call park number",
+	  .plural = "call park numbers",
+	  .help = "a number or range at which a CallManager parks calls" },
+	{ NUMBERS(route_pattern, 5), .name = "routepattern", .title = "route pattern",
+	  .plural = "route patterns", .help = "a pattern that routes or blocks dialed numbers" },
+	{ NUMBERS(translation, 3), .name = "translation", .title = "translation pattern",
+	  .plural = "translation patterns",
+	  .help = "a pattern that rewrites a number, which is then analyzed again" },
+	{ .name = NULL },
+};
+
+const struct admin_kind admin_system_kinds[] = {
+	{ RECORD(voice_mail_pilot, "voicemessagingpilot"), .name = "voicemailpilot",
+	  .order = "1, 2", .title = "voice mail pilot", .plural = "voice mail pilots",
+	  .depends = -1, .help = "the number of a voice mail system, which the audit calls" },
+	{ RECORD(srst_reference, "srst"), .name = "srst", .order = "t.name",
+	  .title = "SRST reference", .plural = "SRST references", .depends = DB_KIND_SRST,
+	  .help = "a router that serves a pool's phones while they reach no CallManager" },
+	{ .name = NULL },
+};
+
+/* Only for topologies. `rehome admin` has user groups with more columns, and hides the others. */
+static const struct admin_kind topology_kinds[] = {
+	{ RECORD(role_group, "dirgroup"), .name = "usergroup", .title = "user group",
+	  .depends = DB_KIND_USER_GROUP },
+	{ RECORD(unchecked, "rehomeunchecked"), .title = "unchecked object", .without_pkid = true },
+	{ RECORD(placeholder, "rehomeplaceholder"), .title = "placeholder", .without_pkid = true },
+};
+
 const struct admin_kind *db_record_kind(enum db_record type)
 {
 	static const struct admin_kind *const kinds[DB_RECORDS] = {
@@ -142,6 +187,14 @@ const struct admin_kind *db_record_kind(enum db_record type)
 		[DB_RECORD_LOCAL_ROUTE_GROUP] = &admin_route_kinds[2],
 		[DB_RECORD_POOL_ROUTE_GROUP] = &admin_route_kinds[3],
 		[DB_RECORD_ROUTE_LIST] = &admin_route_kinds[4],
+		[DB_RECORD_PARK_NUMBER] = &admin_pattern_kinds[0],
+		[DB_RECORD_ROUTE_PATTERN] = &admin_pattern_kinds[1],
+		[DB_RECORD_TRANSLATION] = &admin_pattern_kinds[2],
+		[DB_RECORD_VOICE_MAIL_PILOT] = &admin_system_kinds[0],
+		[DB_RECORD_SRST_REFERENCE] = &admin_system_kinds[1],
+		[DB_RECORD_USER_GROUP] = &topology_kinds[0],
+		[DB_RECORD_UNCHECKED] = &topology_kinds[1],
+		[DB_RECORD_PLACEHOLDER] = &topology_kinds[2],
 	};
 
 	return kinds[type];

@@ -124,6 +124,7 @@ struct admin_kind {
 	const struct admin_column *columns; /* up to one without name */
 	int depends;			    /* enum db_kind; -1: nothing can depend on it */
 	size_t size;			    /* of its record, or 0 */
+	bool without_pkid;  /* its table has no such column, so only db_add_record can write it */
 	const char *usable; /* the condition for programs to see a record, or NULL */
 	/* Around (check, before, after) or in place of (add, change, remove) what is done to its own
 	 * table; NULL = nothing. All within one transaction; 0 or a code with *err. */
@@ -138,7 +139,8 @@ struct admin_kind {
 /* ---- records -------------------------------------------------------------------------------- */
 
 /* Each ends with a kind whose name is NULL. */
-extern const struct admin_kind admin_hunt_kinds[], admin_route_kinds[];
+extern const struct admin_kind admin_hunt_kinds[], admin_route_kinds[], admin_pattern_kinds[],
+	admin_system_kinds[];
 
 const struct admin_kind *db_record_kind(enum db_record type);
 /* The field that has the CHECK constraint of that name, or NULL. */
@@ -168,7 +170,7 @@ extern const char admin_empty[];
 struct db_value {
 	const char *column, *text;
 };
-/* Adds a row with a new pkid. `constant` is as in struct admin_kind. */
+/* Adds a row with a new pkid, or without one if pkid is NULL. `constant` is as in struct admin_kind. */
 int db_insert(struct db *db, const char *table, const char *constant, const struct db_value *values,
 	      size_t n, char pkid[DB_PKID]);
 /* These take pkids. `position` counts from 0. */

@@ -46,9 +46,10 @@ int db_insert(struct db *db, const char *table, const char *constant, const stru
 		add_item(&columns, values[i].column, strlen(values[i].column));
 		add_item(&row, "?", 1);
 	}
-	sqlite3_str_appendf(s, "INSERT INTO %s (pkid%s) VALUES (?%s)", table, columns.text,
-			    row.text);
-	db_pkid(db, pkid);
+	sqlite3_str_appendf(s, "INSERT INTO %s (%s%s) VALUES (?%s)", table, pkid ? "pkid" : "rowid",
+			    columns.text, row.text);
+	if (pkid)
+		db_pkid(db, pkid);
 	stmt = db_bind(db, db_prepare(db, s), "s", pkid);
 	for (size_t i = 0; stmt && i < n; i++) {
 		const char *text = values[i].text;

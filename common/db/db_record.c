@@ -64,12 +64,14 @@ static int value_of(struct writer *w, const struct admin_column *c, const void *
 		*value = !number && c->min > 0 ? "" : buffer;
 	} else {
 		text = *DB_GET(const char *, record, c);
+		text = text ? text : c->preset;
 		if (c->fact && w->facts_n < DB_FACTS_MAX - 1)
 			w->facts[w->facts_n++] = (struct db_fact){ c->fact, text };
 		if (c->type == ADMIN_REFERS)
-			return find(w, c->reference, text, c->mapped, buffer);
+			return find(w, c->reference, text, c->mapped && (c->how & ADMIN_NEEDED),
+				    buffer);
 		*value = !text ? "" : c->digits ? e164_plain(text) : text;
-		if (text && !*text && (c->how & ADMIN_KEY))
+		if (!**value && (c->how & ADMIN_KEY))
 			*value = admin_empty;
 	}
 	return 0;
@@ -113,8 +115,9 @@ static int add_rows(struct writer *w, const struct admin_kind *kind, const void 
 	}
 	if (rc)
 		return rc;
-	if (db_insert(w->db, kind->table, kind->constant, values, n, w->pkid) ||
-	    (device && db_insert_map(w->db, device, w->pkid)))
+	if (db_insert(w->db, kind->table, kind->constant, values, n,
+		      kind->without_pkid ? NULL : w->pkid) ||
+	    (device && *device && db_insert_map(w->db, device, w->pkid)))
 		return db_explain(w->db, w->err, w->doing, w->facts);
 	for (const struct admin_column *c = kind->columns; c->name && !rc; c++)
 		if (c->list)
@@ -174,7 +177,7 @@ static enum db_stmt select_records(struct db *db, const struct admin_kind *kind)
 		append_value(s, c);
 		sqlite3_str_appendall(s, ", ");
 	}
-	sqlite3_str_appendall(s, "t.pkid");
+	sqlite3_str_appendall(s, kind->without_pkid ? "1" : "t.pkid");
 	return db_prepare(db, s);
 }
 
@@ -190,9 +193,9 @@ static int read_members(struct db *db, const struct admin_column *c, const char 
 	append_name(s, c->list->reference, 'm', c->list->column);
 	sqlite3_str_appendf(s,
 			    " AS member FROM %s AS m WHERE m.%s = ?1 AND member IS NOT NULL AND %s"
-			    " ORDER BY m.%s, 1 LIMIT %d",
-			    c->list->table, c->list->link, c->read ? c->read : "1", c->list->order,
-			    c->max ? c->max : -1);
+			    " ORDER BY %s, 1 LIMIT %d",
+			    c->list->table, c->list->link, c->read ? c->read : "1",
+			    c->list->order ? c->list->order : "1", c->max ? c->max : -1);
 	stmt = db_bind(db, db_prepare(db, s), "s", owner);
 	while (db_row(stmt, &rc)) {
 		const char **more =

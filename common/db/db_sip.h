@@ -20,6 +20,8 @@
 /* Stores the hash of an end user's digest password. NULL or "" removes the credentials. */
 int db_set_digest_password(struct db *db, const char *userid, const char *password,
 			   struct db_error *err);
+/* The same with the hash, as struct db_outside_phone has it, or "". */
+int db_set_digest_hash(struct db *db, const char *userid, const char *ha1, struct db_error *err);
 /* Replaces the digest user of a phone. NULL or "" removes it. */
 int db_set_digest_user(struct db *db, const char *device, const char *userid, struct db_error *err);
 
@@ -63,6 +65,7 @@ struct db_trunk {
 	const char *name;
 	const char *description;
 	const char *pool;
+	const char *location;  /* NULL for Hub_None; only for the writer */
 	struct db_group group; /* of the pool; ignored by the writer */
 	bool all_nodes;	       /* it runs on all nodes, not only on those of its group */
 	bool udp;	       /* the outgoing transport; otherwise TCP */

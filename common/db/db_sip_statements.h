@@ -75,7 +75,8 @@
 	  " tkprotocolside, tkproduct, fklocation) VALUES (?1, ?2, ?3, ?4, ?5, ?6,"                \
 	  " coalesce(?7, (SELECT pkid FROM sipprofile WHERE name = 'Standard SIP Profile')),"      \
 	  " (SELECT min(pkid) FROM securityprofile WHERE tkmodel = 131 AND tktransport = ?8),"     \
-	  " 18, 131, 11, 0, 95, (SELECT pkid FROM location WHERE name = 'Hub_None'))")             \
+	  " 18, 131, 11, 0, 95, (SELECT pkid FROM location WHERE name = coalesce(?9, "             \
+	  "'Hub_None')))")                                                                         \
 	X(SIP_DEVICE_ADD,                                                                          \
 	  "INSERT INTO sipdevice (pkid, fkdevice, sigdigits, prefixdn) VALUES (?1, ?2, ?3, ?4)")   \
 	X(DESTINATIONS_REMOVE, "DELETE FROM siptrunkdestination WHERE fksipdevice IN"              \

@@ -108,14 +108,14 @@ static int written(struct db *db, int rc, const char *doing, const char *name, s
 	return rc ? db_explain(db, err, doing, facts) : 0;
 }
 
-int db_declare_site(struct db *db, const char *name, struct db_error *err)
+int db_add_site(struct db *db, const char *name, bool declared, struct db_error *err)
 {
 	char pkid[DB_PKID];
 	int rc;
 
 	db_pkid(db, pkid);
 	rc = db_exec(db, DB_S_LOCATION_ADD, "tt", pkid, name);
-	if (!rc)
+	if (!rc && declared)
 		rc = db_exec(db, DB_S_SITE_DECLARE, "t", name);
 	return written(db, rc, "Adding a site", name, err);
 }
@@ -167,4 +167,14 @@ int db_set_enbloc(struct db *db, const char *phone, bool enbloc, struct db_error
 	db_pkid(db, pkid);
 	return written(db, db_exec(db, DB_S_ENBLOC_SET, "ttt", pkid, phone, enbloc ? "t" : "f"),
 		       "Changing a phone", phone, err);
+}
+
+int db_set_owner(struct db *db, const char *device, const char *userid, struct db_error *err)
+{
+	char user[DB_PKID];
+	const int rc = db_need(db, DB_S_ENDUSER_PKID, "end user", userid, user, err);
+
+	return rc ? rc
+		  : written(db, db_exec(db, DB_S_OWNER_SET, "tt", device, user),
+			    "Changing a device", device, err);
 }

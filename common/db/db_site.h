@@ -52,13 +52,14 @@ int db_each_node_place(struct db *db, int (*each)(void *arg, const struct db_nod
 
 /* Call the writers within db_begin and db_commit. */
 
-/* Adds a location, if it does not exist, and marks it as a declared site. */
-int db_declare_site(struct db *db, const char *name, struct db_error *err);
+/* Adds a location, if it does not exist, and optionally marks it as a declared site. */
+int db_add_site(struct db *db, const char *name, bool declared, struct db_error *err);
 /* Sets the location, SRST reference and duration of a pool, and adds the reference if it is new. */
 int db_place_pool(struct db *db, const struct db_pool *pool, struct db_error *err);
 /* NULL removes the node's location. */
 int db_place_node(struct db *db, const char *node, const char *location, struct db_error *err);
 int db_add_application(struct db *db, const struct db_application *a, struct db_error *err);
+int db_set_owner(struct db *db, const char *device, const char *userid, struct db_error *err);
 int db_set_enbloc(struct db *db, const char *phone, bool enbloc, struct db_error *err);
 
 #endif

@@ -41,10 +41,11 @@
 			     " JOIN processnode AS n ON n.pkid = m.fkprocessnode"                  \
 			     " WHERE m.fkapplication = ?1 ORDER BY m.place")                       \
 	X(LOCATION_ADD, "INSERT INTO location (pkid, name) SELECT ?1, ?2"                          \
-			" WHERE ?2 NOT IN (SELECT name FROM location)")                            \
-	X(SITE_DECLARE, "INSERT INTO rehomesite SELECT pkid FROM location WHERE name = ?1")        \
+			" WHERE NOT EXISTS (SELECT 1 FROM location WHERE name = ?2)")              \
+	X(SITE_DECLARE,                                                                            \
+	  "INSERT OR IGNORE INTO rehomesite SELECT pkid FROM location WHERE name = ?1")            \
 	X(SRST_ADD, "INSERT INTO srst (pkid, name, port1) SELECT ?1, ?2, 2000"                     \
-		    " WHERE ?2 NOT IN (SELECT name FROM srst)")                                    \
+		    " WHERE NOT EXISTS (SELECT 1 FROM srst WHERE name = ?2)")                      \
 	X(POOL_PLACE, "UPDATE devicepool SET"                                                      \
 		      " fklocation = (SELECT pkid FROM location WHERE name = ?2),"                 \
 		      " fksrst = (SELECT pkid FROM srst WHERE name = ?3),"                         \
@@ -61,6 +62,7 @@
 	X(APPLICATION_NODE_ADD,                                                                    \
 	  "INSERT INTO rehomeapplicationnode (pkid, fkapplication, fkprocessnode, place)"          \
 	  " SELECT ?1, ?2, pkid, ?4 FROM processnode WHERE name = ?3")                             \
+	X(OWNER_SET, "UPDATE device SET fkenduser = ?2 WHERE name = ?1")                           \
 	X(ENBLOC_SET, "INSERT INTO rehomephone (pkid, fkdevice, enbloc)"                           \
 		      " SELECT ?1, pkid, ?3 FROM device WHERE name = ?2"                           \
 		      " AND (?3 = 't' OR pkid IN (SELECT fkdevice FROM rehomephone))"              \

@@ -164,6 +164,7 @@
 		      " WHEN ?10 > 0 THEN ?10 END,"                                                \
 		      " tkautoanswer = CASE WHEN ?11 = 0 THEN tkautoanswer"                        \
 		      " ELSE max(?11, 0) END,"                                                     \
+		      " description = nullif(coalesce(?13, description), ''),"                     \
 		      " allowcticontrolflag = coalesce(?12, allowcticontrolflag) WHERE pkid = ?1") \
 	X(NUMBER_SET_CFA, "INSERT INTO callforwarddynamic (pkid, fknumplan, cfadestination)"       \
 			  " VALUES (?1, ?2, ?3) ON CONFLICT (fknumplan)"                           \
@@ -173,13 +174,13 @@
 			  " = coalesce(?2, fkcallingsearchspace_sharedlineappear),"                \
 			  " fkcallingsearchspace_cfb = coalesce(?3, fkcallingsearchspace_cfb),"    \
 			  " fkcallingsearchspace_cfbint"                                           \
-			  " = coalesce(?3, fkcallingsearchspace_cfbint),"                          \
+			  " = coalesce(?7, fkcallingsearchspace_cfbint),"                          \
 			  " fkcallingsearchspace_cfna = coalesce(?4, fkcallingsearchspace_cfna),"  \
 			  " fkcallingsearchspace_cfnaint"                                          \
-			  " = coalesce(?4, fkcallingsearchspace_cfnaint),"                         \
+			  " = coalesce(?8, fkcallingsearchspace_cfnaint),"                         \
 			  " fkcallingsearchspace_cfur = coalesce(?5, fkcallingsearchspace_cfur),"  \
 			  " fkcallingsearchspace_cfurint"                                          \
-			  " = coalesce(?5, fkcallingsearchspace_cfurint),"                         \
+			  " = coalesce(?9, fkcallingsearchspace_cfurint),"                         \
 			  " fkcallingsearchspace_devicefailure"                                    \
 			  " = coalesce(?6, fkcallingsearchspace_devicefailure) WHERE pkid = ?1")   \
 	X(NUMBER_SET_CFA_CSS, "UPDATE callforwarddynamic SET fkcallingsearchspace_cfa = ?2"        \
@@ -232,6 +233,9 @@
 			  " tkcredential, credentials) VALUES (?1, ?2, ?3, 3, ?4)"                 \
 			  " ON CONFLICT (coalesce(fkenduser, fkapplicationuser), tkcredential)"    \
 			  " DO UPDATE SET credentials = excluded.credentials")                     \
+	X(CREDENTIAL_REMOVE,                                                                       \
+	  "DELETE FROM credential WHERE coalesce(fkenduser, fkapplicationuser) = ?1"               \
+	  " AND tkcredential = 3")                                                                 \
 	X(ENDUSER_JOIN, "INSERT INTO enduserdirgroupmap (pkid, fkenduser, fkdirgroup)"             \
 			" VALUES (?1, ?2, ?3) ON CONFLICT (fkenduser, fkdirgroup) DO NOTHING")     \
 	X(APPUSER_JOIN, "INSERT INTO applicationuserdirgroupmap (pkid, fkapplicationuser,"         \
@@ -286,6 +290,8 @@
 	X(PICKUP_ADD,                                                                              \
 	  "INSERT INTO pickupgroup (pkid, name, fknumplan_pickup) VALUES (?1, ?2, ?3)")            \
 	X(PICKUP_PKID, "SELECT pkid FROM pickupgroup WHERE name = ?1")                             \
+	X(PICKUP_PARTITION, "UPDATE numplan SET fkroutepartition = ?2 WHERE pkid ="                \
+			    " (SELECT fknumplan_pickup FROM pickupgroup WHERE name = ?1)")         \
 	X(PICKUP_LEAVE, "DELETE FROM pickupgrouplinemap WHERE fknumplan_line = ?1")                \
 	X(PICKUP_JOIN, "INSERT INTO pickupgrouplinemap (pkid, fkpickupgroup, fknumplan_line)"      \
 		       " VALUES (?1, ?2, ?3)")                                                     \

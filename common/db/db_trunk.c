@@ -144,12 +144,13 @@ static int add_trunk_rows(struct db *db, const struct db_trunk *t, const char *p
 	db_pkid(db, pkid);
 	if (p->enabled)
 		db_pkid(db, profile);
-	return db_exec(db, DB_S_TRUNK_ADD, "stsssssi", pkid, t->name, t->description, pool, css,
-		       flag(t->all_nodes), profile, t->udp ? DB_TRANSPORT_UDP : DB_TRANSPORT_TCP) ||
+	return db_exec(db, DB_S_TRUNK_ADD, "stsssssis", pkid, t->name, t->description, pool, css,
+		       flag(t->all_nodes), profile, t->udp ? DB_TRANSPORT_UDP : DB_TRANSPORT_TCP,
+		       t->location) ||
 	       (p->enabled && db_exec(db, DB_S_SIP_PROFILE_ADD, "stiiii", profile, t->name, p->up_s,
 				      p->down_s, p->retry_ms, p->retries)) ||
 	       db_exec(db, DB_S_SIP_DEVICE_ADD, "ssis", sip_device, pkid, t->significant_digits,
-		       t->prefix);
+		       e164_plain(t->prefix));
 }
 
 int db_add_trunk(struct db *db, const struct db_trunk *trunk, struct db_error *err)

@@ -266,6 +266,33 @@ int db_set_password(struct db *db, const char *userid, const char *password, enu
 	return db_write_end(db, rc, err);
 }
 
+bool db_is_password_hash(const char *text)
+{
+	const char *memory = strstr(text, "$m="), *passes = strstr(text, ",t=");
+
+	return strlen(text) < DB_SECRET && memory && passes &&
+	       crypto_pwhash_str_needs_rehash(text, 1, 8192) >= 0 &&
+	       strtoll(memory + 3, NULL, 10) <= param_def(PARAM_PASSWORD_HASH_MEMORY_KIB)->max &&
+	       strtoll(passes + 3, NULL, 10) <= param_def(PARAM_PASSWORD_HASH_OPERATIONS)->max;
+}
+
+int db_set_password_hash(struct db *db, const char *userid, const char *hash, struct db_error *err)
+{
+	char user[DB_PKID], pkid[DB_PKID];
+	bool application;
+	int rc = db_write_begin(db, err);
+
+	if (rc)
+		return rc;
+	rc = db_find_user(db, userid, user, &application, err);
+	db_pkid(db, pkid);
+	if (!rc && (hash ? db_exec(db, DB_S_CREDENTIAL_SET, "ssss", pkid, application ? NULL : user,
+				   application ? user : NULL, hash)
+			 : db_exec(db, DB_S_CREDENTIAL_REMOVE, "s", user)))
+		rc = user_failed(db, err, "Setting the password of user", userid, NULL);
+	return db_write_end(db, rc, err);
+}
+
 /* What a user is tied to, or not any more: a user group, a device. */
 struct tie {
 	const char *kind;

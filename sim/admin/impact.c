@@ -234,6 +234,10 @@ static void add_reset(struct admin_impact *impact, const struct pool *pool, stru
 	char *device = single ? device_name(db, pool->moved_id) : NULL;
 	const char *name = device ? device : pool->members_changed ? pool->group : pool->name;
 
+	name_list_add(device		      ? &impact->devices
+		      : pool->members_changed ? &impact->groups
+					      : &impact->pools,
+		      name);
 	if (device)
 		add(&impact->resets, "rehome reset%s %s%s", options, *name == '-' ? "-- " : "",
 		    SHELL_WORD(name));
@@ -358,6 +362,9 @@ void admin_impact_print(const struct admin_impact *impact, FILE *out)
 void admin_impact_free(struct admin_impact *impact)
 {
 	name_list_free(&impact->resets);
+	name_list_free(&impact->devices);
+	name_list_free(&impact->pools);
+	name_list_free(&impact->groups);
 	name_list_free(&impact->warnings);
 	free(impact->note);
 	*impact = (struct admin_impact){ 0 };

@@ -25,7 +25,8 @@ struct admin_placement;
 struct admin_impact {
 	size_t waiting;		 /* devices whose new CallManagers apply only after a reset */
 	struct name_list resets; /* the commands that reset them */
-	char *note;		 /* both as a message; NULL if no device waits */
+	struct name_list devices, pools, groups; /* what those commands name */
+	char *note;				 /* both as a message; NULL if no device waits */
 	/* Of groups in which a device has lost its last CallManager, and of assumed sites that differ. */
 	struct name_list warnings;
 };

@@ -1,7 +1,6 @@
-/* The number plan: numbers, partitions, calling search spaces, park numbers, patterns, dial rules. */
+/* The number plan: numbers, partitions, calling search spaces, pickup groups, dial rules. */
 #include "sim/admin/dial_rules.h"
 #include "sim/admin/number.h"
-#include "sim/admin/trunk.h"
 
 #define PARTITION                                                                                  \
 	{                                                                                          \
@@ -72,19 +71,6 @@ static const struct admin_column css_columns[] = {
 	{ .name = NULL },
 };
 
-static const struct admin_column park_columns[] = {
-	PATTERN("a number, or a range such as 77XX"),
-	PARTITION,
-	{ .name = "fkcallmanager",
-	  .type = ADMIN_REFERS,
-	  .how = ADMIN_WORD | ADMIN_NEEDED | ADMIN_BRIEF,
-	  .place = 't',
-	  .reference = ADMIN_REF_CALLMANAGER,
-	  .help = "node whose CallManager uses this park number" },
-	DESCRIPTION,
-	{ .name = NULL },
-};
-
 static const struct admin_list pickup_members = {
 	"pickupgrouplinemap",
 	"fkpickupgroup",
@@ -108,72 +94,6 @@ static const struct admin_column pickup_columns[] = {
 	  .how = ADMIN_BRIEF,
 	  .list = &pickup_members,
 	  .help = "directory numbers in the group" },
-	{ .name = NULL },
-};
-
-#define DIALLED                                                                                    \
-	{ .name = "blockenable",                                                                   \
-	  .type = ADMIN_FLAG,                                                                      \
-	  .how = ADMIN_BRIEF,                                                                      \
-	  .place = 't',                                                                            \
-	  .help = "whether matching calls are rejected" },                                         \
-		{ .name = "patternurgency",                                                        \
-		  .type = ADMIN_FLAG,                                                              \
-		  .how = ADMIN_BRIEF,                                                              \
-		  .place = 't',                                                                    \
-		  .help = "whether a match is routed without waiting for more digits" },           \
-		{ .name = "fkdigitdiscardinstruction",                                             \
-		  .type = ADMIN_REFERS,                                                            \
-		  .place = 't',                                                                    \
-		  .reference = ADMIN_REF_DISCARD,                                                  \
-		  .help = "digits to discard: PreDot, Trailing-#, or both" },                      \
-		{ .name = "calledpartytransformationmask",                                         \
-		  .digits = true,                                                                  \
-		  .how = ADMIN_BRIEF,                                                              \
-		  .place = 't',                                                                    \
-		  .help = "mask applied to the called number" },                                   \
-		{ .name = "prefixdigitsout",                                                       \
-		  .digits = true,                                                                  \
-		  .how = ADMIN_BRIEF,                                                              \
-		  .place = 't',                                                                    \
-		  .help = "digits prepended to the called number" },                               \
-	{                                                                                          \
-		.name = "callingpartytransformationmask", .digits = true, .place = 't',            \
-		.help = "mask applied to the calling number"                                       \
-	}
-
-#define PATTERN_HELP "pattern of 0-9 * # \\+, the wildcards X [2-5] ! + ?, and a dot for PreDot"
-
-static const struct admin_column route_columns[] = {
-	PATTERN(PATTERN_HELP),
-	PARTITION,
-	DESCRIPTION,
-	DIALLED,
-	{ .name = "destination",
-	  .type = ADMIN_REFERS,
-	  .how = ADMIN_BRIEF | ADMIN_LATER,
-	  .place = 'x',
-	  .reference = ADMIN_REF_ROUTE,
-	  .expression = "(SELECT d.name FROM devicenumplanmap AS m JOIN device AS d"
-			" ON d.pkid = m.fkdevice WHERE m.fknumplan = t.pkid)",
-	  .help = "SIP trunk, gateway or route list; without one, the result is a number in the "
-		  "cluster" },
-	{ .name = NULL },
-};
-static const struct admin_column translation_columns[] = {
-	{ .name = "dnorpattern",
-	  .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF | ADMIN_MAY_BE_EMPTY,
-	  .place = 't',
-	  .fact = "dn",
-	  .help = PATTERN_HELP "; empty for a hotline, as in /Lobby" },
-	PARTITION,
-	DESCRIPTION,
-	DIALLED,
-	ADMIN_NUMBER_CSS('t', "translation", "calling search space for the translated number"),
-	{ .name = "useoriginatorcss",
-	  .type = ADMIN_FLAG,
-	  .place = 't',
-	  .help = "whether the caller's search space is used instead" },
 	{ .name = NULL },
 };
 
@@ -232,18 +152,6 @@ const struct admin_kind admin_plan_kinds[] = {
 	  .order = "t.name",
 	  .columns = css_columns,
 	  .depends = DB_KIND_SEARCH_SPACE },
-	{ .name = "parknumber",
-	  .title = "call park number",
-	  .plural = "call park numbers",
-	  .help = "a number or range at which a CallManager parks calls",
-	  .can = ADMIN_CAN_ALL,
-	  .table = "numplan",
-	  .constant = "tkpatternusage = 0",
-	  .from = "numplan AS t",
-	  .where = "t.tkpatternusage = 0",
-	  .order = "t.dnorpattern, 2",
-	  .columns = park_columns,
-	  .depends = DB_KIND_NUMBER },
 	{ .name = "pickupgroup",
 	  .title = "pickup group",
 	  .plural = "pickup groups",
@@ -258,32 +166,6 @@ const struct admin_kind admin_plan_kinds[] = {
 	  .before = admin_pickup_before,
 	  .after = admin_pickup_after,
 	  .remove = admin_pickup_remove },
-	{ .name = "routepattern",
-	  .title = "route pattern",
-	  .plural = "route patterns",
-	  .help = "a pattern that routes or blocks dialed numbers",
-	  .can = ADMIN_CAN_ALL,
-	  .table = "numplan",
-	  .constant = "tkpatternusage = 5",
-	  .from = "numplan AS t",
-	  .where = "t.tkpatternusage = 5",
-	  .order = "t.dnorpattern, 2",
-	  .columns = route_columns,
-	  .depends = DB_KIND_NUMBER,
-	  .after = admin_route_after,
-	  .remove = admin_route_remove },
-	{ .name = "translation",
-	  .title = "translation pattern",
-	  .plural = "translation patterns",
-	  .help = "a pattern that rewrites a number, which is then analyzed again",
-	  .can = ADMIN_CAN_ALL,
-	  .table = "numplan",
-	  .constant = "tkpatternusage = 3",
-	  .from = "numplan AS t",
-	  .where = "t.tkpatternusage = 3",
-	  .order = "t.dnorpattern, 2",
-	  .columns = translation_columns,
-	  .depends = DB_KIND_NUMBER },
 	{ .name = "dialrules",
 	  .title = "set of SIP dial rules",
 	  .plural = "sets of SIP dial rules",

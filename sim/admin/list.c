@@ -65,11 +65,11 @@ static int map(struct admin *a, const struct admin_object *o, size_t i, struct d
 	const char *doing = o->adding ? "Adding" : "Changing", *title = o->kind->title;
 	int rc;
 
-	if (!*o->text[i])
+	if (!*o->text[i] && o->kind->columns[i].refusal)
 		return db_error_set(err, DB_EINPUT, "%c%s '%s' %s.", toupper(*title), title + 1,
 				    admin_text(o, "dnorpattern"), o->kind->columns[i].refusal);
 	rc = admin_unmap(a, o, doing, err);
-	if (!rc && db_insert_map(a->db, o->bound[i], o->pkid))
+	if (!rc && *o->text[i] && db_insert_map(a->db, o->bound[i], o->pkid))
 		rc = admin_refused(a, o, doing, err);
 	return rc;
 }

@@ -247,8 +247,11 @@ static int keeps_fixed(struct admin *a, struct admin_object *o, struct db_error 
 
 		if (!o->text[i] || !(c->how & ADMIN_FIXED))
 			continue;
-		sentence_begin(&s, "SELECT 1 FROM %s WHERE t.pkid = ?1 AND %c.%s IS ?2",
-			       o->kind->from, c->place, c->name);
+		sentence_begin(&s, "SELECT 1 FROM %s WHERE t.pkid = ?1 AND ", o->kind->from);
+		if (c->place == 'x') /* it is not in the kind's own tables */
+			sentence_add(&s, "%s IS ?2", c->expression);
+		else
+			sentence_add(&s, "%c.%s IS ?2", c->place, c->name);
 		rc = admin_look(a, s.text, 2, texts, same, sizeof(same), err);
 		snprintf(what, sizeof(what),
 			 "%s cannot be changed; remove the object and add it again", c->name);

@@ -85,25 +85,3 @@ int admin_trunk_after(struct admin *a, struct admin_object *o, struct db_error *
 		rc = store_destinations(a, o, destinations, err);
 	return rc;
 }
-
-int admin_route_after(struct admin *a, struct admin_object *o, struct db_error *err)
-{
-	const int column = COLUMN(o, "destination");
-	char name[DB_NAME];
-	int rc;
-
-	if (!o->text[column])
-		return 0;
-	rc = admin_look(a, "SELECT name FROM device WHERE pkid = ?1", 1,
-			(const char *[]){ o->bound[column] }, name, sizeof(name), err);
-	return rc ? rc : db_set_route(a->db, o->pkid, name, err);
-}
-
-int admin_route_remove(struct admin *a, struct admin_object *o, struct db_error *err)
-{
-	int rc = db_set_route(a->db, o->pkid, NULL, err);
-
-	return rc ? rc
-		  : admin_run(a, o, "Removing", "DELETE FROM numplan WHERE pkid = ?1", 1,
-			      (const char *[]){ o->pkid }, err);
-}

@@ -1,4 +1,4 @@
-/* trunk.h - the parts of SIP trunks and route patterns that are rows of other tables. */
+/* trunk.h - the parts of SIP trunks that are rows of other tables. */
 #ifndef SIM_ADMIN_TRUNK_H
 #define SIM_ADMIN_TRUNK_H
 
@@ -7,7 +7,5 @@
 /* Hooks of the object types: see struct admin_kind. */
 int admin_trunk_check(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_trunk_after(struct admin *a, struct admin_object *o, struct db_error *err);
-int admin_route_after(struct admin *a, struct admin_object *o, struct db_error *err);
-int admin_route_remove(struct admin *a, struct admin_object *o, struct db_error *err);
 
 #endif

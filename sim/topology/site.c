@@ -256,16 +256,18 @@ int sim_topology_add_site(struct sim_topology *t, const struct sim_site *site,
 {
 	struct sim_site copy = *site;
 
-	if (check_name(t, site->name, err) < 0 || check_members(t, site, err) < 0)
+	if (check_name(t, site->id, err) < 0 || check_members(t, site, err) < 0)
 		return -1;
-	copy.name = copy.id = sim_topology_text(t, site->name);
+	copy.name = sim_topology_text(t, site->name);
+	copy.id = sim_topology_text(t, site->id);
 	copy.nodes = copy_names(t, site->nodes, site->nodes_n);
 	copy.apps = copy_names(t, site->apps, site->apps_n);
 	copy.pools = sim_topology_alloc(t, (site->pools_n + 1) * sizeof(*copy.pools));
 	for (size_t i = 0; i < site->pools_n; i++) {
 		copy.pools[i] = site->pools[i];
 		copy.pools[i].name = sim_topology_text(t, site->pools[i].name);
-		copy.pools[i].srst = site->pools[i].srst ? router_name(t, copy.id) : NULL;
+		if (copy.pools[i].srst && !*copy.pools[i].srst)
+			copy.pools[i].srst = router_name(t, copy.id);
 	}
 	t->sites = topology_grown(t, t->sites, t->sites_n, sizeof(*t->sites));
 	t->sites[t->sites_n++] = copy;

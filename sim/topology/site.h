@@ -48,6 +48,9 @@ int sim_topology_add_site(struct sim_topology *t, const struct sim_site *site,
  * no file or line. */
 int sim_topology_parse_sites(struct sim_topology *t, const char *text, struct sim_error *err);
 
+/* Makes the sites undeclared, as after an import: nodes that no site lists are placed by their names. */
+void sim_sites_assume(struct sim_topology *t);
+
 /* Sets the site of each pool, after a change to t->sites or t->pools. */
 void sim_sites_link(struct sim_topology *t);
 

@@ -180,6 +180,20 @@ static int read_node(void *arg, const struct db_node_place *node)
 	return 0;
 }
 
+void sim_sites_assume(struct sim_topology *t)
+{
+	t->sites_declared = false;
+	for (const struct sim_node *n = t->nodes; n < t->nodes + t->nodes_n; n++) {
+		char labels[2 * DB_NAME + 2];
+
+		snprintf(labels, sizeof(labels), "%s|%s", n->name,
+			 n->description ? n->description : "");
+		if (!sim_site_of_node(t, n->name))
+			read_node(&(struct reader){ .t = t },
+				  &(struct db_node_place){ .name = n->name, .labels = labels });
+	}
+}
+
 static int read_application(void *arg, const struct db_application *a)
 {
 	struct reader *r = arg;

@@ -20,15 +20,24 @@
 #include "sim/base/gate.h"
 
 struct db;
+struct db_error;
 struct db_gateway;
 struct db_hunt_list;
 struct db_hunt_pilot;
 struct db_line_group;
 struct db_local_route_group;
+struct db_park_number;
+struct db_placeholder;
 struct db_pool_route_group;
 struct db_route_group;
 struct db_route_list;
+struct db_route_pattern;
+struct db_srst_reference;
+struct db_translation;
 struct db_trunk;
+struct db_unchecked;
+struct db_role_group;
+struct db_voice_mail_pilot;
 struct sim_site;
 struct sim_site_pool;
 
@@ -43,6 +52,7 @@ struct sim_node {
 	bool ctimanager;
 	bool webdialer;
 	bool management;
+	const char *description;
 };
 
 struct sim_group {
@@ -62,12 +72,13 @@ struct sim_line {
 	const char *dn;		  /* in the plain spelling; see common/base/e164.h */
 	const char *pickup_group; /* NULL: in none */
 	const char *partition;	  /* this and what follows: NULL or 0 = not set */
-	const char *display;
+	const char *display, *label, *description;
 	const char *alerting_name;
 	const char *cfa, *cfb, *cfna, *cfof, *cfur;
 	const char *cfb_int, *cfna_int, *cfur_int; /* of internal calls; not set: as those above */
 	const char *css; /* calling search spaces: of the line, of its forwards */
 	const char *cfa_css, *cfb_css, *cfna_css, *cfur_css, *cfof_css;
+	const char *cfb_int_css, *cfna_int_css, *cfur_int_css;
 	int index;	 /* 0: its position among the lines of the device */
 	int auto_answer; /* typeautoanswer; 0 = off */
 	int ring_s;	 /* Call Forward No Answer Ring Duration */
@@ -94,13 +105,15 @@ struct sim_device {
 	bool enbloc;
 	bool cti_restricted;
 	const char *pool;
-	const char *css; /* calling search space, or NULL */
+	const char *css;		 /* calling search space, or NULL */
+	const char *description, *owner; /* only in a file */
 	struct sim_line *lines;
 	size_t lines_n;
+	bool without_lines; /* in a file; as from a database, it then has one with the number "-" */
 	/* An outside phone registers over real SIP; no simulated phone is started for it. The password
 	 * is NULL if the phone was read from a database, which stores only a hash. */
 	bool outside;
-	const char *digest_user, *digest_password;
+	const char *digest_user, *digest_password, *digest_hash;
 	/* The entry of the file that defines it: its name, and its position in its list, from 1. */
 	const char *entry;
 	size_t position;
@@ -118,29 +131,15 @@ struct sim_space { /* a calling search space */
 	size_t partitions_n;
 };
 
-struct sim_pattern {
-	const char *pattern;
-	bool route; /* a route pattern; else a translation pattern */
-	const char *partition, *discard, *called_mask, *prefix, *calling_mask, *css;
-	bool block, urgent;
-	const char *trunk, *route_list; /* at most one; the trunk can be a gateway */
-};
-
-struct sim_park_number {
-	const char *pattern; /* a number, or a range: "77XX" */
-	const char *node;
-	const char *partition;
-};
-
 struct sim_pickup_group {
 	const char *name;
-	const char *number;
+	const char *number, *partition;
 };
 
 struct sim_user {
 	const char *name;
-	const char *password;	   /* NULL if it was read from a database */
-	const char *password_hash; /* see sim_topology_read_details */
+	const char *password;	   /* NULL if it is unknown, or if there is none */
+	const char *password_hash; /* from the file, or see sim_topology_read_details */
 	bool application;
 	const char *display; /* a person's name in the directory; NULL = as he logs in */
 	const char **groups; /* "Standard CTI Enabled" ... */
@@ -193,10 +192,26 @@ struct sim_topology {
 	size_t dial_rules_n;
 	struct sim_space *spaces;
 	size_t spaces_n;
-	struct sim_pattern *patterns;
-	size_t patterns_n;
-	struct sim_park_number *park_numbers;
+	/* These are not read from a database. See common/db/db_field.def. */
+	struct db_translation *translations;
+	size_t translations_n;
+	struct db_route_pattern *route_patterns;
+	size_t route_patterns_n;
+	const char *route_pattern_with_css; /* for a warning: that field has no effect there */
+	struct db_park_number *park_numbers;
 	size_t park_numbers_n;
+	struct db_voice_mail_pilot *voice_mail_pilots;
+	size_t voice_mail_pilots_n;
+	struct db_srst_reference *srst_references;
+	size_t srst_references_n;
+	struct db_role_group *user_groups;
+	size_t user_groups_n;
+	struct db_unchecked *unchecked;
+	size_t unchecked_n;
+	struct db_placeholder *placeholders;
+	size_t placeholders_n;
+	struct sim_line *numbers; /* that are on no device */
+	size_t numbers_n;
 	struct sim_pickup_group *pickup_groups;
 	size_t pickup_groups_n;
 	/* See common/db/db_hunt.h. These three do not follow later changes to the database. */
@@ -264,6 +279,12 @@ void sim_topology_anchor_configs(struct sim_topology *topology);
 
 /* Writes all of it into an empty database, in one transaction. */
 int sim_topology_fill(const struct sim_topology *topology, struct db *db, struct sim_error *err);
+/* Sets a valid service parameter for the whole cluster, or removes it if its value is NULL. Returns 0
+ * or one of DB_CODES. */
+int sim_parameter_store(struct db *db, const struct sim_parameter *parameter, struct db_error *e);
+/* Whether the application logs in with a password other than its user's. */
+bool sim_application_has_wrong_password(const struct sim_topology *t,
+					const struct sim_application *a);
 /* Sets realistic or auto_restart, if that is what the parameter stands for. */
 void sim_topology_apply(struct sim_topology *topology, const struct sim_parameter *parameter);
 /* Sets a valid service parameter for the whole cluster, and removes the values of single nodes. */

@@ -8,11 +8,10 @@
 
 #include "common/base/checked.h"
 #include "common/base/dial_rule.h"
-#include "common/base/discard.h"
 #include "common/base/node_name.h"
 #include "common/base/param.h"
 #include "common/base/phone_model.h"
-#include "common/db/db.h"
+#include "common/db/db_record.h"
 #include "sim/topology/nearest.h"
 
 #define SHARERS_COMPARED 100 /* bounds the work for a number that thousands of devices share */
@@ -83,8 +82,9 @@ static void check_dial_rules(const struct sim_dial_rules *set, struct topology_m
 
 static void check_line(struct loader *l, const char *device, const struct sim_line *line)
 {
-	const char *spaces[] = { line->css,	 line->cfa_css,	 line->cfb_css,
-				 line->cfna_css, line->cfur_css, line->cfof_css };
+	const char *spaces[] = { line->css,	    line->cfa_css,	line->cfb_css,
+				 line->cfna_css,    line->cfur_css,	line->cfof_css,
+				 line->cfb_int_css, line->cfna_int_css, line->cfur_int_css };
 
 	if (line->partition)
 		REQUIRE(l, device, "partition", line->partition, l->t->partitions);
@@ -95,9 +95,6 @@ static void check_line(struct loader *l, const char *device, const struct sim_li
 
 static void check_dial_plan(struct loader *l, struct topology_mistakes *m)
 {
-	static const char *const usual[] = { "PreDot", "PreDot Trailing-#", "Trailing-#",
-					     "NoDigits" };
-	const size_t usual_n = sizeof(usual) / sizeof(*usual);
 	const struct sim_topology *t = l->t;
 
 	for (const struct sim_space *s = t->spaces; s < t->spaces + t->spaces_n; s++) {
@@ -108,22 +105,9 @@ static void check_dial_plan(struct loader *l, struct topology_mistakes *m)
 	for (size_t i = 0; i < t->dial_rules_n; i++)
 		if (topology_enter(m, "dial_rules", t->dial_rules[i].name, 0))
 			check_dial_rules(&t->dial_rules[i], m);
-	for (size_t i = 0, seen[2] = { 0 }; i < t->patterns_n; i++) {
-		const struct sim_pattern *p = &t->patterns[i];
-		const char *what = *p->pattern ? p->pattern : "the empty pattern";
-		struct discard discard;
-		const bool known = p->discard && discard_parse(&discard, p->discard);
-
-		topology_enter(m, p->route ? "route_patterns" : "translations", p->pattern,
-			       ++seen[p->route]);
-		REFERENCE(l, what, "partition", p->partition, t->partitions);
-		REFERENCE(l, what, "discard instruction", known ? NULL : p->discard, usual);
-		REFERENCE(l, what, "calling search space", p->css, t->spaces);
-	}
-	for (size_t i = 0; i < t->park_numbers_n; i++) {
-		topology_enter(m, "park_numbers", t->park_numbers[i].pattern, i + 1);
-		REFERENCE(l, t->park_numbers[i].pattern, "partition", t->park_numbers[i].partition,
-			  t->partitions);
+	for (size_t i = 0; i < t->numbers_n; i++) {
+		topology_enter(m, "numbers", t->numbers[i].dn, i + 1);
+		check_line(l, t->numbers[i].dn, &t->numbers[i]);
 	}
 }
 
@@ -144,6 +128,7 @@ static void check_device(struct loader *l, const struct sim_device *d, struct to
 	REQUIRE(l, d->name, "pool", d->pool, l->t->pools);
 	REFERENCE(l, d->name, "calling search space", d->css, l->t->spaces);
 	REFERENCE(l, d->name, "set of dial rules", d->dial_rules, l->t->dial_rules);
+	REFERENCE(l, d->name, "user", d->owner, l->t->users);
 	for (size_t i = 0; i < d->lines_n; i++)
 		check_line(l, d->name, &d->lines[i]);
 }
@@ -262,12 +247,13 @@ static const char *conflict(const struct sim_line *a, const struct sim_line *b)
 	}
 	const struct {
 		const char *name, *a, *b;
-	} fields[] = {
-		FIELD(alerting_name), FIELD(pickup_group), FIELD(css),	    FIELD(cfa),
-		FIELD(cfb),	      FIELD(cfna),	   FIELD(cfof),	    FIELD(cfur),
-		FIELD(cfb_int),	      FIELD(cfna_int),	   FIELD(cfur_int), FIELD(cfa_css),
-		FIELD(cfb_css),	      FIELD(cfna_css),	   FIELD(cfur_css), FIELD(cfof_css)
-	};
+	} fields[] = { FIELD(alerting_name), FIELD(pickup_group), FIELD(css),
+		       FIELD(cfa),	     FIELD(cfb),	  FIELD(cfna),
+		       FIELD(cfof),	     FIELD(cfur),	  FIELD(cfb_int),
+		       FIELD(cfna_int),	     FIELD(cfur_int),	  FIELD(cfa_css),
+		       FIELD(cfb_css),	     FIELD(cfna_css),	  FIELD(cfur_css),
+		       FIELD(cfof_css),	     FIELD(cfb_int_css),  FIELD(cfna_int_css),
+		       FIELD(cfur_int_css) };
 #undef FIELD
 
 	for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++)
@@ -349,6 +335,14 @@ static bool user_group(struct db **fresh, const char *name, struct sim_nearest *
 	return false;
 }
 
+static bool defines_user_group(const struct sim_topology *t, const char *name)
+{
+	for (size_t i = 0; i < t->user_groups_n; i++)
+		if (!strcmp(t->user_groups[i].name, name))
+			return true;
+	return false;
+}
+
 static const char *nearest_parameter(struct sim_nearest *near, const char *name)
 {
 	sim_nearest_begin(near, name);
@@ -367,6 +361,7 @@ static void check_users(const struct sim_topology *t, struct topology_mistakes *
 		topology_enter(m, "users", u->name, 0);
 		for (size_t k = 0; k < u->groups_n && !m->stopped; k++)
 			if ((*known && !strcmp(known, u->groups[k])) ||
+			    defines_user_group(t, u->groups[k]) ||
 			    user_group(&fresh, u->groups[k], &near))
 				known = u->groups[k];
 			else

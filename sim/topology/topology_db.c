@@ -32,6 +32,7 @@ static void fill_nodes(const struct sim_topology *t, struct db *db, struct db_er
 		enum db_service services[4];
 		struct db_node_spec spec = { .name = t->nodes[i].name,
 					     .node_id = (int)i + 1,
+					     .description = t->nodes[i].description,
 					     .services = services };
 
 		if (t->nodes[i].callmanager)
@@ -50,7 +51,9 @@ static void fill_nodes(const struct sim_topology *t, struct db *db, struct db_er
 					      .nodes = t->groups[i].nodes,
 					      .n_nodes = t->groups[i].nodes_n };
 
-		if (topology_enter(m, "groups", spec.name, 0) && db_add_group(db, &spec, e) < 0)
+		/* Every database has the group Default. */
+		if (topology_enter(m, "groups", spec.name, 0) &&
+		    (strcmp(spec.name, "Default") ? db_add_group : db_set_group)(db, &spec, e) < 0)
 			topology_refused(m, NULL, e);
 	}
 	for (size_t i = 0; i < t->pools_n; i++)
@@ -92,38 +95,18 @@ static void fill_dial_plan(const struct sim_topology *t, struct db *db, struct d
 		if (topology_enter(m, "dial_rules", t->dial_rules[i].name, 0) &&
 		    fill_rules(&t->dial_rules[i], db, e) < 0)
 			topology_refused(m, NULL, e);
+	for (size_t i = 0; i < t->sites_n; i++)
+		if (topology_enter(m, "sites", t->sites[i].id, 0) &&
+		    db_add_site(db, t->sites[i].name, t->sites_declared, e) < 0)
+			topology_refused(m, NULL, e);
 	topology_fill_trunks(t, db, e, m);
-	for (size_t i = 0, seen[2] = { 0 }; i < t->patterns_n; i++) {
-		const struct sim_pattern *p = &t->patterns[i];
-		const struct db_pattern_spec spec = {
-			.pattern = p->pattern,
-			.partition = p->partition,
-			.usage = p->route ? DB_USAGE_ROUTE : DB_USAGE_TRANSLATION,
-			.block = p->block,
-			.urgent = p->urgent,
-			.discard = p->discard,
-			.prefix = p->prefix,
-			.called_mask = p->called_mask,
-			.calling_mask = p->calling_mask,
-			.css = p->css,
-			.route = p->trunk ? p->trunk : p->route_list,
-		};
+	topology_fill_records(t, TOPOLOGY_AFTER_ROUTES, db, e, m);
+	for (size_t i = 0; i < t->pickup_groups_n; i++) {
+		const struct sim_pickup_group *g = &t->pickup_groups[i];
 
-		if (topology_enter(m, p->route ? "route_patterns" : "translations", p->pattern,
-				   ++seen[p->route]) &&
-		    db_add_pattern(db, &spec, e) < 0)
-			topology_refused(m, NULL, e);
-	}
-	for (size_t i = 0; i < t->pickup_groups_n; i++)
-		if (topology_enter(m, "pickup_groups", t->pickup_groups[i].name, i + 1) &&
-		    db_add_pickup_group(db, t->pickup_groups[i].name, t->pickup_groups[i].number,
-					e) < 0)
-			topology_refused(m, NULL, e);
-	for (size_t i = 0; i < t->park_numbers_n; i++) {
-		const struct sim_park_number *p = &t->park_numbers[i];
-
-		if (topology_enter(m, "park_numbers", p->pattern, i + 1) &&
-		    db_add_park_number(db, p->pattern, p->partition, p->node, e) < 0)
+		if (topology_enter(m, "pickup_groups", g->name, i + 1) &&
+		    (db_add_pickup_group(db, g->name, g->number, e) < 0 ||
+		     (g->partition && db_set_pickup_partition(db, g->name, g->partition, e) < 0)))
 			topology_refused(m, NULL, e);
 	}
 }
@@ -140,16 +123,19 @@ int sim_topology_model(const struct sim_device *d)
 	return model ? model->number : d->model;
 }
 
-static int fill_line(struct db *db, const struct sim_device *d, size_t i, struct db_error *e)
+/* Without a device, adds only the number. */
+static int fill_line(struct db *db, const char *device, const struct sim_line *line, size_t i,
+		     struct db_error *e)
 {
-	const struct sim_line *line = &d->lines[i];
 	char escaped[2 * DB_DN];
 	struct db_line_spec spec = {
-		.index = (int)i + 1,
+		.index = line->index ? line->index : (int)i + 1,
 		.dn = line->escaped && e164_other(escaped, sizeof(escaped), line->dn) ? escaped
 										      : line->dn,
 		.partition = line->partition,
 		.display = line->display,
+		.label = line->label,
+		.description = line->description,
 		.alerting_name = line->alerting_name,
 		.max_calls = line->max_calls,
 		.busy_trigger = line->busy_trigger,
@@ -167,12 +153,15 @@ static int fill_line(struct db *db, const struct sim_device *d, size_t i, struct
 		.cfna_css = line->cfna_css,
 		.cfur_css = line->cfur_css,
 		.cfof_css = line->cfof_css,
+		.cfb_int_css = line->cfb_int_css,
+		.cfna_int_css = line->cfna_int_css,
+		.cfur_int_css = line->cfur_int_css,
 		.auto_answer = line->auto_answer,
 		.cfna_duration_s = line->ring_s,
 		.cti_restricted = line->cti_restricted,
 	};
 
-	if (db_add_line(db, d->name, &spec, e) < 0)
+	if ((device ? db_add_line(db, device, &spec, e) : db_add_number(db, &spec, e)) < 0)
 		return -1;
 	return line->pickup_group
 		       ? db_set_pickup_group(db, line->dn, line->partition, line->pickup_group, e)
@@ -198,6 +187,7 @@ static void fill_devices(const struct sim_topology *t, struct db *db, struct sim
 		const struct sim_device *d = &t->devices[i];
 		struct db_device_spec spec = {
 			.name = d->name,
+			.description = d->description,
 			.model = sim_topology_model(d),
 			.protocol = d->sip ? DB_PROTOCOL_SIP : DB_PROTOCOL_SCCP,
 			.transport = d->encrypted ? DB_TRANSPORT_TLS
@@ -218,12 +208,16 @@ static void fill_devices(const struct sim_topology *t, struct db *db, struct sim
 		    (bulk || strcmp(e->key, "RH_DEVICE_CASE") != 0 ||
 		     db_with_released_names(db, add_device, &add, e) < 0))
 			topology_refused(m, NULL, e);
-		for (size_t k = 0; k < d->lines_n && !m->faulty; k++)
-			if (fill_line(db, d, k, e) < 0)
+		for (size_t k = 0; k < d->lines_n && !d->without_lines && !m->faulty; k++)
+			if (fill_line(db, d->name, &d->lines[k], k, e) < 0)
 				topology_refused(m, d->lines[k].dn, e);
 		if (d->enbloc && !m->faulty && db_set_enbloc(db, d->name, true, e) < 0)
 			topology_refused(m, "enbloc", e);
 	}
+	for (size_t i = 0; i < t->numbers_n; i++)
+		if (topology_enter(m, "numbers", t->numbers[i].dn, i + 1) &&
+		    fill_line(db, NULL, &t->numbers[i], 0, e) < 0)
+			topology_refused(m, NULL, e);
 }
 
 static void fill_users(const struct sim_topology *t, struct db *db, struct sim_progress *bulk,
@@ -235,10 +229,14 @@ static void fill_users(const struct sim_topology *t, struct db *db, struct sim_p
 					     .application = u->application,
 					     .display_name = u->display,
 					     .password = u->password,
+					     .no_login = !u->password,
 					     .cost = DB_COST_MINIMAL };
 
 		sim_progress_show(bulk, "Storing users: %zu of %zu", i, t->users_n);
-		if (topology_enter(m, "users", u->name, 0) && db_add_user(db, &spec, e) < 0)
+		if (topology_enter(m, "users", u->name, 0) &&
+		    (db_add_user(db, &spec, e) < 0 ||
+		     (!u->password && u->password_hash &&
+		      db_set_password_hash(db, u->name, u->password_hash, e) < 0)))
 			topology_refused(m, NULL, e);
 		for (size_t k = 0; k < u->groups_n && !m->faulty; k++)
 			if (db_join_group(db, u->name, u->groups[k], e) < 0)
@@ -247,6 +245,10 @@ static void fill_users(const struct sim_topology *t, struct db *db, struct sim_p
 			if (db_associate(db, u->name, u->devices[k], e) < 0)
 				topology_refused(m, u->devices[k], e);
 	}
+	for (const struct sim_device *d = t->devices; d && d < t->devices + t->devices_n; d++)
+		if (d->owner && *d->owner && topology_enter_device(m, d) &&
+		    db_set_owner(db, d->name, d->owner, e) < 0)
+			topology_refused(m, "owner", e);
 }
 
 static void fill_sites(const struct sim_topology *t, struct db *db, struct db_error *e,
@@ -254,13 +256,13 @@ static void fill_sites(const struct sim_topology *t, struct db *db, struct db_er
 {
 	for (size_t i = 0; i < t->sites_n; i++) {
 		const struct sim_site *site = &t->sites[i];
-		int rc;
+		int rc = 0;
 
-		if (!topology_enter(m, "sites", site->name, 0))
+		if (!topology_enter(m, "sites", site->id, 0))
 			continue;
-		rc = db_declare_site(db, site->name, e);
 		for (size_t k = 0; k < site->nodes_n && !rc; k++)
-			rc = db_place_node(db, site->nodes[k], site->name, e);
+			if (!(t->nodes_assumed >> sim_topology_node(t, site->nodes[k]) & 1))
+				rc = db_place_node(db, site->nodes[k], site->name, e);
 		for (size_t k = 0; k < site->pools_n && !rc; k++) {
 			const struct sim_site_pool *p = &site->pools[k];
 
@@ -284,18 +286,29 @@ static void fill_sites(const struct sim_topology *t, struct db *db, struct db_er
 	}
 }
 
+bool sim_application_has_wrong_password(const struct sim_topology *t,
+					const struct sim_application *a)
+{
+	const struct sim_user *user = sim_topology_user(t, a->user);
+	struct db_user stored = { 0 };
+
+	if (!a->password || !user || user->password)
+		return a->password && user && strcmp(a->password, user->password) != 0;
+	snprintf(stored.secret, sizeof(stored.secret), "%s",
+		 user->password_hash ? user->password_hash : "");
+	return !db_password_matches(&stored, a->password);
+}
+
 static int fill_app(const struct sim_topology *t, const struct sim_application *a, struct db *db,
 		    struct db_error *e)
 {
-	const struct sim_user *user = sim_topology_user(t, a->user);
 	struct sim_error err;
 	const int site = sim_site_for_app(t, a->name, NULL, &err);
 	struct db_application row = {
 		.name = a->name,
 		.kind = a->kind,
 		.user = a->user,
-		.wrong_password = a->password && user && user->password &&
-				  strcmp(a->password, user->password) != 0,
+		.wrong_password = sim_application_has_wrong_password(t, a),
 		.config = a->config,
 		.clock = a->clock,
 		.key = a->key,
@@ -350,26 +363,27 @@ void sim_topology_apply(struct sim_topology *topology, const struct sim_paramete
 		param_value(&set, id) != 0;
 }
 
+int sim_parameter_store(struct db *db, const struct sim_parameter *parameter, struct db_error *e)
+{
+	const struct param_def *def = param_def(param_by_name(NULL, parameter->name));
+
+	return db_set_parameter(db, services[def->service], def->name, parameter->value, NULL, e);
+}
+
 static int fill_flag(struct db *db, enum param_id id, bool on, struct db_error *e)
 {
-	return on ? db_set_parameter(db, DB_SERVICE_ENTERPRISE, param_def(id)->name, "True", NULL,
-				     e)
+	return on ? sim_parameter_store(db, &(struct sim_parameter){ param_def(id)->name, "True" },
+					e)
 		  : 0;
 }
 
 static void fill_parameters(const struct sim_topology *t, struct db *db, struct db_error *e,
 			    struct topology_mistakes *m)
 {
-	for (const struct sim_parameter *p = t->parameters;
-	     p && p < t->parameters + t->parameters_n; p++) {
-		const struct param_def *def;
-
-		if (!topology_enter(m, "parameters", p->name, 0))
-			continue;
-		def = param_def(param_by_name(NULL, p->name));
-		if (db_set_parameter(db, services[def->service], def->name, p->value, NULL, e) < 0)
+	for (size_t i = 0; i < t->parameters_n; i++)
+		if (topology_enter(m, "parameters", t->parameters[i].name, 0) &&
+		    sim_parameter_store(db, &t->parameters[i], e) < 0)
 			topology_refused(m, NULL, e);
-	}
 	if (topology_enter(m, NULL, NULL, 0) &&
 	    (fill_flag(db, PARAM_REALISTIC_MODE, t->realistic, e) < 0 ||
 	     fill_flag(db, PARAM_AUTO_RESTART, t->auto_restart, e) < 0))
@@ -404,6 +418,13 @@ void topology_try_fill(const struct sim_topology *t, struct topology_mistakes *m
 	db_close(&db);
 }
 
+static int index_sites(const struct sim_topology *t, struct db *db, bool on, struct db_error *e)
+{
+	const size_t n = t->sites_n + t->route_groups_n + t->sip_trunks_n;
+
+	return n > DB_MANY_SITES ? db_index_sites(db, on, e) : 0;
+}
+
 /* bulk is set during a bulk load. Without undo, a failed write stays half done. */
 static int fill(const struct sim_topology *t, struct db *db, struct sim_progress *bulk, bool undo,
 		struct sim_error *err)
@@ -413,10 +434,15 @@ static int fill(const struct sim_topology *t, struct db *db, struct sim_progress
 
 	if (db_begin(db, &e) < 0)
 		return broken(t, &e, err);
-	fill_entries(t, db, bulk, &e, &m);
+	if (index_sites(t, db, true, &e) == 0)
+		fill_entries(t, db, bulk, &e, &m);
 	if (topology_mistakes_end(&m, err) < 0) {
 		db_rollback(db);
 		return sim_storage_failed(&e) ? broken(t, &e, err) : -1;
+	}
+	if (index_sites(t, db, false, &e) < 0) {
+		db_rollback(db);
+		return broken(t, &e, err);
 	}
 	if (db_commit(db, &e) < 0 || db_forget_changes(db, &e) < 0)
 		return broken(t, &e, err);
@@ -486,8 +512,7 @@ int sim_topology_override(const struct sim_topology *topology, struct db *db,
 {
 	const struct param_def *def = param_def(param_by_name(NULL, parameter->name));
 	struct db_error e = { 0 };
-	int rc =
-		db_set_parameter(db, services[def->service], def->name, parameter->value, NULL, &e);
+	int rc = sim_parameter_store(db, parameter, &e);
 
 	for (size_t i = 0; i < topology->nodes_n && rc == 0; i++)
 		if (*topology->nodes[i].name)

@@ -11,6 +11,7 @@
 #include "sim/base/data_check.h"
 #include "sim/topology/nearest.h"
 #include "sim/topology/topology_field.h"
+#include "sim/topology/topology_list.h"
 #include "sim/topology/topology_sip.h"
 
 #define THIRD_PARTY_ADVANCED 374 /* typemodel */
@@ -31,34 +32,12 @@ static int read_auto_answer(struct loader *l, const char *what)
 
 static void read_line(struct loader *l, const char *what, struct sim_line *line)
 {
-	line->dn = topology_string(l, what, "dn");
+	topology_read_members(l, what, "line", line);
 	if (!line->dn || !*line->dn)
 		data_stop(&l->d, NULL, "%s: a line needs a number (dn)", what);
 	line->escaped = line->dn != e164_plain(line->dn);
 	line->dn = e164_plain(line->dn);
-	line->partition = topology_string(l, what, "partition");
-	line->pickup_group = topology_string(l, what, "pickup_group");
-	line->display = topology_string(l, what, "display");
-	line->alerting_name = topology_string(l, what, "alerting_name");
-	line->cfa = topology_string(l, what, "cfa");
-	line->cfb = topology_string(l, what, "cfb");
-	line->cfna = topology_string(l, what, "cfna");
-	line->cfof = topology_string(l, what, "cfof");
-	line->cfur = topology_string(l, what, "cfur");
-	line->cfb_int = topology_string(l, what, "cfb_int");
-	line->cfna_int = topology_string(l, what, "cfna_int");
-	line->cfur_int = topology_string(l, what, "cfur_int");
-	line->css = topology_string(l, what, "css");
-	line->cfa_css = topology_string(l, what, "cfa_css");
-	line->cfb_css = topology_string(l, what, "cfb_css");
-	line->cfna_css = topology_string(l, what, "cfna_css");
-	line->cfur_css = topology_string(l, what, "cfur_css");
-	line->cfof_css = topology_string(l, what, "cfof_css");
 	line->auto_answer = read_auto_answer(l, what);
-	line->ring_s = topology_number(l, what, "line", "ring");
-	line->max_calls = topology_number(l, what, "line", "max_calls");
-	line->busy_trigger = topology_number(l, what, "line", "busy_trigger");
-	line->cti_restricted = topology_flag(l, what, "line", "cti_restricted");
 }
 
 /* It would count for none of them. */
@@ -77,6 +56,12 @@ static void refuse_beside_lines(struct loader *l, const char *what)
 
 static void read_lines(struct loader *l, const char *what, struct sim_device *d)
 {
+	if (topology_is_false(l, "lines")) {
+		refuse_beside_lines(l, what);
+		d->without_lines = true;
+		sim_reading_line(&(struct sim_reading){ .t = l->t }, "-", d);
+		return;
+	}
 	lua_getfield(l->d.L, -1, "lines");
 	if (lua_isnil(l->d.L, -1)) {
 		lua_pop(l->d.L, 1);
@@ -143,14 +128,15 @@ static void repeat(struct loader *l, size_t first, int count)
 		*copy = l->t->devices[first];
 		copy->name = counted(l, copy->name, i);
 		if (copy->outside) {
-			const bool same = !strcmp(copy->digest_password, copy->digest_user);
+			const bool same = copy->digest_password &&
+					  !strcmp(copy->digest_password, copy->digest_user);
 
 			copy->digest_user = counted(l, copy->digest_user, i);
 			copy->digest_password = same ? copy->digest_user : copy->digest_password;
 		}
 		lines = sim_topology_alloc(l->t, copy->lines_n * sizeof(*lines));
 		memcpy(lines, copy->lines, copy->lines_n * sizeof(*lines));
-		for (size_t n = 0; n < copy->lines_n; n++)
+		for (size_t n = 0; n < copy->lines_n && !copy->without_lines; n++)
 			lines[n].dn = counted(l, lines[n].dn, i);
 		copy->lines = lines;
 	}
@@ -241,19 +227,14 @@ static void read_device(struct loader *l, size_t i, void *kind)
 	else
 		read_model(l, &d);
 	d.udp = topology_udp(l, d.name);
-	d.encrypted = topology_flag(l, d.name, "device", "encrypted");
+	topology_read_members(l, d.name, "device", &d);
 	if (d.encrypted && d.udp)
 		data_stop(&l->d, d.name, "%s: an encrypted device uses TLS and cannot use UDP",
 			  d.name);
-	topology_read_digest(l, &d);
-	d.dial_rules = topology_string(l, d.name, "dial_rules");
+	topology_check_digest(l, &d);
 	if ((d.udp || d.dial_rules) && !d.sip)
 		data_stop(&l->d, d.name, "%s: transport and dial_rules are for SIP phones", d.name);
-	d.enbloc = topology_flag(l, d.name, "device", "enbloc");
-	d.cti_restricted = topology_flag(l, d.name, "device", "cti_restricted") ||
-			   sim_device_is_voice_mail(&d);
-	d.pool = topology_string(l, d.name, "pool");
-	d.css = topology_string(l, d.name, "device_css");
+	d.cti_restricted |= sim_device_is_voice_mail(&d);
 	if (!d.pool && l->t->pools_n == 1)
 		d.pool = l->t->pools[0].name;
 	if (!d.pool)
@@ -261,6 +242,10 @@ static void read_device(struct loader *l, size_t i, void *kind)
 			  "%s: a device needs a pool (USR-03); set pool to a name from pools",
 			  d.name);
 	count = topology_number(l, d.name, "device", "count");
+	if (count > 1 && d.digest_hash)
+		data_stop(&l->d, "digest_hash",
+			  "%s: a digest_hash is for one user, so it cannot be combined with count",
+			  d.name);
 	read_lines(l, d.name, &d);
 	*add_device(l) = d;
 	repeat(l, first, count);
@@ -268,8 +253,7 @@ static void read_device(struct loader *l, size_t i, void *kind)
 
 void topology_read_devices(struct loader *l, enum sim_kind kind, const char *key)
 {
-	topology_push_list(l, key);
-	topology_each_entry(l, key, NULL, data_list_length(&l->d, key), read_device, &kind);
+	topology_each_entry(l, key, NULL, topology_push_list(l, key), read_device, &kind);
 	lua_pop(l->d.L, 1);
 }
 
@@ -281,4 +265,29 @@ bool topology_enter_device(struct topology_mistakes *m, const struct sim_device 
 
 	return topology_enter(m, sim_device_is_voice_mail(d) ? "voice_mail_ports" : keys[d->kind],
 			      d->entry ? d->entry : d->name, d->position);
+}
+
+static void read_number(struct loader *l, const char *dn, void *element, const void *arg)
+{
+	struct sim_line *number = element;
+	bool named;
+
+	(void)arg;
+	topology_read_members(l, dn, "line", number);
+	named = number->dn;
+	number->dn = e164_plain(dn);
+	if (named || number->display || number->label || number->max_calls ||
+	    number->busy_trigger || number->index)
+		data_stop(&l->d, NULL,
+			  "%s: dn, index, display, label, max_calls and busy_trigger are for the "
+			  "lines of a device",
+			  dn);
+	number->escaped = number->dn != dn;
+	number->auto_answer = read_auto_answer(l, dn);
+}
+
+void topology_read_numbers(struct loader *l)
+{
+	l->t->numbers = topology_read_list(l, "numbers", "line", sizeof(*l->t->numbers),
+					   &l->t->numbers_n, read_number, NULL);
 }

@@ -3,6 +3,8 @@
 #include <string.h>
 
 #include "common/base/dial_rule.h"
+#include "common/db/db_field.h"
+#include "common/db/db_sip.h"
 #include "sim/base/data_check.h"
 #include "sim/topology/site.h"
 #include "sim/topology/topology_record.h"
@@ -11,20 +13,35 @@
 #define TEXT(x)	 QUOTE(x)
 
 const struct topology_field topology_fields[] = {
-#define FIELD(table, name, type, text, limits) { table, name, type, text, limits, 0, 0, 0, NULL },
-#define FLAG(table, name, value)	       { table, name, "boolean", "`" #value "`", "", value, 0, 1, NULL },
-#define NUMBER(table, name, value, min, max)                                                       \
-	{ table,                                                                                   \
-	  name,                                                                                    \
-	  "integer",                                                                               \
-	  (value) < 0 ? "all"                                                                      \
-	  : (value)   ? #value                                                                     \
-		      : "automatic",                                                                 \
-	  TEXT(min) " to " TEXT(max),                                                              \
-	  value,                                                                                   \
-	  min,                                                                                     \
-	  max,                                                                                     \
-	  NULL },
+#define ROW(in, key, kind, text, range, ...)                                                       \
+	{ .table = (in),                                                                           \
+	  .name = (key),                                                                           \
+	  .type = (kind),                                                                          \
+	  .default_text = (text),                                                                  \
+	  .limits = (range),                                                                       \
+	  __VA_ARGS__ },
+#define AT(how, member, stored)                                                                    \
+	.holds = TOPOLOGY_##how, .offset = offsetof(struct OF, member), .column = (stored)
+#define AS_FLAG(table, name, text, value, ...)                                                     \
+	ROW(table, name, "boolean", "`" text "`", "", .default_value = (value), .max = 1,          \
+	    __VA_ARGS__)
+#define AS_NUMBER(table, name, value, least, most, ...)                                            \
+	ROW(table, name, "integer",                                                                \
+	    (value) < 0 ? "all"                                                                    \
+	    : (value)	? #value                                                                   \
+			: "automatic",                                                               \
+	    TEXT(least) " to " TEXT(most), .default_value = (value), .min = (least),               \
+	    .max = (most), __VA_ARGS__)
+#define FIELD(table, name, type, text, limits) ROW(table, name, type, text, limits, .column = NULL)
+#define FLAG(table, name, value)	       AS_FLAG(table, name, #value, value, .column = NULL)
+#define NUMBER(table, name, value, min, max)   AS_NUMBER(table, name, value, min, max, .column = NULL)
+#define STRING_IN(table, name, text, limits, ...)                                                  \
+	ROW(table, name, "string", text, limits, AT(STRING, __VA_ARGS__))
+#define LIST_IN(table, name, ...)                                                                  \
+	ROW(table, name, "list of strings", "none", "", AT(LIST, __VA_ARGS__))
+#define FLAG_IN(table, name, value, ...) AS_FLAG(table, name, #value, value, AT(FLAG, __VA_ARGS__))
+#define NUMBER_IN(table, name, value, min, max, ...)                                               \
+	AS_NUMBER(table, name, value, min, max, AT(INTEGER, __VA_ARGS__))
 #include "sim/topology/topology_field.def"
 	{ 0 },
 };
@@ -75,8 +92,7 @@ void topology_only(struct loader *l, const char *what, const char *table, int po
 		l->allowed = a;
 		for (const struct topology_field *f = topology_fields; f->name; f++)
 			allow(a, f);
-		if (!a->n)
-			topology_each_record_field(allow, a);
+		topology_each_record_field(allow, a);
 	}
 	l->checking_fields = true;
 	data_only(&l->d, what, a->names, positions);
@@ -141,4 +157,31 @@ const char *topology_string(struct loader *l, const char *what, const char *name
 bool topology_flag(struct loader *l, const char *what, const char *table, const char *name)
 {
 	return data_flag(&l->d, what, name, topology_field(table, name)->default_value);
+}
+
+bool topology_is_false(struct loader *l, const char *name)
+{
+	const bool is =
+		lua_getfield(l->d.L, -1, name) == LUA_TBOOLEAN && !lua_toboolean(l->d.L, -1);
+
+	lua_pop(l->d.L, 1);
+	return is;
+}
+
+void topology_read_members(struct loader *l, const char *what, const char *table, void *entry)
+{
+	for (const struct topology_field *f = topology_fields; f->name; f++) {
+		if (!f->holds || strcmp(f->table, table) != 0)
+			continue;
+		if (f->holds == TOPOLOGY_STRING)
+			*DB_SET(const char *, entry, f) = topology_string(l, what, f->name);
+		else if (f->holds == TOPOLOGY_INTEGER)
+			*DB_SET(int, entry, f) = topology_integer(l, what, f->name,
+								  f->default_value, f->min, f->max);
+		else if (f->holds == TOPOLOGY_FLAG)
+			*DB_SET(bool, entry, f) = data_flag(&l->d, what, f->name, f->default_value);
+		else
+			DB_SET(struct db_names, entry, f)->names = data_texts(
+				&l->d, what, f->name, &DB_SET(struct db_names, entry, f)->n);
+	}
 }

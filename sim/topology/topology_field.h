@@ -2,11 +2,25 @@
 #ifndef SIM_TOPOLOGY_TOPOLOGY_FIELD_H
 #define SIM_TOPOLOGY_TOPOLOGY_FIELD_H
 
+#include <stddef.h>
+
+/* How the struct of an entry holds a field. */
+enum topology_holds {
+	TOPOLOGY_ELSEWHERE, /* in no single member, or in a form that needs its own reader */
+	TOPOLOGY_STRING,    /* const char * */
+	TOPOLOGY_INTEGER,   /* int */
+	TOPOLOGY_FLAG,	    /* bool */
+	TOPOLOGY_LIST,	    /* struct db_names */
+};
+
 struct topology_field {
 	const char *table, *name;
 	const char *type, *default_text, *limits; /* as the reference shows them */
 	int default_value, min, max;		  /* of a number or flag */
 	const char *help;			  /* stands in for a missing description, or NULL */
+	enum topology_holds holds;
+	size_t offset;
+	const char *column; /* of its type in `rehome admin`, or NULL */
 };
 
 /* The fields of topology_field.def. Ends with an entry whose name is NULL. */

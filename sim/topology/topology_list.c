@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/data_check.h"
 #include "sim/topology/nearest.h"
 
 /* The sorted names of an array. */
@@ -116,7 +117,7 @@ size_t topology_push_list(struct loader *l, const char *key)
 	topology_enter(&l->mistakes, key, NULL, 0);
 	if (lua_getfield(l->d.L, -1, key) != LUA_TNIL && !lua_istable(l->d.L, -1))
 		data_mistake(&l->d, key, "%s must be a list", key);
-	return lua_istable(l->d.L, -1) ? lua_rawlen(l->d.L, -1) : 0;
+	return data_list_length(&l->d, key);
 }
 
 struct list {
@@ -152,8 +153,6 @@ void *topology_read_list(struct loader *l, const char *key, const char *table, s
 	struct list list = { table, NULL, size, read, arg };
 
 	*n = topology_push_list(l, key);
-	if (lua_istable(l->d.L, -1))
-		data_only(&l->d, key, (const char *const[]){ NULL }, -1);
 	list.elements = sim_topology_alloc(l->t, (*n + 1) * size);
 	topology_each_entry(l, key, NULL, *n, read_element, &list);
 	lua_pop(l->d.L, 1);

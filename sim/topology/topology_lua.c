@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "sim/base/data_check.h"
+#include "sim/topology/site.h"
+#include "sim/topology/topology_list.h"
 #include "sim/topology/topology_record.h"
 #include "sim/topology/topology_sip.h"
 #include "sim/topology/topology_unused.h"
@@ -23,10 +25,7 @@ static void read_node(struct loader *l, size_t i, void *nodes)
 			l->d.anchor = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
 		lua_pop(l->d.L, 1);
 		topology_only(l, "a node", "node", 1);
-		node->callmanager = topology_flag(l, "a node", "node", "callmanager");
-		node->ctimanager = topology_flag(l, "a node", "node", "ctimanager");
-		node->webdialer = topology_flag(l, "a node", "node", "webdialer");
-		node->management = topology_flag(l, "a node", "node", "management");
+		topology_read_members(l, "a node", "node", node);
 		lua_rawgeti(l->d.L, -1, 1);
 	}
 	if (lua_type(l->d.L, -1) != LUA_TSTRING)
@@ -128,6 +127,20 @@ static void read_parameter(struct loader *l, size_t i, void *parameters)
 	sim_topology_apply(l->t, p);
 }
 
+/* password = false means that the user has none. */
+static void read_password(struct loader *l, const char *what, struct sim_user *u)
+{
+	const bool none = topology_is_false(l, "password");
+
+	u->password = none ? NULL : topology_string(l, what, "password");
+	if (!none && !u->password && !u->password_hash)
+		data_stop(&l->d, NULL, "%s needs a password", what);
+	if (u->password_hash && (none || u->password || !db_is_password_hash(u->password_hash)))
+		data_stop(&l->d, "password_hash",
+			  "%s: set either password, or the password_hash that 'rehome save' wrote",
+			  what);
+}
+
 static void read_user(struct loader *l, size_t i, void *users)
 {
 	struct sim_user *u = (struct sim_user *)users + i;
@@ -137,13 +150,8 @@ static void read_user(struct loader *l, size_t i, void *users)
 	if (lua_getfield(l->d.L, -1, u->name) != LUA_TTABLE)
 		data_stop(&l->d, NULL, "%s: write %s = { ... }", what, u->name);
 	topology_only(l, what, "user", 0);
-	u->application = topology_flag(l, what, "user", "application");
-	u->password = topology_string(l, what, "password");
-	u->display = topology_string(l, what, "display");
-	u->groups = data_texts(&l->d, what, "groups", &u->groups_n);
-	u->devices = data_texts(&l->d, what, "devices", &u->devices_n);
-	if (!u->password)
-		data_stop(&l->d, NULL, "%s needs a password", what);
+	topology_read_members(l, what, "user", u);
+	read_password(l, what, u);
 	if (u->display && u->application)
 		data_stop(&l->d, "display",
 			  "%s is an application user; only end users have a display name", what);
@@ -165,51 +173,16 @@ static void read_dial_rules(struct loader *l, size_t i, void *sets)
 	r->rules = data_texts(&l->d, "dial_rules", r->name, &r->rules_n);
 }
 
-static void read_pattern(struct loader *l, const char *key, struct sim_pattern *p)
+static void read_pickup_group(struct loader *l, const char *name, void *element, const void *arg)
 {
-	const char *what;
+	struct sim_pickup_group *g = element;
 
-	if (!lua_istable(l->d.L, -1))
-		data_stop(&l->d, key, "%s: each entry must be a table such as { \"9.XXXX\", ... }",
-			  key);
-	topology_only(l, key, "pattern", 1);
-	lua_rawgeti(l->d.L, -1, 1);
-	if (lua_type(l->d.L, -1) != LUA_TSTRING)
-		data_stop(&l->d, key, "%s: each entry must start with a pattern in quotes", key);
-	p->pattern = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
-	lua_pop(l->d.L, 1);
-	what = *p->pattern ? p->pattern : "the empty pattern";
-	p->partition = topology_string(l, what, "partition");
-	p->discard = topology_string(l, what, "discard");
-	p->called_mask = topology_string(l, what, "mask");
-	p->prefix = topology_string(l, what, "prefix");
-	p->calling_mask = topology_string(l, what, "calling_mask");
-	p->css = topology_string(l, what, "css");
-	p->block = topology_flag(l, what, "pattern", "block");
-	p->urgent = topology_flag(l, what, "pattern", "urgent");
-	topology_read_route(l, what, p);
-}
-
-static void read_patterns(struct loader *l, const char *key, bool route)
-{
-	struct sim_topology *t = l->t;
-	struct sim_pattern *old = t->patterns;
-	size_t n;
-
-	lua_getfield(l->d.L, -1, key);
-	if (!lua_isnil(l->d.L, -1) && !lua_istable(l->d.L, -1))
-		data_stop(&l->d, key, "%s must be a list", key);
-	n = data_list_length(&l->d, key);
-	t->patterns = sim_topology_alloc(t, (t->patterns_n + n + 1) * sizeof(*t->patterns));
-	if (t->patterns_n)
-		memcpy(t->patterns, old, t->patterns_n * sizeof(*old));
-	for (size_t i = 0; i < n; i++) {
-		lua_rawgeti(l->d.L, -1, (lua_Integer)i + 1);
-		t->patterns[t->patterns_n].route = route;
-		read_pattern(l, key, &t->patterns[t->patterns_n++]);
-		lua_pop(l->d.L, 1);
-	}
-	lua_pop(l->d.L, 1);
+	(void)arg;
+	g->name = name;
+	topology_read_members(l, name, "pickup", g);
+	if (!g->number)
+		data_stop(&l->d, name, "pickup group %s needs a number", name);
+	g->partition = REFERENCE(l, name, "partition", g->partition, l->t->partitions);
 }
 
 /* ---- the whole ----------------------------------------------------------------------- */
@@ -218,7 +191,8 @@ static void read_topology(struct sim_data *d, void *arg)
 {
 	struct loader *l = arg;
 
-	(void)d;
+	lua_getfield(d->L, -1, "sites");
+	lua_setfield(d->L, LUA_REGISTRYINDEX, "sites"); /* for topology_location */
 	topology_only(l, "a topology", "topology", 0);
 	l->t->realistic = topology_flag(l, "a topology", "topology", "realistic");
 	l->t->auto_restart = topology_flag(l, "a topology", "topology", "auto_restart");
@@ -234,18 +208,21 @@ static void read_topology(struct sim_data *d, void *arg)
 	READ_MAP(l, "search_spaces", l->t->spaces, read_space);
 	READ_MAP(l, "dial_rules", l->t->dial_rules, read_dial_rules);
 	topology_read_trunks(l);
-	read_patterns(l, "translations", false);
-	read_patterns(l, "route_patterns", true);
-	topology_read_park_numbers(l);
-	topology_read_pickup_groups(l);
+	topology_read_records(l, TOPOLOGY_AFTER_ROUTES);
+	l->t->pickup_groups =
+		topology_read_list(l, "pickup_groups", "pickup", sizeof(*l->t->pickup_groups),
+				   &l->t->pickup_groups_n, read_pickup_group, NULL);
 	topology_read_devices(l, SIM_PHONE, "phones");
 	topology_read_devices(l, SIM_ROUTE_POINT, "route_points");
 	topology_read_devices(l, SIM_PORT, "ports");
 	topology_read_devices(l, SIM_PHONE, "voice_mail_ports");
+	topology_read_numbers(l);
 	topology_read_records(l, TOPOLOGY_AFTER_DEVICES);
 	READ_MAP(l, "users", l->t->users, read_user);
 	topology_read_apps(l);
 	topology_read_sites(l);
+	if (topology_flag(l, "a topology", "topology", "assumed_sites"))
+		sim_sites_assume(l->t);
 	READ_MAP(l, "parameters", l->t->parameters, read_parameter);
 	l->complete = true;
 }

@@ -38,9 +38,15 @@ int topology_integer(struct loader *l, const char *what, const char *name, int n
 		     int max);
 const char *topology_string(struct loader *l, const char *what, const char *name);
 bool topology_flag(struct loader *l, const char *what, const char *table, const char *name);
+/* Whether the field is `false`, which says that a usually required value is absent on purpose. */
+bool topology_is_false(struct loader *l, const char *name);
+/* Reads the fields that are members of the entry's struct. */
+void topology_read_members(struct loader *l, const char *what, const char *table, void *entry);
 
 /* topology_device.c: the list of devices in field `key`. */
 void topology_read_devices(struct loader *l, enum sim_kind kind, const char *key);
+/* The numbers that are on no device. */
+void topology_read_numbers(struct loader *l);
 
 /* Reads the field "transport". */
 bool topology_udp(struct loader *l, const char *what);
@@ -50,9 +56,7 @@ void topology_read_apps(struct loader *l);
 
 /* topology_site.c */
 void topology_read_sites(struct loader *l);
-
-/* topology_park.c */
-void topology_read_park_numbers(struct loader *l);
-void topology_read_pickup_groups(struct loader *l);
+/* Checks a reference to a site. Returns the name of its location, or NULL for an empty name. */
+const char *topology_location(struct loader *l, const char *owner, const char *site);
 
 #endif

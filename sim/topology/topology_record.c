@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/discard.h"
 #include "common/db/db_field.h"
 #include "common/db/db_sip.h"
 #include "sim/topology/topology_list.h"
@@ -18,11 +19,12 @@ static const struct list {
 	size_t items, n;   /* offsets in struct sim_topology */
 	enum topology_stage stage;
 } lists[DB_RECORDS] = {
-#define LIST(table, stage)                                                                         \
+#define NAMED(key, table, stage)                                                                   \
 	{                                                                                          \
-#table "s", #table, offsetof(struct sim_topology, table##s),                       \
-			offsetof(struct sim_topology, table##s_n), TOPOLOGY_AFTER_##stage          \
+#key, #table, offsetof(struct sim_topology, key),                                  \
+			offsetof(struct sim_topology, key##_n), TOPOLOGY_AFTER_##stage             \
 	}
+#define LIST(table, stage) NAMED(table##s, table, stage)
 	[DB_RECORD_LINE_GROUP] = LIST(line_group, DEVICES),
 	[DB_RECORD_HUNT_LIST] = LIST(hunt_list, DEVICES),
 	[DB_RECORD_HUNT_PILOT] = LIST(hunt_pilot, DEVICES),
@@ -31,7 +33,34 @@ static const struct list {
 	[DB_RECORD_LOCAL_ROUTE_GROUP] = LIST(local_route_group, TRUNKS),
 	[DB_RECORD_POOL_ROUTE_GROUP] = LIST(pool_route_group, TRUNKS),
 	[DB_RECORD_ROUTE_LIST] = LIST(route_list, TRUNKS),
+	[DB_RECORD_PARK_NUMBER] = LIST(park_number, ROUTES),
+	[DB_RECORD_ROUTE_PATTERN] = LIST(route_pattern, ROUTES),
+	[DB_RECORD_TRANSLATION] = LIST(translation, ROUTES),
+	[DB_RECORD_VOICE_MAIL_PILOT] = LIST(voice_mail_pilot, ROUTES),
+	[DB_RECORD_SRST_REFERENCE] = LIST(srst_reference, ROUTES),
+	[DB_RECORD_USER_GROUP] = LIST(user_group, ROUTES),
+	[DB_RECORD_UNCHECKED] = NAMED(unchecked, unchecked, DEVICES),
+	[DB_RECORD_PLACEHOLDER] = LIST(placeholder, DEVICES),
 };
+
+/* Other keys for a field, which say what type of object it refers to. */
+static const struct alias {
+	const char *key, *alias;
+	enum db_record type;
+} aliases[] = {
+	{ "trunk", "gateway", DB_RECORD_GATEWAY },
+	{ "trunk", "route_list", DB_RECORD_ROUTE_LIST },
+	{ "trunks", "gateways", DB_RECORD_GATEWAY },
+	{ NULL, NULL, DB_RECORDS },
+};
+
+const char *topology_alias(const char *key, enum db_record type)
+{
+	for (const struct alias *a = aliases; a->key; a++)
+		if (a->type == type && !strcmp(a->key, key))
+			return a->alias;
+	return key;
+}
 
 struct array {
 	char *items;
@@ -51,6 +80,13 @@ static void set_array(struct sim_topology *t, enum db_record type, struct array 
 {
 	memcpy((char *)t + lists[type].items, &a.items, sizeof(a.items));
 	memcpy((char *)t + lists[type].n, &a.n, sizeof(a.n));
+}
+
+struct topology_records topology_records(const struct sim_topology *t, enum db_record type)
+{
+	const struct array a = t ? array_of(t, type) : (struct array){ NULL, 0 };
+
+	return (struct topology_records){ lists[type].key, a.items, a.n };
 }
 
 /* ---- the fields ----------------------------------------------------------------------------- */
@@ -103,33 +139,41 @@ static void describe(const struct admin_column *c, const char *table, topology_v
 }
 
 /* Lists come first, then needed fields. */
+static int rank_of(const struct admin_column *c)
+{
+	return c->list ? 0 : c->how & ADMIN_NEEDED ? 1 : 2;
+}
+
 void topology_each_record_field(topology_visit *visit, void *arg)
 {
 	for (enum db_record type = 0; type < DB_RECORDS; type++)
 		for (int rank = 0; rank < 3; rank++)
 			for (const struct admin_column *c = db_record_kind(type)->columns; c->name;
 			     c++)
-				if (c->key && rank == (c->list ? 0 : c->how & ADMIN_NEEDED ? 1 : 2))
+				if (c->key && rank == rank_of(c))
 					describe(c, lists[type].table, visit, arg);
 }
 
 /* ---- from Lua ------------------------------------------------------------------------------- */
 
-static void list_numbers(struct loader *l)
+static void list_number(struct loader *l, const struct sim_line *line)
 {
+	const char *partition = line->partition ? line->partition : "";
 	char text[300];
 
-	for (size_t i = 0; i < l->t->devices_n; i++)
-		for (size_t k = 0; k < l->t->devices[i].lines_n; k++) {
-			const struct sim_line *line = &l->t->devices[i].lines[k];
-			const char *partition = line->partition ? line->partition : "";
+	snprintf(text, sizeof(text), "%s%s%s", line->dn + (*line->dn == '\\'),
+		 *partition ? "/" : "", partition);
+	l->numbers = topology_grown(l->t, l->numbers, l->numbers_n, sizeof(*l->numbers));
+	l->numbers[l->numbers_n++] = sim_topology_text(l->t, text);
+}
 
-			snprintf(text, sizeof(text), "%s%s%s", line->dn + (*line->dn == '\\'),
-				 *partition ? "/" : "", partition);
-			l->numbers =
-				topology_grown(l->t, l->numbers, l->numbers_n, sizeof(*l->numbers));
-			l->numbers[l->numbers_n++] = sim_topology_text(l->t, text);
-		}
+static void list_numbers(struct loader *l)
+{
+	for (size_t i = 0; i < l->t->devices_n; i++)
+		for (size_t k = 0; k < l->t->devices[i].lines_n; k++)
+			list_number(l, &l->t->devices[i].lines[k]);
+	for (size_t i = 0; i < l->t->numbers_n; i++)
+		list_number(l, &l->t->numbers[i]);
 }
 
 static const char *check_number(struct loader *l, const char *owner, const char *number)
@@ -154,6 +198,19 @@ static bool has(struct loader *l, enum db_record type, const char *name)
 	return topology_has(l, name, a.items, a.n, db_record_kind(type)->size);
 }
 
+/* Returns the name as the database spells it. */
+static const char *check_discard(struct loader *l, const char *owner, const char *name)
+{
+	static const char *const usual[] = { "PreDot", "PreDot Trailing-#", "Trailing-#",
+					     "NoDigits" };
+	const size_t usual_n = sizeof(usual) / sizeof(*usual);
+	struct discard known;
+
+	if (name && *name && discard_parse(&known, name))
+		return sim_topology_text(l->t, known.name);
+	return REFERENCE(l, owner, "discard instruction", name, usual);
+}
+
 /* Returns the name, or NULL if it is empty. */
 static const char *check_reference(struct loader *l, const char *owner,
 				   enum admin_reference reference, const char *name)
@@ -176,6 +233,14 @@ static const char *check_reference(struct loader *l, const char *owner,
 		return has(l, DB_RECORD_GATEWAY, name) || (t->gateways_n && !t->sip_trunks_n)
 			       ? REFERENCE(l, owner, what, name, t->gateways)
 			       : REFERENCE(l, owner, what, name, t->sip_trunks);
+	case ADMIN_REF_ROUTE:
+		return REFERENCE(l, owner, "SIP trunk", name, t->sip_trunks);
+	case ADMIN_REF_CALLMANAGER:
+		return REFERENCE(l, owner, what, name, t->nodes);
+	case ADMIN_REF_DISCARD:
+		return check_discard(l, owner, name);
+	case ADMIN_REF_LOCATION:
+		return topology_location(l, owner, name);
 	case ADMIN_REF_LOCALGROUP:
 		return REFERENCE(l, owner, what, name, t->local_route_groups);
 	case ADMIN_REF_ROUTEGROUP:
@@ -207,12 +272,42 @@ static int read_keyword(struct loader *l, const char *owner, const struct admin_
 	return c->initial;
 }
 
+static bool is_set(struct loader *l, const char *key)
+{
+	const int type = lua_getfield(l->d.L, -1, key);
+	const bool set = type != LUA_TNIL && (type != LUA_TSTRING || lua_rawlen(l->d.L, -1));
+
+	lua_pop(l->d.L, 1);
+	return set;
+}
+
+/* The alias under which the entry gives the field, or NULL. */
+static const struct alias *alias_used(struct loader *l, const char *owner, const char *key)
+{
+	const struct alias *used = NULL;
+
+	for (const struct alias *a = aliases; a->key; a++) {
+		if (strcmp(a->key, key) != 0 || !is_set(l, a->alias))
+			continue;
+		if (used || is_set(l, key))
+			data_stop(&l->d, NULL, "%s: set %s or %s, but not both", owner,
+				  used ? used->alias : key, a->alias);
+		used = a;
+	}
+	return used;
+}
+
 static const char *read_text(struct loader *l, const struct admin_kind *kind, const char *owner,
 			     const struct admin_column *c)
 {
-	const char *text =
-		check_reference(l, owner, c->reference, topology_string(l, owner, c->key));
+	const struct alias *a = alias_used(l, owner, c->key);
+	const char *text = topology_string(l, owner, a ? a->alias : c->key);
 
+	if (a)
+		return topology_reference(l, owner, db_record_kind(a->type)->title, text,
+					  array_of(l->t, a->type).items, array_of(l->t, a->type).n,
+					  db_record_kind(a->type)->size);
+	text = check_reference(l, owner, c->reference, text);
 	if (text || !(c->how & ADMIN_NEEDED))
 		return text;
 	if (c->reference == ADMIN_REF_POOL && l->t->pools_n == 1)
@@ -229,9 +324,10 @@ static const char *read_text(struct loader *l, const struct admin_kind *kind, co
 static struct db_names read_members(struct loader *l, const struct admin_kind *kind,
 				    const char *owner, const struct admin_column *c)
 {
+	const struct alias *a = alias_used(l, owner, c->key);
 	struct db_names members;
 
-	members.names = data_texts(&l->d, owner, c->key, &members.n);
+	members.names = data_texts(&l->d, owner, a ? a->alias : c->key, &members.n);
 	/* The database refuses other lists that are too long. */
 	if (c->list->reference == ADMIN_REF_NUMBER && members.n > (size_t)c->max)
 		data_stop(&l->d, NULL, "%s has %zu members; a %s can have at most %d", owner,
@@ -259,6 +355,9 @@ static void read_record(struct loader *l, const char *name, void *record, const 
 	const struct admin_kind *kind = arg;
 
 	check_reference(l, name, kind->columns->reference, name);
+	name = *name ? name : "the empty pattern";
+	if (kind == db_record_kind(DB_RECORD_ROUTE_PATTERN) && is_set(l, "css"))
+		l->t->route_pattern_with_css = name;
 	for (const struct admin_column *c = kind->columns; c->name; c++) {
 		if (!c->key)
 			continue;

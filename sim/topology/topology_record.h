@@ -2,12 +2,14 @@
 #ifndef SIM_TOPOLOGY_TOPOLOGY_RECORD_H
 #define SIM_TOPOLOGY_TOPOLOGY_RECORD_H
 
+#include "common/db/db_record.h"
 #include "sim/topology/topology_field.h"
 #include "sim/topology/topology_reader.h"
 
 /* A list can refer only to what has been read and written before its stage. */
 enum topology_stage {
-	TOPOLOGY_AFTER_TRUNKS, /* and before patterns */
+	TOPOLOGY_AFTER_TRUNKS,
+	TOPOLOGY_AFTER_ROUTES, /* these are not loaded from a database */
 	TOPOLOGY_AFTER_DEVICES,
 };
 
@@ -21,5 +23,15 @@ int topology_load_records(struct sim_topology *t, enum topology_stage stage, str
 			  struct db_error *e);
 /* The part of topology_each_field() for these lists. */
 void topology_each_record_field(topology_visit *visit, void *arg);
+
+struct topology_records {
+	const char *key; /* in the file */
+	const char *items;
+	size_t n;
+};
+/* t may be NULL, to get only the key. */
+struct topology_records topology_records(const struct sim_topology *t, enum db_record type);
+/* The key that a file uses instead of `key` to refer to records of that type, or `key`. */
+const char *topology_alias(const char *key, enum db_record type);
 
 #endif

@@ -11,10 +11,13 @@
 
 static void read_destinations(struct loader *l, struct db_trunk *trunk)
 {
-	const char **texts = data_texts(&l->d, trunk->name, "destinations", &trunk->destinations_n);
+	const char **texts;
 	char address[DB_ADDRESS_SIZE];
 	struct db_error e;
 
+	if (topology_is_false(l, "destinations"))
+		return;
+	texts = data_texts(&l->d, trunk->name, "destinations", &trunk->destinations_n);
 	if (trunk->destinations_n < 1 || trunk->destinations_n > DB_TRUNK_DESTINATIONS_MAX)
 		data_stop(&l->d, NULL,
 			  "%s needs 1 to %d destinations, as in destinations = { "
@@ -31,33 +34,25 @@ static void read_trunk(struct loader *l, const char *name, void *element, const 
 {
 	const struct sim_topology *t = l->t;
 	struct db_trunk *trunk = element;
-	const int digits = topology_number(l, name, "sip_trunk", "significant_digits");
 	struct db_error e;
 
 	(void)arg;
 	if (db_check_trunk_name(name, &e))
 		data_stop(&l->d, name, "%s", e.text);
 	trunk->name = name;
-	trunk->pool = REFERENCE(l, name, "pool", topology_string(l, name, "pool"), t->pools);
+	topology_read_members(l, name, "sip_trunk", trunk);
+	trunk->pool = REFERENCE(l, name, "pool", trunk->pool, t->pools);
 	if (!trunk->pool && t->pools_n != 1)
 		data_stop(&l->d, t->pools_n ? NULL : "pools",
 			  "%s needs a pool, whose group is where it runs", name);
 	if (!trunk->pool)
 		trunk->pool = t->pools[0].name;
-	trunk->all_nodes = topology_flag(l, name, "sip_trunk", "all_nodes");
 	trunk->udp = topology_udp(l, name);
 	read_destinations(l, trunk);
-	trunk->css = REFERENCE(l, name, "calling search space", topology_string(l, name, "css"),
-			       t->spaces);
-	trunk->significant_digits = digits < 0 ? DB_ALL_DIGITS : digits;
-	trunk->prefix = topology_string(l, name, "prefix");
-	trunk->ping = (struct db_ping){
-		.enabled = topology_flag(l, name, "sip_trunk", "ping"),
-		.up_s = topology_number(l, name, "sip_trunk", "ping_up"),
-		.down_s = topology_number(l, name, "sip_trunk", "ping_down"),
-		.retry_ms = topology_number(l, name, "sip_trunk", "ping_retry_ms"),
-		.retries = topology_number(l, name, "sip_trunk", "ping_retries"),
-	};
+	trunk->css = REFERENCE(l, name, "calling search space", trunk->css, t->spaces);
+	trunk->location = topology_location(l, name, trunk->location);
+	if (trunk->significant_digits < 0)
+		trunk->significant_digits = DB_ALL_DIGITS;
 }
 
 void topology_read_trunks(struct loader *l)
@@ -69,38 +64,21 @@ void topology_read_trunks(struct loader *l)
 	topology_read_records(l, TOPOLOGY_AFTER_TRUNKS);
 }
 
-void topology_read_route(struct loader *l, const char *what, struct sim_pattern *p)
+void topology_check_digest(struct loader *l, struct sim_device *d)
 {
-	const char *gateway =
-		REFERENCE(l, what, "gateway", topology_string(l, what, "gateway"), l->t->gateways);
+	const char *hash = d->digest_hash, *secret = hash ? hash : d->digest_password;
 
-	p->trunk = REFERENCE(l, what, "SIP trunk", topology_string(l, what, "trunk"),
-			     l->t->sip_trunks);
-	p->route_list = REFERENCE(l, what, "route list", topology_string(l, what, "route_list"),
-				  l->t->route_lists);
-	if (gateway && (p->trunk || p->route_list))
-		data_stop(&l->d, p->pattern, "%s: set only one of gateway, trunk and route_list",
-			  what);
-	if (gateway)
-		p->trunk = gateway;
-	if (p->trunk && p->route_list)
-		data_stop(&l->d, p->pattern, "%s: set trunk or route_list, but not both", what);
-	if ((p->trunk || p->route_list) && !p->route)
-		data_stop(&l->d, p->pattern,
-			  "%s: only route patterns lead to a trunk or route list; move it to "
-			  "route_patterns",
-			  what);
-}
-
-void topology_read_digest(struct loader *l, struct sim_device *d)
-{
-	d->digest_user = topology_string(l, d->name, "digest_user");
-	d->digest_password = topology_string(l, d->name, "digest_password");
 	d->outside = d->digest_user != NULL;
-	if (!d->digest_user && !d->digest_password)
+	if (!d->digest_user && !secret)
 		return;
-	if (!d->digest_user || !*d->digest_user || !d->digest_password || !*d->digest_password)
+	if (!d->digest_user || !*d->digest_user || !secret || !*secret)
 		data_stop(&l->d, d->name, "%s: set both digest_user and digest_password", d->name);
+	if (hash && (d->digest_password || strlen(hash) != SIP_DIGEST_SIZE - 1 ||
+		     hash[strspn(hash, "0123456789abcdef")]))
+		data_stop(&l->d, "digest_hash",
+			  "%s: set either digest_password, or the digest_hash that 'rehome save' "
+			  "wrote",
+			  d->name);
 	if (d->kind != SIM_PHONE || !d->sip)
 		data_stop(&l->d, d->name, "%s: digest_user is for SIP phones", d->name);
 	if (d->encrypted)
@@ -123,6 +101,14 @@ void topology_fill_trunks(const struct sim_topology *t, struct db *db, struct db
 	topology_fill_records(t, TOPOLOGY_AFTER_TRUNKS, db, e, m);
 }
 
+void topology_digest_hash(const struct sim_device *d, char ha1[DB_DIGEST_SIZE])
+{
+	if (d->digest_hash)
+		memcpy(ha1, d->digest_hash, DB_DIGEST_SIZE);
+	else
+		sip_digest_ha1(d->digest_user, DB_DIGEST_REALM, d->digest_password, ha1);
+}
+
 static int fill_digest_user(const struct sim_device *d, struct db *db, struct db_error *e)
 {
 	const struct db_user_spec spec = { .userid = d->digest_user, .no_login = true };
@@ -131,7 +117,7 @@ static int fill_digest_user(const struct sim_device *d, struct db *db, struct db
 	struct db_user user;
 	int rc = db_user_by_id(db, d->digest_user, &user, e);
 
-	sip_digest_ha1(d->digest_user, DB_DIGEST_REALM, d->digest_password, ha1);
+	topology_digest_hash(d, ha1);
 	if (rc == DB_ENOTFOUND)
 		rc = db_add_user(db, &spec, e);
 	else if (!rc && !db_outside_phone(db, d->digest_user, &other, e) &&
@@ -140,7 +126,7 @@ static int fill_digest_user(const struct sim_device *d, struct db *db, struct db
 				  "%s and %s have the same digest user but different passwords.",
 				  other.device, d->name);
 	if (!rc)
-		rc = db_set_digest_password(db, d->digest_user, d->digest_password, e);
+		rc = db_set_digest_hash(db, d->digest_user, ha1, e);
 	return rc ? rc : db_set_digest_user(db, d->name, d->digest_user, e);
 }
 

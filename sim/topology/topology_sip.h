@@ -7,10 +7,10 @@
 
 /* Reads trunks, route groups and route lists. Call it before the route patterns are read. */
 void topology_read_trunks(struct loader *l);
-/* Reads where the pattern on top of the Lua stack leads. */
-void topology_read_route(struct loader *l, const char *what, struct sim_pattern *p);
-/* Reads the digest fields of the device on top of the Lua stack. */
-void topology_read_digest(struct loader *l, struct sim_device *d);
+/* Checks the digest fields of a device, and sets d->outside. */
+void topology_check_digest(struct loader *l, struct sim_device *d);
+/* The hash of an outside phone's digest password. */
+void topology_digest_hash(const struct sim_device *d, char ha1[DB_DIGEST_SIZE]);
 
 /* These two collect what the database refuses. */
 void topology_fill_trunks(const struct sim_topology *t, struct db *db, struct db_error *e,

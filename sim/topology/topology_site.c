@@ -2,9 +2,29 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/db/db_record.h"
+#include "common/db/db_site.h"
 #include "sim/topology/site.h"
 #include "sim/topology/topology_field.h"
-#include "sim/topology/topology_reader.h"
+#include "sim/topology/topology_list.h"
+
+/* The name of a reference, "" for one named after the site, or NULL. */
+static const char *read_srst(struct loader *l, const char *what)
+{
+	const bool named = lua_getfield(l->d.L, -1, "srst") == LUA_TSTRING;
+	const char *name;
+
+	lua_pop(l->d.L, 1);
+	if (!named)
+		return data_flag(&l->d, what, "srst", false) ? "" : NULL;
+	name = topology_string(l, what, "srst");
+	if (!l->t->srst_references_n && strcmp(name, DB_SRST_DEFAULT_GATEWAY) != 0)
+		data_stop(&l->d, "srst",
+			  "%s: srst must be true, false or a name from srst_references", what);
+	return strcmp(name, DB_SRST_DEFAULT_GATEWAY)
+		       ? REFERENCE(l, what, "SRST reference", name, l->t->srst_references)
+		       : name;
+}
 
 /* "branch", or { "branch", srst = true, connection_monitor = 60 }. */
 static void read_pool(struct loader *l, const char *what, struct sim_site_pool *pool)
@@ -14,7 +34,7 @@ static void read_pool(struct loader *l, const char *what, struct sim_site_pool *
 	pool->connection_monitor_s = -1;
 	if (lua_istable(L, -1)) {
 		topology_only(l, what, "site_pool", 1);
-		pool->srst = topology_flag(l, what, "site_pool", "srst") ? "" : NULL;
+		pool->srst = read_srst(l, what);
 		pool->connection_monitor_s = topology_integer(l, what, "connection_monitor", -1, 0,
 							      SIM_CONNECTION_MONITOR_MAX);
 		if (pool->connection_monitor_s >= 0 && !pool->srst)
@@ -57,7 +77,7 @@ static void read_pools(struct loader *l, const char *what, struct sim_site *site
 static void read_site(struct loader *l, size_t i, void *names)
 {
 	const char *name = ((const char **)names)[i];
-	struct sim_site site = { .name = name };
+	struct sim_site site = { .id = name };
 	struct sim_error err;
 	char what[200];
 
@@ -65,6 +85,8 @@ static void read_site(struct loader *l, size_t i, void *names)
 	if (lua_getfield(l->d.L, -1, name) != LUA_TTABLE)
 		data_stop(&l->d, NULL, "%s: write %s = { pools = { ... } }", what, name);
 	topology_only(l, what, "site", 0);
+	site.name = topology_string(l, what, "location");
+	site.name = site.name && *site.name ? site.name : name;
 	site.nodes = data_texts(&l->d, what, "nodes", &site.nodes_n);
 	site.apps = data_texts(&l->d, what, "apps", &site.apps_n);
 	read_pools(l, what, &site);
@@ -73,6 +95,25 @@ static void read_site(struct loader *l, size_t i, void *names)
 		data_mistake(&l->d, l->culprit, "%.700s", err.text);
 		l->mistakes.stopped |= l->t->sites_n == SIM_SITES_MAX;
 	}
+}
+
+/* Sites are read last, so this looks at their Lua table. */
+const char *topology_location(struct loader *l, const char *owner, const char *site)
+{
+	const int top = lua_gettop(l->d.L);
+	const char *location = site;
+
+	if (!site || !*site)
+		return NULL;
+	if (lua_getfield(l->d.L, LUA_REGISTRYINDEX, "sites") != LUA_TTABLE ||
+	    lua_getfield(l->d.L, -1, site) == LUA_TNIL)
+		data_stop(&l->d, site, "%s: there is no site %s; location takes a name from sites",
+			  owner, site);
+	if (lua_istable(l->d.L, -1) && lua_getfield(l->d.L, -1, "location") == LUA_TSTRING &&
+	    lua_rawlen(l->d.L, -1))
+		location = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
+	lua_settop(l->d.L, top);
+	return location;
 }
 
 void topology_read_sites(struct loader *l)

@@ -82,9 +82,8 @@ static void warn_of_all(FILE *out, const struct sim_topology *t)
 	for (size_t i = 0; i < t->gateways_n; i++)
 		if (unused_of_gateway(&t->gateways[i]))
 			warn(out, t, t->gateways[i].name, unused_of_gateway(&t->gateways[i]));
-	for (size_t i = 0; i < t->patterns_n; i++)
-		if (t->patterns[i].route && t->patterns[i].css)
-			warn(out, t, t->patterns[i].pattern, "css is only for translations");
+	if (t->route_pattern_with_css)
+		warn(out, t, t->route_pattern_with_css, "css is only for translations");
 	for (size_t i = 0; i < t->park_numbers_n; i++)
 		if (!sim_park_range_is_usable(t->park_numbers[i].pattern))
 			warn(out, t, t->park_numbers[i].pattern, SIM_PARK_RANGE_RULE);

@@ -111,14 +111,15 @@ static const char *answering_number(const struct sim_topology *t)
 	return "NUMBER";
 }
 
-static bool reaches(const struct sim_topology *t, const struct sim_pattern *p, const char *trunk)
+static bool reaches(const struct sim_topology *t, const struct db_route_pattern *p,
+		    const char *trunk)
 {
-	if (!p->route_list)
-		return p->trunk && !strcmp(p->trunk, trunk);
+	if (!p->destination || !strcmp(p->destination, trunk))
+		return p->destination;
 	for (const struct db_route_list *l = t->route_lists; l < t->route_lists + t->route_lists_n;
 	     l++)
 		for (size_t g = 0;
-		     l->route_groups_n && !strcmp(l->name, p->route_list) && g < t->route_groups_n;
+		     l->route_groups_n && !strcmp(l->name, p->destination) && g < t->route_groups_n;
 		     g++)
 			if (!strcmp(t->route_groups[g].name, l->route_groups[0]) &&
 			    t->route_groups[g].trunks_n)
@@ -146,8 +147,8 @@ static void print_trunk(const struct hint *h, const struct db_trunk *trunk)
 	fprintf(h->out, "  sipp -sn uac%s -m 1 -s %s %s\n", options,
 		SHELL_WORD(answering_number(h->t)),
 		server(h, sim_topology_group_of(h->t, &place), 0, node));
-	for (const struct sim_pattern *p = h->t->patterns; p < h->t->patterns + h->t->patterns_n;
-	     p++)
+	for (const struct db_route_pattern *p = h->t->route_patterns;
+	     p < h->t->route_patterns + h->t->route_patterns_n; p++)
 		if (reaches(h->t, p, trunk->name)) {
 			fprintf(h->out, "To answer calls to %s there:\n", p->pattern);
 			fprintf(h->out, "  sipp -sn uas%s -rtp_echo\n", options);

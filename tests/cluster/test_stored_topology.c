@@ -97,7 +97,8 @@ static void same_users_and_apps(const struct sim_topology *a, const struct sim_t
 		SAME_LIST(x, y, groups);
 		SAME_LIST(x, y, devices);
 		snprintf(stored.secret, sizeof(stored.secret), "%s", y->password_hash);
-		ck_assert(db_password_matches(&stored, x->password));
+		ck_assert(x->password ? db_password_matches(&stored, x->password)
+				      : same_text(x->password_hash, y->password_hash));
 	}
 	SAME(a, b, apps_n);
 	for (size_t i = 0; i < a->apps_n; i++) {
@@ -143,7 +144,7 @@ static uint64_t round_trip(const char *changed)
 	uint64_t hash;
 
 	field = changed;
-	ck_assert_int_gt(asprintf(&text, "local CHANGED = '%s' %s", changed, body), 0);
+	ck_assert_int_gt(asprintf(&text, "local CHANGED = { ['%s'] = true } %s", changed, body), 0);
 	ck_assert_msg(sim_topology_parse(&written, EVERY_FIELD, text, &problem) == 0 &&
 			      sim_topology_scratch(written, 1, &db, &problem) == 0,
 		      "%s: %s", changed, problem.text);
@@ -174,6 +175,8 @@ static void check_field(void *arg, const struct topology_field *f)
 	char name[100];
 
 	snprintf(name, sizeof(name), "%s.%s", f->table, f->name);
+	if (!strcmp(name, "route_pattern.css")) /* it only gives a warning */
+		return;
 	ck_assert_msg(round_trip(name) != all->unchanged,
 		      "%s does not change the database, or " EVERY_FIELD " lacks it", name);
 	all->n++;

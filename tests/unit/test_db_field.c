@@ -12,10 +12,18 @@
 
 /* One object of each type, with nothing but what it needs. */
 static const char *const objects[] = {
-	"add linegroup agents 4001",	   "add huntlist support G12 agents",
-	"add huntpilot 7000 support",	   "add routegroup carriers --members ''",
-	"add routelist pstn G12 carriers", "add gateway 192.0.2.1 H.323 --pool Default",
-	"add localroutegroup local",	   "add poolroutegroup Default local carriers",
+	"add linegroup agents 4001",
+	"add huntlist support G12 agents",
+	"add huntpilot 7000 support",
+	"add routegroup carriers --members ''",
+	"add routelist pstn G12 carriers",
+	"add gateway 192.0.2.1 H.323 --pool Default",
+	"add localroutegroup local",
+	"add poolroutegroup Default local carriers",
+	"add parknumber 77XX ccm1",
+	"add routepattern 9.!",
+	"add translation 0",
+	"add voicemailpilot 8000",
 };
 
 static void set_up(void)
@@ -24,6 +32,10 @@ static void set_up(void)
 	OK(db_add_line(db, "CTIP_1", &(struct db_line_spec){ .index = 2, .dn = "4001" }, &err));
 	for (size_t i = 0; i < sizeof(objects) / sizeof(objects[0]); i++)
 		OK(db_admin(db, objects[i], &err));
+	OK(db_add_record(db, DB_RECORD_UNCHECKED,
+			 &(struct db_unchecked){ "9.@", "routepattern", NULL, "@" }, &err));
+	OK(db_add_record(db, DB_RECORD_PLACEHOLDER, &(struct db_placeholder){ "G12", "group" },
+			 &err));
 }
 
 static bool is_number(const struct admin_column *c)
@@ -35,7 +47,7 @@ static int has_the_defaults(void *seen, const void *record)
 {
 	const struct admin_kind **kind = seen;
 
-	for (const struct admin_column *c = (*kind)->columns; c->name; c++) {
+	for (const struct admin_column *c = *kind ? (*kind)->columns : NULL; c && c->name; c++) {
 		int stored;
 
 		if (!is_number(c))
@@ -100,7 +112,8 @@ START_TEST(the_ranges_are_those_of_the_schema)
 	const struct admin_kind *kind = db_record_kind((enum db_record)_i);
 
 	for (const struct admin_column *c = kind->columns; c->name; c++)
-		if (c->type == ADMIN_WHOLE)
+		/* The schema has never limited the port of an SRST reference. */
+		if (c->type == ADMIN_WHOLE && _i != DB_RECORD_SRST_REFERENCE)
 			check_range(kind, c);
 		else if (c->words)
 			check_keywords(c);

@@ -235,12 +235,14 @@ START_TEST(park_numbers_belong_to_nodes_and_pickup_groups_have_numbers)
 {
 	says_of("park_numbers = 7", "park_numbers must be a list");
 	says_of("park_numbers = { \"77XX\" }", "each entry must be a table");
-	says_of("park_numbers = { { node = \"a\" } }", "each entry must start with a number");
+	says_of("park_numbers = { { node = \"a\" } }",
+		"each entry must be a table that starts with a name or number");
 	says_of("park_numbers = { { \"77XX\" } }", "needs a node");
 	says_of("park_numbers = { { \"77XX\", node = \"b\" } }", "there is no node b");
 	says_of("park_numbers = { { \"77XX\", nodes = \"a\" } }", "nodes");
 	says_of("pickup_groups = { \"sales\" }", "each entry must be a table");
-	says_of("pickup_groups = { { number = \"8900\" } }", "each entry must start with a name");
+	says_of("pickup_groups = { { number = \"8900\" } }",
+		"each entry must be a table that starts with a name");
 	says_of("pickup_groups = { { \"sales\" } }", "needs a number");
 }
 END_TEST

@@ -9,17 +9,19 @@
 /* A menu has the kinds of some tables of kind.h, followed by other pages. */
 static const struct menu {
 	const char *title;
-	const struct admin_kind *tables[3];
+	const struct admin_kind *tables[4];
 	struct entry {
 		const char *path, *title, *help;
 	} pages[2];
 } menus[] = {
 	{ "System",
-	  { admin_cluster_kinds, admin_site_kinds },
+	  { admin_cluster_kinds, admin_system_kinds, admin_site_kinds },
 	  { { "service-parameters", "Service Parameters", "timers and limits of each service" },
 	    { "enterprise-parameters", "Enterprise Parameters",
 	      "settings of the whole cluster" } } },
-	{ "Call Routing", { admin_plan_kinds, admin_route_kinds, admin_hunt_kinds }, { { 0 } } },
+	{ "Call Routing",
+	  { admin_plan_kinds, admin_pattern_kinds, admin_route_kinds, admin_hunt_kinds },
+	  { { 0 } } },
 	{ "Device", { admin_device_kinds, admin_trunk_kinds }, { { 0 } } },
 	{ "User Management", { admin_user_kinds }, { { 0 } } },
 	{ "Serviceability",

@@ -6,6 +6,7 @@
 
 #include "common/base/checked.h"
 #include "common/base/e164.h"
+#include "common/db/db_record.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/host/fault/wiring.h"
@@ -84,6 +85,16 @@ static bool begins(const char *text, const char *beginning)
 	return text && beginning && *beginning && !strncmp(text, beginning, strlen(beginning));
 }
 
+static bool fits(const char *mask, const char *number)
+{
+	return mask && names_number_fits(mask, number);
+}
+
+/* Whether a translation or route pattern matches the number, or can turn another one into it. */
+#define PRODUCES(p, number)                                                                        \
+	(!*(p)->pattern || fits((p)->pattern, number) || begins(number, (p)->prefix) ||            \
+	 fits((p)->called_mask, number) || fits((p)->calling_mask, number))
+
 bool subject_number_exists(const struct engine *e, const char *number)
 {
 	const struct sim_topology *t = engine_topology(e);
@@ -93,15 +104,15 @@ bool subject_number_exists(const struct engine *e, const char *number)
 	for (size_t i = 0; i < t->pickup_groups_n; i++)
 		if (!strcmp(t->pickup_groups[i].number, number))
 			return true;
-	for (size_t i = 0; i < t->patterns_n; i++) {
-		const struct sim_pattern *p = &t->patterns[i];
-
-		if (!*p->pattern || names_number_fits(p->pattern, number) ||
-		    begins(number, p->prefix) ||
-		    (p->called_mask && names_number_fits(p->called_mask, number)) ||
-		    (p->calling_mask && names_number_fits(p->calling_mask, number)))
+	for (size_t i = 0; i < t->numbers_n; i++)
+		if (!strcmp(t->numbers[i].dn, number))
 			return true;
-	}
+	for (size_t i = 0; i < t->translations_n; i++)
+		if (PRODUCES(&t->translations[i], number))
+			return true;
+	for (size_t i = 0; i < t->route_patterns_n; i++)
+		if (PRODUCES(&t->route_patterns[i], number))
+			return true;
 	return false;
 }
 

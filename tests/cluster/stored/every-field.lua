@@ -1,22 +1,31 @@
--- A topology that uses every field, for test_stored_topology.c. That test sets CHANGED to the name
--- of one field, which then gets its other value.
+-- A topology that uses every field, for test_stored_topology.c and test_text.c. They set CHANGED to a
+-- set of field names, and those fields then get their other values.
 local function v(field, usual, other)
-	if field == CHANGED then return other end
+	if CHANGED[field] then return other end
 	return usual
 end
 local function on(field) return v(field, false, true) end
 local function off(field) return v(field, true, false) end
 local function add(field, entry) return v(field, nil, entry) end
+local function pattern(of, p)
+	p.partition, p.discard = add(of .. ".partition", "P"), add(of .. ".discard", "predot")
+	p.mask, p.prefix = add(of .. ".mask", "1010"), add(of .. ".prefix", "1")
+	p.calling_mask, p.description = add(of .. ".calling_mask", "9XXX"), add(of .. ".description", "E")
+	p.block, p.urgent = on(of .. ".block"), on(of .. ".urgent")
+	return p
+end
 
 return {
 	realistic = on "topology.realistic",
 	auto_restart = on "topology.auto_restart",
 	management = on "topology.management",
+	assumed_sites = on "topology.assumed_sites",
 	parameters = { ["T302 Timer"] = 5000, ProviderRetryInterval = v("topology.parameters", 7, 8) },
 	nodes = {
 		"ccm1", "ccm2",
 		{ "far-ccm3", callmanager = off "node.callmanager", ctimanager = off "node.ctimanager",
-		  webdialer = on "node.webdialer", management = on "node.management" },
+		  webdialer = on "node.webdialer", management = on "node.management",
+		  description = add("node.description", "E") },
 		add("topology.nodes", "ccm4"),
 	},
 	groups = { g1 = { "ccm1", "ccm2" }, g2 = { v("topology.groups", "ccm2", "ccm1") } },
@@ -30,8 +39,14 @@ return {
 				add("site.pools", "p1"),
 			},
 		},
-		near = { pools = { { "p3", srst = on "site_pool.srst" } } },
+		New_York = add("site.location", { location = "New York" }),
+		near = { pools = { { "p3", srst = v("site_pool.srst", "router", true) } } },
 		Shadow = add("topology.sites", {}),
+	},
+	srst_references = {
+		{ "router", address = add("srst_reference.address", "192.0.2.1"),
+		  port = add("srst_reference.port", 2001) },
+		add("topology.srst_references", { "spare" }),
 	},
 	partitions = { "P", "Q", add("topology.partitions", "R") },
 	search_spaces = { S = { "P" }, T = { v("topology.search_spaces", "Q", "P") } },
@@ -41,7 +56,10 @@ return {
 		{ "SEP10", dn = "1010", count = v("device.count", 1, 2), model = v("device.model", 7961, 7970),
 		  sip = on "device.sip", enbloc = on "device.enbloc", pool = v("device.pool", "p1", "p2"),
 		  device_css = add("device.device_css", "S"), encrypted = on "device.encrypted",
-		  cti_restricted = on "device.cti_restricted" },
+		  cti_restricted = on "device.cti_restricted", owner = add("device.owner", "u1"),
+		  description = add("device.description", "E") },
+		{ "SEP35", dn = "1035", pool = "p3", digest_user = "d3",
+		  digest_hash = v("device.digest_hash", "0", "1") .. "123456789abcdef0123456789abcdef" },
 		{ "SEP20", dn = "1020", pool = "p2", model = 7961, sip = true,
 		  transport = add("device.transport", "udp"), dial_rules = add("device.dial_rules", "short") },
 		{ "SEP30", dn = "1030", pool = "p3", digest_user = v("device.digest_user", "d1", "d2"),
@@ -57,7 +75,10 @@ return {
 			  cfur_css = add("line.cfur_css", "S"), auto_answer = add("line.auto_answer", "headset"),
 			  ring = add("line.ring", 9), max_calls = add("line.max_calls", 9),
 			  busy_trigger = add("line.busy_trigger", 1), cti_restricted = on "line.cti_restricted",
-			  pickup_group = add("line.pickup_group", "sales") },
+			  pickup_group = add("line.pickup_group", "sales"), label = add("line.label", "E"),
+			  dn_description = add("line.dn_description", "E"), index = add("line.index", 3),
+			  cfb_int_css = add("line.cfb_int_css", "S"), cfna_int_css = add("line.cfna_int_css", "S"),
+			  cfur_int_css = add("line.cfur_int_css", "S") },
 			add("device.lines", { dn = "1042" }),
 		} },
 		add("topology.phones", { "SEP50", dn = "1050", pool = "p1" }),
@@ -69,7 +90,28 @@ return {
 	},
 	route_points = { add("topology.route_points", { "RP", dn = "5000", pool = "p1" }) },
 	voice_mail_ports = { add("topology.voice_mail_ports", { "VM1", dn = "8001", pool = "p1" }) },
+	numbers = { add("topology.numbers", { "1999", cfa = "1010" }) },
+	voice_mail_pilots = {
+		{ "8000", css = add("voice_mail_pilot.css", "S"), default = on "voice_mail_pilot.default",
+		  description = add("voice_mail_pilot.description", "E") },
+		add("topology.voice_mail_pilots", { "8100" }),
+	},
+	user_groups = {
+		{ "staff", roles = { add("user_group.roles", "Standard CTI Enabled") } },
+		add("topology.user_groups", { "others" }),
+	},
+	unchecked = {
+		{ "9.@", type = v("unchecked.type", "routepattern", "translation"),
+		  partition = add("unchecked.partition", "P"), reason = v("unchecked.reason", "it uses @", "E") },
+		add("topology.unchecked", { "mobility", type = "feature", reason = "E" }),
+	},
+	placeholders = {
+		{ "g2", type = v("placeholder.type", "group", "node") },
+		add("topology.placeholders", { "p1", type = "devicepool" }),
+	},
 	users = {
+		u4 = { password_hash = "$argon2id$v=19$m=8,t=1,p=1$AAAAAAAAAAAAAAAAAAAAAA$" ..
+		       v("user.password_hash", "A", "B") .. "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA" },
 		u1 = { password = "clear-text-3", groups = { "Standard CTI Enabled" }, devices = { "PORT1" } },
 		u2 = { password = v("user.password", "clear-text-4", "clear-text-5"),
 		       application = on "user.application", display = add("user.display", "C"),
@@ -86,24 +128,23 @@ return {
 		u1 = add("topology.apps", { ctimanagers = { "ccm1" } }),
 	},
 	translations = {
-		{ "0.X", partition = add("pattern.partition", "P"), discard = add("pattern.discard", "PreDot"),
-		  mask = add("pattern.mask", "1010"), prefix = add("pattern.prefix", "1"),
-		  calling_mask = add("pattern.calling_mask", "9XXX"), css = add("pattern.css", "S"),
-		  block = on "pattern.block", urgent = on "pattern.urgent" },
+		pattern("translation", { "0.X", css = add("translation.css", "S"),
+		                         caller_css = on "translation.caller_css" }),
 		add("topology.translations", { "00" }),
 	},
 	route_patterns = {
-		{ "91", trunk = add("pattern.trunk", "t1") },
-		{ "92", gateway = add("pattern.gateway", "gw1") },
-		{ "93", route_list = add("pattern.route_list", "rl") },
+		pattern("route_pattern", { "9.1", trunk = add("route_pattern.trunk", "t1") }),
+		{ "92", gateway = add("route_pattern.gateway", "gw1") },
+		{ "93", route_list = add("route_pattern.route_list", "rl") },
 		add("topology.route_patterns", { "94" }),
 	},
 	park_numbers = {
-		{ "77XX", node = v("park.node", "ccm1", "ccm2"), partition = add("park.partition", "P") },
+		{ "77XX", node = v("park_number.node", "ccm1", "ccm2"), partition = add("park_number.partition", "P"),
+		  description = add("park_number.description", "E") },
 		add("topology.park_numbers", { "78XX", node = "ccm1" }),
 	},
 	pickup_groups = {
-		{ "sales", number = v("pickup.number", "7900", "7901") },
+		{ "sales", number = v("pickup.number", "7900", "7901"), partition = add("pickup.partition", "P") },
 		add("topology.pickup_groups", { "other", number = "7902" }),
 	},
 	line_groups = {
@@ -115,7 +156,8 @@ return {
 	},
 	hunt_lists = {
 		{ "hl", line_groups = { add("hunt_list.line_groups", "lg") },
-		  group = v("hunt_list.group", "g1", "g2"), enabled = off "hunt_list.enabled" },
+		  group = v("hunt_list.group", "g1", "g2"), enabled = off "hunt_list.enabled",
+		  description = add("hunt_list.description", "E") },
 		{ "hl2", group = "g1" },
 		add("topology.hunt_lists", { "hl3", group = "g1" }),
 	},
@@ -125,7 +167,7 @@ return {
 		  cfna = add("hunt_pilot.cfna", "1"), cfna_css = add("hunt_pilot.cfna_css", "S"),
 		  cfb = add("hunt_pilot.cfb", "1"), cfb_css = add("hunt_pilot.cfb_css", "S"),
 		  max_hunt = add("hunt_pilot.max_hunt", 9), urgent = on "hunt_pilot.urgent",
-		  block = on "hunt_pilot.block" },
+		  block = on "hunt_pilot.block", description = add("hunt_pilot.description", "E") },
 		add("topology.hunt_pilots", { "7001", hunt_list = "hl" }),
 	},
 	sip_trunks = {
@@ -133,7 +175,8 @@ return {
 		  pool = v("sip_trunk.pool", "p1", "p2"), all_nodes = on "sip_trunk.all_nodes",
 		  transport = add("sip_trunk.transport", "udp"), css = add("sip_trunk.css", "S"),
 		  significant_digits = add("sip_trunk.significant_digits", 4),
-		  prefix = add("sip_trunk.prefix", "1"), ping = on "sip_trunk.ping" },
+		  prefix = add("sip_trunk.prefix", "1"), ping = on "sip_trunk.ping",
+		  location = add("sip_trunk.location", "far"), description = add("sip_trunk.description", "E") },
 		{ "t2", destinations = { "127.c.0.87" }, pool = "p1", ping = true,
 		  ping_up = add("sip_trunk.ping_up", 9), ping_down = add("sip_trunk.ping_down", 9),
 		  ping_retry_ms = add("sip_trunk.ping_retry_ms", 200), ping_retries = add("sip_trunk.ping_retries", 2) },
@@ -147,13 +190,14 @@ return {
 		  circuit = add("gateway.circuit", "cas"), preserve = add("gateway.preserve", true),
 		  switchback = add("gateway.switchback", "never"), switchback_delay = add("gateway.switchback_delay", 5),
 		  switchback_time = add("gateway.switchback_time", "02:30"),
-		  srst_patterns = add("gateway.srst_patterns", { "9.!", "911" }) },
+		  srst_patterns = add("gateway.srst_patterns", { "9.!", "911" }),
+		  location = add("gateway.location", "far"), description = add("gateway.description", "E") },
 		add("topology.gateways", { "gw2", protocol = "MGCP", pool = "p1" }),
 	},
 	route_groups = {
 		{ "rg", trunks = { "t2", add("route_group.trunks", "t1") },
 		  algorithm = add("route_group.algorithm", "top_down") },
-		{ "rg2" },
+		{ "rg2", gateways = { add("route_group.gateways", "gw1") } },
 		add("topology.route_groups", { "rg3" }),
 	},
 	local_route_groups = { { "l1" }, { "l2" }, add("topology.local_route_groups", { "l3" }) },
@@ -165,7 +209,7 @@ return {
 	route_lists = {
 		{ "rl", route_groups = { "rg", add("route_list.route_groups", "l1") },
 		  group = v("route_list.group", "g1", "g2"), enabled = off "route_list.enabled",
-		  all_nodes = on "route_list.all_nodes" },
+		  all_nodes = on "route_list.all_nodes", description = add("route_list.description", "E") },
 		add("topology.route_lists", { "rl2", group = "g1" }),
 	},
 }

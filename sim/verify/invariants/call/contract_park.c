@@ -1,6 +1,8 @@
 /* Call park and call pickup. */
 #include "sim/verify/invariants/call/contract.h"
 
+#include "common/db/db_record.h"
+
 #include "callmanager/feature/park_slot.h"
 
 /* ---- ParkSlot -------------------------------------------------------------------------------- */
@@ -276,7 +278,7 @@ static bool has_public_number(const struct directory *d)
 	const struct watch *w = d->c.node->watch;
 
 	for (size_t i = 0; i < w->topology->park_numbers_n; i++) {
-		const struct sim_park_number *p = &w->topology->park_numbers[i];
+		const struct db_park_number *p = &w->topology->park_numbers[i];
 
 		if (same_text(p->partition, "") &&
 		    sim_topology_node(w->topology, p->node) == d->c.pid.node)
