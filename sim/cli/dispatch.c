@@ -13,6 +13,7 @@
 #include "common/base/checked.h"
 #include "common/base/shell_text.h"
 #include "sim/admin/admin.h"
+#include "sim/tools/text/text.h"
 #include "sim/cli/completion.h"
 #include "sim/verify/bench/bench.h"
 #include "sim/tools/bridge/bridge.h"
@@ -207,8 +208,17 @@ static int save(struct sim_command *command, struct sim_error *err)
 {
 	const char *file = sim_command_value(command, "file");
 	char dir[SIM_RUN_DIR_SIZE];
-	int result = find(command, dir, err);
+	const char *extension = strrchr(file, '.');
+	int result;
 
+	if (!strcmp(file, "-") || (extension && !strcasecmp(extension, ".lua")))
+		return text_save_command(command, err);
+	if (sim_command_value(command, "database"))
+		result = sim_fail(err, SIM_USAGE,
+				  "save: --database writes a topology, so %s must end in .lua",
+				  file);
+	else
+		result = find(command, dir, err);
 	if (result == 0)
 		result = sim_save(dir, file, sim_command_value(command, "force") != NULL, err);
 	if (result < 0)
@@ -282,6 +292,7 @@ static int dispatch(struct sim_command *command, struct sim_error *err)
 		{ "up", sim_cmd_up },
 		{ "down", sim_cmd_down },
 		{ "save", save },
+		{ "apply", text_apply_command },
 		{ "env", sim_cmd_env },
 		{ "sql", sim_cmd_sql },
 		{ "admin", sim_admin_command },

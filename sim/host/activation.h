@@ -15,6 +15,9 @@
  * applications (follow.c).
  * Waits until what was started is ready and what was ended has ended. */
 int sim_host_follow(struct sim_host *host, struct sim_error *err);
+/* Forgets the topology's passwords that the database no longer has, and restarts the applications that
+ * use one. Without this, an application keeps its password, as a real one would. */
+int sim_host_follow_passwords(struct sim_host *host, struct sim_error *err);
 /* Follows a change to the pool of that device or, for NULL, to groups and the groups of pools. It does
  * not wait, so it can be called at a breakpoint. */
 void sim_host_follow_pools(struct sim_host *host, const char *device);

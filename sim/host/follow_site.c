@@ -8,6 +8,8 @@
 #include "common/base/srst.h"
 #include "common/db/db_site.h"
 #include "common/msg/address.h"
+#include "sim/host/activation.h"
+#include "sim/host/task.h"
 #include "sim/host/fault/wiring.h"
 
 static int start_router(struct sim_host *host, const struct sim_site *site, struct sim_error *err)
@@ -127,4 +129,47 @@ int follow_application(struct sim_host *host, const struct sim_topology *before,
 	if (!now)
 		return 0;
 	return sim_host_stored_app(host, now, &p, err) < 0 ? -1 : follow_await_start(host, p, err);
+}
+
+static bool is_stale(struct sim_host *host, const char *name, const char *password)
+{
+	struct db_user user;
+
+	return password && db_user_by_id(host->options.db, name, &user, NULL) == 0 &&
+	       !db_session_password_matches(host->options.db, &user, password) &&
+	       !db_password_matches(&user, password);
+}
+
+int sim_host_follow_passwords(struct sim_host *host, struct sim_error *err)
+{
+	struct sim_topology *t;
+	struct sim_user *users = NULL;
+	int rc = 0;
+
+	if (!host->options.db)
+		return 0;
+	sim_task_lock(host, NULL);
+	t = follow_writing(host, err).t;
+	for (size_t i = 0; i < t->users_n; i++) {
+		if (!is_stale(host, t->users[i].name, t->users[i].password))
+			continue;
+		if (!users) /* the first topology keeps its own */
+			t->users = users =
+				memcpy(sim_topology_alloc(t, t->users_n * sizeof(*users)), t->users,
+				       t->users_n * sizeof(*users));
+		users[i].password = NULL;
+	}
+	for (const struct sim_application *a = t->apps; a && a < t->apps + t->apps_n; a++) {
+		char full[SIM_NAME_SIZE];
+		const struct sim_program *p;
+
+		sim_app_full_name(a->name, full, sizeof(full));
+		p = sim_host_program(host, full);
+		if (p && !a->password &&
+		    is_stale(host, a->user, host->apps[p - host->programs]->password) &&
+		    follow_application(host, t, a->name, err) < 0)
+			rc = -1;
+	}
+	sim_task_unlock();
+	return rc;
 }

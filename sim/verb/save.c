@@ -266,7 +266,7 @@ int sim_save(const char *dir, const char *path, bool replace, struct sim_error *
 					  "the cluster runs on %s, which already has every change; "
 					  "give another name to make a copy",
 					  path);
-	if (save_ends_in(path, ".lua") || save_ends_in(path, ".transcript"))
+	if (save_ends_in(path, ".transcript"))
 		return sim_fail(err, SIM_USAGE,
 				"%s: the copy is a database, not a text file; give a name such as "
 				"lab.db",

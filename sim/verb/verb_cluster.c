@@ -113,6 +113,8 @@ int sim_do_poke(struct sim_call *call)
 	/* Another process has written to the database, and does not say what. */
 	sim_change_add(call->host, SIM_CHANGE(CHANGE_UNKNOWN));
 	sim_host_poke(call->host);
+	if (call->args[0] && sim_host_follow_passwords(call->host, &unread) < 0)
+		fprintf(call->out, "warning: %s\n", unread.text);
 	if (sim_host_follow(call->host, &unread) < 0)
 		fprintf(call->out, "%s: %s\n",
 			sim_call_wording(call, "not applied yet", "not followed yet"), unread.text);

@@ -21,7 +21,7 @@ START_TEST(save_replaces_a_file_only_with_force_and_only_with_a_whole_copy)
 		"cp new/a.db old.db\n"
 		"rehome admin add partition Two\n"
 		"refused 2 'add --force' rehome save new/a.db\n"
-		"refused 2 'not a text file' rehome save a.lua\n"
+		"refused 2 'not a text file' rehome save a.transcript\n"
 		"refused 2 'not a regular file' rehome save new --force\n"
 		/* Exceeding the limit kills the command, or fails the write if that is ignored. */
 		"if (ulimit -f 100; rehome save new/a.db --force); then exit 1; fi\n"
@@ -49,6 +49,39 @@ START_TEST(save_replaces_a_file_only_with_force_and_only_with_a_whole_copy)
 		"rehome down\n"
 		"has new/a.db Three\n"
 		"[ ! -e state ]\n");
+}
+END_TEST
+
+START_TEST(apply_changes_a_running_cluster_and_calls_continue)
+{
+	rehome_script(
+		functions,
+		"at() { rehome why $1 | grep -q \"registered on $2\"; }\n"
+		"talks() { rehome phone $1 show | grep -qi connected; }\n"
+		"rehome up --nodes 3\n"
+		"rehome save lab.lua\n"
+		"refused 2 'force' rehome save lab.lua\n"
+		"rehome phone 1001 call 1002\n"
+		"soon rehome phone 1002 answer\n"
+		"soon talks 1001\n"
+		"sed -i 's/{ \"ccm1\", \"ccm2\" }/{ \"ccm3\" }/; s/count = 8/count = 9/' lab.lua\n"
+		"refused 1 'add phone SEP000000000009' rehome apply lab.lua --check --audit\n"
+		"grep 'new  *critical: Group .* has only one' out\n"
+		"grep 'would need a reset' out\n"
+		"rehome apply lab.lua --reset | grep 'being reset'\n"
+		"soon at 1009 ccm3\n"
+		"soon at 1003 ccm3\n"
+		"at 1001 ccm1; talks 1001\n"
+		"rehome apply lab.lua --check --prune\n"
+		"echo 'return { nodes = { \"ccm1\" }, management = true, apps = { a = { "
+		"ctimanagers = { \"ccm1\" } } },"
+		" users = { a = { password = \"old\", groups = { \"Standard CTI Enabled\" } } } }' "
+		">a.lua\n"
+		"rehome down --discard; rehome up ./a.lua\n"
+		"rehome apply a.lua --check --prune\n"
+		"sed -i s/old/new/ a.lua; rehome apply a.lua\n"
+		"rehome restart app:a; soon eval 'rehome why app:a | grep -q \"in service\"'\n"
+		"rehome down --discard\n");
 }
 END_TEST
 
@@ -224,6 +257,7 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		CASE(save_replaces_a_file_only_with_force_and_only_with_a_whole_copy),
+		CASE(apply_changes_a_running_cluster_and_calls_continue),
 		CASE(down_keeps_the_last_copies_of_unsaved_changes),
 		CASE(the_file_alone_gets_each_change_and_only_changes),
 		CASE(a_cluster_continues_on_a_copy_when_its_file_is_moved_deleted_or_replaced),

@@ -399,6 +399,8 @@ const char *audit_call_text(struct audit *a, const struct audit_number *n,
 
 enum audit_length { AUDIT_BRIEF, AUDIT_NORMAL, AUDIT_DETAILS };
 void audit_show(const json_t *result, enum audit_length length);
+/* Only the findings that are new or gone since the baseline. */
+void audit_show_changes(const json_t *result);
 /* `map` is a result of audit_moments. */
 int audit_write_page(const json_t *result, const json_t *map, const char *path,
 		     struct sim_error *err);
@@ -406,6 +408,8 @@ int audit_write_page(const json_t *result, const json_t *map, const char *path,
 /* ---- command.c ----------------------------------------------------------------------- */
 
 unsigned audit_default_jobs(void);
+/* Audits two databases, and prints the findings that only one of them has. */
+int audit_changes(const char *before, const char *after, struct sim_error *err);
 int audit_command(struct sim_command *command, struct sim_error *err);
 
 #endif

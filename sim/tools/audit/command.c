@@ -155,6 +155,39 @@ static int run(struct audit *a, const struct sim_command *c, const char *directo
 	return status;
 }
 
+/* The result for a database, without options or a report; NULL after an error. */
+static json_t *result_of(const char *database, struct sim_error *err)
+{
+	struct audit a = { .progress = sim_progress_on(STDERR_FILENO),
+			   .jobs = audit_default_jobs(),
+			   .source = database,
+			   .on_database = true };
+	const struct sim_command plain = { .verb = sim_verb(SIM_ON_CLUSTER, "audit") };
+	json_t *result = NULL;
+
+	if (audit_read(&a, err) == 0 && read_options(&a, &plain, err) == 0 &&
+	    audit_run(&a, err) == 0) {
+		audit_check_all(&a);
+		result = audit_result(&a);
+	}
+	sim_progress_clear(&a.progress);
+	audit_free(&a);
+	return result;
+}
+
+int audit_changes(const char *before, const char *after, struct sim_error *err)
+{
+	json_t *old = result_of(before, err), *result = old ? result_of(after, err) : NULL;
+
+	if (result) {
+		audit_baseline_apply(result, old, before);
+		audit_show_changes(result);
+	}
+	json_decref(old);
+	json_decref(result);
+	return result ? 0 : -1;
+}
+
 int audit_command(struct sim_command *command, struct sim_error *err)
 {
 	struct audit a = { .progress = sim_progress_on(STDERR_FILENO) };

@@ -106,3 +106,17 @@ void bench_external_stop(struct bench_external *app)
 	close(app->socket);
 	app->pid = 0;
 }
+
+int bench_time_command(char **argv, struct bench_samples *seconds, struct sim_error *err)
+{
+	const int64_t start = bench_now_ns();
+	struct bench_external command = { 0 };
+	int status = -1;
+
+	if (bench_external_start(&command, argv, err) < 0)
+		return -1;
+	waitpid(command.pid, &status, 0);
+	bench_sample(seconds, (double)(bench_now_ns() - start) / 1e9);
+	close(command.socket);
+	return status ? sim_fail(err, SIM_FAILED, "bench: %s %s failed", argv[0], argv[1]) : 0;
+}

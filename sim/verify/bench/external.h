@@ -30,5 +30,8 @@ int bench_external_start(struct bench_external *app, char **argv, struct sim_err
 /* Sends a command line, which may be "", and returns the next number that it prints, or -1. */
 double bench_external_ask(struct bench_external *app, const char *command, struct sim_error *err);
 void bench_external_stop(struct bench_external *app);
+/* Runs a command that prints little, and adds the seconds that it took. */
+struct bench_samples;
+int bench_time_command(char **argv, struct bench_samples *seconds, struct sim_error *err);
 
 #endif

@@ -15,20 +15,6 @@ struct saves {
 	struct bench_samples save, copy;
 };
 
-static int time_command(char **argv, struct bench_samples *seconds, struct sim_error *err)
-{
-	const int64_t start = bench_now_ns();
-	struct bench_external command = { 0 };
-	int status = -1;
-
-	if (bench_external_start(&command, argv, err) < 0)
-		return -1;
-	waitpid(command.pid, &status, 0);
-	bench_sample(seconds, (double)(bench_now_ns() - start) / 1e9);
-	close(command.socket);
-	return status ? sim_fail(err, SIM_FAILED, "bench: %s %s failed", argv[0], argv[1]) : 0;
-}
-
 /* `ready` is the output of `rehome up`, whose second word is the name of the cluster. */
 static int sample_save(const char *ready, const char *dir, struct saves *saves,
 		       struct sim_error *err)
@@ -41,8 +27,9 @@ static int sample_save(const char *ready, const char *dir, struct saves *saves,
 	snprintf(file, sizeof(file), "%s/saved.db", dir);
 	snprintf(in, sizeof(in), "if=%s", file);
 	snprintf(out, sizeof(out), "of=%s/copy.db", dir);
-	return time_command(save, &saves->save, err) < 0 ? -1
-							 : time_command(copy, &saves->copy, err);
+	return bench_time_command(save, &saves->save, err) < 0
+		       ? -1
+		       : bench_time_command(copy, &saves->copy, err);
 }
 
 /* Adds the seconds until the cluster is ready, times `scale`. saves may be NULL. */

@@ -410,3 +410,17 @@ void audit_show(const json_t *result, enum audit_length length)
 	}
 	show_verdict(result);
 }
+
+void audit_show_changes(const json_t *result)
+{
+	const json_t *old = json_object_get(result, "baseline");
+	struct audit_topic added = { &view, "new", SIZE_MAX, 0 };
+
+	printf("\nAudit findings: %zu new, %zu resolved, %zu unchanged.\n",
+	       audit_size(result, "findings"), audit_size(old, "resolved"),
+	       audit_size(old, "unchanged"));
+	AUDIT_EACH (k, result, "findings")
+		audit_say(&added, !audit_is(k, "severity", "note"), "%s: %s",
+			  audit_text(k, "severity"), audit_text(k, "summary"));
+	audit_view_baseline(&view, result);
+}

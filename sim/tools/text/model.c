@@ -1,0 +1,205 @@
+/* The objects of a model, and the one spelling of their values. */
+#include "sim/tools/text/model.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "common/base/checked.h"
+#include "common/base/e164.h"
+#include "sim/base/data.h"
+#include "sim/topology/site.h"
+
+#define KEY_SIZE 600
+
+/* Shorter chains than by default, because each link in a large model is a cache miss. */
+#undef HASH_BKT_CAPACITY_THRESH
+#define HASH_BKT_CAPACITY_THRESH 6U
+
+const char *text_get(const struct text_object *o, const char *key)
+{
+	const int i = text_field(o->type, key);
+
+	return i < 0 ? NULL : o->values[i];
+}
+
+bool text_same(const char *a, const char *b)
+{
+	return a == b || (a && b && !strcmp(a, b));
+}
+
+const char *text_spelled(const struct text_field *f, const char *value, char buffer[16])
+{
+	if (value)
+		return value;
+	if (f->holds == TOPOLOGY_FLAG)
+		return f->usual ? "true" : "false";
+	if (f->reference == ADMIN_REF_LOCATION)
+		return SIM_MAIN_SITE;
+	if (f->words)
+		return f->usual ? f->words[f->usual - 1] : "";
+	if (f->holds != TOPOLOGY_INTEGER || f->usual < f->min)
+		return f->preset ? f->preset : "";
+	snprintf(buffer, 16, "%d", f->usual);
+	return buffer;
+}
+
+struct text_object *text_new(struct text_model *m, enum text_id id, const void *entry)
+{
+	const struct text_type *type = text_type(id);
+	struct text_object *o =
+		sim_memory_alloc(m->memory, sizeof(*o) + type->n * sizeof(*o->values));
+
+	o->type = type;
+	o->entry = entry;
+	return o;
+}
+
+static int by_text(const void *a, const void *b)
+{
+	return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+/* Sorts a set, and removes the backslash before the plus sign of a number. */
+static const char *list_value(struct text_model *m, const struct text_field *f, const char *raw)
+{
+	char *copy = checked_strdup(raw), *rest = copy,
+	     *joined = sim_memory_alloc(m->memory, strlen(raw) + 2), *end = joined;
+	const char **names = checked_calloc(strlen(raw) / 2 + 1, sizeof(*names));
+	size_t n = 0;
+
+	for (char *name; (name = strtok_r(rest, (const char[]){ f->separator, '\0' }, &rest));)
+		names[n++] = f->reference == ADMIN_REF_NUMBER ? e164_plain(name) : name;
+	if (f->how & TEXT_SET)
+		qsort((void *)names, n, sizeof(*names), by_text);
+	for (size_t i = 0; i < n; i++)
+		if (!i || !(f->how & TEXT_SET) || strcmp(names[i], names[i - 1]) != 0)
+			end += sprintf(end, "%c%s", f->separator, names[i]);
+	free((void *)names);
+	free(copy);
+	return n ? joined + 1 : NULL;
+}
+
+static const char *value_of(struct text_model *m, const struct text_field *f, const char *raw)
+{
+	if (f->holds == TOPOLOGY_FLAG) {
+		const bool on = raw && (*raw == 't' || *raw == '1');
+
+		return on == f->usual ? NULL : on ? "true" : "false";
+	}
+	if (!raw || !*raw)
+		return NULL;
+	if (f->holds == TOPOLOGY_LIST)
+		return list_value(m, f, raw);
+	if (f->holds == TOPOLOGY_INTEGER) {
+		const long number = strtol(raw, NULL, 10);
+
+		if (number == f->usual)
+			return NULL;
+		for (long i = 0; f->words && f->words[i]; i++)
+			if (i + 1 == number)
+				return f->words[i];
+	}
+	if (f->preset && !strcasecmp(raw, f->preset))
+		return NULL;
+	return sim_memory_text(m->memory, f->admin->digits ? e164_plain(raw) : raw);
+}
+
+void text_put(struct text_model *m, struct text_object *o, int field, const char *raw)
+{
+	o->values[field] = value_of(m, &o->type->fields[field], raw);
+	if (!field && !o->values[0])
+		o->values[0] = "";
+}
+
+void text_set(struct text_model *m, struct text_object *o, const char *key, const char *raw)
+{
+	const int i = text_field(o->type, key);
+
+	if (i >= 0)
+		text_put(m, o, i, raw);
+}
+
+struct text_object *text_find(const struct text_model *m, enum text_id id, const char *key)
+{
+	struct text_object *o;
+
+	HASH_FIND(hh, m->objects[id], key, (unsigned)strlen(key), o);
+	return o;
+}
+
+static const char *first_key(const struct text_object *o)
+{
+	return strcmp(o->type->fields[0].column, "dnorpattern") ? o->values[0]
+								: e164_plain(o->values[0]);
+}
+
+static const char *joined(char key[KEY_SIZE], const char *first, const char *second)
+{
+	if (!second)
+		return first;
+	snprintf(key, KEY_SIZE, "%s/%s", first, second);
+	return key;
+}
+
+struct text_object *text_enter(struct text_model *m, struct text_object *o)
+{
+	const enum text_id id = text_id(o->type);
+	struct text_object *twin;
+	char key[KEY_SIZE];
+
+	o->key = first_key(o);
+	for (size_t i = 1; i < o->type->n; i++)
+		if ((o->type->fields[i].how & ADMIN_KEY) && o->values[i])
+			o->key = sim_memory_text(m->memory, joined(key, o->key, o->values[i]));
+	twin = text_find(m, id, o->key);
+	if (twin)
+		return twin;
+	HASH_ADD_KEYPTR(hh, m->objects[id], o->key, (unsigned)strlen(o->key), o);
+	return o;
+}
+
+struct text_object *text_referred(const struct text_model *m, enum admin_reference reference,
+				  const char *name)
+{
+	for (enum text_id id = 0; id < TEXT_TYPES; id++) {
+		struct text_object *o =
+			text_type(id)->referred_as >> reference & 1 ? text_find(m, id, name) : NULL;
+
+		if (o && !o->omitted)
+			return o;
+	}
+	return NULL;
+}
+
+static long index_of(const struct text_object *line)
+{
+	return strtol(strrchr(line->key, '/') + 1, NULL, 10);
+}
+
+void text_link_lines(struct text_model *m)
+{
+	TEXT_EACH (line, m, TEXT_LINE) {
+		struct text_object **at;
+		char key[KEY_SIZE];
+
+		line->device = text_referred(m, ADMIN_REF_DEVICE, line->values[0]);
+		line->number =
+			text_find(m, TEXT_NUMBER,
+				  joined(key, text_get(line, "dn"), text_get(line, "partition")));
+		if (line->omitted || !line->device || !line->number)
+			continue;
+		for (at = &line->device->line; *at && index_of(*at) < index_of(line);)
+			at = &(*at)->line;
+		line->line = *at;
+		*at = line;
+	}
+}
+
+void text_free(struct text_model *m)
+{
+	for (enum text_id id = 0; id < TEXT_TYPES; id++)
+		HASH_CLEAR(hh, m->objects[id]);
+	sim_topology_destroy(&m->owned);
+	sim_memory_free(&m->memory);
+}

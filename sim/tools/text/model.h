@@ -1,0 +1,212 @@
+/*
+ * model.h - the part of a cluster's configuration that a topology can express, as plain values.
+ *
+ *	database --text_from_db-->       +-------+ --text_print--> topology file
+ *	                                 | model |
+ *	topology --text_from_topology--> +-------+ --text_apply--> changes to a database
+ *
+ * The fields come from db_field.def and topology_field.def. A value is a string as a topology would
+ * have it, and NULL is the default, so two models are compared without knowing the fields.
+ */
+#ifndef SIM_TOOLS_TEXT_MODEL_H
+#define SIM_TOOLS_TEXT_MODEL_H
+
+#include <uthash.h>
+
+#include "sim/admin/object.h"
+#include "sim/tools/text/text.h"
+#include "sim/topology/topology.h"
+#include "sim/topology/topology_field.h"
+
+/* A type refers only to earlier ones, except in fields with TEXT_LATE. */
+enum text_id {
+	TEXT_SITE,
+	TEXT_SRST,
+	TEXT_NODE,
+	TEXT_GROUP,
+	TEXT_POOL,
+	TEXT_PARTITION,
+	TEXT_SPACE,
+	TEXT_DIAL_RULES,
+	TEXT_TRUNK,
+	TEXT_GATEWAY,
+	TEXT_ROUTE_GROUP,
+	TEXT_LOCAL_GROUP,
+	TEXT_POOL_GROUP,
+	TEXT_ROUTE_LIST,
+	TEXT_TRANSLATION,
+	TEXT_ROUTE_PATTERN,
+	TEXT_PARK,
+	TEXT_PICKUP,
+	TEXT_PHONE,
+	TEXT_ROUTE_POINT,
+	TEXT_PORT,
+	TEXT_VOICE_MAIL_PORT,
+	TEXT_NUMBER,
+	TEXT_LINE,
+	TEXT_LINE_GROUP,
+	TEXT_HUNT_LIST,
+	TEXT_HUNT_PILOT,
+	TEXT_VOICE_MAIL_PILOT,
+	TEXT_USER_GROUP,
+	TEXT_END_USER,
+	TEXT_APP_USER,
+	TEXT_APP,
+	TEXT_PARAMETER,
+	TEXT_UNCHECKED,
+	TEXT_PLACEHOLDER,
+	TEXT_TYPES,
+};
+
+enum {				/* struct text_field.how, besides ADMIN_KEY and ADMIN_NEEDED */
+       TEXT_LATE = 1 << 8,	/* written after all objects exist */
+       TEXT_SECRET = 1 << 9,	/* a change is reported without the values */
+       TEXT_INVERTED = 1 << 10, /* the column says the opposite */
+       TEXT_SET = 1 << 11,	/* a list without an order */
+       TEXT_MEMBER = 1 << 12,	/* the entry's struct has it at `offset` */
+       TEXT_CUSTOM = 1 << 13,	/* print.c writes it in a form of its own */
+};
+
+struct text_object;
+struct text_writing;
+/* Returns 0, or a code with *w->e. */
+typedef int text_writer(struct text_writing *w);
+
+struct text_field {
+	const char *table, *key; /* in a topology; the first field is an entry's first element */
+	const char *column;
+	enum topology_holds holds;
+	unsigned how;
+	int usual;	  /* the default of a number, keyword or flag */
+	const char *like; /* the field whose value is its default */
+	const char *sql;  /* reads it, if not as `rehome admin` does */
+	const char *also; /* SQL to run after a change, with the pkid as ?1 */
+	text_writer
+		*write; /* instead of `rehome admin`; neighbors with the same one share a call */
+	const char *const *words;
+	const char *preset; /* a string that means the same as none */
+	char separator;	    /* of a list */
+	size_t offset;
+	int min, max;
+	const struct admin_column *admin; /* or NULL */
+	enum admin_reference reference;
+};
+
+struct text_type {
+	const char *section; /* its key in a topology */
+	const char *name;    /* its type in `rehome admin`, if it is not a record */
+	const char *table;   /* of its fields, in topology_field.def and type.c */
+	enum db_record record;
+	uint64_t referred_as; /* a bit for each enum admin_reference that can name it */
+	const char *unless;   /* SQL: why a topology cannot express the row, or NULL */
+	text_writer *write;   /* adds, changes and removes an object, instead of `rehome admin` */
+	const struct admin_kind *kind;
+	struct text_field fields[ADMIN_COLUMNS_MAX];
+	size_t n;
+};
+
+struct text_object {
+	const struct text_type *type;
+	const char *key;     /* the key fields, joined by slashes */
+	const char *omitted; /* why a topology cannot express it, or NULL */
+	const char **hidden; /* NULL, or for each field what its value cannot express */
+	const void *entry;   /* the struct that it was made of, if any */
+	/* Of a device, its first line; of a line, the next one. */
+	struct text_object *line;
+	struct text_object *device, *number; /* of a line */
+	bool printed;
+	UT_hash_handle hh;
+	const char *values[];
+};
+
+struct text_model {
+	struct sim_memory *memory;
+	const struct sim_topology
+		*topology; /* from a database, it has only nodes, pools and sites */
+	struct sim_topology *owned;
+	struct text_object *objects[TEXT_TYPES]; /* hash tables; nodes are in their order */
+	bool has_duplicates, has_hidden[TEXT_TYPES];
+};
+
+static inline bool text_is_device(enum text_id id)
+{
+	return id >= TEXT_PHONE && id <= TEXT_VOICE_MAIL_PORT;
+}
+
+#define TEXT_EACH(o, model, id)                                                                    \
+	for (struct text_object * (o) = (model)->objects[id]; (o); (o) = (o)->hh.next)
+
+/* ---- type.c, model.c ------------------------------------------------------------------------ */
+
+const struct text_type *text_type(enum text_id id);
+enum text_id text_id(const struct text_type *type);
+/* Whether what a reference names is an object of a model. */
+bool text_is_modeled(enum admin_reference reference);
+/* The position of a field, or -1. */
+int text_field(const struct text_type *type, const char *key);
+/* NULL for the default, and if the type has no such field. */
+const char *text_get(const struct text_object *o, const char *key);
+/* A value with its default spelled out; "" if there is none. */
+const char *text_spelled(const struct text_field *f, const char *value, char buffer[16]);
+bool text_same(const char *a, const char *b);
+
+/* Makes an object, for text_put and then text_enter. */
+struct text_object *text_new(struct text_model *m, enum text_id id, const void *entry);
+/* Sets a value from the way that a database or struct has it. */
+void text_put(struct text_model *m, struct text_object *o, int field, const char *raw);
+void text_set(struct text_model *m, struct text_object *o, const char *key, const char *raw);
+/* Returns the object that has the same key already, or else enters this one and returns it. */
+struct text_object *text_enter(struct text_model *m, struct text_object *o);
+struct text_object *text_find(const struct text_model *m, enum text_id id, const char *key);
+/* The object that a reference names, unless it is omitted. */
+struct text_object *text_referred(const struct text_model *m, enum admin_reference reference,
+				  const char *name);
+/* Links the lines with their devices and numbers. */
+void text_link_lines(struct text_model *m);
+void text_free(struct text_model *m);
+
+/* ---- stored.c, wanted.c --------------------------------------------------------------------- */
+
+/* Call text_free afterward in any case. */
+int text_from_db(struct text_model *m, struct admin *a, struct db_error *e);
+/* The model of a new database, whose objects every cluster has. */
+int text_from_new_db(struct text_model *m, struct db_error *e);
+/* Borrows t. A password in clear gets a value that is no hash. The lines are not linked. */
+void text_from_topology(struct text_model *m, const struct sim_topology *t);
+/* The built-in group or pool, which cannot be removed, as a cluster has it if the topology does not
+ * define it. It is not entered. */
+#define TEXT_DEFAULT "Default"
+struct text_object *text_default(struct text_model *m, enum text_id id);
+/* Only the sites and pools of m->topology. */
+void text_add_sites(struct text_model *m);
+/* A phone model as a topology names it. */
+const char *text_phone_model(const struct phone_model *model, char buffer[16]);
+/* An application's configuration in one spelling. NULL if it is not a table of data. */
+const char *text_config(struct text_model *m, const char *source);
+
+/* ---- print.c, unsaved.c --------------------------------------------------------------------- */
+
+/* `fresh` is from text_from_new_db. */
+void text_print(struct text_model *m, const struct text_model *fresh, FILE *out);
+/* Writes a line for each kind of thing in the database that text_print leaves out. */
+int text_unsaved(const struct text_model *m, const struct text_model *fresh, struct admin *a,
+		 FILE *out, struct db_error *e);
+
+/* ---- write.c -------------------------------------------------------------------------------- */
+
+struct text_writing {
+	struct admin *a;
+	const struct text_model *wanted;
+	const struct text_object *have, *want; /* NULL for an addition, and for a removal */
+	struct db_error *e;
+	bool recheck; /* set by a write that can affect other objects */
+};
+/* Makes one change, which the caller undoes if it fails. */
+int text_write(struct text_writing *w, bool late);
+/* After a refused change, gives up what another object may be waiting for. Returns whether it has. */
+bool text_step_aside(struct text_writing *w);
+text_writer text_write_site, text_write_pool, text_write_parameter, text_write_note;
+text_writer text_write_services, text_write_ping, text_write_pickup_partition, text_write_protocol;
+text_writer text_write_digest, text_write_pickup, text_write_password, text_write_display;
+
+#endif

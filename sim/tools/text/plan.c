@@ -1,0 +1,113 @@
+/* Compares the model of a database with that of a topology. */
+#include "sim/tools/text/plan.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "common/base/checked.h"
+#include "sim/base/data.h"
+
+static void add_change(struct plan *p, const struct text_object *have,
+		       const struct text_object *want)
+{
+	bool differs = !have || !want;
+
+	for (size_t i = 0; !differs && i < want->type->n; i++)
+		differs = !text_same(have->values[i], want->values[i]);
+	if (!differs)
+		return;
+	if (p->n == p->room)
+		p->changes = checked_realloc(p->changes,
+					     (p->room = 2 * p->room + 64) * sizeof(*p->changes));
+	p->changes[p->n++] = (struct change){ have, want, NULL, 0 };
+}
+
+bool plan_is_extra(const struct plan *p, const struct text_object *o)
+{
+	const enum text_id id = text_id(o->type);
+
+	return id != TEXT_LINE && (!o->omitted || name_list_has(&p->pending[id], o->key)) &&
+	       !text_find(&p->wanted, id, o->key) && !text_find(&p->fresh, id, o->key);
+}
+
+static bool is_dropped_line(const struct plan *p, const struct text_object *o)
+{
+	return text_id(o->type) == TEXT_LINE && !o->omitted &&
+	       !text_find(&p->wanted, TEXT_LINE, o->key) &&
+	       text_referred(&p->wanted, ADMIN_REF_DEVICE, o->values[0]);
+}
+
+/* Whether two different values mean the same: a password and its hash, or two spellings of a value
+ * from a fixed list, such as a protocol. */
+static bool is_equivalent(struct plan *p, const struct text_object *want, size_t i, const char *was)
+{
+	const struct text_field *f = &want->type->fields[i];
+	const struct sim_user *u = f->write == text_write_password ? want->entry : NULL;
+	struct db_user user = { 0 };
+	char keys[2][DB_PKID];
+	struct db_error unread;
+
+	if (u && u->password) {
+		snprintf(user.secret, sizeof(user.secret), "%s", was);
+		return db_password_matches(&user, u->password);
+	}
+	if (!f->reference || text_is_modeled(f->reference) || (f->how & TEXT_CUSTOM))
+		return false;
+	return !strcasecmp(was, want->values[i]) ||
+	       (!admin_refer(p->a, f->reference, was, keys[0], DB_PKID, &unread) &&
+		!admin_refer(p->a, f->reference, want->values[i], keys[1], DB_PKID, &unread) &&
+		!strcmp(keys[0], keys[1]));
+}
+
+static void respell(struct plan *p, const struct text_object *have, struct text_object *want)
+{
+	for (size_t i = 0; have && i < want->type->n; i++)
+		if (have->values[i] && want->values[i] &&
+		    !text_same(have->values[i], want->values[i]) &&
+		    is_equivalent(p, want, i, have->values[i]))
+			want->values[i] = sim_memory_text(p->wanted.memory, have->values[i]);
+}
+
+void plan_forget(struct plan *p)
+{
+	while (p->n)
+		free(p->changes[--p->n].refusal);
+}
+
+/* Removals come first, starting with the last type. */
+static int by_order(const void *left, const void *right)
+{
+	const struct change *a = left, *b = right;
+	const int x = (int)text_id(object_of(a)->type) + 1,
+		  y = (int)text_id(object_of(b)->type) + 1;
+	const int order = (a->want ? x : -x) - (b->want ? y : -y);
+
+	return order ? order : strcmp(object_of(a)->key, object_of(b)->key);
+}
+
+void plan_compare(struct plan *p)
+{
+	plan_forget(p);
+	for (enum text_id id = 0; id < TEXT_TYPES; id++)
+		for (const struct text_object *o = p->stored.objects[id];
+		     o && (p->prune || id == TEXT_LINE); o = o->hh.next)
+			if (is_dropped_line(p, o) || plan_is_extra(p, o))
+				add_change(p, o, NULL);
+	for (enum text_id id = 0; id < TEXT_TYPES; id++) {
+		TEXT_EACH (o, &p->wanted, id) {
+			const struct text_object *have = text_find(&p->stored, id, o->key);
+
+			respell(p, have, o);
+			add_change(p, have, o);
+		}
+		if (p->prune && (id == TEXT_GROUP || id == TEXT_POOL) &&
+		    !text_find(&p->wanted, id, TEXT_DEFAULT) &&
+		    text_referred(&p->stored, id == TEXT_POOL ? ADMIN_REF_POOL : ADMIN_REF_GROUP,
+				  TEXT_DEFAULT))
+			add_change(p, text_find(&p->stored, id, TEXT_DEFAULT),
+				   text_default(&p->wanted, id));
+	}
+	if (p->n)
+		qsort(p->changes, p->n, sizeof(*p->changes), by_order);
+}

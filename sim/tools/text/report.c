@@ -1,0 +1,143 @@
+/* Describes the changes of a plan. */
+#include "sim/tools/text/plan.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/base/checked.h"
+#include "sim/base/counted.h"
+
+#define VALUE_SHOWN 60
+#define EXAMPLES    3
+
+/* Writes the members of one list that the other lacks. Returns whether there are any. */
+static bool print_missing(FILE *out, const char *verb, const char *list, const char *other,
+			  const char *lead)
+{
+	char *names = checked_strdup(list), *others = checked_strdup(other), *rest = others;
+	struct name_list known = { 0 };
+	size_t n = 0;
+
+	for (char *name; (name = strtok_r(rest, ",", &rest));)
+		name_list_add(&known, name);
+	rest = names;
+	for (char *name; (name = strtok_r(rest, ",", &rest));)
+		if (!name_list_has(&known, name) && n++ < EXAMPLES)
+			fprintf(out, "%s%s%s", n > 1 ? "" : lead, n > 1 ? ", " : verb, name);
+	if (n > EXAMPLES)
+		fprintf(out, " and %zu more", n - EXAMPLES);
+	name_list_free(&known);
+	free(names);
+	free(others);
+	return n;
+}
+
+char *plan_details(const struct change *c)
+{
+	char *text, old[16], new[16];
+	size_t size, shown = 0;
+	FILE *out = checked_memstream(&text, &size);
+
+	for (size_t i = 0; c->have && c->want && i < c->want->type->n; i++) {
+		const struct text_field *f = &c->want->type->fields[i];
+		const char *was = text_spelled(f, c->have->values[i], old),
+			   *now = text_spelled(f, c->want->values[i], new);
+		const int like = f->like ? text_field(c->want->type, f->like) : -1;
+
+		if (text_same(c->have->values[i], c->want->values[i]) ||
+		    (like >= 0 && text_same(c->have->values[i], c->have->values[like]) &&
+		     text_same(c->want->values[i], c->want->values[like])))
+			continue;
+		fprintf(out, "%s %s", shown++ ? ";" : ":",
+			f->reference == ADMIN_REF_ROUTE ? "destination" : f->key);
+		if (f->how & TEXT_SET)
+			print_missing(out, " loses ", was, now,
+				      print_missing(out, " gains ", now, was, "") ? "," : "");
+		else if (!(f->how & TEXT_SECRET) &&
+			 (f->holds == TOPOLOGY_LIST ||
+			  strlen(was) + strlen(now) <= 2 * (size_t)VALUE_SHOWN))
+			fprintf(out, " %s -> %s", *was ? was : "none", *now ? now : "none");
+	}
+	fclose(out);
+	return text;
+}
+
+static void print_name(FILE *out, const struct text_object *o)
+{
+	if (text_id(o->type) == TEXT_LINE)
+		fprintf(out, "%s of %s", text_get(o, "index"), o->values[0]);
+	else
+		fputs(*o->key ? o->key : "\"\"", out);
+}
+
+/* The lines and numbers of a device that comes or goes are not reported by themselves. */
+static void mark_implied(struct text_model *m, const struct text_model *other)
+{
+	TEXT_EACH (line, m, TEXT_LINE)
+		if (line->device && line->number &&
+		    !text_find(other, text_id(line->device->type), line->device->key)) {
+			line->printed = true;
+			line->number->printed = !text_find(other, TEXT_NUMBER, line->number->key);
+		}
+}
+
+/* Whether the second change is the same as the first, for the object with the next name or number. */
+static bool continues(const struct change *first, const char *details, const struct change *c,
+		      int by)
+{
+	const struct text_object *a = object_of(first), *b = object_of(c);
+	char name[SIM_COUNTED_SIZE], *others;
+	bool same = a->type == b->type && !first->have == !c->have && !first->want == !c->want &&
+		    !b->printed && sim_counted(name, a->values[0], by) &&
+		    !strcmp(name, b->values[0]) &&
+		    text_same(strchr(a->key, '/'), strchr(b->key, '/'));
+
+	others = same ? plan_details(c) : NULL;
+	same = same && !strcmp(details, others);
+	free(others);
+	return same;
+}
+
+void plan_report(struct plan *p, FILE *out, struct text_changes *total)
+{
+	bool adds = false;
+
+	for (size_t i = 0; i < p->n; i++)
+		adds |= !p->changes[i].have;
+	if (adds) {
+		text_link_lines(&p->wanted);
+		mark_implied(&p->wanted, &p->stored);
+	}
+	mark_implied(&p->stored, &p->wanted);
+	for (size_t i = 0, n = 1; i < p->n; i += n) {
+		const struct change *c = &p->changes[i];
+		char *details;
+
+		n = 1;
+		if (object_of(c)->printed)
+			continue;
+		total->nodes |= text_id(object_of(c)->type) == TEXT_NODE && !c->have;
+		total->parameters |= text_id(object_of(c)->type) == TEXT_PARAMETER;
+		details = plan_details(c);
+		while (i + n < p->n && continues(c, details, c + n, (int)n))
+			n++;
+		*(!c->have ? &total->added : c->want ? &total->changed : &total->removed) += n;
+		fprintf(out, "  %s %s ", verb_of(c), title_of(object_of(c)));
+		print_name(out, object_of(c));
+		if (n > 1)
+			fprintf(out, " to %s (%zu)",
+				text_id(object_of(c)->type) == TEXT_LINE
+					? object_of(c + n - 1)->values[0]
+					: object_of(c + n - 1)->key,
+				n);
+		fprintf(out, "%s\n", details);
+		free(details);
+	}
+	for (enum text_id id = 0; id < TEXT_TYPES && !p->prune; id++)
+		TEXT_EACH (o, &p->stored, id)
+			if (!o->printed && plan_is_extra(p, o) && total->kept++ < EXAMPLES)
+				snprintf(total->examples + strlen(total->examples),
+					 sizeof(total->examples) - strlen(total->examples),
+					 "%s%s %.40s", total->kept > 1 ? ", " : "", title_of(o),
+					 o->key);
+}

@@ -1,0 +1,267 @@
+/* The model of a database. What a topology cannot express is marked, so that `rehome save` can name
+ * it and `rehome apply` leaves it alone. */
+#include "sim/tools/text/model.h"
+
+#include <sqlite3.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/base/checked.h"
+#include "common/base/e164.h"
+#include "common/base/param.h"
+#include "common/db/db_site.h"
+#include "sim/admin/search.h"
+#include "sim/admin/sentence.h"
+#include "sim/apps/framework/kind.h"
+#include "sim/base/data.h"
+
+#define STRING_MAX 128 /* of a field in a topology */
+
+static const char *format_text(struct text_model *m, const char *first, const char *second)
+{
+	char *text = sim_memory_alloc(m->memory, strlen(first) + strlen(second) + 1);
+
+	sprintf(text, "%s%s", first, second);
+	return text;
+}
+
+/* ---- rows ----------------------------------------------------------------------------------- */
+
+static void select_objects(struct sentence *s, const struct text_type *type)
+{
+	const struct admin_kind *kind = type->kind;
+
+	sentence_begin(s, "SELECT %s", type->unless ? type->unless : "NULL");
+	for (const struct text_field *f = type->fields; f < type->fields + type->n; f++) {
+		sentence_add(s, ", ");
+		if (f->sql)
+			sentence_add(s, "%s", f->sql);
+		else if (f->reference == ADMIN_REF_DEVICE && f == type->fields)
+			sentence_add(s, "d.name");
+		else if (f->words || f->how & TEXT_INVERTED)
+			sentence_add(s, "t.%s%s", f->column, f->words ? "" : " = 'f'");
+		else if (text_id(type) == TEXT_LINE && !strcmp(f->key, "dn"))
+			sentence_add(s, E164_SQL_PLAIN("n.dnorpattern"));
+		else if (f->admin->type == ADMIN_REFERS && !f->admin->expression) {
+			/* This saves a query for each column that is not set. */
+			sentence_add(s, "CASE WHEN %c.%s NOT NULL THEN ", f->admin->place,
+				     f->column);
+			admin_column_sql(s, f->admin);
+			sentence_add(s, " END");
+		} else
+			admin_column_sql(s, f->admin);
+	}
+	sentence_add(s, " FROM %s WHERE %s%s", kind->from, kind->where ? kind->where : "1",
+		     text_id(type) == TEXT_NODE ? " ORDER BY c.ctiid" : "");
+}
+
+static int read_objects(struct text_model *m, struct admin *a, enum text_id id, struct db_error *e)
+{
+	struct sentence s;
+	sqlite3_stmt *row;
+	int rc;
+
+	select_objects(&s, text_type(id));
+	row = admin_sql(a, s.text, 0, NULL, e);
+	if (!row)
+		return e->code;
+	while ((rc = sqlite3_step(row)) == SQLITE_ROW) {
+		struct text_object *o = text_new(m, id, NULL);
+
+		if (sqlite3_column_type(row, 0) != SQLITE_NULL)
+			o->omitted = sim_memory_text(m->memory,
+						     (const char *)sqlite3_column_text(row, 0));
+		for (int i = 0; i < (int)o->type->n; i++)
+			text_put(m, o, i, (const char *)sqlite3_column_text(row, i + 1));
+		m->has_duplicates |= text_enter(m, o) != o;
+	}
+	rc = rc == SQLITE_DONE ? 0 : db_last_error(a->db, "Reading the configuration", e);
+	sqlite3_reset(row);
+	return rc;
+}
+
+static int read_parameter(void *arg, const struct db_parameter *p)
+{
+	struct text_model *m = arg;
+	struct text_object *o = text_new(m, TEXT_PARAMETER, NULL);
+	const enum param_id id = param_by_name(NULL, p->name);
+	struct param_set set;
+	char why[300];
+
+	param_set_defaults(&set);
+	text_put(m, o, 0, id == PARAM_IDS ? p->name : param_def(id)->name);
+	text_put(m, o, 1, p->value);
+	if (p->node_id)
+		o->omitted = "it is set for one node";
+	else if (id == PARAM_IDS || !p->value ||
+		 param_set_parse(&set, id, p->value, why, sizeof(why)) < 0)
+		o->omitted = "Rehome does not know it, or its value";
+	if (p->node_id && (size_t)p->node_id <= m->topology->nodes_n)
+		o->values[0] = format_text(m, format_text(m, o->values[0], " on "),
+					   m->topology->nodes[p->node_id - 1].name);
+	text_enter(m, o);
+	return 0;
+}
+
+/* A configuration stays a path only while that file has the stored text. */
+static int read_app(void *arg, const struct db_application *a)
+{
+	struct text_model *m = arg;
+	struct text_object *o = text_find(m, TEXT_APP, a->name);
+	const char *source = a->config_text ? a->config_text : a->config;
+	const int managers = text_field(o->type, "ctimanagers");
+	char path[SIM_APP_PATH], *file = NULL;
+	struct sim_error unread;
+
+	if (a->config_text && strlen(a->config) <= STRING_MAX)
+		file = sim_app_file_find(a->config, path, &unread);
+	if (source && (a->config_text ? !text_same(file, source)
+				      : !strncmp(source, "return", strlen("return")))) {
+		text_set(m, o, "config", text_config(m, source));
+		o->omitted =
+			text_get(o, "config") ? o->omitted : "its configuration cannot be read";
+	}
+	free(file);
+	TEXT_EACH (node, m, TEXT_NODE)
+		if (a->autostart && !a->ctimanagers_n && !text_get(node, "ctimanager"))
+			o->values[managers] =
+				o->values[managers]
+					? format_text(m, format_text(m, o->values[managers], ","),
+						      node->key)
+					: node->key;
+	if (a->autostart && !o->values[managers])
+		o->omitted = "it has no CTIManager";
+	return 0;
+}
+
+/* ---- what a topology cannot express --------------------------------------------------------- */
+
+static bool can_express(const struct text_model *m, const struct text_field *f, const char *value)
+{
+	if (f->reference && text_is_modeled(f->reference))
+		return text_referred(m, f->reference, value);
+	if (f->words)
+		return *value > '9';
+	if (f->holds == TOPOLOGY_INTEGER && f->max)
+		return strtol(value, NULL, 10) >= f->min && strtol(value, NULL, 10) <= f->max;
+	return strlen(value) <= STRING_MAX || !strcmp(f->key, "config");
+}
+
+static void hide(struct text_model *m, struct text_object *o, size_t i, const char *value)
+{
+	m->has_hidden[text_id(o->type)] = true;
+	if (!o->hidden)
+		o->hidden =
+			(const char **)sim_memory_alloc(m->memory, o->type->n * sizeof(*o->hidden));
+	o->hidden[i] = o->hidden[i] ? format_text(m, format_text(m, o->hidden[i], ","), value)
+				    : sim_memory_text(m->memory, value);
+}
+
+static void filter_list(struct text_model *m, struct text_object *o, size_t i)
+{
+	const struct text_field *f = &o->type->fields[i];
+	char *copy = checked_strdup(o->values[i]), *rest = copy;
+	char *kept = sim_memory_alloc(m->memory, strlen(copy) + 2), *end = kept;
+
+	for (char *name; (name = strtok_r(rest, ",", &rest));)
+		if (can_express(m, f, name))
+			end += sprintf(end, ",%s", name);
+		else
+			hide(m, o, i, name);
+	o->values[i] = *kept ? kept + 1 : NULL;
+	free(copy);
+}
+
+/* Hides the values that cannot be expressed, and omits an object that lacks a required one. */
+static void filter(struct text_model *m, struct text_object *o, size_t first)
+{
+	for (size_t i = first; i < o->type->n && !o->omitted; i++) {
+		const struct text_field *f = &o->type->fields[i];
+
+		if (o->values[i] && f->holds == TOPOLOGY_LIST && f->reference) {
+			filter_list(m, o, i);
+		} else if (o->values[i] && f->holds != TOPOLOGY_LIST &&
+			   !can_express(m, f, o->values[i])) {
+			hide(m, o, i, o->values[i]);
+			o->values[i] = i ? NULL : o->values[i];
+			/* Without its destination, a route pattern would lead into the cluster. */
+			if ((f->how & ADMIN_KEY) || f->reference == ADMIN_REF_ROUTE)
+				o->omitted = format_text(
+					m, "it has no usable ",
+					f->reference ? admin_reference(f->reference)->what
+						     : f->key);
+		}
+		if (!o->values[i] && (f->how & ADMIN_NEEDED))
+			o->omitted = format_text(m, "it has no usable ", f->key);
+	}
+}
+
+/* Also replaces the number of a phone's model with its name. */
+static void check_device(struct text_model *m, struct text_object *o)
+{
+	const char *number = text_get(o, "model");
+	const struct phone_model *model =
+		number ? phone_model((uint32_t)strtoul(number, NULL, 10)) : NULL;
+	char text[200];
+	size_t lines = 0;
+
+	for (const struct text_object *line = o->line; line; line = line->line)
+		lines++;
+	if (number && (!model || model->number != strtol(number, NULL, 10) ||
+		       model->number == PHONE_MODEL_VOICE_MAIL))
+		o->omitted = "its model is not simulated";
+	else if (model && !phone_model_allows(model, text_get(o, "sip"), lines, text, sizeof(text)))
+		o->omitted = "its model does not allow its protocol or its lines";
+	if (model)
+		text_set(m, o, "model", text_phone_model(model, text));
+}
+
+static void filter_all(struct text_model *m)
+{
+	for (enum text_id id = 0; id < TEXT_TYPES; id++)
+		TEXT_EACH (o, m, id) {
+			if (text_is_device(id) && !o->omitted)
+				check_device(m, o);
+			if (id == TEXT_LINE && (!o->device || o->device->omitted))
+				o->omitted = "its device is not saved";
+			filter(m, o, id == TEXT_LINE);
+		}
+}
+
+int text_from_db(struct text_model *m, struct admin *a, struct db_error *e)
+{
+	int rc = 0;
+
+	*m = (struct text_model){ .memory = sim_memory_new() };
+	for (enum text_id id = 0; id < TEXT_TYPES && !rc; id++)
+		if (id != TEXT_SITE && id != TEXT_POOL && id != TEXT_PARAMETER)
+			rc = read_objects(m, a, id, e);
+	if (rc)
+		return rc;
+	m->topology = m->owned = sim_topology_only_sites(a->db);
+	if (!m->owned)
+		return db_error_set(e, DB_EIO,
+				    "The sites cannot be read; 'rehome audit' reports why.");
+	text_add_sites(m);
+	if ((rc = db_each_parameter(a->db, read_parameter, m, e)) ||
+	    (rc = db_each_application(a->db, read_app, m, e)))
+		return rc;
+	text_link_lines(m);
+	filter_all(m);
+	return 0;
+}
+
+int text_from_new_db(struct text_model *m, struct db_error *e)
+{
+	struct admin a;
+	struct db *db;
+	int rc = db_memory(&db, e);
+
+	if (rc)
+		return rc;
+	admin_open(&a, db);
+	rc = text_from_db(m, &a, e);
+	admin_close(&a);
+	db_close(&db);
+	return rc;
+}
