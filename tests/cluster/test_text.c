@@ -474,10 +474,9 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		SUITE_STRESS(
-			text_is_stable_and_applying_equals_creating_and_a_second_apply_changes_nothing,
-			NULL, NULL),
-		SUITE_STRESS(each_field_is_saved_and_applied, NULL, NULL),
+		SUITE_CASE(
+			text_is_stable_and_applying_equals_creating_and_a_second_apply_changes_nothing),
+		SUITE_CASE(each_field_is_saved_and_applied),
 		SUITE_CASE(a_saved_topology_has_runs_and_no_defaults),
 		SUITE_CASE(apply_reports_its_changes_and_removes_only_with_prune),
 		SUITE_CASE(what_text_cannot_express_is_named_and_left_alone),
@@ -485,8 +484,8 @@ int main(int argc, char **argv)
 		SUITE_CASE(two_lines_can_exchange_their_numbers),
 		SUITE_CASE_WITH(a_kill_during_apply_leaves_the_old_or_the_new_cluster,
 				rehome_set_up, rehome_tear_down),
-		SUITE_STRESS(an_import_gives_the_same_audit_after_a_round_trip, rehome_set_up,
-			     rehome_tear_down),
+		SUITE_CASE_WITH(an_import_gives_the_same_audit_after_a_round_trip, rehome_set_up,
+				rehome_tear_down),
 	};
 
 	return suite_main(argc, argv, "cluster/test_text", cases, sizeof(cases) / sizeof(cases[0]));
