@@ -352,6 +352,7 @@ START_TEST(what_text_cannot_express_is_named_and_left_alone)
 				  "  table region: 1 row\n");
 	copy = create(text);
 	changes_nothing(db, text, true);
+	ck_assert_uint_eq(changes.skipped, 2);
 	free(text);
 	apply(db, edited, true);
 	ck_assert_str_eq(printed, "  change end user u: devices gains SEP002, loses SEP001\n");
@@ -451,6 +452,25 @@ START_TEST(a_kill_during_apply_leaves_the_old_or_the_new_cluster)
 }
 END_TEST
 
+START_TEST(a_configuration_file_is_compared_by_its_contents_and_saved_from_the_database)
+{
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	rehome_write("soft.lua", "-- a comment\nreturn { phone = 'SEP001' }");
+	rehome_write("t.lua",
+		     LAB(FIFTY, "users = { u = { password = 'x' } }, apps = { u = { kind = "
+				"'softphone', ctimanagers = { 'a' }, config = 'soft.lua' } }"));
+	ck_assert_int_eq(rehome_here("admin create a.db --topology ./t.lua"), 0);
+	ck_assert_msg(rehome_here("apply t.lua --database a.db --check") == 0, "%s", rehome_output);
+	rehome_write("soft.lua", "return { phone = 'SEP002' }");
+	ck_assert_int_eq(rehome_here("apply t.lua --database a.db --check"), 1);
+	ck_assert_int_eq(rehome_here("apply t.lua --database a.db"), 0);
+	ck_assert_int_eq(rehome_here("admin --database a.db show application u"), 0);
+	rehome_says("/soft.lua");
+	ck_assert_int_eq(rehome_here("save - --database a.db"), 0);
+	rehome_says("\"SEP002\"");
+}
+END_TEST
+
 START_TEST(an_import_gives_the_same_audit_after_a_round_trip)
 {
 	char *export = realpath("docs/examples/three-sites", NULL), *before;
@@ -484,6 +504,9 @@ int main(int argc, char **argv)
 		SUITE_CASE(two_lines_can_exchange_their_numbers),
 		SUITE_CASE_WITH(a_kill_during_apply_leaves_the_old_or_the_new_cluster,
 				rehome_set_up, rehome_tear_down),
+		SUITE_CASE_WITH(
+			a_configuration_file_is_compared_by_its_contents_and_saved_from_the_database,
+			rehome_set_up, rehome_tear_down),
 		SUITE_CASE_WITH(an_import_gives_the_same_audit_after_a_round_trip, rehome_set_up,
 				rehome_tear_down),
 	};

@@ -248,6 +248,11 @@ static void print_result(const struct applying *a)
 		printf("%zu %s not in the file, and only --prune removes %s: %s%s.\n", c->kept,
 		       c->kept == 1 ? "object is" : "objects are", c->kept == 1 ? "it" : "them",
 		       c->examples, c->kept > 3 ? " and others" : "");
+	if (c->skipped)
+		printf("%zu %s not compared, because a topology cannot express %s; 'rehome save -' "
+		       "says why.\n",
+		       c->skipped, c->skipped == 1 ? "object was" : "objects were",
+		       c->skipped == 1 ? "it" : "them");
 	for (size_t i = 0; i < a->admin.warnings_n; i++)
 		printf("warning: %s\n", a->admin.warnings[i]);
 	for (size_t i = 0; i < a->impact.warnings.n; i++)

@@ -1,15 +1,12 @@
 /* Writes a model as a topology that a person could have written. */
 #include "sim/tools/text/model.h"
 
-#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "common/base/checked.h"
 #include "common/base/param.h"
 #include "common/base/utf8.h"
-#include "sim/apps/framework/kind.h"
 #include "sim/base/counted.h"
 #include "sim/topology/site.h"
 #include "sim/topology/topology_record.h"
@@ -408,8 +405,6 @@ static void put_app(struct printer *p, const struct text_object *o)
 {
 	const char *config = text_get(o, "config"),
 		   *user = text_get(o, "user") ? text_get(o, "user") : o->key;
-	char here[PATH_MAX] = "";
-	const size_t n = getcwd(here, sizeof(here)) ? strlen(here) : 0;
 
 	put_fields(p, o, 1);
 	if (text_get(o, "wrong_password") || (!text_referred(p->m, ADMIN_REF_ENDUSER, user) &&
@@ -417,9 +412,6 @@ static void put_app(struct printer *p, const struct text_object *o)
 		put_string(p, "password", "not the user's password");
 	if (config && !strncmp(config, "return ", strlen("return ")))
 		put(p, "config", config + strlen("return "));
-	else if (config && n && !strncmp(config, here, n) && config[n] == '/' &&
-		 sim_app_config_is_path(config + n + 1))
-		put_string(p, "config", config + n + 1);
 	else if (config)
 		put_string(p, "config", config);
 }

@@ -133,6 +133,11 @@ void plan_report(struct plan *p, FILE *out, struct text_changes *total)
 		fprintf(out, "%s\n", details);
 		free(details);
 	}
+	for (enum text_id id = 0; id < TEXT_TYPES; id++)
+		TEXT_EACH (o, &p->stored, id)
+			total->skipped += o->omitted && id != TEXT_LINE &&
+					  !text_find(&p->wanted, id, o->key) &&
+					  !text_find(&p->fresh, id, o->key);
 	for (enum text_id id = 0; id < TEXT_TYPES && !p->prune; id++)
 		TEXT_EACH (o, &p->stored, id)
 			if (!o->printed && plan_is_extra(p, o) && total->kept++ < EXAMPLES)

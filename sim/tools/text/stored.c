@@ -12,7 +12,6 @@
 #include "common/db/db_site.h"
 #include "sim/admin/search.h"
 #include "sim/admin/sentence.h"
-#include "sim/apps/framework/kind.h"
 #include "sim/base/data.h"
 
 #define STRING_MAX 128 /* of a field in a topology */
@@ -103,25 +102,23 @@ static int read_parameter(void *arg, const struct db_parameter *p)
 	return 0;
 }
 
-/* A configuration stays a path only while that file has the stored text. */
+/* A configuration that came from a file is its stored copy. The path is never opened, because the
+ * database may be somebody else's. */
 static int read_app(void *arg, const struct db_application *a)
 {
 	struct text_model *m = arg;
 	struct text_object *o = text_find(m, TEXT_APP, a->name);
 	const char *source = a->config_text ? a->config_text : a->config;
 	const int managers = text_field(o->type, "ctimanagers");
-	char path[SIM_APP_PATH], *file = NULL;
-	struct sim_error unread;
 
-	if (a->config_text && strlen(a->config) <= STRING_MAX)
-		file = sim_app_file_find(a->config, path, &unread);
-	if (source && (a->config_text ? !text_same(file, source)
-				      : !strncmp(source, "return", strlen("return")))) {
-		text_set(m, o, "config", text_config(m, source));
-		o->omitted =
-			text_get(o, "config") ? o->omitted : "its configuration cannot be read";
+	if (a->config_text || (source && !strncmp(source, "return", strlen("return")))) {
+		const char *config = text_config(m, source);
+
+		if (config)
+			text_set(m, o, "config", config);
+		else
+			o->omitted = "its configuration cannot be written as a table";
 	}
-	free(file);
 	TEXT_EACH (node, m, TEXT_NODE)
 		if (a->autostart && !a->ctimanagers_n && !text_get(node, "ctimanager"))
 			o->values[managers] =

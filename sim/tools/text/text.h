@@ -17,8 +17,9 @@ int text_save(struct db *db, FILE *out, FILE *unsaved, struct sim_error *err);
 struct text_changes {
 	size_t added, changed, removed;
 	bool nodes, parameters; /* one was added; one was set or removed */
-	size_t kept;		/* objects that only --prune would remove */
-	char examples[200];	/* of those */
+	size_t skipped; /* objects that a topology cannot express, and that this one does not define */
+	size_t kept;	/* objects that only --prune would remove */
+	char examples[200]; /* of those */
 };
 /* Makes the database match a topology, and writes a line for each change. Without a text, the name is
  * that of a file or a built-in topology. Call it in a transaction, and roll back if it returns -1. */

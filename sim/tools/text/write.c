@@ -274,6 +274,9 @@ static const char *admin_value(const struct text_writing *w, size_t i, char buff
 	const char *text = text_spelled(f, w->want->values[i], buffer);
 	char *hidden, *both, *end;
 
+	/* The database also keeps the path of a file, at which its relative paths start. */
+	if (w->want->values[i] && !strcmp(f->key, "config"))
+		return ((const struct sim_application *)w->want->entry)->config;
 	if (f->how & TEXT_INVERTED)
 		return w->want->values[i] ? "f" : "t";
 	if (f->holds == TOPOLOGY_STRING && !w->want->values[i])
