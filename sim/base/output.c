@@ -65,6 +65,12 @@ void sim_output_protect(const char *path)
 	inputs = input;
 }
 
+void sim_output_each_input(void (*each)(void *arg, const char *path), void *arg)
+{
+	for (const struct input *i = inputs; i; i = i->next)
+		each(arg, i->path);
+}
+
 bool sim_output_holds_input(const char *folder)
 {
 	char outer[PATH_MAX], inner[PATH_MAX];

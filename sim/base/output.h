@@ -50,6 +50,7 @@ struct sim_output {
 void sim_output_protect(const char *path);
 /* Whether an input is in this folder or below it. */
 bool sim_output_holds_input(const char *folder);
+void sim_output_each_input(void (*each)(void *arg, const char *path), void *arg);
 /* Forgets the inputs, at the end of a command. */
 void sim_output_unprotect_all(void);
 

@@ -149,6 +149,7 @@ int sim_cmd_up(struct sim_command *command, struct sim_error *err)
 	sim_topology_anchor_configs(topology);
 	topology->realistic |= sim_command_value(command, "realistic") != NULL;
 	up.topology = topology;
+	up.rerun = sim_command_value(command, "rerun");
 	up.management = sim_command_value(command, "management") != NULL;
 	for (size_t i = 0; up.management && i < topology->nodes_n; i++)
 		topology->nodes[i].management = *topology->nodes[i].name;

@@ -65,6 +65,8 @@ static void make_host(lua_State *L, struct engine *e)
 				      : sim_host_virtual(&e->host, &o, &e->err);
 	if (result < 0)
 		engine_raise(L, (enum sim_exit)e->err.status, "%.2000s", e->err.text);
+	if (e->run->options.rerun)
+		effects_rerun(e->host)->plan = json_incref(e->run->options.rerun);
 	e->history = sim_history_new(e->host);
 	e->chart = e->bundle ? report_chart_new() : NULL;
 	sim_history_observe(e->history, observe, e);

@@ -234,7 +234,8 @@ static void forget(struct sim_run *run)
 	run->warnings_n = 0;
 	json_decref(run->probe);
 	json_decref(run->effects);
-	run->probe = run->effects = NULL;
+	json_decref(run->reruns);
+	run->probe = run->effects = run->reruns = NULL;
 	run->explained = false;
 	run->missed_line = 0;
 	free(run->log);
@@ -429,6 +430,7 @@ static void run_once(struct sim_run *run, bool bundle)
 		if (!run->blame && run->verdict == SIM_UNKNOWN)
 			run->blame = SIM_BLAME_HARNESS;
 	}
+	run->action_failed = e->action_failed;
 	if (e->host)
 		judge_clock(e);
 	leave_open(run);
@@ -448,7 +450,7 @@ void sim_scenario_run(struct sim_run *run, const char *path, const struct sim_ru
 		run->verdict = (enum sim_exit)run->err.status;
 		return;
 	}
-	if (options->real && !options->attached) {
+	if (options->real && !options->attached && !options->rerun) {
 		/* The rehearsal takes milliseconds; only errors of usage stop the run. */
 		run->options = (struct sim_run_options){ .seed = options->seed,
 							 .speed = options->speed,

@@ -86,6 +86,8 @@ struct sim_run_options {
 	bool calm;    /* before each verb all hear out what is under way */
 	bool strict;  /* an unexpected refusal fails the run */
 	bool strict_budgets; /* what is over its budget has failed */
+	bool challenge;	     /* fill in reruns */
+	json_t *rerun;	     /* the one of them to carry out; NULL = none */
 	bool allow_spawn;    /* it may start programs of this machine (c:spawn) */
 	bool explain;	     /* of a run that did not pass: last, state and ladder are made */
 	/* The run ends, unknown, as soon as it is not 0 (SIGALRM: its time is over); NULL = never. */
@@ -174,8 +176,11 @@ struct sim_run {
 	size_t refusals_n;
 	struct sim_report_warning *warnings; /* by line */
 	size_t warnings_n;
-	json_t *effects; /* see effects_json(); may be NULL */
-	bool explained;	 /* err has the `why` of its subject */
+	json_t *effects;	     /* see effects_json(); may be NULL */
+	json_t *reruns;		     /* see effects_reruns(); may be NULL */
+	unsigned challenged, needed; /* faults, and those of them that it depends on */
+	bool action_failed;	     /* the verdict is about a refused action, not a check */
+	bool explained;		     /* err has the `why` of its subject */
 	int missed_line,
 		rehearsal_line; /* of the check that failed, in this run and in virtual time */
 	bool rehearsed;		/* real host: all of it has passed in virtual time */

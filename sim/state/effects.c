@@ -31,9 +31,23 @@ struct device *effects_device(struct effects *all, const char *name, bool make)
 	return d;
 }
 
+bool effect_is_felt(const struct felt *felt, const struct effect *e)
+{
+	for (size_t i = felt->n; i-- > 0 && i + RECENT_MAX > felt->n;)
+		if (felt->effects[i] == e)
+			return true;
+	return false;
+}
+
+void effect_harm(struct device *d, const struct effect *e)
+{
+	effect_feel(&d->felt, e);
+	effect_feel(&d->harms, e);
+}
+
 void effect_feel(struct felt *felt, const struct effect *e)
 {
-	if (!e || (felt->n && felt->effects[felt->n - 1] == e))
+	if (!e || effect_is_felt(felt, e))
 		return;
 	felt->effects = checked_realloc(felt->effects, ++felt->n * sizeof(struct effect *));
 	felt->effects[felt->n - 1] = e;
@@ -180,6 +194,7 @@ static struct effect *effect_of(struct effects *all, const struct sdl_record_ent
 			      .line = o && o->line  ? o->line
 				      : o || placed ? all->placed_line
 						    : 0,
+			      .command = o ? o->command : 0,
 			      .seq = entry->seq,
 			      .at_ns = entry->time_ns,
 			      .down_before = all->down,
@@ -290,10 +305,12 @@ static void on_fault(struct effects *all, const struct sdl_record_entry *entry)
 
 /* ---- other entries ---- */
 
+/* A fault of the database neither breaks a link nor overloads a node. */
 static struct effect *newest_on(struct effects *all, const struct uses *u)
 {
 	for (size_t i = all->n; i-- > 0 && i + RECENT_MAX > all->n;)
-		if (effect_concerns(all, all->list[i], u, false, false))
+		if (effect_concerns(all, all->list[i], u, false, false) &&
+		    !(sim_fault_def(all->list[i]->targets->kind)->properties & FAULT_HIDES_CHANGES))
 			return all->list[i];
 	return NULL;
 }
@@ -403,7 +420,17 @@ static void resynchronize(struct effects *all)
 static void destroy(struct effects *all)
 {
 	struct device *d = all->devices;
+	struct witness *w = all->witnesses;
 
+	HASH_CLEAR(hh, all->witnesses);
+	for (struct witness *next; w; w = next) {
+		next = w->hh.next;
+		free(w);
+	}
+	for (unsigned i = 0; i < all->commands_n && i < COMMANDS_MAX; i++)
+		free(all->commands[i].text);
+	free(all->spans);
+	json_decref(all->rerun.plan);
 	HASH_CLEAR(hh, all->devices);
 	for (struct device *next; d; d = next) {
 		next = d->hh.next;
@@ -411,6 +438,7 @@ static void destroy(struct effects *all)
 			free(v->counted);
 		FREE_LIST(d->views);
 		free(d->felt.effects);
+		free(d->harms.effects);
 		free(d);
 	}
 	for (size_t i = 0; i < all->n; i++) {
@@ -431,7 +459,7 @@ static void destroy(struct effects *all)
 	free(all);
 }
 
-static struct effects *tracker(struct sim_host *host)
+struct effects *effects_tracker(struct sim_host *host)
 {
 	if (!host->effects) {
 		host->effects = checked_calloc(1, sizeof(*host->effects));
@@ -443,7 +471,7 @@ static struct effects *tracker(struct sim_host *host)
 
 struct effects *effects_of(struct sim_host *host, bool continuously)
 {
-	struct effects *all = tracker(host);
+	struct effects *all = effects_tracker(host);
 
 	if (!all->reader) {
 		all->reader = sim_reader_new(host);
@@ -474,7 +502,7 @@ void effects_update(struct effects *all)
 
 void effects_begin(struct sim_host *host, enum effect_command kind, const char *text, int line)
 {
-	struct effects *all = tracker(host);
+	struct effects *all = effects_tracker(host);
 	struct order *o;
 
 	if (all->depth++)

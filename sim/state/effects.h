@@ -54,30 +54,44 @@ json_t *effects_json(struct effects *all, size_t from);
  * failure, whose state is that of sim_wan_link(). */
 bool effects_is_active(const struct effects *all, size_t index);
 
-/* A phone, an application or (with an empty name) the servers that a test has looked at. The servers
- * count only if nothing else is checked, because they notice every fault. */
-struct effect_witness {
-	const char *name; /* of the device, or the application's program */
-	uint64_t seq;	  /* effects_seq() at the end of the last check */
-};
-
-struct effect_span {
-	int64_t from_ns, to_ns;
-};
-
-struct effect_checks {
-	const struct effect_witness *witnesses;
-	const struct effect_span *spans; /* the times that any check has covered */
-	size_t witnesses_n, spans_n;
-	uint64_t whole_seq; /* effects_seq() when everything was last checked */
-};
-
 /* Grows with each fault. */
 uint64_t effects_seq(const struct sim_host *host);
+
+/* ---- tests ---- */
+
+/* A check has covered the time from from_ns until now or, with `lasting`, until the end. name is that
+ * of a device or of an application's program; "" for the servers, which count only if nothing else is
+ * checked, because they notice every fault; or NULL for everything. */
+void effects_checked(struct sim_host *host, const char *name, int64_t from_ns, bool lasting);
+/* Takes all applications as checked, for a test that receives their events itself. */
+void effects_applications_checked(struct effects *all);
+/* Whether there is a lasting check. */
+bool effects_still_checked(const struct effects *all);
 /* If no check has noticed the fault with that index, writes a sentence with the reason and returns
- * the fault's line. Otherwise, and for a repair, returns 0. */
-int effects_unnoticed(struct effects *all, size_t index, const struct effect_checks *checks,
-		      char line[EFFECT_TEXT_SIZE]);
+ * true. *line is that of the fault. */
+bool effects_unnoticed(struct effects *all, size_t index, int *line, char text[EFFECT_TEXT_SIZE]);
+/* The first fault that was injected between the two times, or NULL. */
+const char *effects_fault_between(const struct effects *all, int64_t from_ns, int64_t to_ns);
+
+/* The reruns that show whether a test depends on each of its faults; see sim/verb/rerun.h. Returns a
+ * new array. Those of one fault are adjacent, and have the same messages:
+ *
+ *	[{ "fault": "kill ccm1", "line": 3, "number": 1, "without": "fault" or "recovery",
+ *	   "devices": [...], "applications": [...], "ctimanagers": false,
+ *	   "message": if all of them pass, "unclear": if one ends on a refused command }]
+ *
+ * If the test has too many faults, the last element has only a message. */
+json_t *effects_reruns(struct effects *all);
+/* The current command injects a fault, or with `later` causes some after it has returned. Returns its
+ * number among such commands, from 1, or 0 for a nested one. */
+unsigned effects_injects(struct sim_host *host, bool later);
+
+/* The state of a rerun, which the tracker only keeps. */
+struct effect_rerun {
+	json_t *plan; /* an element of effects_reruns(); NULL = this is not a rerun */
+	enum { RERUN_BEFORE, RERUN_PLACED, RERUN_AFTER } phase;
+};
+struct effect_rerun *effects_rerun(struct sim_host *host);
 
 /* ---- devices and providers ---- */
 

@@ -21,6 +21,8 @@ struct blame {
 	bool changed;		 /* a party has left it since it was kept */
 	struct effect *obstacle; /* has kept it from the destination that it tried last */
 	unsigned *counter;	 /* of rerouted or failed calls, which includes it */
+	const struct effect *met[NEWEST_MAX]; /* see meet() */
+	unsigned met_n;
 };
 
 #define EACH_PARTY(p, c)                                                                           \
@@ -133,6 +135,79 @@ static void feel(struct effects *all, const struct call_party *p, const struct e
 			effect_feel(&effects_device(all, v->program->name, true)->felt, e);
 }
 
+/* One party answers for the call: a phone or gateway if there is one, unless another already does. */
+static void harm_party(struct effects *all, const struct call *c, const struct effect *e)
+{
+	struct device *victim = NULL;
+
+	EACH_PARTY(p, c)
+	{
+		struct device *d = device_of(all, p);
+
+		if (effect_is_felt(&d->harms, e))
+			return;
+		if (!victim || (victim->noun != NOUN_PHONE && victim->noun != NOUN_GATEWAY))
+			victim = d;
+	}
+	if (victim)
+		effect_harm(victim, e);
+}
+
+static void feel_all(struct effects *all, const struct call *c, const struct effect *e)
+{
+	if (!e)
+		return;
+	EACH_PARTY(p, c)
+	feel(all, p, e);
+	harm_party(all, c, e);
+}
+
+/* The call's way shows the effect, or the recovery from it, to its present and future parties. */
+static void meet(struct effects *all, const struct call *c, const struct effect *e)
+{
+	struct blame *b = blame_of(c);
+
+	for (unsigned i = 0; i < b->met_n; i++)
+		if (b->met[i] == e)
+			return;
+	if (c->trial || !e->is_fault || b->met_n == NEWEST_MAX)
+		return;
+	b->met[b->met_n++] = e;
+	feel_all(all, c, e);
+}
+
+/* It meets the faults that have broken a link among the things used. */
+static void meet_on(struct effects *all, const struct call *c, const struct uses *u)
+{
+	for (size_t i = all->n; i-- > 0 && i + NEWEST_MAX > all->n;)
+		if (all->list[i]->links && effect_concerns(all, all->list[i], u, false, false))
+			meet(all, c, all->list[i]);
+}
+
+static void meet_route(struct effects *all, const struct call *c, const char *name, uint8_t node)
+{
+	struct uses u = { 0 };
+
+	uses_add(&u, state_program_at(all->state, node, SDL_APP_CALLMANAGER));
+	routes_uses(all, name, &u);
+	meet_on(all, c, &u);
+}
+
+static void meet_party(struct effects *all, const struct call *c, const struct call_party *p)
+{
+	const struct felt *harms = &device_of(all, p)->harms;
+	const struct blame *b = blame_of(c);
+	const struct uses u = call_uses(all, c);
+
+	for (unsigned i = 0; i < b->met_n; i++)
+		feel_all(all, c, b->met[i]);
+	for (size_t i = harms->n; i-- > 0 && i + NEWEST_MAX > harms->n;)
+		meet(all, c, harms->effects[i]);
+	meet_on(all, c, &u);
+	if (p->role == ROLE_TRUNK_CALL)
+		meet_route(all, c, p->device->name, p->node);
+}
+
 static void settle(struct effects *all, const struct call *c, enum effect_outcome outcome)
 {
 	struct blame *b = blame_of(c);
@@ -156,8 +231,8 @@ static void settle(struct effects *all, const struct call *c, enum effect_outcom
 			calls->live--;
 			calls->ended_ns = all->state->now_ns;
 		}
-		feel(all, p, b->fault);
 	}
+	feel_all(all, c, b->fault);
 }
 
 /* ---- new calls ---- */
@@ -270,7 +345,12 @@ static void on_step(struct effects *all, const struct call *c, struct call_step 
 	struct effect *e =
 		all->n && call_step_is_obstacle(step) ? fault_of_step(all, c, step) : NULL;
 
+	if (all->n &&
+	    (step->note->kind == NOTED(HUNT_PILOT) || step->note->kind == NOTED(ROUTE_PATTERN)))
+		meet_route(all, c, *step->note->group ? step->note->group : step->note->device,
+			   step->node);
 	if (e) {
+		meet(all, c, e);
 		step->fault = e->text;
 		b->obstacle = c->answered ? NULL : e;
 	} else if (step->note->kind == NOTED(OFFERED) && b->obstacle) {
@@ -288,16 +368,13 @@ void effects_on_call(void *arg, const struct call_event *event)
 	const struct call_party *p = event->party;
 	const bool counts = p && p == next_party(p) && b->outcome == FATE_GOES_ON;
 
-	if (event->kind == CALL_BEGINS && !c->trial) {
-		for (size_t i = all->n; i-- > 0 && i + 16 > all->n;)
-			all->list[i]->met |=
-				all->list[i]->open ||
-				(all->list[i]->links && effect_lasts(all->list[i], FAULT_DIVIDES));
-	} else if (event->kind == CALL_STEP) {
+	if (event->kind == CALL_STEP) {
 		on_step(all, c, event->step);
 	} else if (event->kind == CALL_PARTY_JOINS && counts) {
 		device_of(all, p)->calls.live++;
 		feel(all, p, b->fault);
+		if (all->n)
+			meet_party(all, c, p);
 	} else if (event->kind == CALL_PARTY_LEAVES && counts) {
 		device_of(all, p)->calls.live--;
 		device_of(all, p)->calls.ended_ns = all->state->now_ns;
@@ -340,8 +417,7 @@ static void touch(struct effects *all, struct call *c, struct effect *e)
 		return;
 	if (b->fault)
 		b->fault->preserved += b->was_answered;
-	EACH_PARTY(p, c)
-	feel(all, p, b->fault);
+	feel_all(all, c, b->fault);
 	b->fault = e;
 	b->was_answered = c->answered;
 }
@@ -375,8 +451,7 @@ void calls_count_preserved(struct effects *all, unsigned *counts)
 		if (b->outcome != FATE_GOES_ON || !b->was_answered || is_unnoticed(all, c))
 			continue;
 		counts[b->fault->index]++;
-		EACH_PARTY(p, c)
-		feel(all, p, b->fault);
+		feel_all(all, c, b->fault);
 	}
 }
 

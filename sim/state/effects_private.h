@@ -4,9 +4,12 @@
 
 #include "sdl/view/text.h"
 #include "sim/state/effects.h"
+#include "sim/state/explain.h"
 #include "sim/state/state_private.h"
 
-#define RECENT_MAX 200 /* faults that are searched */
+#define RECENT_MAX   200  /* faults that are searched */
+#define NEWEST_MAX   16	  /* the same for each view or call */
+#define COMMANDS_MAX 1000 /* that inject faults, and are kept */
 
 /* What a device, provider or call depends on. */
 struct uses {
@@ -73,7 +76,7 @@ struct effect {
 	int64_t at_ns;
 	struct target *targets;
 	bool is_fault, incomplete, code_yellow;
-	bool met; /* a call began while something was out of service because of it */
+	unsigned command; /* see effects_injects(); 0 = the fault came later, or by itself */
 	struct tally *tallies;
 	unsigned open; /* outages that last */
 	unsigned links, preserved, dropped;
@@ -88,6 +91,7 @@ struct order {
 	int64_t at_ns;
 	uint64_t after, last; /* the sequence numbers of its entries: after < seq <= last */
 	struct effect *effect;
+	unsigned command; /* as in an effect */
 	struct order *prev, *next;
 };
 
@@ -119,8 +123,27 @@ struct device {
 	uint8_t client; /* of a user: the node number of the last program with a log that logged in */
 	struct effect_calls calls;
 	struct felt felt;
+	struct felt harms; /* of those, the ones from which it had to recover */
 	UT_hash_handle hh;
 	char name[];
+};
+
+/* Something that a test has looked at; see effects_checked(). */
+struct witness {
+	uint64_t seq; /* effects_seq() at the end of the last check */
+	UT_hash_handle hh;
+	char name[];
+};
+
+struct span {
+	int64_t from_ns, to_ns;
+};
+
+struct fault_command {
+	char *text;
+	int line;
+	bool later;
+	uint64_t after; /* as in its order */
 };
 
 struct effects {
@@ -138,10 +161,20 @@ struct effects {
 	size_t n;
 	struct device *devices;
 	uint32_t down; /* as in an effect */
+
+	struct witness *witnesses;
+	struct span *spans; /* the times that any check has covered */
+	size_t spans_n;
+	uint64_t whole_seq; /* effects_seq() when everything was last checked */
+	struct fault_command commands[COMMANDS_MAX];
+	unsigned commands_n; /* may be more than are kept */
+	struct effect_rerun rerun;
 };
 
 /* ---- effects.c ---- */
 
+/* Creates the tracker if necessary, but reads nothing. */
+struct effects *effects_tracker(struct sim_host *host);
 struct device *effects_device(struct effects *all, const char *name, bool make);
 void uses_add(struct uses *u, const struct state_program *p);
 /* Whether a target of the effect, a repair or not, is among the things used. With `lasting`, a fault
@@ -151,6 +184,9 @@ bool effect_concerns(const struct effects *all, const struct effect *e, const st
 /* Whether a fault of the effect with any of those properties lasts. */
 bool effect_lasts(const struct effect *e, unsigned properties);
 void effect_feel(struct felt *felt, const struct effect *e);
+bool effect_is_felt(const struct felt *felt, const struct effect *e);
+/* The device feels the effect, and has to recover from it. */
+void effect_harm(struct device *d, const struct effect *e);
 
 /* ---- effects_service.c ---- */
 
@@ -177,6 +213,8 @@ void calls_count_preserved(struct effects *all, unsigned *counts);
 
 void routes_follow_fault(struct effects *all, struct effect *e, const struct target *t);
 void routes_trunk_changed(struct effects *all, const struct state_process *p);
+/* Adds the CallManagers that run a hunt list, route list, trunk or H.323 gateway, or would if they were up. */
+void routes_uses(struct effects *all, const char *name, struct uses *u);
 /* Adds to lists[effect's index]. */
 void routes_count(struct effects *all, struct tally **lists);
 
@@ -184,5 +222,6 @@ void routes_count(struct effects *all, struct tally **lists);
 
 /* "ccm1:callmanager and ccm2:ctimanager", without the phones and the program `except`. */
 void uses_print(const struct uses *u, const char *except, struct sdl_text *text);
+struct state_text effect_duration(int64_t ns);
 
 #endif

@@ -33,7 +33,7 @@ void routes_trunk_changed(struct effects *all, const struct state_process *p)
 				   : NULL;
 	struct felt *felt = e ? &effects_device(all, p->label, true)->felt : NULL;
 
-	if (!e || (felt->n && felt->effects[felt->n - 1] == e))
+	if (!e || effect_is_felt(felt, e))
 		return;
 	effect_feel(felt, e);
 	tally_add(&e->tallies,
@@ -46,6 +46,38 @@ static uint8_t first_running(const struct sim_route_place *r, uint32_t down)
 		if (!(down >> r->nodes[i] & 1))
 			return r->nodes[i];
 	return 0;
+}
+
+struct lookup {
+	const char *name;
+	uint32_t down, nodes;
+};
+
+static void look_up(void *arg, const struct sim_route_place *r)
+{
+	struct lookup *l = arg;
+
+	for (size_t i = 0; i < r->nodes_n && !strcmp(r->name, l->name); i++) {
+		l->nodes |= 1U << r->nodes[i];
+		if (r->model == SIM_MODEL_HUNT_LIST && !(l->down >> r->nodes[i] & 1))
+			break;
+	}
+}
+
+void routes_uses(struct effects *all, const char *name, struct uses *u)
+{
+	const struct sim_topology *t = sim_host_options(all->host)->topology;
+	const struct db_route_list *list = sim_topology_route_list(t, name);
+	const struct db_trunk *trunk = sim_topology_trunk(t, name);
+	struct lookup l = { name, all->down, 0 };
+
+	if (list || trunk)
+		l.nodes = list ? sim_route_list_nodes(t, list) : sim_trunk_nodes(t, trunk);
+	else if (*name)
+		sim_each_route_place(all->host, true, look_up, &l);
+	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
+		if (l.nodes >> node & 1)
+			uses_add(u, state_program_at(all->state, node, SDL_APP_CALLMANAGER));
 }
 
 /* Whether a WAN failure of the effect separates the gateway from all of its nodes. */

@@ -140,9 +140,11 @@ static struct effect *repair_of(struct effects *all, const struct view *v, uint8
 
 static void feel(struct effects *all, struct view *v, const struct effect *e)
 {
-	effect_feel(v->role == ROLE_OBSERVER ? &effects_device(all, v->program->name, true)->felt
-					     : &v->device->felt,
-		    e);
+	if (v->role == ROLE_OBSERVER)
+		effect_harm(effects_device(all, v->program->name, true), e);
+	/* A phone works without the applications that watch it. */
+	if (v->role != ROLE_OBSERVER || v->device->noun != NOUN_PHONE)
+		effect_harm(v->device, e);
 }
 
 static void end_outage(struct view *v)

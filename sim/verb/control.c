@@ -21,6 +21,7 @@
 #include "sim/base/table.h"
 #include "sim/host/host_private.h"
 #include "sim/host/task.h"
+#include "sim/verb/show/review.h"
 
 #define CLIENT_MS   2000 /* how long a client may take to say its line, or to read the answer */
 #define ANSWER_MAX  (64u << 20)
@@ -197,6 +198,8 @@ static char *do_request(const json_t *request, struct sim_host *host, bool *down
 		*down = result == 0;
 	} else if (result == 0) {
 		result = sim_verb_run(&call);
+		if (result == 0)
+			sim_review_command(&call);
 	}
 	if (sim_task_interrupted(host))
 		result = sim_fail(&err, SIM_UNKNOWN,

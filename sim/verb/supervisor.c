@@ -27,6 +27,7 @@
 #include "sim/verb/control.h"
 #include "sim/verb/document.h"
 #include "sim/verb/listen.h"
+#include "sim/verb/rerun.h"
 #include "sim/verb/save.h"
 #include "sim/verb/show/outside_state.h"
 #include "sim/verb/sip_hint.h"
@@ -183,7 +184,8 @@ static int begin(struct supervisor *s, struct sim_error *err)
 	o.dir = s->dir.path;
 	o.cluster = s->dir.cluster;
 	o.number = s->dir.number;
-	if (sim_host_real(&s->host, &o, err) < 0)
+	if (sim_host_real(&s->host, &o, err) < 0 ||
+	    (s->up->rerun && sim_rerun_load(s->host, s->up->rerun, err) < 0))
 		return -1;
 	s->control = sim_control_listen(s->dir.path, err);
 	if (s->control < 0)

@@ -26,6 +26,7 @@ struct sim_up {
 	struct public_addresses listen;
 	struct sim_relay_options relay;
 	const char *notes; /* printed when the cluster is ready; may be NULL */
+	const char *rerun; /* a file for sim_rerun_load(), or NULL */
 	int speed;
 	bool foreground;
 	bool management; /* activate it on all nodes of the database, as the topology already has it */

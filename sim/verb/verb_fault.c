@@ -4,11 +4,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/db/db.h"
 #include "common/msg/messages.h"
 #include "sim/base/blank.h"
 #include "sim/base/spelling.h"
 #include "sim/host/fault/fault.h"
+#include "sim/state/effects.h"
 #include "sim/verb/usage.h"
 
 /* ---- a fault in words ---------------------------------------------------------------- */
@@ -138,14 +140,6 @@ static struct sim_program *place_of(struct sim_call *call, const char *nth, cons
 	return found[0];
 }
 
-int sim_do_crash_at(struct sim_call *call)
-{
-	struct sim_place_of place;
-	struct sim_program *p = place_of(call, call->args[2], call->args[3], &place);
-
-	return p ? sim_host_crash_at(call->host, p, &place, call->err) : -1;
-}
-
 /* What was struck at a point before is no mistake of whoever placed this one. */
 static void strike(struct sim_host *host, void *arg)
 {
@@ -161,6 +155,25 @@ static void strike(struct sim_host *host, void *arg)
 			return;
 	}
 	sim_host_note(host, FAULT_NOT_DONE, "%s: %.200s", text, err.text);
+}
+
+/* A rerun acts at the moment of the crash, so the program must pause there. */
+static int crash_at(struct sim_call *call, struct sim_program *p, const struct sim_place_of *place)
+{
+	char kill[SIM_NOTE_SIZE];
+
+	if (effects_rerun(call->host)->phase != RERUN_PLACED)
+		return sim_host_crash_at(call->host, p, place, call->err);
+	snprintf(kill, sizeof(kill), "kill %s", p->name);
+	return sim_host_at(call->host, p, place, strike, checked_strdup(kill), call->err);
+}
+
+int sim_do_crash_at(struct sim_call *call)
+{
+	struct sim_place_of place;
+	struct sim_program *p = place_of(call, call->args[2], call->args[3], &place);
+
+	return p ? crash_at(call, p, &place) : -1;
 }
 
 /* A program that is to kill itself needs nobody for it. */
@@ -190,7 +203,7 @@ int sim_do_at(struct sim_call *call)
 	if (p->state == SIM_DOWN)
 		return sim_fail(call->err, SIM_USAGE, "%s is down", p->name);
 	if (kills_itself(call, &words, p))
-		return sim_host_crash_at(call->host, p, &place, call->err);
+		return crash_at(call, p, &place);
 	copy = strdup(fault);
 	if (!copy)
 		abort();

@@ -20,6 +20,7 @@
 #include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"
 #include "sim/verb/outside.h"
+#include "sim/verb/rerun.h"
 
 #define DOOR_NS 2000000000LL
 
@@ -179,7 +180,7 @@ static int run_tracked(struct sim_call *call)
 	int result;
 
 	if (!sim_verb_has_effect(verb))
-		return verb->run(call);
+		return sim_rerun_command(call, NULL);
 	sdl_text_put(&words, "%s%s%s", verb->name, verb->subject ? " " : "",
 		     verb->subject ? call->subject : "");
 	for (unsigned i = 0; i < sim_verb_args(verb); i++)
@@ -193,7 +194,7 @@ static int run_tracked(struct sim_call *call)
 		      : verb->task == SIM_TASK_CONFIGURE ? EFFECT_CONFIGURES
 							 : EFFECT_INJECTS,
 		      line, call->line);
-	result = verb->run(call);
+	result = sim_rerun_command(call, line);
 	effects_end(call->host);
 	if (result < 0 && verb->task == SIM_TASK_CONFIGURE)
 		sim_film_mark(call->host,

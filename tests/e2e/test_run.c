@@ -68,6 +68,38 @@ START_TEST(the_demo_is_short_and_claims_only_what_has_passed)
 }
 END_TEST
 
+static const char two_scenarios[] =
+	"mkdir s; cluster='local c = cluster \"three-nodes\"'\n"
+	"talk() { echo \"$cluster c:kill '$1' advance '9s' c:talk('1001', '1002')\"; }\n"
+	"talk ccm1 >s/a.lua; talk ccm3 >s/b.lua\n";
+
+START_TEST(a_challenge_adds_notes_and_a_passed_run_leaves_little)
+{
+	rehome_script(
+		two_scenarios,
+		"\"$program\" run s --challenge --strict --junit j.xml >said\n"
+		"grep 'a.lua.*depends on 1 of 1 fault' said\n"
+		"grep \"b.lua:1: note: this test also passes without 'kill ccm3'\" said\n"
+		"grep -q 'also passes without' j.xml\n"
+		"cd rehome-report; test $(cat a-virtual-1/* | wc -c) -lt 1000000\n"
+		"grep -q database a-virtual-1/omitted.log; \"$program\" replay a-virtual-1\n");
+}
+END_TEST
+
+START_TEST(watch_reruns_the_file_that_was_saved_and_outlasts_an_error)
+{
+	rehome_script(two_scenarios,
+		      "rounds() { until [ $(grep -c Watching said) = $1 ]; do kill -0 $!; sleep "
+		      "0.1; done; }\n"
+		      ": >said; \"$program\" run s --watch --no-report >>said 2>&1 &\n"
+		      "trap 'kill $!' EXIT; rounds 1\n"
+		      "echo \"$cluster c:kil()\" >new; mv new s/b.lua; rounds 2; grep "
+		      "'b.lua:1.*kil' said\n"
+		      "talk ccm2 >new; mv new s/b.lua; rounds 3; grep 'kill ccm2' said\n"
+		      "test $(grep -c 'kill ccm1' said) = 1\n");
+}
+END_TEST
+
 static const struct {
 	const char *text;
 	const char *what; /* at line 2 */
@@ -304,7 +336,8 @@ START_TEST(a_run_leaves_its_bundle_and_junit)
 					     "cluster.db",   "alarms.log",   "report.html" };
 	char path[200];
 
-	ck_assert_msg(rehome_run("run sim/scenarios/basic-call.lua --report %s/r --junit %s/j.xml",
+	ck_assert_msg(rehome_run("run sim/scenarios/basic-call.lua --full-bundles --report %s/r "
+				 "--junit %s/j.xml",
 				 rehome_place, rehome_place) == 0,
 		      "%s", rehome_output);
 	for (size_t i = 0; i < sizeof(files) / sizeof(files[0]); i++) {
@@ -340,6 +373,8 @@ int main(int argc, char **argv)
 		  .setup = rehome_set_up,
 		  .teardown = rehome_tear_down,
 		  .loop_to = sizeof(wrong_scenarios) / sizeof(wrong_scenarios[0]) },
+		CASE(a_challenge_adds_notes_and_a_passed_run_leaves_little),
+		CASE(watch_reruns_the_file_that_was_saved_and_outlasts_an_error),
 		CASE(a_mistake_that_only_the_run_finds_is_told_without_records_of_programs),
 		CASE(a_scenario_that_expects_nothing_passes_and_it_is_said),
 		CASE(a_cluster_starts_although_its_start_overflows_the_event_logs),

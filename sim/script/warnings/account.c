@@ -47,7 +47,6 @@ void account_free(struct engine *e)
 		free(a->sites[i].keys);
 		free(a->sites[i].fields);
 	}
-	free(a->spans);
 	free(a->sites);
 	free(a->branches);
 	free(a->functions);

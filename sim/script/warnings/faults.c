@@ -1,9 +1,7 @@
 /* Have the checks looked at the actors, and at the time, that the faults have affected? */
-#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
-#include "common/base/checked.h"
 #include "sim/script/warnings/private.h"
 #include "sim/script/actions.h"
 #include "sim/script/matcher.h"
@@ -14,39 +12,17 @@
 
 /* ---- what the checks have covered ---------------------------------------------------- */
 
-static void cover(struct account *a, struct effect_span span)
-{
-	for (; a->spans_n && a->spans[a->spans_n - 1].to_ns >= span.from_ns; a->spans_n--) {
-		span.from_ns = MIN(span.from_ns, a->spans[a->spans_n - 1].from_ns);
-		span.to_ns = MAX(span.to_ns, a->spans[a->spans_n - 1].to_ns);
-	}
-	a->spans = checked_realloc(a->spans, ++a->spans_n * sizeof(span));
-	a->spans[a->spans_n - 1] = span;
-}
-
 void faults_witness(struct engine *e, const struct actor *actor, int64_t from_ns, bool lasting)
 {
-	const uint64_t seq = lasting ? UINT64_MAX : effects_seq(e->host);
-	struct account *a = e->account;
-	char name[SIM_NAME_SIZE];
-	struct fact *f;
+	const char *name = actor ? actor->name : NULL;
+	char program[SIM_NAME_SIZE];
 
-	cover(a, (struct effect_span){ from_ns, lasting ? INT64_MAX : sim_host_now(e->host) });
-	a->unchecked_repair = 0;
-	if (!actor) {
-		a->whole_seq = seq;
-		return;
+	e->account->unchecked_repair = 0;
+	if (actor && actor->kind == ACTOR_APP) {
+		sim_app_full_name(name, program, sizeof(program));
+		name = program;
 	}
-	if (actor->kind == ACTOR_APP)
-		sim_app_full_name(actor->name, name, sizeof(name));
-	else
-		snprintf(name, sizeof(name), "%s", actor->name);
-	f = account_fact(a, FACT_WITNESS, true, "%s", name);
-	a->unlisted |= !f;
-	if (!f)
-		return;
-	memcpy(f->who, name, sizeof(name));
-	f->seq = MAX(f->seq, seq);
+	effects_checked(e->host, name, from_ns, lasting);
 }
 
 void account_met(lua_State *L, int64_t met_ns, int64_t began_ns, int64_t within_ns)
@@ -127,29 +103,32 @@ void faults_judge_opens(struct engine *e)
 	}
 }
 
-static void judge_effects(struct engine *e)
+static void judge_effects(struct engine *e, struct effects *all)
 {
-	const struct account *a = e->account;
-	struct effect_witness *witnesses =
-		checked_calloc(HASH_COUNT(a->facts) + 1, sizeof(*witnesses));
-	struct effect_checks checks = { .witnesses = witnesses,
-					.spans = a->spans,
-					.spans_n = a->spans_n,
-					.whole_seq = a->whole_seq };
-	struct effects *all = effects_of(e->host, false);
 	char text[EFFECT_TEXT_SIZE];
+	int line;
 
-	for (const struct fact *f = a->facts; f; f = f->hh.next)
-		if (f->kind == FACT_WITNESS)
-			witnesses[checks.witnesses_n++] = (struct effect_witness){ f->who, f->seq };
 	for (size_t i = e->effects_from; i < MIN(effects_count(all), e->effects_from + FAULTS_MAX);
-	     i++) {
-		const int line = effects_unnoticed(all, i, &checks, text);
-
-		if (line)
+	     i++)
+		if (effects_unnoticed(all, i, &line, text) && line)
 			warning_add(e, NOTE, line, "unnoticed-fault", "%s", text);
+	if (e->account->unchecked_repair && !effects_still_checked(all))
+		warning_add(e, NOTE, e->account->unchecked_repair, "unnoticed-fault",
+			    "no check follows this repair, so the recovery was not tested");
+}
+
+void faults_plan_reruns(struct engine *e)
+{
+	json_t *reruns = effects_reruns(effects_of(e->host, false));
+
+	for (size_t i = json_array_size(reruns); i-- > 0;) {
+		const json_int_t line =
+			json_integer_value(json_object_get(json_array_get(reruns, i), "line"));
+
+		if (line <= e->lines_n && (e->account->lines[line] & LINE_NOWARN))
+			json_array_remove(reruns, i);
 	}
-	free(witnesses);
+	e->run->reruns = reruns;
 }
 
 void faults_judge(struct engine *e)
@@ -157,12 +136,9 @@ void faults_judge(struct engine *e)
 	struct account *a = e->account;
 
 	/* A probe has its own verdict on whether the application has noticed. */
-	if (!e->run->effects || e->probe || a->unlisted || !(e->run->judged_n || e->run->asserts))
+	if (!e->run->effects || e->probe || !(e->run->judged_n || e->run->asserts))
 		return;
-	judge_effects(e);
-	if (a->unchecked_repair && !(a->spans_n && a->spans[a->spans_n - 1].to_ns == INT64_MAX))
-		warning_add(e, NOTE, a->unchecked_repair, "unnoticed-fault",
-			    "no check follows this repair, so the recovery was not tested");
+	judge_effects(e, effects_of(e->host, false));
 	for (const struct fact *f = a->facts; f; f = f->hh.next)
 		if (f->beside.how && !account_fact(a, FACT_EXPECTED, false, "%s %s",
 						   f->subject->actor.name, f->what))

@@ -229,7 +229,7 @@ void account_judge(struct engine *e)
 {
 	const struct account *a = e->account;
 
-	if (!a)
+	if (!a || e->run->options.rerun)
 		return;
 	for (size_t i = 0; i < a->sites_n; i++)
 		judge_keys(e, &a->sites[i]);
@@ -247,6 +247,8 @@ void account_judge(struct engine *e)
 	judge_decided(e);
 	judge_whole(e);
 	faults_judge(e);
+	if (e->run->options.challenge && e->host && !e->probe)
+		faults_plan_reruns(e);
 	for (struct fact *f = a->facts; f; f = f->hh.next)
 		judge_fact(e, f);
 	warnings_judge(e);

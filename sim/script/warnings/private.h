@@ -101,7 +101,6 @@ enum fact_kind {
 	FACT_NODE,     /* a line compares the node of an event with a name */
 	FACT_FAILED,   /* an assert has failed, by line */
 	FACT_CALL,     /* a call to a number that does not exist */
-	FACT_WITNESS,  /* an actor that was checked */
 	FACT_EXPECTED, /* an event that a check has found, by actor and name */
 };
 
@@ -115,7 +114,6 @@ struct fact {
 	size_t until; /* FACT_ABSENT: the end of the last window in the history; SIZE_MAX = open */
 	uint32_t actions; /* at that time */
 	size_t judged;	  /* FACT_FOUND: the expectation */
-	uint64_t seq;	  /* FACT_WITNESS: see struct effect_witness */
 	struct subject *subject;
 	char what[SIM_NAME_SIZE], who[SIM_NAME_SIZE];
 	const char *because; /* with down: follows the actor's name in a sentence */
@@ -154,16 +152,11 @@ struct account {
 		bool repaired;
 		bool timed; /* a check with a deadline has followed it */
 	} last_fault, first_fault;
-	/* See struct effect_checks. */
-	struct effect_span *spans;
-	size_t spans_n;
-	uint64_t whole_seq;
 	int unchecked_repair; /* its line */
 	int64_t blocked_ns;   /* when the last command that waits began */
 	int skipped_rest;     /* the line of a c:rest() on the real host */
 	bool ignores_errors;  /* the result of a pcall is discarded */
 	bool own_methods;     /* the scenario defines methods, which may have the names of checks */
-	bool unlisted;	      /* there were too many facts for a FACT_WITNESS */
 	unsigned calls_open;  /* FACT_CALL that are not settled */
 };
 
@@ -188,6 +181,8 @@ void faults_look_beside(struct engine *e, const struct wanted *w, int64_t until_
 /* The first is also for a run that has failed, which it may explain. */
 void faults_judge_opens(struct engine *e);
 void faults_judge(struct engine *e);
+/* Sets run->reruns. */
+void faults_plan_reruns(struct engine *e);
 
 /* subject.c */
 void subject_read(struct engine *e, const struct wanted *w, struct subject *s);

@@ -167,8 +167,8 @@ static int add_all(struct recorded *r, const char *dir, struct sim_error *err)
 		free(files);
 	if (!result && !r->n)
 		return sim_fail(err, SIM_USAGE,
-				"%s has no event logs (*.rec); a suite keeps those of passed runs "
-				"only with --full-bundles",
+				"%s has no event logs (*.rec); to keep those of a passed run, use "
+				"--full-bundles",
 				dir);
 	return result;
 }

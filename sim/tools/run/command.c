@@ -47,6 +47,7 @@ static void read_options(const struct sim_command *c, struct sim_run_options *o)
 	o->step = flag(c, "step");
 	o->strict = flag(c, "strict");
 	o->strict_budgets = flag(c, "strict-budgets");
+	o->challenge = flag(c, "challenge");
 	o->allow_spawn = flag(c, "allow-spawn");
 	o->real = o->real || flag(c, "parity");
 }
@@ -211,6 +212,9 @@ static int read_series(const struct sim_command *c, struct series *s, struct sim
 		return sim_fail(err, SIM_USAGE,
 				"run: --step is interactive and cannot be used with --jobs, --tap "
 				"or --json");
+	if (flag(c, "watch") && (s->keep || s->list || s->options.rewrite))
+		return sim_fail(err, SIM_USAGE,
+				"run: --watch cannot be used with --keep, --list or --rewrite");
 	if (s->keep && s->jobs > 1)
 		return sim_fail(err, SIM_USAGE,
 				"run: --keep keeps one cluster and cannot be used with --jobs");
@@ -345,6 +349,41 @@ static int run(struct series *s, struct sim_error *err)
 	return status;
 }
 
+/* Returns after a signal. An error in a scenario is printed, because the next save may fix it. */
+static int watch(const struct series *options, const struct series_choice *choice,
+		 const struct sim_command *c, struct sim_error *err)
+{
+	json_t *changed = NULL;
+	int status;
+
+	do {
+		struct series s = *options;
+		json_t *before = saved_look(c), *read;
+
+		status = series_select(&s, choice, c->rest, c->rest_n, err);
+		read = saved_look(c);
+		json_object_update_missing(before, read);
+		json_decref(read);
+		if (status == 0) {
+			saved_select(&s, changed);
+			status = run(&s, err);
+		}
+		series_forget(&s);
+		json_decref(changed);
+		if (!json_object_size(before) || *sim_job_signal) {
+			json_decref(before);
+			return status;
+		}
+		fflush(stdout);
+		if (status && *err->text)
+			fprintf(stderr, "rehome: %s\n", err->text);
+		*err->text = '\0';
+		changed = saved_wait(c, before);
+	} while (!*sim_job_signal);
+	json_decref(changed);
+	return status;
+}
+
 int sim_run_command(struct sim_command *command, struct sim_error *err)
 {
 	struct series s = { 0 };
@@ -362,6 +401,8 @@ int sim_run_command(struct sim_command *command, struct sim_error *err)
 	if (read_looks(command, &s.options, err) == 0 && read_series(command, &s, err) == 0 &&
 	    read_relay(command, &s, err) == 0) {
 		sim_job_interruptible();
+		if (flag(command, "watch"))
+			return watch(&s, &choice, command, err);
 		status = series_select(&s, &choice, command->rest, command->rest_n, err);
 		if (status == 0)
 			status = run(&s, err);

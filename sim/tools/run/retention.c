@@ -2,13 +2,16 @@
 #include "sim/tools/run/series.h"
 
 #include <dirent.h>
+#include <fcntl.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/host/run_dir.h"
 
-#define FULL_RUNS_MAX  10  /* a series of at most this many runs keeps everything */
-#define BRIEF_RUNS_MAX 250 /* repeats beyond this many runs keep nothing */
+#define FULL_RUNS_MAX	 10	/* a series of at most this many runs keeps what fits */
+#define PASSED_BYTES_MAX 920000 /* and with its folders and partly used blocks, under 1 MB */
+#define BRIEF_RUNS_MAX	 250	/* repeats beyond this many runs keep nothing */
 
 /* What `ladder`, `compare` and a virtual replay read, and the programs' own output. */
 static bool is_brief(const char *name)
@@ -24,9 +27,77 @@ static bool is_brief(const char *name)
 
 enum series_retention series_retention(const struct series *s, size_t number)
 {
-	if (s->full_bundles || (s->rounds && s->items_n * s->rounds <= FULL_RUNS_MAX))
+	if (s->full_bundles)
 		return RETAIN_ALL;
+	if (s->rounds && s->items_n * s->rounds <= FULL_RUNS_MAX)
+		return RETAIN_SMALL;
 	return number <= s->items_n || number <= BRIEF_RUNS_MAX ? RETAIN_BRIEF : RETAIN_NOTHING;
+}
+
+/* The parts that a passed run gives up to fit, in that order. */
+enum part { PART_DATABASE, PART_TRACES, PART_RECORDS, PART_LISTS, PART_KEPT };
+
+static enum part part_of(const char *name)
+{
+	const char *suffix = strrchr(name, '.');
+
+	if (!strcmp(name, "events.txt") || !strncmp(name, "alarms.", strlen("alarms.")))
+		return PART_LISTS;
+	if (!strcmp(name, "cluster.db"))
+		return PART_DATABASE;
+	if (suffix && !strcmp(suffix, ".txt"))
+		return PART_TRACES;
+	return suffix && !strcmp(suffix, ".rec") ? PART_RECORDS : PART_KEPT;
+}
+
+static void note_omission(DIR *dir, const char *file, enum part part)
+{
+	static const char *const names[] = { "the database", "the SDL traces", "the event logs",
+					     "the events and alarms" };
+	const int fd = openat(dirfd(dir), file, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
+
+	if (fd < 0)
+		return;
+	dprintf(fd, "This passed run omits %s; 'rehome run --full-bundles' keeps all files.\n",
+		names[part]);
+	close(fd);
+}
+
+/* Replay tells from a trace's file that its event log should be there. */
+static void empty_trace(DIR *dir, const char *file)
+{
+	const int fd = openat(dirfd(dir), file, O_WRONLY | O_TRUNC | O_CLOEXEC);
+
+	if (fd >= 0)
+		close(fd);
+	note_omission(dir, file, PART_TRACES);
+}
+
+static void shrink(const char *bundle)
+{
+	off_t sizes[PART_KEPT + 1] = { 0 }, total = 0;
+	DIR *dir = opendir(bundle);
+	const struct dirent *e;
+	enum part kept = 0;
+	struct stat st;
+
+	if (!dir)
+		return;
+	while ((e = readdir(dir)))
+		if (fstatat(dirfd(dir), e->d_name, &st, 0) == 0) {
+			sizes[part_of(e->d_name)] += st.st_size;
+			total += st.st_size;
+		}
+	while (kept < PART_KEPT && total > PASSED_BYTES_MAX)
+		total -= sizes[kept++];
+	for (rewinddir(dir); (e = readdir(dir));)
+		if (part_of(e->d_name) == PART_TRACES && kept == PART_RECORDS)
+			empty_trace(dir, e->d_name);
+		else if (part_of(e->d_name) < kept)
+			unlinkat(dirfd(dir), e->d_name, 0);
+	for (enum part i = 0; i < kept; i++)
+		note_omission(dir, "omitted.log", i);
+	closedir(dir);
 }
 
 void series_retain(struct sim_run *run, enum series_retention retention)
@@ -36,6 +107,10 @@ void series_retain(struct sim_run *run, enum series_retention retention)
 
 	if (run->verdict != SIM_PASSED || !*run->bundle || retention == RETAIN_ALL)
 		return;
+	if (retention == RETAIN_SMALL) {
+		shrink(run->bundle);
+		return;
+	}
 	if (retention == RETAIN_NOTHING) {
 		sim_remove_tree(run->bundle);
 		run->bundle[0] = '\0';

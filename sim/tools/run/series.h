@@ -150,7 +150,7 @@ bool series_bundle(const struct series *s, const struct series_item *item, bool 
 
 /* ---- retention.c --------------------------------------------------------------------------- */
 
-enum series_retention { RETAIN_ALL, RETAIN_BRIEF, RETAIN_NOTHING };
+enum series_retention { RETAIN_ALL, RETAIN_SMALL, RETAIN_BRIEF, RETAIN_NOTHING };
 
 /* How much of its bundle the run with that number keeps if it passes. */
 enum series_retention series_retention(const struct series *s, size_t number);
@@ -203,6 +203,20 @@ void parity_run(struct sim_run *run, const char *path, const struct sim_run_opti
 		const char *const bundles[2], enum series_retention retention);
 /* Writes run->repeat. */
 void parity_repeat(struct sim_run *run, struct mutant_set mutants);
+
+/* ---- challenge.c --------------------------------------------------------------------------- */
+
+/* Adds notes to a run that has passed in that much real time. */
+void challenge_run(struct sim_run *run, int64_t took_ns);
+
+/* ---- saved.c ------------------------------------------------------------------------------- */
+
+/* The state of the command's scenarios and of the inputs so far, as a new object. */
+json_t *saved_look(const struct sim_command *c);
+/* Consumes that. Returns a new object whose keys are the files that have changed; none after a signal. */
+json_t *saved_wait(const struct sim_command *c, json_t *before);
+/* Keeps the scenarios that those changes concern. changed may be NULL. */
+void saved_select(struct series *s, const json_t *changed);
 
 /* ---- show.c -------------------------------------------------------------------------------- */
 

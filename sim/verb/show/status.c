@@ -21,13 +21,23 @@
 #include "sim/verb/replication.h"
 #include "sim/verb/show/outside_state.h"
 #include "sim/verb/show/pool_state.h"
+#include "sim/verb/show/review.h"
 #include "sim/verb/show/snapshot.h"
 #include "sim/verb/show/trunk_state.h"
 #include "sim/verb/wan.h"
 
 #define SINCE(at_ns) state_seconds(sim_host_now(s->host) - (at_ns)).text
 
-enum { ARG_JSON, ARG_PROGRAMS, ARG_FILM, ARG_EFFECTS, ARG_DETAILS, ARG_FILTER, ARG_HEIGHT };
+enum {
+	ARG_JSON,
+	ARG_PROGRAMS,
+	ARG_FILM,
+	ARG_EFFECTS,
+	ARG_DETAILS,
+	ARG_FILTER,
+	ARG_HEIGHT,
+	ARG_REVIEW
+};
 
 /* How many rows a table has, and how many of those are ready, in service or registered. */
 struct tally {
@@ -452,6 +462,11 @@ int sim_do_status(struct sim_call *call)
 			return sim_fail(call->err, SIM_USAGE,
 					"status: a filter cannot be combined with --%s",
 					call->verb->args[i].name);
+	if (call->args[ARG_REVIEW])
+		return sim_review(call, call->args[ARG_REVIEW]);
+	if (!call->args[ARG_EFFECTS] && !call->args[ARG_FILM] && !call->args[ARG_PROGRAMS] &&
+	    call->interactive)
+		effects_checked(call->host, NULL, sim_host_now(call->host), false);
 	if (call->args[ARG_EFFECTS]) {
 		show_effects(call);
 		return 0;

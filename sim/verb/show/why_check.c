@@ -6,7 +6,7 @@
 
 #include "common/base/checked.h"
 #include "sim/base/json_text.h"
-#include "sim/verb/expectation.h"
+#include "sim/verb/show/review.h"
 
 #define SECONDS_MAX 1e6
 
@@ -114,6 +114,8 @@ int sim_why_check(struct sim_call *call, const char *text)
 	if (result < 0 || sim_expectation_prepare(&x, o->topology, o->db, call->err) < 0 ||
 	    sim_expectation_look(&x, call->host, 0, call->err) < 0)
 		return -1;
+	if (x.verdict == EXPECTATION_MET)
+		sim_review_check(call->host, &x);
 	write_check(call, &x);
 	return 0;
 }

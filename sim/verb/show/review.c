@@ -1,0 +1,118 @@
+#include "sim/verb/show/review.h"
+
+#include <string.h>
+
+#include "sim/base/json_text.h"
+#include "sim/state/effects.h"
+#include "sim/verb/device_number.h"
+
+void sim_review_command(const struct sim_call *call)
+{
+	const struct sim_host_options *o = sim_host_options(call->host);
+	const struct sim_verb *verb = call->verb;
+	const char *name = verb->subject == SIM_ON_PHONE ? call->subject : NULL;
+	struct sim_error unread;
+
+	if (verb->run == sim_do_why) {
+		if (call->args[sim_verb_option(verb, "check", strlen("check"))])
+			return;
+		name = call->args[0];
+		if (sim_device_resolve(o->topology, o->db, &name, &unread) < 0 ||
+		    !sim_topology_device(o->topology, name))
+			name = NULL;
+	} else if (verb->task != SIM_TASK_INSPECT && strcmp(verb->name, "show") != 0 &&
+		   strcmp(verb->name, "audio") != 0) {
+		return;
+	}
+	effects_checked(call->host, name, sim_host_now(call->host), false);
+}
+
+void sim_review_check(struct sim_host *host, const struct sim_expectation *x)
+{
+	const bool looks_back = x->kind == EXPECT_PRESERVED || x->kind == EXPECT_DROPPED ||
+				x->kind == EXPECT_FAILOVER;
+
+	effects_checked(host, x->subject, looks_back ? 0 : x->began_ns, false);
+	if (*x->other && x->kind != EXPECT_FAILOVER)
+		effects_checked(host, x->other, looks_back ? 0 : x->began_ns, false);
+}
+
+static void print_note(FILE *out, const char *code, const char *message)
+{
+	sim_json_print_line(
+		out, json_pack("{s:s, s:o}", "code", code, "message", sim_json_text(message)));
+}
+
+/* Each event was waiting in the test's queue when the test asked for it. */
+static void print_stale(FILE *out, const struct effects *all, json_t *events, int64_t offset_ns)
+{
+	json_t *event, *printed = json_object();
+	size_t i;
+
+	json_array_foreach(events, i, event)
+	{
+		const char *name = sim_json_string(event, "event");
+		const double received = json_number_value(json_object_get(event, "received"));
+		const double asked = json_number_value(json_object_get(event, "asked"));
+		const char *fault = NULL;
+		char text[EFFECT_TEXT_SIZE];
+
+		if (received >= 0 && received < asked && asked < (double)INT32_MAX)
+			fault = effects_fault_between(all, (int64_t)(received * 1e9) + offset_ns,
+						      (int64_t)(asked * 1e9) + offset_ns);
+		if (!fault || json_object_get(printed, name))
+			continue;
+		json_object_set_new(printed, name, json_true());
+		snprintf(text, sizeof(text),
+			 "the wait for %.100s returned an event from before '%.300s'; discard the "
+			 "unread events before the fault",
+			 name, fault);
+		print_note(out, "repeated-event", text);
+	}
+	json_decref(printed);
+}
+
+static void print_reruns(FILE *out, struct effects *all)
+{
+	json_t *reruns = effects_reruns(all), *rerun;
+	size_t i;
+
+	json_array_foreach(reruns, i, rerun)
+	{
+		json_object_set_new(rerun, "code", json_string("challenge"));
+		sim_json_print_line(out, json_incref(rerun));
+	}
+	json_decref(reruns);
+}
+
+int sim_review(struct sim_call *call, const char *request)
+{
+	const int64_t now_ns = sim_host_now(call->host);
+	json_error_t why;
+	json_t *test = sim_json_parse(request, strlen(request), 0, &why), *events = NULL;
+	int from = 0, alarms = 0, challenge = 0, line;
+	char text[EFFECT_TEXT_SIZE];
+	struct effects *all;
+	double now = -1;
+
+	if (!test || json_unpack_ex(test, &why, JSON_STRICT, "{s?i, s?F, s?o, s?b, s?b}", "from",
+				    &from, "now", &now, "events", &events, "alarms", &alarms,
+				    "challenge", &challenge) < 0) {
+		json_decref(test);
+		return sim_fail(call->err, SIM_USAGE, "status: --review: %s", why.text);
+	}
+	all = effects_of(call->host, false);
+	json_decref(effects_json(all, 0)); /* this finds the calls that have outlasted a fault */
+	effects_applications_checked(all);
+	if (alarms)
+		effects_checked(call->host, "", 0, true);
+	for (size_t i = from > 0 ? (size_t)from : 0; i < effects_count(all); i++)
+		if (effects_unnoticed(all, i, &line, text))
+			print_note(call->out, "unnoticed-fault", text);
+	print_stale(call->out, all, events,
+		    now >= 0 && now < (double)INT32_MAX ? now_ns - (int64_t)(now * 1e9) : 0);
+	if (challenge)
+		print_reruns(call->out, all);
+	json_decref(test);
+	return 0;
+}
