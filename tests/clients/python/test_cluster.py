@@ -169,6 +169,32 @@ def test_unknown_argument(cluster): pass
     assert (folder / "my.db").read_bytes() == original
 
 
+def test_a_challenge_reports_the_faults_that_no_check_needs(pytester):
+    pytester.makepyfile("""
+from rehome._command import attempts
+
+def test_slips(cluster):
+    provider = cluster.connect("ivr", "ivr")
+    line = provider.open_line("6002", wait=False)
+    assert any(line.in_service for _ in attempts(30))
+    cluster.lock_database()
+    provider.wait_for("LineInService", dn="6002")
+    cluster.kill("ccm2")
+    status = cluster.status()
+    assert status.program("ccm2:callmanager").state == "down" and status == dict(status)
+    assert status.device("1001").at[0].node == "ccm1" and status.links[0].from_
+    assert status.trunks == [] and not hasattr(status, "program_list")
+""")
+    result = pytester.runpytest(*PLUGIN, "--rehome-challenge", "--junitxml=junit.xml")
+    result.assert_outcomes(passed=1)
+    result.stdout.fnmatch_lines([
+        "*note: the wait for LineInService returned an event from before 'lock_database'*",
+        "*note: this test also passes without 'lock_database' (fault 1), which took nothing*",
+        "*challenge: depends on 1 of 2 faults"])
+    assert "also passes without" in (pytester.path / "junit.xml").read_text()
+    assert not (pytester.path / "rehome-report").exists()
+
+
 def is_running(pid):
     try:
         return "zombie" not in Path(f"/proc/{pid}/status").read_text()

@@ -7,6 +7,7 @@ import math
 from typing import TYPE_CHECKING, Any, Callable
 
 from ._command import attempts
+from ._test import current
 from .errors import ExpectationFailed, Timeout
 
 if TYPE_CHECKING:
@@ -18,9 +19,8 @@ __tracebackhide__ = True  # for pytest
 def check(cluster: Cluster, subject: str, request: dict[str, Any], seconds: float | None,
           dialed: Callable[[], object] | None = None) -> dict[str, Any]:
     """Returns the last answer. `dialed` is called after the first key press."""
-    state: dict[str, Any] = {
-        **request, "began": 0,
-        "within": min(max(cluster.timeout if seconds is None else seconds, 0), 1e6)}
+    within = current.limit(min(max(cluster.timeout if seconds is None else seconds, 0), 1e6))
+    state: dict[str, Any] = {**request, "began": 0, "within": within}
     for _ in attempts(math.inf):  # the cluster keeps the time
         state = json.loads(cluster.run("why", subject, check=json.dumps(state)))
         if state["verdict"] != "pending":

@@ -11,15 +11,16 @@ from .events import Event
 class Received(NamedTuple):
     event: Event
     inboxes: list[Inbox]
+    time: float
 
     def post(self) -> None:
         for inbox in self.inboxes:
             inbox.queues[type(self.event)][self.event.sequence] = self
 
-    def take(self) -> Event:
+    def take(self) -> Received:
         for inbox in self.inboxes:
             inbox.queues[type(self.event)].pop(self.event.sequence, None)
-        return self.event
+        return self
 
     @property
     def unread(self) -> bool:
@@ -35,7 +36,7 @@ class Inbox:
     def __len__(self) -> int:
         return sum(map(len, self.queues.values()))
 
-    def take(self, pattern: Pattern, after: int = 0) -> Event | None:
+    def take(self, pattern: Pattern, after: int = 0) -> Received | None:
         """Removes the oldest match with a sequence number above `after` from all its inboxes."""
         oldest: dict[int, Received] = {}
         for kind, queue in self.queues.items():

@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import threading
+import time
 from collections import deque
 from dataclasses import dataclass
 from typing import Any, Callable
@@ -12,6 +13,7 @@ from ._channel import Channel, Message
 from ._inbox import Inbox, Received
 from ._schema import EVENTS, Pattern, decode
 from ._source import EventSource
+from ._test import current
 from .call import Call
 from .device import Device, Line
 from .errors import BridgeError, InvalidRequest, LoginError, RequestError, Timeout, Unreachable
@@ -58,7 +60,7 @@ class Session:
         """Returns `convert(response)`, which runs before any later event is handled."""
         if self._read_only:
             raise InvalidRequest(f"{name}: the call belongs to a spawned program")
-        timeout = self.timeout if timeout is None else timeout
+        timeout = current.limit(self.timeout if timeout is None else timeout)
         pending = _Pending(name, convert)
         with self._channel.sending:
             # The id is the line number, which the bridge reports even if it cannot parse the line.
@@ -151,7 +153,8 @@ class Session:
         sources: list[EventSource] = [source for source in (call, line, device) if source]
         for source in sources:
             source._update(event)
-        received = Received(event, [self.inbox, *(source._inbox for source in sources)])
+        received = Received(event, [self.inbox, *(source._inbox for source in sources)],
+                            time.monotonic())
         received.post()
         self.history.append(received)
         if len(self.inbox) > UNREAD_MAX:

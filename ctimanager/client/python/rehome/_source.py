@@ -5,8 +5,9 @@ import math
 import time
 from typing import TYPE_CHECKING, Any, Callable, Iterator, TypeVar, overload
 
-from ._inbox import Inbox
+from ._inbox import Inbox, Received
 from ._schema import Pattern
+from ._test import current
 from .errors import BridgeError, Timeout
 from .events import Event
 
@@ -49,14 +50,17 @@ class EventSource:
         pattern = Pattern(kind, fields)
         if not (issubclass(pattern.kind, self._scope) or issubclass(self._scope, pattern.kind)):
             raise ValueError(f"{self!r} never receives {pattern}; wait for it on the provider")
-        return self._take(pattern, timeout, after.sequence if after else 0)
+        asked = time.monotonic()
+        found = self._take(pattern, timeout, after.sequence if after else 0)
+        current.found(type(found.event).__name__, found.time, asked)
+        return found.event
 
     def events(self) -> Iterator[Event]:
         """Yields the unread and all future events, until the provider is closed."""
         anything = Pattern(Event, {})
         try:
             while True:
-                yield self._take(anything, math.inf, 0)
+                yield self._take(anything, math.inf, 0).event
         except BridgeError:
             if not self._session.closed:
                 raise
@@ -65,7 +69,7 @@ class EventSource:
         """Returns the unread events without waiting, so that `wait_for` sees only newer ones."""
         anything = Pattern(Event, {})
         with self._session.changed:
-            return list(iter(lambda: self._inbox.take(anything), None))
+            return [item.event for item in iter(lambda: self._inbox.take(anything), None)]
 
     def _update(self, event: Event) -> None:
         """Applies one of this object's events to its state."""
@@ -73,12 +77,12 @@ class EventSource:
     def _check(self, expected: object) -> None:
         """Raises an error if further waiting is pointless."""
 
-    def _take(self, pattern: Pattern, timeout: float | None, after: int) -> Event:
+    def _take(self, pattern: Pattern, timeout: float | None, after: int) -> Received:
         return self._wait(lambda: self._inbox.take(pattern, after), pattern, timeout)
 
     def _wait(self, probe: Callable[[], T | None], expected: object, timeout: float | None) -> T:
         session = self._session
-        timeout = session.timeout if timeout is None else timeout
+        timeout = current.limit(session.timeout if timeout is None else timeout)
         deadline = time.monotonic() + timeout
         quiet = False
         with session.changed:

@@ -18,6 +18,7 @@ from ._command import (DEFAULT_TIMEOUT, arguments, attempts, command_line, descr
 from ._relay import open_bridge
 from ._remote import Remote
 from ._source import EventSource
+from ._test import current
 from .conversation import Conversation
 from .device import Line
 from .errors import BridgeError, CommandError, InvalidRequest
@@ -25,6 +26,7 @@ from .gateway import Gateway
 from .phone import Phone
 from .program import Program
 from .provider import Provider, host_list
+from .status import Status
 
 __tracebackhide__ = True  # for pytest
 
@@ -52,6 +54,7 @@ class Cluster:
                  realistic: bool | None = None, copy: bool = False) -> None:
         self.timeout = timeout
         self._earlier_faults = 0
+        current.begin()
         self._applications: dict[EventSource, str] = {}
         self._remote = Remote(variable("REHOME_RELAY"), topology, database=database,
                               speed=None if speed is ANY_SPEED else speed,
@@ -64,7 +67,7 @@ class Cluster:
         self._environment = dict(os.environ)
         up = command_line("up", topology or (None if database else "three-nodes"),
                           database=database, speed=speed, realistic=realistic, foreground=True,
-                          owner=os.getpid(), copy=copy)
+                          owner=os.getpid(), copy=copy, rerun=current.rerun)
         # In its own session it survives a signal to our process group, and can clean up.
         self._process = subprocess.Popen(up, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                                          stderr=subprocess.STDOUT, start_new_session=True)
@@ -98,11 +101,13 @@ class Cluster:
         An application stands for its fault target. `command` may also be a whole command line.
         """
         line = arguments(*shlex.split(command), *map(self._word, words), **options)
-        return self._remote.run(*line) if self._remote else run("--cluster", self.name, *line)
+        output = self._remote.run(*line) if self._remote else run("--cluster", self.name, *line)
+        current.ran(line[0] if line else "")
+        return output
 
-    def status(self) -> dict[str, Any]:
-        """Returns the result of `rehome status --json`."""
-        return dict(json.loads(self.run("status", json=True)))
+    def status(self) -> Status:
+        """Returns the result of `rehome status --json`, which also has typed attributes."""
+        return Status(json.loads(self.run("status", json=True)))
 
     def alarms(self) -> list[dict[str, Any]]:
         """Returns the result of `rehome alarms --json`, without the alarms of earlier tests."""
@@ -161,6 +166,11 @@ class Cluster:
         """Returns a line for each fault so far: "kill ccm1: 8 phones moved to ccm2 in 4 ms"."""
         return [f"{effect['fault']}: {effect['effect']}" for effect in self._effects()["effects"]
                 if effect["index"] >= self._earlier_faults]
+
+    def notes(self) -> list[str]:
+        """Returns signs that the test so far proves less than it seems to, such as a fault that
+        no check has noticed."""
+        return [note["message"] for note in current.review(self, challenge=False)]
 
     def connect(self, user: str, password: str, ctimanagers: str | Sequence[str] | None = None, *,
                 name: str | None = None, **options: str | int | bool) -> Provider:

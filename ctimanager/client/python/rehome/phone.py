@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Literal, get_args
 
 from ._check import check
 from ._schema import check_choice
-from .errors import Timeout
+from .errors import CommandError, Timeout
 
 if TYPE_CHECKING:
     from .cluster import Cluster
@@ -65,11 +65,13 @@ class Phone:
     def wait_for_node(self, node: str, *, timeout: float | None = None) -> None:
         """Waits until the phone is registered with the CallManager on this node, or with an SRST
         router such as "branch:srst"."""
-        status = self._cluster.status()
-        nodes = status["nodes"]
-        routers = [site["router"] for site in status.get("sites", []) if site.get("router")]
-        check_choice("node", node, nodes + routers)
-        self._wait("node", node, timeout)
+        try:
+            self._wait("node", node, timeout)
+        except CommandError:
+            status = self._cluster.status()
+            check_choice("node", node,
+                         status.nodes + [site.router for site in status.sites if site.router])
+            raise
 
     def node(self) -> str | None:
         """Returns the node or router with which the phone is registered."""

@@ -7,6 +7,7 @@ from ._channel import Channel
 from ._command import attempts
 from ._session import Session
 from ._source import EventSource
+from ._test import current
 from .errors import CommandError, Timeout
 
 if TYPE_CHECKING:
@@ -37,7 +38,7 @@ class Program(EventSource):
 
     def wait_for_output(self, text: str, *, timeout: float | None = None) -> None:
         """Waits until the output contains this text."""
-        timeout = self._cluster.timeout if timeout is None else timeout
+        timeout = current.limit(self._cluster.timeout if timeout is None else timeout)
         for _ in attempts(timeout):
             reason = self._cluster._exit_reason(self.name)
             if text in self.output:

@@ -9,11 +9,13 @@ from typing import Any, Callable, Generator, Iterator
 
 import pytest
 
+from ._challenge import Challenge
 from ._schema import check_choice
+from ._test import current
 from .cluster import Cluster
 from .errors import Error
 
-SETTINGS = ("topology", "database", "speed", "timeout", "realistic")
+SETTINGS = ("topology", "database", "speed", "timeout", "realistic", "nowarn")
 OUTPUT_MAX = 10_000
 
 _running: dict[pytest.Item, Cluster] = {}
@@ -25,17 +27,24 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.getgroup("rehome").addoption(
         "--rehome-report", default="rehome-report", metavar="DIR",
         help="directory for the cluster reports of failed tests (default: rehome-report)")
+    parser.getgroup("rehome").addoption(
+        "--rehome-challenge", action="store_true",
+        help="rerun each passing test without each fault, and report the faults that it does not "
+             "depend on")
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line("markers", "rehome(topology, *, database, speed, timeout, realistic): "
-                                       "configure the test's Rehome cluster")
+    config.addinivalue_line("markers", "rehome(topology, *, database, speed, timeout, realistic, "
+                                       "nowarn): configure the test's Rehome cluster")
+    if config.getoption("rehome_challenge", False):
+        config.pluginmanager.register(Challenge(), "rehome-challenge")
 
 
 @pytest.fixture
 def cluster(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iterator[Cluster]:
     """A Rehome cluster for this test alone. Configure it with @pytest.mark.rehome."""
     settings = _settings(request.node)
+    settings.pop("nowarn", None)
     topology = settings.get("topology")
     copy = bool(settings.get("database") or (topology and _is_database(Path(topology))))
     _report_path(request.node).unlink(missing_ok=True)  # of an earlier run
@@ -50,9 +59,11 @@ def cluster(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> 
 def pytest_runtest_makereport(item: pytest.Item,
                               call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
     report = (yield).get_result()
-    started = _running.get(item)
+    started = None if current.rerun else _running.get(item)
     if started is not None and report.when == "call":
         _add_effects(started, report, item)
+        if report.passed and not _settings(item).get("nowarn"):
+            _review(started, report, item)
     if not report.failed or started is None:
         return
     path = _report_path(item)
@@ -76,11 +87,30 @@ def _add_effects(started: Cluster, report: pytest.TestReport, item: pytest.Item)
                 properties.append(("rehome_fault", line))
 
 
+def _review(started: Cluster, report: pytest.TestReport, item: pytest.Item) -> None:
+    challenge = item.config.pluginmanager.get_plugin("rehome-challenge")
+    try:
+        lines = current.review(started, bool(challenge) and not started._remote)
+    except (Error, OSError) as error:  # the cluster is closed, or of an older release
+        lines = [{"message": f"this test cannot be challenged: {error}"}] if challenge else []
+    if challenge and started._remote:
+        lines.append({"message": "a test on a remote cluster cannot be challenged"})
+    if challenge:
+        challenge.plan([line for line in lines if "without" in line], report.duration)
+    for line in lines:
+        if "without" not in line:
+            for properties in (report.user_properties, item.user_properties):
+                properties.append(("rehome_note", line["message"]))
+
+
 def pytest_terminal_summary(terminalreporter: Any) -> None:
-    faults = {report.nodeid: lines for outcome in ("passed", "failed")
+    prefixes = {"rehome_fault": "", "rehome_note": "note: ", "rehome_challenge": "challenge: "}
+    # The report of a teardown that has passed has no outcome, and has all properties.
+    faults = {report.nodeid: lines for outcome in ("passed", "failed", "")
               for report in terminalreporter.stats.get(outcome, ())
-              if (lines := [value for key, value in getattr(report, "user_properties", ())
-                            if key == "rehome_fault"])}
+              if (lines := [prefixes[key] + value
+                            for key, value in getattr(report, "user_properties", ())
+                            if key in prefixes])}
     if faults:
         terminalreporter.section("Rehome faults")
     for test, lines in faults.items():
