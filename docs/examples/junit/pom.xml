@@ -11,6 +11,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <rehome.prefix>/usr</rehome.prefix>
     <junit.version>5.9.2</junit.version>
+    <junit.platform.version>1.9.1</junit.platform.version>
     <surefire.version>2.22.2</surefire.version>
   </properties>
 
@@ -35,6 +36,12 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-engine</artifactId>
       <version>${junit.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <version>${junit.platform.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -78,18 +78,38 @@ def test_the_junit_example_passes_and_reports_a_failure(root, build, tmp_path):
                 System.clearProperty("rehome.cluster");
             }
         }""")
+    (tmp_path / "SlipTest.java").write_text("""package example;
+        class Slip {
+            @org.junit.jupiter.api.extension.RegisterExtension
+            RehomeCluster cluster = new RehomeCluster("--nodes=1");
+            @org.junit.jupiter.api.Test
+            void passes() throws Exception {
+                cluster.run("lock-database");
+                cluster.run("kill", "ccm1:ctimanager");
+                org.junit.jupiter.api.Assertions.assertTrue(
+                        cluster.run("status", "--programs").contains("killed"));
+            }
+        }""")
     jars = [f"junit-platform-{name}" for name in ("commons", "console", "engine", "launcher",
                                                   "reporting")]
     jars += ["junit-jupiter-api", "junit-jupiter-engine", "opentest4j", "apiguardian-api",
              "picocli", "open-test-reporting-events", "open-test-reporting-schema"]
     path = ":".join([".", f"{build}/jtapi.jar", *(f"{JUNIT}/{name}.jar" for name in jars)])
     run("javac", *(f"-J{option}" for option in QUICK_JVM), "-proc:none", "-cp", path, "-d", ".",
-        "BrokenTest.java", *(root / "docs/examples/junit/src").rglob("*.java"), cwd=tmp_path)
+        "BrokenTest.java", "SlipTest.java", *(root / "docs/examples/junit/src").rglob("*.java"),
+        cwd=tmp_path)
     output = run("java", *QUICK_JVM, "-cp", path, "org.junit.platform.console.ConsoleLauncher",
                  "--select-package=example", cwd=tmp_path, status=1)
     assert " 2 tests successful" in output and " 1 tests failed" in output, output
     [report] = (tmp_path / "rehome-report").iterdir()
     assert f"Rehome report: {report}" in output and "ccm9" in report.read_text()
+
+    output = run("java", *QUICK_JVM, "-Drehome.challenge=true", "-cp", path,
+                 "org.junit.platform.console.ConsoleLauncher", "--select-class=example.Slip",
+                 "--include-classname=.*", cwd=tmp_path)
+    assert "note: no checked actor noticed 'kill ccm1:ctimanager'" in output, output
+    assert "note: this test also passes without 'lock_database' (fault 1)" in output, output
+    assert "depends on 1 of 2 faults" in output and " 1 tests successful" in output, output
 
     # Remotely, BrokenTest asks for another topology. Only the JVM's own directory is in PATH.
     name = ("--cluster", f"junit{os.getpid()}")

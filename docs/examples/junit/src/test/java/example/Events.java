@@ -2,6 +2,7 @@ package example;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.telephony.AddressObserver;
@@ -18,13 +19,16 @@ import javax.telephony.events.TermEv;
 public final class Events
         implements ProviderObserver, TerminalObserver, AddressObserver, CallControlCallObserver {
     private final List<Ev> unread = new ArrayList<>();
+    private final List<Long> received = new ArrayList<>();
 
     /** Removes and returns the oldest event of this type, waiting for one if necessary. */
     public synchronized <T extends Ev> T await(Class<T> type) throws InterruptedException {
-        long deadline = System.nanoTime() + RehomeCluster.TIMEOUT.toNanos();
+        long asked = System.nanoTime();
+        long deadline = asked + Review.limit(RehomeCluster.TIMEOUT).toNanos();
         while (System.nanoTime() - deadline < 0) {
             for (int i = 0; i < unread.size(); i++) {
                 if (type.isInstance(unread.get(i))) {
+                    Review.found(type.getSimpleName(), received.remove(i), asked);
                     return type.cast(unread.remove(i));
                 }
             }
@@ -36,6 +40,7 @@ public final class Events
     /** Discards the events so far. */
     public synchronized void clear() {
         unread.clear();
+        received.clear();
     }
 
     @Override
@@ -60,6 +65,7 @@ public final class Events
 
     private synchronized void add(Ev[] events) {
         unread.addAll(Arrays.asList(events));
+        received.addAll(Collections.nCopies(events.length, System.nanoTime()));
         notifyAll();
     }
 }

@@ -48,6 +48,7 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
     private String name;
     private String network;
     private int earlierFaults;
+    private Review review;
 
     /** Takes the arguments of {@code rehome up}, such as "three-nodes", "--speed=2". */
     public RehomeCluster(String... upArguments) {
@@ -84,6 +85,12 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
 
     /** Runs a {@code rehome} command, such as "kill", "ccm1", and returns its output. */
     public String run(String... command) throws IOException, InterruptedException {
+        String output = execute(command);
+        review.ran(command);
+        return output;
+    }
+
+    private String execute(String... command) throws IOException, InterruptedException {
         if (relay != null) {
             return relay.run(command).replaceFirst("\n\\z", "");
         }
@@ -100,7 +107,7 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
     /** Repeats a command, such as "phone", "1001", "show", until its output contains the text. */
     public void awaitOutput(String text, String... command)
             throws IOException, InterruptedException {
-        Instant deadline = Instant.now().plus(TIMEOUT);
+        Instant deadline = Instant.now().plus(Review.limit(TIMEOUT));
         for (String output = run(command); !output.contains(text); output = run(command)) {
             if (Instant.now().isAfter(deadline)) {
                 throw new AssertionError("expected '" + text + "', but the output is: " + output);
@@ -190,13 +197,13 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         private void expect(String kind, Duration within) throws IOException, InterruptedException {
             // Of two members with one name, the later one counts.
             check(caller, state.substring(0, state.lastIndexOf('}')) + ",\"check\":\"" + kind
-                    + "\",\"began\":0,\"within\":" + within.toMillis() / 1000.0 + "}");
+                    + "\",\"began\":0,\"within\":" + Review.limit(within).toMillis() / 1000.0 + "}");
         }
     }
 
     private static String request(String kind, String wanted, String other, Duration within) {
         return "{\"check\":\"" + kind + "\",\"wanted\":" + quote(wanted) + ",\"other\":"
-                + quote(other) + ",\"within\":" + within.toMillis() / 1000.0 + "}";
+                + quote(other) + ",\"within\":" + Review.limit(within).toMillis() / 1000.0 + "}";
     }
 
     private static String quote(String text) {
@@ -204,7 +211,7 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
     }
 
     /** Returns a string member of a flat JSON object, or null. */
-    private static String member(String json, String key) {
+    static String member(String json, String key) {
         Matcher m = Pattern.compile('"' + key + "\":\\s*" + STRING).matcher(json);
         return m.find() ? m.group(1).replace("\\n", "\n").replaceAll("\\\\(.)", "$1") : null;
     }
@@ -228,6 +235,8 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
 
     @Override
     public void beforeEach(ExtensionContext context) throws IOException, NoSuchAlgorithmException {
+        review = new Review(context);
+        Review.CURRENT.set(review);
         relay = RelayConnection.open(true);
         if (relay == null) {
             startCluster();
@@ -276,7 +285,11 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
     private void startCluster() throws IOException {
         // With --owner, the cluster shuts down even if this JVM is killed.
         String pid = new File("/proc/self").getCanonicalFile().getName();
-        supervisor = start(Arrays.asList("up", "--foreground", "--owner", pid), upArguments);
+        List<String> up = new ArrayList<>(Arrays.asList("up", "--foreground", "--owner", pid));
+        if (review.rerun != null) {
+            up.add("--rerun=" + review.rerun);
+        }
+        supervisor = start(up, upArguments);
         StringBuilder output = new StringBuilder();
         try (BufferedReader reader = reader(supervisor)) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
@@ -298,15 +311,36 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         if (supervisor == null && relay == null) {
             return;
         }
+        Review first = review.rerun == null ? review : null;
+        boolean remote = relay != null;
+        String notes = null;
         try {
-            printFaults();
-            if (context.getExecutionException().isPresent()) {
-                report(context, context.getExecutionException().get());
+            if (first != null) {
+                printFaults();
+                if (context.getExecutionException().isPresent()) {
+                    report(context, context.getExecutionException().get());
+                } else {
+                    notes = askForReview();
+                }
             }
         } finally {
             providers.forEach(Provider::shutdown);
             providers.clear();
             release();
+        }
+        if (notes != null) {
+            first.finish(notes, remote);
+        }
+    }
+
+    private String askForReview() throws IOException, InterruptedException {
+        try {
+            return run("status", "--review=" + review.request(earlierFaults, relay != null));
+        } catch (IOException e) {
+            if (relay == null) {
+                throw e;
+            }
+            return ""; // the remote cluster is of an older release
         }
     }
 
