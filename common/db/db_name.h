@@ -21,4 +21,8 @@ int db_find_device(struct db *db, const char *name, struct db_device *dev, struc
 int db_with_released_names(struct db *db, int (*write)(void *arg, struct db_error *err), void *arg,
 			   struct db_error *err);
 
+/* The names of the devices that have this number in any partition. It uses an index. */
+int db_each_device_with(struct db *db, const char *dn, int (*each)(void *arg, const char *name),
+			void *arg, struct db_error *err);
+
 #endif

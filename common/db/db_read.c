@@ -2,6 +2,7 @@
 #include "common/base/discard.h"
 #include "common/base/node_name.h"
 #include "common/db/db_bulk.h"
+#include "common/db/db_name.h"
 #include "common/db/db_private.h"
 
 #include <stdio.h>
@@ -295,6 +296,22 @@ int db_each_number(struct db *db, int (*each)(void *arg, const struct db_number 
 		db_column(stmt, 10, number.device_css, sizeof(number.device_css));
 		read_forwards(stmt, 11, &number.forwards);
 		rc = each(arg, &number);
+		if (rc) {
+			sqlite3_reset(stmt);
+			return rc;
+		}
+	}
+	return rc ? unreadable(db, err) : 0;
+}
+
+int db_each_device_with(struct db *db, const char *dn, int (*each)(void *arg, const char *name),
+			void *arg, struct db_error *err)
+{
+	sqlite3_stmt *stmt = db_bind(db, DB_S_NUMBER_DEVICES, "s", dn);
+	int rc;
+
+	while (db_row(stmt, &rc)) {
+		rc = each(arg, (const char *)sqlite3_column_text(stmt, 0));
 		if (rc) {
 			sqlite3_reset(stmt);
 			return rc;

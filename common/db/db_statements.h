@@ -321,6 +321,11 @@
 					    "n.pkid AND n.tkpatternusage NOT IN (5, 7)"            \
 					    " LEFT JOIN device AS d ON d.pkid = m.fkdevice"        \
 					    " ORDER BY n.dnorpattern, r.name, d.name")             \
+	X(NUMBER_DEVICES,                                                                          \
+	  "SELECT d.name FROM numplan AS n"                                                        \
+	  " JOIN devicenumplanmap AS m ON m.fknumplan = n.pkid"                                    \
+	  " JOIN device AS d ON d.pkid = m.fkdevice"                                               \
+	  " WHERE " DB_IS_NUMBER " AND n.tkpatternusage NOT IN (5, 7) ORDER BY d.name")            \
 	X(PARK_NUMBERS, "SELECT n.dnorpattern, cm.ctiid, r.name FROM numplan AS n"                 \
 			" JOIN callmanager AS cm ON cm.pkid = n.fkcallmanager"                     \
 			" LEFT JOIN routepartition AS r ON r.pkid = n.fkroutepartition"            \

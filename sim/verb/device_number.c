@@ -5,12 +5,12 @@
 
 #include "common/base/e164.h"
 #include "common/db/db.h"
+#include "common/db/db_name.h"
 #include "sim/base/nearest.h"
 #include "sim/topology/trunk_place.h"
 
 struct search {
 	const struct sim_topology *topology;
-	const char *number;
 	bool phones_only;
 	const struct sim_device *found;
 	struct sim_nearest matches;
@@ -24,19 +24,18 @@ static void add_match(struct search *s, const struct sim_device *device)
 	sim_nearest_try(&s->matches, device->name);
 }
 
-static int on_number(void *arg, const struct db_number *number)
+static int on_device(void *arg, const char *name)
 {
 	struct search *s = arg;
 
-	if (e164_same(number->dn, s->number))
-		add_match(s, sim_topology_device(s->topology, number->device));
+	add_match(s, sim_topology_device(s->topology, name));
 	return 0;
 }
 
 static int resolve(const struct sim_topology *t, struct db *db, bool phones_only, const char **name,
 		   struct sim_error *err)
 {
-	struct search s = { .topology = t, .number = *name, .phones_only = phones_only };
+	struct search s = { .topology = t, .phones_only = phones_only };
 	const struct sim_device *named = sim_topology_find_device(t, *name);
 	struct db_error ignored;
 
@@ -46,7 +45,7 @@ static int resolve(const struct sim_topology *t, struct db *db, bool phones_only
 	if (named || isalpha((unsigned char)**name) || **name == '-')
 		return 0;
 	sim_nearest_begin(&s.matches, "");
-	if (!db || db_each_number(db, on_number, &s, &ignored) < 0)
+	if (!db || db_each_device_with(db, *name, on_device, &s, &ignored) < 0)
 		for (size_t i = 0; i < t->devices_n; i++)
 			for (size_t k = 0; k < t->devices[i].lines_n; k++)
 				if (e164_same(t->devices[i].lines[k].dn, *name))
