@@ -5,8 +5,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
+
+#include "sim/base/beside.h"
 
 static _Thread_local const struct sim_gate *current;
+static _Thread_local const char *beside;
 
 const char *sim_gate_folder(char folder[PATH_MAX], const char *file)
 {
@@ -47,10 +51,26 @@ static bool is_inside(char real[PATH_MAX], const char *folder, const char *name)
 	       !strncmp(real, current->folder, strlen(current->folder));
 }
 
+void sim_beside_set(const char *folder)
+{
+	beside = folder;
+}
+
+const char *sim_beside_find(char path[PATH_MAX], const char *folder, const char *name)
+{
+	const bool found = folder && *name != '/' && access(name, F_OK) < 0 &&
+			   snprintf(path, PATH_MAX, "%s%s", folder, name) < PATH_MAX &&
+			   access(path, F_OK) == 0;
+
+	return found ? path : name;
+}
+
 int sim_gate_read(char path[PATH_MAX], const char *name, struct sim_error *err)
 {
+	char found[PATH_MAX];
+
 	if (!current)
-		return join(path, "", name, err);
+		return join(path, "", sim_beside_find(found, beside, name), err);
 	if (is_inside(path, "", name))
 		return 0;
 	for (const char *rest = name; rest && *rest; rest = strchr(rest + 1, '/'))

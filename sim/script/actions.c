@@ -42,7 +42,8 @@ struct actions {
 	struct action *list;
 	uint32_t n, size;
 	struct link *links;
-	uint64_t outage_seq; /* of the last fault that can lose messages */
+	uint64_t outage_seq;	  /* of the last fault that can lose messages */
+	bool faults[FAULT_KINDS]; /* that have been logged */
 };
 
 struct actions *actions_new(void)
@@ -482,6 +483,7 @@ static void on_fault(struct actions *all, const struct sdl_record_entry *e)
 	char *why;
 
 	sim_fault_parse(&f, e->payload, e->payload_len);
+	all->faults[f.kind] = true;
 	if (sim_fault_has(&f, FAULT_STOPS | FAULT_LOSES | FAULT_DIVIDES) &&
 	    sim_fault_def(f.kind)->target != FAULT_ON_DATAGRAMS)
 		all->outage_seq = e->seq;
@@ -493,6 +495,11 @@ static void on_fault(struct actions *all, const struct sdl_record_entry *e)
 		if (number)
 			action_refuse(actions_at(all, number), ACTION_NOT_DONE, why + 2);
 	}
+}
+
+bool actions_has_fault(const struct actions *all, enum sim_fault_kind kind)
+{
+	return all->faults[kind];
 }
 
 uint32_t actions_observe(void *arg, const struct sdl_record_entry *e)

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/shell_text.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
@@ -14,6 +15,7 @@
 #include "sim/base/data.h"
 #include "sim/topology/nearest.h"
 #include "sim/script/fiber.h"
+#include "sim/script/files.h"
 #include "sim/script/loops.h"
 #include "sim/script/matcher.h"
 #include "sim/script/names.h"
@@ -271,6 +273,21 @@ static const char *read_config(lua_State *L, int options)
 	return lua_tostring(L, -1);
 }
 
+static void find_files(lua_State *L, struct sim_app_spec *spec)
+{
+	char folder[PATH_MAX];
+
+	if (spec->key && strchr(spec->key, '/'))
+		spec->key = files_input(engine_of(L), spec->key);
+	if (spec->config && sim_app_config_is_path(spec->config)) {
+		spec->config = files_input(engine_of(L), spec->config);
+	} else if (spec->config && strstr(spec->config, ".wav")) {
+		/* Sounds are relative to the configuration, so it needs a path. */
+		spec->config_text = spec->config;
+		spec->config = lua_pushfstring(L, "%s(config)", files_folder(engine_of(L), folder));
+	}
+}
+
 /* "ccm1:webdialer": of a node that has it activated, or will have. */
 static bool is_service(const struct sim_topology *t, const char *name)
 {
@@ -337,6 +354,7 @@ int engine_new_app(lua_State *L)
 	spec.clock = engine_option_text(L, 3, "clock");
 	spec.site = read_site(L, 3, spec.name);
 	spec.config = read_config(L, 3);
+	find_files(L, &spec);
 	spec.extended = engine_option_flag(L, 3, "extended", false);
 	if (sim_app_spec_check(&spec, &e->err) < 0)
 		engine_raise_error(L, &e->err);
@@ -372,6 +390,30 @@ struct spawning {
 	char line[300]; /* the command, for people */
 };
 
+/* Other words, such as "test", are too likely to name a file by accident. */
+static const char *find_word(lua_State *L, const char *word)
+{
+	return strpbrk(word, "/.") && *word != '-' ? files_input(engine_of(L), word) : word;
+}
+
+/* Pushes the command with the paths of its files, unless the shell may give its words another meaning. */
+static const char *find_words(lua_State *L, const char *command)
+{
+	if (strpbrk(command, "\"'\\;&|<>()`$\n"))
+		return command;
+	lua_pushliteral(L, "");
+	for (const char *p = command; *p; p += strspn(p, " ")) {
+		const char *word = lua_pushlstring(L, p, strcspn(p, " "));
+		const char *path = find_word(L, word);
+
+		p += strlen(word);
+		lua_pushfstring(L, "%s ", strcmp(path, word) ? SHELL_WORD(path) : word);
+		lua_remove(L, -2);
+		lua_concat(L, 2);
+	}
+	return lua_tostring(L, -1);
+}
+
 /* A text goes to a shell, which gives its place to the program if it is only one. */
 static void read_command(lua_State *L, struct spawning *s)
 {
@@ -381,8 +423,8 @@ static void read_command(lua_State *L, struct spawning *s)
 	if (lua_getfield(L, 2, "cmd") == LUA_TSTRING) {
 		s->command[0] = "/bin/sh";
 		s->command[1] = "-c";
-		s->command[2] = lua_tostring(L, -1);
-		snprintf(s->line, sizeof(s->line), "%s", s->command[2]);
+		snprintf(s->line, sizeof(s->line), "%s", lua_tostring(L, -1));
+		s->command[2] = find_words(L, lua_tostring(L, -1));
 		return;
 	}
 	n = lua_istable(L, -1) ? (lua_Integer)lua_rawlen(L, -1) : 0;
@@ -395,7 +437,7 @@ static void read_command(lua_State *L, struct spawning *s)
 		if (lua_rawgeti(L, -1, i + 1) != LUA_TSTRING)
 			engine_raise(L, SIM_USAGE, "spawn: element %d of cmd is a %s, not a string",
 				     (int)i + 1, luaL_typename(L, -1));
-		s->command[i] = lua_tostring(L, -1);
+		s->command[i] = find_word(L, lua_tostring(L, -1));
 		lua_pop(L, 1);
 		if (used < sizeof(s->line))
 			used += (size_t)snprintf(s->line + used, sizeof(s->line) - used, "%s%s",
@@ -474,10 +516,9 @@ int engine_beside(lua_State *L)
 	const char *name = luaL_checkstring(L, 1);
 	char path[PATH_MAX];
 
-	if (!realpath(engine_of(L)->path, path))
+	if (!*files_folder(engine_of(L), path))
 		engine_raise(L, SIM_USAGE, "beside: the scenario is not in a folder");
-	*strrchr(path, '/') = '\0';
-	lua_pushfstring(L, "%s/%s", path, name);
+	lua_pushfstring(L, "%s%s", path, name);
 	return 1;
 }
 

@@ -10,6 +10,7 @@
 #include "common/rtp/tone.h"
 #include "sim/script/warnings/account.h"
 #include "sim/script/fiber.h"
+#include "sim/script/group.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"
 #include "sim/verb/expectation.h"
@@ -211,6 +212,8 @@ static int do_expect_audio(lua_State *L)
 	struct listening *x;
 	struct sim_judged *j;
 
+	if (group_at(L, 1, true))
+		return group_each(L, do_expect_audio);
 	if (!actor || actor->kind != ACTOR_PHONE)
 		engine_raise(L, SIM_USAGE,
 			     "expect_audio: the first argument must be a phone; " USAGE);

@@ -19,6 +19,8 @@
 #include "sim/base/wrap.h"
 #include "sim/script/warnings/account.h"
 #include "sim/script/fiber.h"
+#include "sim/script/files.h"
+#include "sim/script/group.h"
 #include "sim/script/loops.h"
 #include "sim/script/names.h"
 #include "sim/script/option.h"
@@ -227,6 +229,10 @@ static void perform(lua_State *L, const struct actor *a, struct sim_call *call)
 	engine_doing(e, engine_line(L), "running", what);
 	engine_act(e, what, verb->subject == SIM_ON_CLUSTER);
 	account_acted(L, a, call);
+	for (unsigned i = 0; i < sim_verb_args(verb); i++)
+		if (call->args[i] && verb->args[i].type != SIM_ARG_NEW_FILE &&
+		    sim_arg_is_path(&verb->args[i], call->args[i]))
+			call->args[i] = files_input(e, call->args[i]);
 	call->subject = a->name;
 	call->line = engine_line(L);
 	call->action = refusals_track(L, verb, what);
@@ -321,9 +327,9 @@ const char *engine_nearest_command(struct sim_nearest *near, enum sim_subject su
 	size_t n = sim_verbs(&verbs);
 
 	sim_nearest_of(near,
-		       subject == SIM_ON_CLUSTER
-			       ? "app phone gateway outside spawn attach talk why node"
-			       : failover_methods(subject),
+		       subject == SIM_ON_CLUSTER ? "app phone phones gateway outside spawn attach "
+						   "talk why node wait_for_apps"
+						 : failover_methods(subject),
 		       word);
 	for (size_t i = 0; i < n; i++)
 		if (verbs[i].subject == subject && (verbs[i].where & SIM_SCENARIO))
@@ -371,6 +377,9 @@ const char *engine_phone(lua_State *L, const char *name)
 
 static int new_phone(lua_State *L)
 {
+	if (lua_istable(L, 2))
+		engine_blame(L, "phone",
+			     "phone takes one name or number; for a list, use c:phones");
 	engine_push_actor(L, ACTOR_PHONE, engine_phone(L, luaL_checkstring(L, 2)));
 	return 1;
 }
@@ -413,6 +422,8 @@ static int actor_index(lua_State *L)
 		lua_pushcfunction(L, engine_attach);
 	} else if (a->kind == ACTOR_CLUSTER && !strcmp(key, "phone")) {
 		lua_pushcfunction(L, new_phone);
+	} else if (a->kind == ACTOR_CLUSTER && !strcmp(key, "phones")) {
+		lua_pushcfunction(L, group_new);
 	} else if (a->kind == ACTOR_CLUSTER && !strcmp(key, "gateway")) {
 		lua_pushcfunction(L, new_gateway);
 	} else if (a->kind == ACTOR_CLUSTER && !strcmp(key, "outside")) {

@@ -25,6 +25,7 @@
 #include "sim/report/chart.h"
 #include "sim/report/failure.h"
 #include "sim/script/engine.h"
+#include "sim/script/files.h"
 #include "sim/script/stack.h"
 #include "sim/state/film.h"
 
@@ -168,6 +169,21 @@ static void copy_scenario(const struct engine *e)
 		fclose(from);
 	if (to)
 		close_in(e, to);
+}
+
+static void copy_helpers(const struct engine *e)
+{
+	for (const struct helper *h = e->helpers; h; h = h->next) {
+		char path[PATH_MAX];
+		char *name = path + strlen(e->run->bundle) + 1;
+
+		snprintf(path, sizeof(path), "%s/" HELPERS_FOLDER "/%s", e->run->bundle, h->name);
+		for (char *slash = name; (slash = strchr(slash, '/')); *slash++ = '/') {
+			*slash = '\0';
+			mkdir(path, 0777);
+		}
+		write_text(e, name, h->text);
+	}
 }
 
 static void write_events(const struct engine *e)
@@ -515,6 +531,7 @@ void bundle_begin(struct engine *e)
 		return;
 	}
 	copy_scenario(e);
+	copy_helpers(e);
 	write_text(e, "topology.lua", e->topology->source ? e->topology->source : "");
 	sim_place_commit(commit, sizeof(commit));
 	run->verdict = SIM_UNKNOWN;
@@ -594,6 +611,7 @@ void bundle_write(struct engine *e)
 		unwritten(e, "", err.text);
 	if (sim_cdr_save(e->host, e->run->bundle, &err) < 0)
 		unwritten(e, "", err.text);
+	copy_helpers(e);
 	write_events(e);
 	copy_database(e);
 	for (size_t i = 0; i < e->host->logs_n; i++)

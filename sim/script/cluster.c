@@ -7,12 +7,14 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/beside.h"
 #include "sim/base/blank.h"
 #include "sim/base/data.h"
 #include "sim/base/output.h"
 #include "sim/clock/rate.h"
 #include "sim/report/chart.h"
 #include "sim/script/actions.h"
+#include "sim/script/files.h"
 #include "sim/script/live_trace.h"
 #include "sim/script/option.h"
 #include "sim/state/effects.h"
@@ -198,18 +200,27 @@ int engine_new_cluster(lua_State *L)
 {
 	struct engine *e = engine_of(L);
 	const char *name = lua_tostring(L, 1);
+	char folder[PATH_MAX];
+	int result;
 
 	if (!name)
 		engine_raise(
 			L, SIM_USAGE,
 			"cluster: write the name of a topology, its path, or its text: [[ return { "
 			"nodes = ... } ]]");
+	if (!is_topology_text(name) && strpbrk(name, "/."))
+		name = files_input(e, name);
 	if (e->run->options.topology && !sim_is_database(name))
 		name = e->run->options.topology;
 	if (e->topology)
 		engine_raise(L, SIM_USAGE, "a scenario can have only one cluster");
-	if (load_topology(e, name) < 0)
-		engine_blame(L, name, "%.2000s", e->err.text);
+	/* Loading checks the configurations of its applications. */
+	sim_beside_set(files_folder(e, folder));
+	result = load_topology(e, name);
+	sim_beside_set(NULL);
+	if (result < 0)
+		engine_blame(L, lua_tostring(L, 1), "%.2000s", e->err.text);
+	files_of_apps(e);
 	for (size_t i = 0; i < e->topology->apps_n && e->apps_n < ENGINE_APPS_MAX; i++)
 		snprintf(e->apps[e->apps_n++], SIM_NAME_SIZE, "%s", e->topology->apps[i].name);
 	for (size_t i = 0; i < e->topology->apps_n; i++) {

@@ -8,18 +8,26 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/script/files.h"
+
 #define LINES_MAX 40 /* of a statement */
 
 int engine_line(lua_State *L)
 {
+	const struct engine *e = engine_of(L);
+	bool in_helper = false;
 	lua_Debug ar;
 
 	for (int level = 0; lua_getstack(L, level, &ar); level++) {
 		lua_getinfo(L, "Sl", &ar);
-		if (ar.currentline > 0)
+		if (helper_of(e, &ar))
+			in_helper = true;
+		else if (ar.currentline > 0)
 			return ar.currentline;
 	}
-	return engine_of(L)->last_line ? engine_of(L)->last_line : 1;
+	if (in_helper && e->view.line)
+		return e->view.line;
+	return e->last_line ? e->last_line : 1;
 }
 
 /* ---- finding ------------------------------------------------------------------------- */
@@ -30,9 +38,9 @@ struct place {
 	size_t column, width;
 };
 
-static const char *line_at(const struct engine *e, int line)
+static const char *line_at(const char *source, int line)
 {
-	const char *p = e->source;
+	const char *p = source;
 
 	for (int i = 1; p && i < line; i++) {
 		p = strchr(p, '\n');
@@ -83,9 +91,9 @@ static int opened(const char *line, size_t n)
 }
 
 /* In the statement that begins at that line. */
-static bool find_in(const struct engine *e, int line, const char *words, struct place *at)
+static bool find_in(const char *source, int line, const char *words, struct place *at)
 {
-	const char *p = line_at(e, line);
+	const char *p = line_at(source, line);
 	int depth = 0;
 
 	for (int i = 0; p && *p && i < LINES_MAX; i++) {
@@ -116,7 +124,8 @@ static bool find_called(lua_State *L, const char *words, struct place *at)
 
 	for (int level = 0; lua_getstack(L, level, &ar); level++) {
 		lua_getinfo(L, "Sl", &ar);
-		if (ar.currentline > 0 && find_in(e, ar.currentline, words, at))
+		if (ar.currentline > 0 && !helper_of(e, &ar) &&
+		    find_in(e->source, ar.currentline, words, at))
 			return true;
 	}
 	return false;
@@ -131,9 +140,9 @@ int engine_culprit_line(lua_State *L, const char *culprit)
 
 /* ---- showing ------------------------------------------------------------------------- */
 
-static void whole_line(const struct engine *e, int line, struct place *at)
+static void whole_line(const char *source, int line, struct place *at)
 {
-	const char *p = line_at(e, line);
+	const char *p = line_at(source, line);
 	size_t blank = p ? strspn(p, " \t") : 0;
 	size_t n = p ? strcspn(p, "\n") : 0;
 
@@ -162,8 +171,9 @@ __attribute__((noreturn)) static void raise_at(lua_State *L, enum sim_exit statu
 					       const char *culprit, const char *text)
 {
 	struct engine *e = engine_of(L);
-	char shown[1000] = "", ended[400];
-	int line = engine_line(L);
+	char shown[1000] = "", ended[400], inner[LUA_IDSIZE + 20] = "";
+	int line = engine_line(L), helper_line;
+	const struct helper *helper = helper_running(L, &helper_line);
 	struct place at = { 0 };
 
 	/* What nobody waited for any more has not failed. */
@@ -179,16 +189,21 @@ __attribute__((noreturn)) static void raise_at(lua_State *L, enum sim_exit statu
 	}
 	if (status == SIM_USAGE && !e->fatal) {
 		e->certain = find_called(L, culprit, &at);
-		if (!e->certain)
-			whole_line(e, line, &at);
-		show(&at, shown, sizeof(shown));
 		/* In a statement of many lines, the one that it is about. */
 		if (at.line > line && at.line < line + LINES_MAX)
 			line = at.line;
+		if (helper && !e->certain)
+			e->certain = find_in(helper->text, helper_line, culprit, &at);
+		if (!e->certain)
+			whole_line(helper ? helper->text : e->source, helper ? helper_line : line,
+				   &at);
+		show(&at, shown, sizeof(shown));
 	}
+	if (helper)
+		snprintf(inner, sizeof(inner), "in %s:%d: ", helper->name, helper_line);
 	if (!e->fatal)
-		sim_fail(&e->err, status, "%s:%d: %s%s%s%s", e->path, line, fiber_title(e),
-			 e->current ? ": " : "", text, shown);
+		sim_fail(&e->err, status, "%s:%d: %s%s%s%s%s", e->path, line, fiber_title(e),
+			 e->current ? ": " : "", inner, text, shown);
 	e->fatal = true;
 	lua_pushnil(L);
 	lua_error(L);
@@ -241,8 +256,8 @@ void engine_mistake(struct engine *e, int line, const char *culprit, const char 
 	va_start(ap, format);
 	vsnprintf(text, sizeof(text), format, ap);
 	va_end(ap);
-	if (!find_in(e, line, culprit, &at))
-		whole_line(e, line, &at);
+	if (!find_in(e->source, line, culprit, &at))
+		whole_line(e->source, line, &at);
 	show(&at, shown, sizeof(shown));
 	sim_fail(&e->err, SIM_USAGE, "%s:%d: %s%s", e->path, line, text, shown);
 	e->fatal = true;
@@ -270,10 +285,10 @@ static void quoted(const char *text, char *word, size_t size)
 }
 
 /* Where a text stops being Lua: at that of its words up to which it has the same error. */
-static bool find_near(const struct engine *e, int line, const char *error, const char *word,
+static bool find_near(const char *source, int line, const char *error, const char *word,
 		      struct place *at)
 {
-	const char *begin = line_at(e, line);
+	const char *begin = line_at(source, line);
 	size_t n = begin ? strcspn(begin, "\n") : 0, k = strlen(word);
 	lua_State *L = strstr(error, " near '") ? luaL_newstate() : NULL;
 	bool same = false;
@@ -281,7 +296,7 @@ static bool find_near(const struct engine *e, int line, const char *error, const
 	for (const char *p = begin; L && !same && p && (p = find(p, n - (size_t)(p - begin), word));
 	     p += k) {
 		*at = (struct place){ line, begin, (size_t)(p - begin), k };
-		luaL_loadbufferx(L, e->source, (size_t)(p - e->source) + k, "=", "t");
+		luaL_loadbufferx(L, source, (size_t)(p - source) + k, "=", "t");
 		same = lua_isstring(L, -1) && strstr(lua_tostring(L, -1), error);
 		lua_settop(L, 0);
 	}
@@ -305,8 +320,12 @@ static bool is_bare_number(const struct place *at)
 void engine_lua_error(struct engine *e, const char *text, const char *title)
 {
 	enum sim_exit status = is_verdict(e, text) ? SIM_FAILED : SIM_USAGE;
-	size_t n = strlen(e->chunk);
-	char word[SIM_NAME_SIZE], shown[1000] = "";
+	const struct helper *helper = helper_named(e, text);
+	const char *chunk = helper ? helper->name : e->chunk;
+	const char *source = helper ? helper->text : e->source;
+	const char *slash = strrchr(e->path, '/');
+	size_t n = strlen(chunk);
+	char word[SIM_NAME_SIZE], shown[1000] = "", file[700];
 	const char *advice = "";
 	struct place at;
 	int line = 1;
@@ -315,22 +334,29 @@ void engine_lua_error(struct engine *e, const char *text, const char *title)
 		return;
 	e->fatal = true;
 	/* Lua does not say where memory ran out, nor in which file bytecode was found. */
-	if (!strncmp(text, e->chunk, n) && text[n] == ':') {
+	if (!strncmp(text, chunk, n) && text[n] == ':') {
 		line = (int)strtol(text + n + 1, NULL, 10);
 		text += n + 1;
 		text += strspn(text, "0123456789");
 		text += strspn(text, ": ");
 		quoted(text, word, sizeof(word));
-		if (find_near(e, line, text, word, &at))
+		if (find_near(source, line, text, word, &at))
 			advice =
 				is_bare_number(&at) ? "; a numeric argument needs parentheses" : "";
-		else if (!find_in(e, line, word, &at))
-			whole_line(e, line, &at);
+		else if (!find_in(source, line, word, &at))
+			whole_line(source, line, &at);
 		if (status == SIM_USAGE)
 			show(&at, shown, sizeof(shown));
 	}
-	sim_fail(&e->err, status, "%s:%d: %s%s%.2000s%s%s", e->path, line, title,
-		 *title ? ": " : "", text, advice, shown);
+	if (!helper)
+		snprintf(file, sizeof(file), "%s", e->path);
+	else if (status == SIM_FAILED)
+		snprintf(file, sizeof(file), "%s:%d: in %s", e->path, e->asserted_line, chunk);
+	else
+		snprintf(file, sizeof(file), "%.*s%s", slash ? (int)(slash + 1 - e->path) : 0,
+			 e->path, chunk);
+	sim_fail(&e->err, status, "%s:%d: %s%s%.2000s%s%s", file, line, title, *title ? ": " : "",
+		 text, advice, shown);
 }
 
 const char *engine_error_text(const struct engine *e, lua_State *L)

@@ -33,6 +33,8 @@ struct engine_view {
 	unsigned block;	     /* the running expect_refused call; 0 = none */
 	uint64_t loop_steps; /* consecutive steps in an open loop, since loop_ns */
 	int64_t loop_ns;
+	int line;	  /* that has started the fiber, or of the scenario's last return */
+	int64_t group_ns; /* when the running check of a list began (group.h); 0 = there is none */
 };
 
 /* What is known about one line of the scenario. */
@@ -77,12 +79,14 @@ struct engine {
 	char apps[ENGINE_APPS_MAX][SIM_NAME_SIZE]; /* applications so far */
 	size_t apps_n;
 
+	struct helper *helpers;	   /* files.h */
 	struct engine_line *lines; /* see engine_line_at */
 	int lines_n;
 	int cluster_line, strict_line; /* 0 = not called */
 	int last_line;		       /* of the latest action, wait or query */
 	bool may_spawn;		       /* c:spawn appears in the text */
 	bool may_administer;	       /* and c:administer */
+	bool helper_introduces;	       /* a helper has an action that can introduce names */
 	struct engine_name *names;
 	bool names_incomplete; /* too many names, or the database was unreadable */
 	bool action_failed;    /* the verdict is about an earlier action */
@@ -115,6 +119,7 @@ struct engine {
 	bool polled;	    /* in a check: a loop may have run more often than it will */
 	bool certain;	    /* the error is about a word that is written in the statement */
 	char asserted[400]; /* what assert or error said last */
+	int asserted_line;  /* and the line of the scenario that led to it */
 	struct sim_error err;
 	size_t memory;
 	uint64_t allocated; /* bytes in all, whatever was given back */
@@ -138,14 +143,16 @@ __attribute__((noreturn, format(printf, 3, 4))) void engine_blame(lua_State *L, 
 __attribute__((noreturn)) void engine_raise_error(lua_State *L, const struct sim_error *err);
 /* A wait that ended because the run is to end has judged nothing. */
 void engine_interrupted(lua_State *L);
-/* The line of the scenario that is being executed. */
+/* The line of the scenario that is being executed, or that has called the running helper. */
 int engine_line(lua_State *L);
 
 /* The line of the current statement that contains culprit, or 0. */
 int engine_culprit_line(lua_State *L, const char *culprit);
 
-/* source.c: reads e->path and allocates e->lines. Returns a string to free(), or NULL with e->err. */
-char *source_read(struct engine *e, size_t *n);
+/* source.c: reads a scenario or helper. Returns a string to free(), or NULL with *err. */
+char *source_text(const char *path, size_t *n, struct sim_error *err);
+/* A new array with an entry for each line of the text, from 1. */
+struct engine_line *source_lines(const char *text, size_t n, int *lines_n);
 /* Never NULL: lines outside the file share one entry. */
 struct engine_line *engine_line_at(const struct engine *e, int line);
 /* Trims the string at i and turns its no-break spaces into spaces. Returns "" for other types. */
@@ -156,8 +163,8 @@ const char *engine_push_number(lua_State *L, int i);
 /* Like engine_blame, without leaving: it is at that line, and ends the scenario as soon as it is looked at. */
 __attribute__((format(printf, 4, 5))) void
 engine_mistake(struct engine *e, int line, const char *culprit, const char *format, ...);
-/* lexical.c: fills e->lines and e->may_spawn, before the scenario is executed. */
-void lexical_survey(struct engine *e);
+/* lexical.c: fills e->may_spawn and the lines of a helper (NULL: of the scenario) before it runs. */
+void lexical_survey(struct engine *e, const struct helper *helper);
 /* lexical.c: what is written out is checked, wherever it stands. */
 void lexical_check(struct engine *e);
 /* What the error on top of the stack says; only the scenario itself raises one that is no text. */
@@ -188,6 +195,10 @@ engine_miss(lua_State *L, struct sim_judged *j, const struct sim_pace *pace, con
 	    const struct sim_checked *checked, const char *format, ...);
 /* The caller frees the result. */
 char *engine_why(struct engine *e, const struct sim_why_query *question, struct sim_error *err);
+
+struct sim_expectation;
+/* deadline.c: how long the cluster's timers can delay that check, after the faults so far. */
+int64_t deadline_default(const struct engine *e, const struct sim_expectation *x);
 
 /* failover.c: the methods that it adds to actors, separated by spaces. */
 void failover_open(struct engine *e);

@@ -7,6 +7,7 @@
 #include "sim/base/wrap.h"
 #include "sim/script/warnings/account.h"
 #include "sim/script/fiber.h"
+#include "sim/script/group.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"
 #include "sim/script/search.h"
@@ -215,8 +216,9 @@ static struct expectation *begin(lua_State *L, const char *function, const char 
 static int64_t base(const struct engine *e, const struct wanted *w)
 {
 	int64_t now = sim_host_now(e->host);
+	const int64_t from_ns = w->has_after ? w->from_ns : e->view.group_ns;
 
-	return w->has_after ? now - engine_took(e, w->from_ns, now) : now;
+	return w->has_after || from_ns ? now - engine_took(e, from_ns, now) : now;
 }
 
 static void ended(lua_State *L, struct expectation *x)
@@ -270,9 +272,12 @@ static int expected(lua_State *L, int status, lua_KContext ctx)
 static int do_expect(lua_State *L)
 {
 	struct engine *e = engine_of(L);
-	struct expectation *x = begin(L, "expect", "");
+	struct expectation *x;
 	int64_t until;
 
+	if (group_at(L, 1, true))
+		return group_each(L, do_expect);
+	x = begin(L, "expect", "");
 	if (e->mode == ENGINE_CHECK) {
 		engine_push_event(L, SIZE_MAX, 0);
 		return 1;
@@ -309,8 +314,11 @@ static int never_came(lua_State *L, int status, lua_KContext ctx)
 static int do_never(lua_State *L)
 {
 	struct engine *e = engine_of(L);
-	struct expectation *x = begin(L, "never", "never ");
+	struct expectation *x;
 
+	if (group_at(L, 1, true))
+		return group_each(L, do_never);
+	x = begin(L, "never", "never ");
 	if (e->mode == ENGINE_CHECK)
 		return 0;
 	x->search.until_ns = base(e, &x->wanted) + x->wanted.within_ns;
@@ -326,6 +334,15 @@ static int do_seen(lua_State *L)
 	struct wanted w;
 	struct search s;
 
+	if (group_at(L, 1, true)) {
+		lua_Integer sum = 0;
+
+		group_each(L, do_seen);
+		for (lua_Integer k = 1; lua_rawgeti(L, -1, k) != LUA_TNIL; k++, lua_pop(L, 1))
+			sum += lua_tointeger(L, -1);
+		lua_pushinteger(L, sum);
+		return 1;
+	}
 	wanted_read(L, lua_gettop(L), &w);
 	if (e->mode == ENGINE_CHECK) {
 		lua_pushinteger(L, loops_guess(L));

@@ -2,9 +2,11 @@
 #include <lauxlib.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "sim/script/warnings/account.h"
 #include "sim/script/fiber.h"
+#include "sim/script/group.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"
 #include "sim/state/effects.h"
@@ -25,6 +27,9 @@ struct waiting {
 	int64_t looked_ns;
 	bool news;
 	bool timed; /* the scenario has given the deadline */
+	size_t n, at,
+		met; /* subjects: how many, the one in x, and how many before it have passed */
+	char subjects[][SIM_NAME_SIZE];
 };
 
 static const char *const usages[EXPECTED_KINDS] = {
@@ -34,6 +39,7 @@ static const char *const usages[EXPECTED_KINDS] = {
 	"call:expect_preserved(within \"10s\")",
 	"call:expect_dropped(within \"10s\")",
 	"expect_failover(app, \"CTIRP_5000\", \"ccm2\", within \"10s\")",
+	"c:wait_for_apps() or c:wait_for_apps { \"ivr\" }",
 };
 
 __attribute__((noreturn)) static void misuse(lua_State *L, enum sim_expected kind)
@@ -92,6 +98,52 @@ static int finish(lua_State *L, struct waiting *w)
 	return 1;
 }
 
+static void turn_to(struct waiting *w, size_t subject)
+{
+	w->at = subject % w->n;
+	memcpy(w->x.subject, w->subjects[w->at], SIM_NAME_SIZE);
+	if (w->x.kind != EXPECT_FAILOVER)
+		memcpy(w->actors[0].name, w->x.subject, SIM_NAME_SIZE);
+}
+
+/* Names the present subject as the one that the check is about. */
+static void describe(const struct waiting *w, struct sim_judged *j)
+{
+	sim_expectation_print(&w->x, engine_topology(w->e), j->text, sizeof(j->text));
+	if (w->n > 1)
+		snprintf(j->text + strlen(j->text), sizeof(j->text) - strlen(j->text),
+			 " (one of %zu)", w->n);
+	snprintf(j->device, sizeof(j->device), "%s", w->x.kind == EXPECT_READY ? "" : w->x.subject);
+	memcpy(j->actor, w->actors[w->x.kind == EXPECT_FAILOVER].name, SIM_NAME_SIZE);
+	j->deadline_ns = w->x.within_ns;
+}
+
+/* All subjects must pass at the same time, except that a failover passes only once. A look begins with
+ * the subject that failed last, so most looks are at one subject. */
+static int look_at_all(struct waiting *w, struct sim_error *err)
+{
+	struct sim_expectation *x = &w->x;
+	const struct engine *e = w->e;
+
+	if (x->kind != EXPECT_FAILOVER)
+		w->met = 0;
+	for (;; turn_to(w, w->at + 1)) {
+		if (sim_expectation_look(x, e->host, sim_host_slack(e->host, &w->pace), err) < 0)
+			return -1;
+		if (x->verdict == EXPECTATION_TIMEOUT && !w->timed) {
+			const int64_t default_ns = deadline_default(e, x);
+
+			x->within_ns = MAX(x->within_ns, default_ns);
+			if (sim_host_now(e->host) < x->began_ns + x->within_ns) {
+				x->verdict = EXPECTATION_PENDING;
+				x->next_ns = sim_host_now(e->host) + PAUSE_NS;
+			}
+		}
+		if (x->verdict != EXPECTATION_MET || ++w->met == w->n)
+			return 0;
+	}
+}
+
 static void account(lua_State *L, const struct waiting *w)
 {
 	const struct sim_expectation *x = &w->x;
@@ -100,7 +152,7 @@ static void account(lua_State *L, const struct waiting *w)
 
 	if (x->kind != EXPECT_PRESERVED)
 		account_late(L, w->looked_ns - PAUSE_NS - x->began_ns - x->within_ns, &w->pace);
-	if (x->kind == EXPECT_STATE && !strcmp(x->wanted, "IDLE"))
+	if (x->kind == EXPECT_STATE && !strcmp(x->wanted, "IDLE") && w->n == 1)
 		account_idle(L, x->subject);
 	if (x->kind == EXPECT_NODE || x->kind == EXPECT_FAILOVER) {
 		account_moved(w->e, &w->actors[x->kind == EXPECT_FAILOVER]);
@@ -119,13 +171,14 @@ static int look(lua_State *L, int status, lua_KContext ctx)
 	struct sim_error err = { 0 };
 	struct sim_judged *j = &e->run->judged[w->judged];
 	struct sim_checked checked;
+	char waited[80] = "";
 
 	(void)status;
 	engine_broken(L, e->until);
 	engine_interrupted(L);
 	has_news(w);
 	w->news = false;
-	if (sim_expectation_look(x, e->host, sim_host_slack(e->host, &w->pace), &err) < 0)
+	if (look_at_all(w, &err) < 0)
 		engine_raise_error(L, &err);
 	w->looked_ns = sim_host_now(e->host);
 	if (x->verdict == EXPECTATION_PENDING) {
@@ -136,16 +189,24 @@ static int look(lua_State *L, int status, lua_KContext ctx)
 		return engine_wait_again(L, has_news, w, x->next_ns, look);
 	}
 	snprintf(j->seen, sizeof(j->seen), "%s", x->seen);
+	if (w->n > 1)
+		describe(w, j);
+	j->deadline_ns = x->within_ns;
+	if (x->verdict == EXPECTATION_TIMEOUT && !w->timed && !e->transcript)
+		snprintf(waited, sizeof(waited),
+			 "\nthe default deadline was %lld s; within sets another",
+			 (long long)(x->within_ns / 1000000000));
 	if (x->verdict != EXPECTATION_MET)
 		engine_miss(L, j, x->verdict == EXPECTATION_TIMEOUT ? &w->pace : NULL, x->culprit,
 			    sim_expectation_checked(x, &checked) ? &checked : NULL,
-			    "%sexpected that %s, but %s",
+			    "%sexpected that %s, but %s%s",
 			    x->verdict == EXPECTATION_TIMEOUT && x->kind != EXPECT_PRESERVED
 				    ? "timed out: "
 				    : "",
-			    j->text, x->seen);
+			    j->text, x->seen, waited);
 	j->took_ns = engine_took(e, x->began_ns, w->looked_ns);
-	account(L, w);
+	for (size_t i = 0; i < w->n; i++, turn_to(w, w->at + 1))
+		account(L, w);
 	engine_show_judged(e, j);
 	engine_passed(e);
 	return finish(L, w);
@@ -169,13 +230,32 @@ static void read_options(lua_State *L, int first, int last, struct sim_expectati
 		misuse(L, x->kind);
 }
 
-/* The arguments from `options` on are within and clause. */
-static int begin(lua_State *L, const struct sim_expectation *x, int options)
+static void add_subject(lua_State *L, struct waiting *w, int list)
+{
+	struct engine *e = w->e;
+	struct sim_expectation *x = &w->x;
+	struct sim_error err = { 0 };
+
+	if (list) {
+		lua_rawgeti(L, list, (lua_Integer)w->n + 1);
+		read_name(L, lua_gettop(L), x->kind, x->subject);
+		lua_pop(L, 1);
+	}
+	if ((e->mode == ENGINE_RUN || !(e->may_administer || !strcmp(x->subject, SIM_VALUE_ANY) ||
+					!strcmp(x->wanted, SIM_VALUE_ANY))) &&
+	    sim_expectation_prepare(x, engine_topology(e), e->db, &err) < 0)
+		engine_raise_error(L, &err);
+	memcpy(w->subjects[w->n++], x->subject, SIM_NAME_SIZE);
+}
+
+/* Unless list is 0, the subjects are in the list at that index. The arguments from `options` on are
+ * within and clause. */
+static int begin(lua_State *L, const struct sim_expectation *x, int list, int options)
 {
 	struct engine *e = engine_of(L);
 	const int last = lua_gettop(L);
-	struct waiting *w = lua_newuserdatauv(L, sizeof(*w), 0);
-	struct sim_error err = { 0 };
+	const size_t n = list ? lua_rawlen(L, list) : 1;
+	struct waiting *w = lua_newuserdatauv(L, sizeof(*w) + n * SIM_NAME_SIZE, 0);
 	struct sim_judged *j;
 
 	*w = (struct waiting){ .x = *x, .e = e };
@@ -186,22 +266,16 @@ static int begin(lua_State *L, const struct sim_expectation *x, int options)
 	w->timed = w->x.within_ns >= 0;
 	if (!w->timed)
 		w->x.within_ns = engine_topology(e)->realistic ? DEFAULT_REALISTIC_NS : DEFAULT_NS;
-	if ((e->mode == ENGINE_RUN || !(e->may_administer || !strcmp(x->subject, SIM_VALUE_ANY) ||
-					!strcmp(x->wanted, SIM_VALUE_ANY))) &&
-	    sim_expectation_prepare(&w->x, engine_topology(e), e->db, &err) < 0)
-		engine_raise_error(L, &err);
+	while (w->n < n)
+		add_subject(L, w, list);
 	account_called(L, sim_expected_name(x->kind), NULL);
-	sim_expectation_print(&w->x, engine_topology(e), j->text, sizeof(j->text));
-	snprintf(j->device, sizeof(j->device), "%s", w->x.subject);
-	j->deadline_ns = w->x.within_ns;
+	w->actors[0].kind = x->kind == EXPECT_READY ? ACTOR_APP : ACTOR_PHONE;
+	w->actors[1].kind = x->kind == EXPECT_FAILOVER ? ACTOR_APP : ACTOR_PHONE;
+	memcpy(w->actors[1].name, w->x.other, SIM_NAME_SIZE);
+	turn_to(w, 0);
+	describe(w, j);
 	if (e->mode == ENGINE_CHECK)
 		return finish(L, w);
-	w->actors[0].kind = ACTOR_PHONE;
-	w->actors[1].kind = x->kind == EXPECT_FAILOVER ? ACTOR_APP : ACTOR_PHONE;
-	if (x->kind != EXPECT_FAILOVER)
-		memcpy(w->actors[0].name, w->x.subject, SIM_NAME_SIZE);
-	memcpy(w->actors[1].name, w->x.other, SIM_NAME_SIZE);
-	memcpy(j->actor, w->actors[x->kind == EXPECT_FAILOVER].name, SIM_NAME_SIZE);
 	effects_of(e->host, true);
 	engine_doing(e, j->line, x->kind == EXPECT_PRESERVED ? "checking that" : "waiting until",
 		     j->text);
@@ -227,11 +301,15 @@ static int do_with_names(lua_State *L)
 					     L, lua_upvalueindex(1)) };
 	const int first = x.kind == EXPECT_TALK ? 2 : 1;
 
+	if (x.kind != EXPECT_TALK && group_at(L, 1, true)) {
+		read_name(L, 2, x.kind, x.wanted);
+		return begin(L, &x, 1, 3);
+	}
 	need_actor(L, x.kind == EXPECT_TALK ? ACTOR_CLUSTER : ACTOR_PHONE,
 		   sim_expected_name(x.kind));
 	read_name(L, first, x.kind, x.subject);
 	read_name(L, first + 1, x.kind, x.wanted);
-	return begin(L, &x, first + 2);
+	return begin(L, &x, 0, first + 2);
 }
 
 static int do_expect_failover(lua_State *L)
@@ -241,9 +319,36 @@ static int do_expect_failover(lua_State *L)
 	if (!actor_at(L, 1) || actor_at(L, 1)->kind != ACTOR_APP)
 		misuse(L, x.kind);
 	read_name(L, 1, x.kind, x.other);
-	read_name(L, 2, x.kind, x.subject);
 	read_name(L, 3, x.kind, x.wanted);
-	return begin(L, &x, 4);
+	if (group_at(L, 2, false))
+		return begin(L, &x, 2, 4);
+	read_name(L, 2, x.kind, x.subject);
+	return begin(L, &x, 0, 4);
+}
+
+static int do_wait_for_apps(lua_State *L)
+{
+	const struct engine *e = engine_of(L);
+	struct sim_expectation x = { .kind = EXPECT_READY };
+
+	need_actor(L, ACTOR_CLUSTER, "wait_for_apps");
+	if (group_at(L, 2, false))
+		return begin(L, &x, 2, 3);
+	if (name_at(L, 2)) {
+		read_name(L, 2, x.kind, x.subject);
+		return begin(L, &x, 0, 3);
+	}
+	if (!e->apps_n)
+		engine_blame(L, "wait_for_apps",
+			     "wait_for_apps: %s has no applications; start one with c:app",
+			     e->topology->name);
+	lua_newtable(L);
+	lua_insert(L, 2);
+	for (size_t i = 0; i < e->apps_n; i++) {
+		lua_pushstring(L, e->apps[i]);
+		lua_rawseti(L, 2, (lua_Integer)i + 1);
+	}
+	return begin(L, &x, 2, 3);
 }
 
 static int do_fate(lua_State *L)
@@ -258,7 +363,7 @@ static int do_fate(lua_State *L)
 	x.kind = kind;
 	x.began_ns = 0;
 	x.step = 0;
-	return begin(L, &x, 2);
+	return begin(L, &x, 0, 2);
 }
 
 static int do_hangup(lua_State *L)
@@ -274,6 +379,33 @@ static int do_hangup(lua_State *L)
 	return 0;
 }
 
+static int do_question(lua_State *L);
+
+/* The node that all devices in the list share, or all answers of why. */
+static int ask_all(lua_State *L, int list, bool why)
+{
+	lua_settop(L, list);
+	lua_pushstring(L, why ? "why" : "node");
+	lua_pushcclosure(L, do_question, 1);
+	for (lua_Integer k = 1; (size_t)k <= lua_rawlen(L, list); k++) {
+		lua_pushvalue(L, list + 1);
+		if (list > 1)
+			lua_pushvalue(L, 1);
+		lua_rawgeti(L, list, k);
+		lua_call(L, list, 1);
+		if (k > 1 && why) {
+			lua_pushliteral(L, "\n");
+			lua_insert(L, -2);
+			lua_concat(L, 3);
+		} else if (k > 1 && !lua_rawequal(L, -1, -2)) {
+			lua_pushnil(L);
+			return 1;
+		}
+		lua_settop(L, list + 2);
+	}
+	return 1;
+}
+
 /* c:why(name), c:node(device), and the same for a phone or application without an argument. */
 static int do_question(lua_State *L)
 {
@@ -285,8 +417,11 @@ static int do_question(lua_State *L)
 	struct sim_error err = { 0 };
 	struct actor device = { .kind = ACTOR_PHONE };
 	struct sim_why_query question = { name, .wrapped = true, .instant = e->looking };
+	const int list = self && self->kind == ACTOR_CLUSTER ? 2 : 1;
 	uint8_t node;
 
+	if (group_at(L, list, list == 1))
+		return ask_all(L, list, !strcmp(method, "why"));
 	/* Before the run, a name that is taken from an earlier answer is missing. */
 	if (!self || (!name && (e->mode != ENGINE_CHECK || !e->guessed)))
 		engine_blame(L, method, "write c:%s(\"1001\") or phone:%s()", method, method);
@@ -333,7 +468,7 @@ static int do_question(lua_State *L)
 
 const char *failover_methods(enum sim_subject subject)
 {
-	return subject == SIM_ON_CLUSTER ? "talk why node"
+	return subject == SIM_ON_CLUSTER ? "talk why node wait_for_apps"
 	       : subject == SIM_ON_PHONE ? "wait_for_state wait_for_node why node"
 					 : "why";
 }
@@ -357,7 +492,7 @@ void failover_push_method(lua_State *L, const char *key)
 			return;
 		}
 	lua_pushstring(L, key);
-	lua_pushcclosure(L, do_question, 1);
+	lua_pushcclosure(L, strcmp(key, "wait_for_apps") ? do_question : do_wait_for_apps, 1);
 }
 
 static int call_index(lua_State *L)

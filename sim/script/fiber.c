@@ -85,6 +85,7 @@ struct fiber *fiber_new(lua_State *L, int args_n, const char *title)
 	f->parent = e->current;
 	f->view = e->view;
 	f->view.block = 0;
+	f->view.line = engine_line(L);
 	f->args_n = args_n;
 	f->ready = true;
 	snprintf(f->title, sizeof(f->title), "%s", title);

@@ -7,7 +7,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/script/script.h"
+#include "common/base/checked.h"
+#include "sim/base/lua_token.h"
+#include "sim/script/files.h"
 
 struct found {
 	char **paths;
@@ -93,6 +95,49 @@ static void keep_first(struct found *f)
 	free(files);
 }
 
+/* A name is relative to the scenario, which may be in a folder above the helper that uses it. */
+static void mark_required(const struct found *f, size_t user, const char *file, bool *helper)
+{
+	for (size_t i = 0; i < f->n; i++) {
+		const char *path = f->paths[i];
+		const size_t folder = strlen(path) - strlen(file);
+
+		if (i != user && strlen(path) >= strlen(file) && !strcmp(path + folder, file) &&
+		    (!folder || path[folder - 1] == '/') && !strncmp(path, f->paths[user], folder))
+			helper[i] = true;
+	}
+}
+
+static void drop_helpers(struct found *f)
+{
+	bool *helper = checked_calloc(f->n + 1, sizeof(*helper));
+	size_t n = 0, size;
+
+	for (size_t i = 0; i < f->n && f->n > 1; i++) {
+		struct sim_error unread;
+		char *text = source_text(f->paths[i], &size, &unread), file[LUA_IDSIZE];
+		struct sim_lua_token t = sim_lua_token(text && strstr(text, "require") ? text : "");
+
+		for (bool named = false; t.kind != SIM_LUA_END; t = sim_lua_token(t.at + t.n)) {
+			if (named && t.kind == SIM_LUA_STRING && t.n > 2 &&
+			    helper_file(file, t.at + 1, t.n - 2))
+				mark_required(f, i, file, helper);
+			named = sim_lua_token_in(&t, "require") || (named && *t.at == '(');
+		}
+		free(text);
+	}
+	/* If all require each other, running them reports that. */
+	if (memchr(helper, false, f->n)) {
+		for (size_t i = 0; i < f->n; i++)
+			if (helper[i])
+				free(f->paths[i]);
+			else
+				f->paths[n++] = f->paths[i];
+		f->n = n;
+	}
+	free(helper);
+}
+
 static int fail(struct found *f, const char *path, const char *why, struct sim_error *err)
 {
 	while (f->n)
@@ -123,6 +168,7 @@ int sim_scenarios_find(const char *const *paths, size_t paths_n, char ***found, 
 		qsort(f.paths + before, f.n - before, sizeof(*f.paths), by_name);
 	}
 	keep_first(&f);
+	drop_helpers(&f);
 	*found = f.paths;
 	*n = f.n;
 	return 0;

@@ -52,7 +52,12 @@ void lexer_step(struct lexer *l)
 void lexer_begin(struct lexer *l, struct engine *e)
 {
 	l->e = e;
-	l->p = e->source;
+	lexer_open(l, e->source);
+}
+
+void lexer_open(struct lexer *l, const char *text)
+{
+	l->p = text;
 	l->line = 1;
 	for (int i = 0; i < 3; i++)
 		lexer_step(l);

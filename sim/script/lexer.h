@@ -25,6 +25,8 @@ struct lexer {
 
 /* Starts at the beginning of e->source. */
 void lexer_begin(struct lexer *l, struct engine *e);
+/* The same for any text; l->e is not set. */
+void lexer_open(struct lexer *l, const char *text);
 void lexer_step(struct lexer *l);
 /* Is it that name or punctuation character? */
 bool token_is(const struct token *t, const char *what);

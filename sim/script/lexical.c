@@ -11,6 +11,7 @@
 #include "common/msg/messages.h"
 #include "sim/base/blank.h"
 #include "sim/base/clauses.h"
+#include "sim/script/files.h"
 #include "sim/script/lexer.h"
 #include "sim/script/matcher.h"
 #include "sim/script/names.h"
@@ -129,7 +130,8 @@ static void no_verb(struct lexer *l, int subject, const struct token *verb)
 		return;
 	if (subject == SIM_ON_CLUSTER &&
 	    (token_is(verb, "app") || token_is(verb, "phone") || token_is(verb, "spawn") ||
-	     token_is(verb, "attach") || token_is(verb, "outside") || token_is(verb, "gateway")))
+	     token_is(verb, "attach") || token_is(verb, "outside") || token_is(verb, "gateway") ||
+	     token_is(verb, "phones")))
 		return;
 	engine_mistake(l->e, verb->line, verb->text, "there is no command '%s'%s", verb->text,
 		       engine_nearest_command(&near, (enum sim_subject)subject, verb->text));
@@ -289,7 +291,7 @@ static bool is_operator(const struct token *t)
 }
 
 /* The condition after "until" belongs to the loop, and may continue on further lines. */
-static void survey_until(struct lexer ahead)
+static void survey_until(struct lexer ahead, struct engine_line *lines)
 {
 	int brackets = 0;
 
@@ -297,7 +299,7 @@ static void survey_until(struct lexer ahead)
 		struct engine_line *line;
 
 		lexer_step(&ahead);
-		line = engine_line_at(ahead.e, ahead.now.line);
+		line = &lines[ahead.now.line];
 		line->open_loop = line->exit_test = true;
 		brackets += token_is(&ahead.now, "(") + token_is(&ahead.now, "{") -
 			    token_is(&ahead.now, ")") - token_is(&ahead.now, "}");
@@ -306,8 +308,9 @@ static void survey_until(struct lexer ahead)
 		  is_operator(&ahead.next)));
 }
 
-void lexical_survey(struct engine *e)
+void lexical_survey(struct engine *e, const struct helper *helper)
 {
+	struct engine_line *lines = helper ? helper->lines : e->lines;
 	struct lexer *l = calloc(1, sizeof(*l));
 	bool open[BLOCKS_MAX] = { false }; /* by depth: inside an open loop */
 	bool header = false;		   /* between "while" and "do" */
@@ -315,9 +318,9 @@ void lexical_survey(struct engine *e)
 
 	if (!l)
 		abort();
-	for (lexer_begin(l, e); l->now.kind != END; lexer_step(l)) {
+	for (lexer_open(l, helper ? helper->text : e->source); l->now.kind != END; lexer_step(l)) {
 		const struct token *t = &l->now;
-		struct engine_line *line = engine_line_at(e, t->line);
+		struct engine_line *line = &lines[t->line];
 
 		header = header || token_is(t, "while") ||
 			 (token_is(t, "huge") && token_is(&l->next, "do"));
@@ -330,12 +333,16 @@ void lexical_survey(struct engine *e)
 		/* A label can start a loop with goto. */
 		open[depth] = open[depth] || (token_is(t, ":") && token_is(&l->next, ":"));
 		line->open_loop = line->open_loop || header || open[depth];
+		/* A tail call of a helper leaves no line of the scenario on the stack. */
+		if (!helper && token_is(t, "return"))
+			e->view.line = t->line;
 		if (token_is(t, "until"))
-			survey_until(*l);
+			survey_until(*l, lines);
 		if (depth > 0 && (token_is(t, "end") || token_is(t, "until")))
 			depth--;
 		if (token_is(t, ":") && introduces_names(&l->next))
 			line->introductions++;
+		e->helper_introduces |= helper && line->introductions;
 		line->exit_test = line->exit_test || header || token_is(t, "break");
 		e->may_administer = e->may_administer || token_is(t, "administer");
 		e->may_spawn = e->may_spawn || (token_is(t, ":") && (token_is(&l->next, "spawn") ||

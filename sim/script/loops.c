@@ -1,5 +1,7 @@
 #include "sim/script/loops.h"
 
+#include "sim/script/files.h"
+
 #define FREE_STEPS	100  /* allowed however long they take */
 #define GUESSES_MAX	1000 /* in the exit test of a loop */
 #define STEPS_MAX	200000
@@ -7,14 +9,20 @@
 #define REAL_MINUTES	10
 #define DEPTH_MAX	50 /* deeper calls count as a recursive loop */
 
+static struct engine_line *line_in(const struct engine *e, const struct helper *helper, int line)
+{
+	return helper && line > 0 && line <= helper->lines_n ? &helper->lines[line]
+							     : engine_line_at(e, helper ? 0 : line);
+}
+
 static bool in_open_loop(lua_State *L)
 {
 	lua_Debug ar;
 
 	for (int level = 0; lua_getstack(L, level, &ar); level++) {
-		lua_getinfo(L, "lt", &ar);
+		lua_getinfo(L, "Slt", &ar);
 		if (ar.istailcall || level > DEPTH_MAX ||
-		    engine_line_at(engine_of(L), ar.currentline)->open_loop)
+		    line_in(engine_of(L), helper_of(engine_of(L), &ar), ar.currentline)->open_loop)
 			return true;
 	}
 	return false;
@@ -68,7 +76,9 @@ void loops_step(lua_State *L)
 lua_Integer loops_guess(lua_State *L)
 {
 	struct engine *e = engine_of(L);
-	struct engine_line *line = engine_line_at(e, engine_line(L));
+	int number;
+	const struct helper *helper = helper_running(L, &number);
+	struct engine_line *line = line_in(e, helper, helper ? number : engine_line(L));
 	uint32_t before = line->queries++;
 
 	e->guessed = e->queried = true;

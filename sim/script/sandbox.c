@@ -5,6 +5,7 @@
  * memory and what C does for them are bounded, and no pcall swallows the end: what one call may do is
  * refused by its size, what many do is charged as if it were instructions. */
 #include "sim/script/warnings/account.h"
+#include "sim/script/files.h"
 #include "sim/script/matcher.h"
 #include "sim/script/sandbox.h"
 
@@ -286,6 +287,7 @@ __attribute__((noreturn)) static void say_error(lua_State *L, int level)
 		lua_pushliteral(L, "error without a message");
 	lua_concat(L, 2);
 	snprintf(e->asserted, sizeof(e->asserted), "%s", lua_tostring(L, -1));
+	e->asserted_line = engine_line(L);
 	/* Whoever catches a table gets it as it is. */
 	if (lua_isstring(L, 1) || lua_isnil(L, 1))
 		lua_replace(L, 1);
@@ -301,11 +303,17 @@ static int safe_error(lua_State *L)
 
 static int safe_assert(lua_State *L)
 {
+	int line;
+	/* The text of a helper is not surveyed, so any 0 may be a count of seen. */
+	const bool zero = lua_type(L, 1) == LUA_TNUMBER && lua_tonumber(L, 1) == 0 &&
+			  helper_running(L, &line);
+
 	luaL_checkany(L, 1);
 	engine_of(L)->run->asserts = true;
 	account_called(L, "assert", NULL);
 	/* A check knows no results. */
-	if ((!account_asserted(L) && lua_toboolean(L, 1)) || engine_of(L)->mode == ENGINE_CHECK)
+	if ((!account_asserted(L) && !zero && lua_toboolean(L, 1)) ||
+	    engine_of(L)->mode == ENGINE_CHECK)
 		return lua_gettop(L);
 	lua_remove(L, 1);
 	if (lua_gettop(L) == 0)
@@ -368,9 +376,9 @@ static void remove_all(lua_State *L, const char *library, const char *const *nam
 
 void sandbox_open(struct engine *e)
 {
-	static const char *const base[] = { "dofile",	"loadfile",	"load",	   "collectgarbage",
-					    "print",	"warn",		"xpcall",  "rawequal",
-					    "_VERSION", "getmetatable", "require", NULL };
+	static const char *const base[] = { "dofile",	"loadfile",	"load",	  "collectgarbage",
+					    "print",	"warn",		"xpcall", "rawequal",
+					    "_VERSION", "getmetatable", NULL };
 	static const char *const text[] = { "dump", NULL };
 	static const char *const maths[] = { "randomseed", NULL };
 	static const char *const threads[] = { "wrap", "close", NULL };

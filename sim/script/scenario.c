@@ -15,6 +15,7 @@
 #include "sim/script/warnings/account.h"
 #include "sim/report/chart.h"
 #include "sim/script/fiber.h"
+#include "sim/script/files.h"
 #include "sim/script/live_trace.h"
 #include "sim/script/loops.h"
 #include "sim/script/names.h"
@@ -28,7 +29,8 @@ static void require_cluster(struct engine *e)
 {
 	if (e->topology || e->run->asserts)
 		return;
-	e->run->is_data = lua_istable(e->L, -1);
+	e->run->is_data = lua_istable(e->L, -1) || lua_isfunction(e->L, -1) ||
+			  (strstr(e->source, "function") && !strstr(e->source, "cluster"));
 	if (e->run->is_data && e->mode == ENGINE_CHECK)
 		return;
 	e->fatal = true;
@@ -40,7 +42,7 @@ static void require_cluster(struct engine *e)
 
 static void end_check(struct engine *e)
 {
-	bool all_names = !(e->may_administer && e->queried);
+	bool all_names = !(e->may_administer && e->queried) && !e->helper_introduces;
 
 	loops_end_check(e);
 	e->run->spawns = e->run->spawns || (!e->complete && e->may_spawn);
@@ -91,11 +93,12 @@ static int execute(struct engine *e)
 	char chunk[60];
 	size_t n;
 	char *code = NULL;
-	char *text = source_read(e, &n);
+	char *text = source_text(e->path, &n, &e->err);
 
 	if (!text)
 		return -1;
 	e->source = text;
+	e->lines = source_lines(text, n, &e->lines_n);
 	if (transcript_is(text)) {
 		code = transcript_scenario(text);
 		n = strlen(code);
@@ -103,6 +106,7 @@ static int execute(struct engine *e)
 	snprintf(chunk, sizeof(chunk), "=%s", e->chunk);
 	e->L = sandbox_state(e);
 	sandbox_open(e);
+	files_open(e);
 	bindings_open(e);
 	expect_open(e);
 	audio_open(e);
@@ -115,7 +119,7 @@ static int execute(struct engine *e)
 	if (code) {
 		transcript_open(e);
 	} else {
-		lexical_survey(e);
+		lexical_survey(e, NULL);
 		account_begin(e);
 	}
 	e->complete = luaL_loadbufferx(e->L, code ? code : text, n, chunk, "t") == LUA_OK &&
@@ -206,6 +210,7 @@ static void engine_end(struct engine *e)
 	free(e->text);
 	free(e->pauses);
 	free(e->lines);
+	files_free(e);
 	names_free(e);
 	actions_destroy(&e->actions);
 	sim_gate_set(e->outer_gate);
@@ -272,6 +277,8 @@ void sim_run_free(struct sim_run *run)
 	if (run->engine)
 		release_engine(run);
 	forget(run);
+	json_decref(run->files);
+	run->files = NULL;
 }
 
 const char *sim_blame_name(enum sim_blame blame)

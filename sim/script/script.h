@@ -15,7 +15,7 @@
 #include "sim/report/report.h"
 
 #define SIM_DOING_SIZE	   200
-#define SIM_NOT_A_SCENARIO "this is a topology or other data file, not a scenario"
+#define SIM_NOT_A_SCENARIO "this is a topology, helper or other data file, not a scenario"
 
 struct engine;
 struct sim_run;
@@ -152,12 +152,12 @@ struct sim_run {
 	char path[512];
 	char title[64]; /* file name without .lua */
 	struct sim_run_options options;
-	bool spawns;	     /* it starts programs of this machine, and is for the real host */
-	bool attaches;	     /* among them is a remote application */
-	bool asserts;	     /* it has verdicts of its own, by assert() or c:rest() */
-	bool is_lesson;	     /* it has called lesson{} or asked a question */
-	bool checks;	     /* it can fail by error() or c:rest(), or is a lesson */
-	bool is_data;	     /* the file only returns a table, so it cannot be run */
+	bool spawns;	/* it starts programs of this machine, and is for the real host */
+	bool attaches;	/* among them is a remote application */
+	bool asserts;	/* it has verdicts of its own, by assert() or c:rest() */
+	bool is_lesson; /* it has called lesson{} or asked a question */
+	bool checks;	/* it can fail by error() or c:rest(), or is a lesson */
+	bool is_data; /* the file only returns a table or defines functions, so it cannot be run */
 	uint64_t loop_steps; /* that the check pass needed; see loops.h */
 	bool virtual_only;   /* the real-time backend skips it */
 	bool seeded;	     /* its seed is its own: it shows what happens by chance */
@@ -185,7 +185,8 @@ struct sim_run {
 		rehearsal_line; /* of the check that failed, in this run and in virtual time */
 	bool rehearsed;		/* real host: all of it has passed in virtual time */
 	char *log;		/* last output and log path of crashed applications; may be NULL */
-	json_t *probe;		/* the findings of probe(); may be NULL */
+	json_t *files; /* its keys are the paths of the helpers and other inputs; may be NULL */
+	json_t *probe; /* the findings of probe(); may be NULL */
 	struct sim_told *said;
 	size_t said_n;
 	struct sim_step *steps; /* that have begun */
@@ -234,8 +235,8 @@ bool sim_run_over(const struct sim_run *run, char *buf, size_t size);
 
 /* By its name; transcripts are for the virtual host. */
 bool sim_scenario_is_transcript(const char *path);
-/* All scenarios in files and folders, each once, those of a folder sorted; the caller frees each
- * and the list. */
+/* All scenarios in files and folders, each once, those of a folder sorted, without files that
+ * another of them requires. The caller frees each and the list. */
 int sim_scenarios_find(const char *const *paths, size_t paths_n, char ***found, size_t *n,
 		       struct sim_error *err);
 

@@ -25,21 +25,21 @@ static size_t unify_line_ends(char *text, size_t n)
 	return to;
 }
 
-char *source_read(struct engine *e, size_t *n)
+char *source_text(const char *path, size_t *n, struct sim_error *err)
 {
 	struct stat st;
 	char *text;
 
-	if (stat(e->path, &st) == 0 && !S_ISREG(st.st_mode) && !S_ISDIR(st.st_mode)) {
-		sim_fail(&e->err, SIM_USAGE,
+	if (stat(path, &st) == 0 && !S_ISREG(st.st_mode) && !S_ISDIR(st.st_mode)) {
+		sim_fail(err, SIM_USAGE,
 			 "%s: a scenario is read more than once, so it cannot come from a pipe or "
 			 "device; save it to a file",
-			 e->path);
+			 path);
 		return NULL;
 	}
-	text = sim_input_file(e->path, SCENARIO_MAX, n);
+	text = sim_input_file(path, SCENARIO_MAX, n);
 	if (!text) {
-		sim_fail(&e->err, SIM_USAGE, "%s: %s", e->path,
+		sim_fail(err, SIM_USAGE, "%s: %s", path,
 			 errno == EFBIG ? "it is larger than 1 MiB" : strerror(errno));
 		return NULL;
 	}
@@ -47,11 +47,15 @@ char *source_read(struct engine *e, size_t *n)
 		*n = unify_line_ends(text, *n);
 		*n = sim_blank_normalize(text, *n, SIM_SYNTAX_LUA);
 	}
-	e->lines_n = 1;
-	for (size_t i = 0; i < *n; i++)
-		e->lines_n += text[i] == '\n';
-	e->lines = checked_calloc((size_t)e->lines_n + 1, sizeof(*e->lines));
 	return text;
+}
+
+struct engine_line *source_lines(const char *text, size_t n, int *lines_n)
+{
+	*lines_n = 1;
+	for (size_t i = 0; i < n; i++)
+		*lines_n += text[i] == '\n';
+	return checked_calloc((size_t)*lines_n + 1, sizeof(struct engine_line));
 }
 
 struct engine_line *engine_line_at(const struct engine *e, int line)

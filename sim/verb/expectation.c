@@ -509,6 +509,42 @@ static int look_failover(struct look *l)
 		   x->wanted);
 }
 
+/* Nothing tells when an application has opened its last device, so the state must last a while. */
+static int look_ready(struct look *l)
+{
+	const char *app = l->x->subject;
+	const struct sim_program *program;
+	const struct effect_service *provider;
+	const char *missing = NULL;
+	char name[SIM_NAME_SIZE + 8];
+
+	sim_app_full_name(app, name, sizeof(name));
+	program = sim_host_program(l->host, name);
+	provider = effects_service(l->effects, NULL, name);
+	if (!program)
+		return sim_fail(l->err, SIM_USAGE, "wait_for_apps: there is no application '%s'",
+				app);
+	STATE_EACH (p, effects_state(l->effects), NULL, ROLE_OBSERVER) {
+		const struct sim_device *d = p->program->is == program && p->phase == PHASE_OUT
+						     ? sim_topology_device(l->topology, p->label)
+						     : NULL;
+
+		missing = d && d->kind != SIM_PHONE ? d->name : missing;
+	}
+	if (program->state != SIM_READY || !provider || !provider->at)
+		missing = "its provider";
+	if (missing) {
+		l->x->step = 0;
+		return say(l, EXPECTATION_PENDING, app, "%s is not in service", missing);
+	}
+	if (!l->x->step)
+		go_to(l, 1);
+	if (!has_lasted(l, ANSWER_NS))
+		return say(l, EXPECTATION_PENDING, app,
+			   "it has not been in service for half a second");
+	return say(l, EXPECTATION_MET, "", "it is in service");
+}
+
 /* Extends the result if the device cannot register with the wanted node. */
 static void say_not_in_group(const struct look *l)
 {
@@ -538,16 +574,16 @@ bool sim_expectation_checked(const struct sim_expectation *x, struct sim_checked
 {
 	*checked = (struct sim_checked){ x->call, x->kind == EXPECT_STATE ? NULL : x->subject,
 					 x->kind == EXPECT_TALK ? x->began_ns : 0 };
-	return x->kind != EXPECT_NODE && x->kind != EXPECT_FAILOVER &&
+	return x->kind != EXPECT_NODE && x->kind != EXPECT_FAILOVER && x->kind != EXPECT_READY &&
 	       (x->kind != EXPECT_TALK || x->step > TALK_DIAL);
 }
 
 int sim_expectation_look(struct sim_expectation *x, struct sim_host *host, int64_t slack_ns,
 			 struct sim_error *err)
 {
-	static int (*const looks[EXPECTED_KINDS])(struct look *) = { look_state, look_node,
-								     look_talk,	 look_fate,
-								     look_fate,	 look_failover };
+	static int (*const looks[EXPECTED_KINDS])(struct look *) = {
+		look_state, look_node, look_talk, look_fate, look_fate, look_failover, look_ready
+	};
 	struct look l = { .x = x, .host = host, .err = err, .hold_ns = HOLD_NS };
 	int result;
 
@@ -558,7 +594,8 @@ int sim_expectation_look(struct sim_expectation *x, struct sim_host *host, int64
 		x->began_ns = x->step_ns = l.now_ns;
 	x->key.verb = NULL;
 	x->next_ns = l.now_ns + POLL_NS;
-	if (x->kind != EXPECT_NODE && x->kind != EXPECT_FAILOVER && !is_simulated(&l, x->subject))
+	if (x->kind != EXPECT_NODE && x->kind != EXPECT_FAILOVER && x->kind != EXPECT_READY &&
+	    !is_simulated(&l, x->subject))
 		return sim_fail(err, SIM_USAGE,
 				"%s: %s is outside the cluster; simulate it with start-outside or "
 				"c:outside",

@@ -18,6 +18,7 @@ enum sim_expected {
 	EXPECT_PRESERVED, /* these two continue an EXPECT_TALK that was met */
 	EXPECT_DROPPED,
 	EXPECT_FAILOVER, /* subject: a device; other: an application; wanted: a node */
+	EXPECT_READY,	 /* subject: an application */
 	EXPECTED_KINDS,
 };
 

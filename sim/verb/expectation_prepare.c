@@ -13,7 +13,8 @@ const char *sim_expected_name(enum sim_expected kind)
 {
 	static const char *const names[EXPECTED_KINDS] = { "wait_for_state", "wait_for_node",
 							   "talk",	     "expect_preserved",
-							   "expect_dropped", "expect_failover" };
+							   "expect_dropped", "expect_failover",
+							   "wait_for_apps" };
 
 	return names[kind];
 }
@@ -88,6 +89,8 @@ int sim_expectation_prepare(struct sim_expectation *x, const struct sim_topology
 	struct sim_nearest near;
 	char copy[SIM_NAME_SIZE];
 
+	if (x->kind == EXPECT_READY)
+		return 0;
 	if ((of_phone ? sim_phone_resolve : sim_device_resolve)(t, db, &name, err) < 0)
 		return -1;
 	d = sim_topology_device(t, name);
@@ -115,6 +118,8 @@ void sim_expectation_print(const struct sim_expectation *x, const struct sim_top
 		snprintf(text, size, "%s is %s", who, x->wanted);
 	else if (x->kind == EXPECT_NODE)
 		snprintf(text, size, "%s is registered with %s", who, x->wanted);
+	else if (x->kind == EXPECT_READY)
+		snprintf(text, size, "application %s is ready", x->subject);
 	else if (x->kind == EXPECT_TALK)
 		snprintf(text, size, "%s talks with %s", who, x->wanted);
 	else if (x->kind == EXPECT_FAILOVER)

@@ -40,7 +40,7 @@ START_TEST(there_is_no_bytecode)
 	scenario_refused("load(\"return 1\")", 1, "no 'load'");
 	scenario_refused("loadfile(\"x\")", 1, "no 'loadfile'");
 	scenario_refused("dofile(\"x\")", 1, "no 'dofile'");
-	scenario_refused("require \"x\"", 1, "no 'require'");
+	scenario_refused("require \"x\"", 1, "require: cannot read");
 	scenario_ends("string.dump(pairs)", SIM_USAGE, 1, "field 'dump'");
 }
 END_TEST

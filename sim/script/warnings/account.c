@@ -8,6 +8,7 @@
 #include "sim/script/warnings/private.h"
 #include "sim/script/actions.h"
 #include "sim/script/fiber.h"
+#include "sim/script/files.h"
 #include "sim/script/matcher.h"
 #include "sim/state/effects.h"
 #include "sim/topology/trunk_place.h"
@@ -81,8 +82,9 @@ struct fact *account_fact(struct account *a, enum fact_kind kind, bool make, con
 static struct site *site_here(lua_State *L, const char *function)
 {
 	const struct account *a = engine_of(L)->account;
+	int line;
 
-	return a ? site_at(a, engine_line(L), function) : NULL;
+	return a && !helper_running(L, &line) ? site_at(a, engine_line(L), function) : NULL;
 }
 
 /* ---- calls of checks ----------------------------------------------------------------- */
@@ -416,8 +418,9 @@ void account_field(lua_State *L, const char *event, const char *field, bool own)
 	struct account *a = engine_of(L)->account;
 	int line = engine_line(L);
 	struct fact *f;
+	int inner;
 
-	if (!a)
+	if (!a || (!own && helper_running(L, &inner)))
 		return;
 	f = own ? account_fact(a, FACT_OWN, true, "%s", field)
 		: account_fact(a, FACT_FIELD, true, "%d %s", line, field);
@@ -526,6 +529,8 @@ struct account_handler *account_handler(lua_State *L, int function, const struct
 			return h;
 	lua_pushvalue(L, function);
 	lua_getinfo(L, ">S", &ar);
+	if (helper_of(engine_of(L), &ar))
+		ar.linedefined = ar.lastlinedefined = 0;
 	h = checked_malloc(sizeof(*h));
 	*h = (struct account_handler){ .next = a->handlers,
 				       .line = line,

@@ -45,7 +45,7 @@ static const struct account_handler *idle_handler(const struct account *a, int l
 	return NULL;
 }
 
-/* Scenarios cannot load files, so several may begin with the same helper functions and use only
+/* Several scenarios may begin with the same helper functions and use only
  * some of them. A helper takes parameters. */
 static bool is_spare_helper(const struct account *a, const struct function *f)
 {
