@@ -21,6 +21,7 @@ static const char *const passing[] = {
 	     "parallel { function() never(g, 'StationCallState', within '2s') end } "
 	     "c:talk(g[1], g[2]) g:wait_for_state 'CONNECTED' g:hangup() "
 	     "g:wait_for_state 'IDLE'",
+	PAIR "g:unplug() advance '1s' assert(not g:node()) g:plug() g:wait_for_node 'ccm1'",
 	HOTLINE "c:wait_for_apps() c:freeze 'ccm1' "
 		"expect_failover(c:app 'hotline', { 'CTIRP_5100', 'CTIP_6101' }, 'ccm2')",
 	WITH("three-nodes",
