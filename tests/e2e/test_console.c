@@ -126,6 +126,31 @@ START_TEST(what_was_done_is_saved_as_a_scenario_that_runs_on_the_virtual_host)
 }
 END_TEST
 
+/* The cluster changes the file that it runs on, where the command would not work again. */
+START_TEST(a_recording_of_a_saved_cluster_gets_the_database_as_it_was)
+{
+	const char *const words[] = { "console", NULL };
+
+	kill(console, SIGTERM);
+	waitpid(console, NULL, 0);
+	ck_assert_int_eq(rehome_run("save lab.db"), 0);
+	ck_assert_int_eq(rehome_run("down"), 0);
+	ck_assert_int_eq(rehome_run("up lab.db --speed 10"), 0);
+	console = http_serve(words, &port);
+	ck_assert_int_eq(sscanf(strchr(rehome_output, '#'), "#%32s", token), 1);
+	follow("event: snapshot\ndata: ");
+	post("/do", token,
+	     "{\"verb\":\"deactivate\",\"args\":{\"node\":\"ccm1\",\"service\":\"callmanager\"}}");
+	do
+		get("/scenario");
+	while (!rehome_said(":wait_for_node(\"ccm2\""));
+	post("/save", token, "{\"name\":\"mine\"}");
+	ck_assert(rehome_wrote("mine.lua", "cluster(\"mine.db\", { speed = 10 })"));
+	ck_assert_msg(rehome_run("run mine.lua --no-report") == 0, "%s", rehome_output);
+	rehome_says("moved to ccm2");
+}
+END_TEST
+
 START_TEST(a_console_for_other_machines_has_no_access_to_files)
 {
 	const char *const words[] = { "console", "--listen", "127.0.0.1", NULL };
@@ -225,6 +250,7 @@ int main(int argc, char **argv)
 		CASE(who_has_not_the_address_changes_nothing),
 		CASE(the_stream_begins_with_all_there_is_and_goes_on_with_what_happens),
 		CASE(what_was_done_is_saved_as_a_scenario_that_runs_on_the_virtual_host),
+		CASE(a_recording_of_a_saved_cluster_gets_the_database_as_it_was),
 		CASE(a_console_for_other_machines_has_no_access_to_files),
 		CASE(a_challenge_is_described_graded_and_recorded),
 		{ "it_ends_with_its_cluster", it_ends_with_its_cluster, set_up, tear_down,

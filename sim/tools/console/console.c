@@ -94,8 +94,10 @@ static void note_snapshot(struct console *c, const char *output, int64_t asked_n
 	if (t)
 		session_topology(c->now.session, name ? name : "",
 				 json_string_value(json_object_get(t, "text")));
-	if (json_is_true(json_object_get(snapshot, "realistic")))
-		session_realistic(c->now.session);
+	session_timing(c->now.session, json_is_true(json_object_get(snapshot, "realistic")),
+		       (int)json_integer_value(json_object_get(snapshot, "speed")));
+	if (!c->remote)
+		session_database(c->now.session, c->now.stage->database, false);
 	report_chart_recover(news_chart(c->now.news), snapshot, asked_ns);
 	json_decref(snapshot);
 }
@@ -269,7 +271,7 @@ static void on_do(void *arg, const struct web_request *request)
 static void on_scenario(void *arg, const struct web_request *request)
 {
 	struct console *c = arg;
-	char *text = session_text(c->now.session);
+	char *text = session_text(c->now.session, c->now.stage->now_ns);
 
 	c->transport->answer(c->arg, request->id, NULL, text);
 	free(text);
@@ -283,15 +285,15 @@ static void on_save(void *arg, const struct web_request *request)
 	struct sim_error err = { 0 };
 	char said[200];
 
-	if (session_save(c->now.session, name ? name : "", c->remote ? NULL : said, sizeof(said),
-			 &err) < 0)
+	if (session_save(c->now.session, c->now.stage->now_ns, name ? name : "",
+			 c->remote ? NULL : said, sizeof(said), &err) < 0)
 		console_refuse(c, request->id, &err);
 	else if (c->remote)
 		console_answer(c, request->id,
-			       json_pack("{s:i, s:o, s:b}", "status", 0, "output",
+			       json_pack("{s:i, s:o, s:b, s:s*}", "status", 0, "output",
 					 json_sprintf("rehome run %s.lua --host=virtual",
 						      SHELL_WORD(name)),
-					 "download", true));
+					 "download", true, "needs", session_needs(c->now.session)));
 	else
 		console_answer(c, request->id,
 			       json_pack("{s:i, s:s}", "status", 0, "output", said));
@@ -347,6 +349,8 @@ static void on_clear(void *arg, const struct web_request *request)
 	struct console *c = arg;
 
 	session_clear(c->now.session);
+	if (!c->remote)
+		session_database(c->now.session, c->now.stage->database, true);
 	tell_session(c, 0);
 	console_answer(c, request->id, json_pack("{s:i}", "status", 0));
 }

@@ -339,7 +339,7 @@ function start() {
 		const answer = await post('save', { name: $('save-name').value });
 		if (answer.download)
 			download('scenario', $('save-name').value + '.lua');
-		$('saved').replaceChildren(...answer.status ? [answer.error] : ['Saved. To run it: ', el('code', {}, answer.output)]);
+		$('saved').replaceChildren(...answer.status ? [answer.error] : [answer.needs ? `Saved. Put ${answer.needs} beside it, and run: ` : 'Saved. To run it: ', el('code', {}, answer.output)]);
 	});
 	$('clear').addEventListener('click', () => post('clear', {}));
 	handleEvents();

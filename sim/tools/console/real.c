@@ -15,6 +15,7 @@
 #include <unistd.h>
 #include <uthash.h>
 
+#include "sdl/database.h"
 #include "sim/verb/control.h"
 #include "sim/host/run_dir.h"
 
@@ -40,7 +41,7 @@ struct asked {
 
 struct real {
 	struct stage stage;
-	char dir[SIM_RUN_DIR_SIZE];
+	char dir[SIM_RUN_DIR_SIZE], database[SIM_RUN_DIR_SIZE + sizeof(SDL_DATABASE_FILE)];
 	int dir_fd; /* held open so that a new cluster of the same name gets another inode */
 	int epoll;
 	struct asked *asked;
@@ -275,6 +276,8 @@ int stage_real(struct stage **stage, const char *cluster, struct news *news, str
 		free(r);
 		return -1;
 	}
+	snprintf(r->database, sizeof(r->database), "%s/" SDL_DATABASE_FILE, r->dir);
+	r->stage.database = r->database;
 	r->epoll = epoll_create1(EPOLL_CLOEXEC);
 	r->dir_fd = open(r->dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	real_read(&r->stage, news);

@@ -1,18 +1,20 @@
 #include "sim/tools/console/session.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <sqlite3.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "common/base/shell_text.h"
+#include "common/db/db_snapshot.h"
 #include "sim/base/nearest.h"
 #include "sim/base/spelling.h"
 #include "sim/base/data.h"
 #include "sim/verb/control.h"
 #include "sim/script/script.h"
+#include "sim/tools/console/check.h"
 
 #define ACTS_MAX  10000
 #define STEP_NS	  100000000 /* times are told in tenths of seconds */
@@ -25,15 +27,17 @@ struct act {
 	bool held; /* time stood still when it began */
 	char *line;
 	size_t deeds;
-	int64_t seen_ns; /* when an alarm told of it */
-	char expect[300];
-	bool moved; /* expect is about a phone, which says more than a link */
+	enum sim_fault_kind kind; /* FAULT_NONE: it is neither a fault nor a repair */
+	bool after_fault;	  /* this or an earlier action can move a phone */
+	struct check check;
 };
 
 struct session {
-	char topology[300];
+	char *topology; /* NULL = not known yet */
 	bool realistic;
+	int speed;
 	char *text;
+	struct db *db;	  /* without a text: the database as it was when the recording began */
 	char *before;	  /* the scenario after which all was done; NULL = none */
 	int64_t after_ns; /* when that was over */
 	struct act *acts;
@@ -52,10 +56,16 @@ struct session *session_new(void)
 	return must(calloc(1, sizeof(struct session)));
 }
 
+static void free_act(struct act *a)
+{
+	free(a->line);
+	check_clear(&a->check);
+}
+
 void session_clear(struct session *s)
 {
 	for (size_t i = 0; i < s->n; i++)
-		free(s->acts[i].line);
+		free_act(&s->acts[i]);
 	free(s->acts);
 	s->acts = NULL;
 	s->n = s->capacity = 0;
@@ -66,6 +76,8 @@ void session_destroy(struct session **session)
 	if (!*session)
 		return;
 	session_clear(*session);
+	db_close(&(*session)->db);
+	free((*session)->topology);
 	free((*session)->text);
 	free((*session)->before);
 	free(*session);
@@ -74,14 +86,27 @@ void session_destroy(struct session **session)
 
 void session_topology(struct session *s, const char *name, const char *text)
 {
-	snprintf(s->topology, sizeof(s->topology), "%s", name);
+	free(s->topology);
+	s->topology = must(strdup(name));
 	free(s->text);
 	s->text = text ? must(strdup(text)) : NULL;
 }
 
-void session_realistic(struct session *s)
+void session_timing(struct session *s, bool realistic, int speed)
 {
-	s->realistic = true;
+	s->realistic = realistic;
+	s->speed = speed;
+}
+
+void session_database(struct session *s, const char *path, bool again)
+{
+	struct db_error e = { 0 };
+
+	if (!path || !s->topology || s->text || (s->db && !again))
+		return;
+	db_close(&s->db);
+	if (db_open_scratch(&s->db, path, &e) < 0 || db_forget_changes(s->db, &e) < 0)
+		db_close(&s->db);
 }
 
 void session_after(struct session *s, const char *path, int64_t now_ns)
@@ -249,6 +274,13 @@ int session_line(const json_t *request, char **line, struct sim_error *err)
 
 size_t session_begin(struct session *s, int64_t now_ns, const char *line, bool held)
 {
+	char command[NAME_SIZE] = "";
+	enum sim_fault_kind kind;
+	bool after_fault;
+
+	sscanf(line, "c:%63[a-z_]", command);
+	kind = sim_fault_of_command(strcmp(command, "at") ? command : "crash_at");
+	after_fault = kind || (s->n && s->acts[s->n - 1].after_fault);
 	if (s->n == ACTS_MAX)
 		return 0;
 	if (s->n == s->capacity) {
@@ -258,6 +290,8 @@ size_t session_begin(struct session *s, int64_t now_ns, const char *line, bool h
 	s->acts[s->n++] = (struct act){ .number = ++s->last_number,
 					.began_ns = now_ns,
 					.held = held,
+					.kind = kind,
+					.after_fault = after_fault,
 					.line = must(strdup(line)) };
 	return s->last_number;
 }
@@ -275,96 +309,30 @@ void session_end(struct session *s, size_t number, int64_t now_ns, size_t deeds,
 	s->acts[i].deeds = deeds;
 	if (done)
 		return;
-	free(s->acts[i].line);
+	free_act(&s->acts[i]);
 	memmove(&s->acts[i], &s->acts[i + 1], (--s->n - i) * sizeof(*s->acts));
 }
 
 void session_forget_alarms(struct session *s)
 {
-	for (size_t i = 0; i < s->n; i++) {
-		*s->acts[i].expect = '\0';
-		s->acts[i].moved = false;
-	}
+	for (size_t i = 0; i < s->n; i++)
+		check_clear(&s->acts[i].check);
 }
 
 void session_cut(struct session *s, size_t deeds)
 {
 	while (s->n && s->acts[s->n - 1].deeds > deeds)
-		free(s->acts[--s->n].line);
-}
-
-/* ---- what was noticed ------------------------------------------------------------------------ */
-
-/* The value of "[name=value]"; "" = it has none, or one that is no plain word. */
-static void field_of(const char *alarm, const char *name, char value[SIM_NAME_SIZE])
-{
-	char key[NAME_SIZE];
-	const char *at;
-	size_t n;
-
-	snprintf(key, sizeof(key), "[%s=", name);
-	at = strstr(alarm, key);
-	value[0] = '\0';
-	if (!at)
-		return;
-	at += strlen(key);
-	n = strcspn(at, "]");
-	for (size_t i = 0; i < n; i++)
-		if (!isalnum((unsigned char)at[i]) && !strchr("-_.", at[i]))
-			return;
-	if (n < SIM_NAME_SIZE)
-		snprintf(value, SIM_NAME_SIZE, "%.*s", (int)n, at);
-}
-
-/* The alarm that tells that it was done; NULL: none does. */
-static const char *alarm_of(const char *line)
-{
-	static const struct {
-		const char *verb, *alarm;
-	} noticed[] = {
-		{ "c:kill(", "SDLLinkOOS" },  { "c:term(", "SDLLinkOOS" },
-		{ "c:cut(", "SDLLinkOOS" },   { "c:freeze(", "SDLLinkOOS" },
-		{ "c:start(", "SDLLinkISV" }, { "c:heal(", "SDLLinkISV" },
-		{ "c:thaw(", "SDLLinkISV" },  { "c:power_off(", "SDLLinkOOS" },
-	};
-
-	for (size_t i = 0; i < sizeof(noticed) / sizeof(noticed[0]); i++)
-		if (!strncmp(line, noticed[i].verb, strlen(noticed[i].verb)))
-			return noticed[i].alarm;
-	return NULL;
+		free_act(&s->acts[--s->n]);
 }
 
 void session_alarm(struct session *s, int64_t now_ns, const char *line, size_t len)
 {
-	char alarm[900], key[NAME_SIZE], node[SIM_NAME_SIZE], peer[SIM_NAME_SIZE],
-		phone[SIM_NAME_SIZE];
 	struct act *act = NULL;
-	const char *name;
 
 	for (size_t i = 0; i < s->n && s->acts[i].began_ns < now_ns; i++)
 		act = &s->acts[i];
-	name = act && !act->moved ? alarm_of(act->line) : NULL;
-	if (!name)
-		return;
-	snprintf(alarm, sizeof(alarm), "%.*s", (int)(len < 899 ? len : 899), line);
-	snprintf(key, sizeof(key), "-%s:", name);
-	field_of(alarm, "NodeID", node);
-	field_of(alarm, "RemoteNodeID", peer);
-	field_of(alarm, "DeviceName", phone);
-	if (strstr(alarm, "Registered:") && !strncmp(phone, "SEP", 3) && *node) {
-		act->seen_ns = now_ns;
-		act->moved = true;
-		snprintf(act->expect, sizeof(act->expect),
-			 "c:phone(\"%.20s\"):wait_for_node(\"%.128s\", within \"%ds\")", phone,
-			 node, 10 + (int)((now_ns - act->began_ns) / 1000000000));
-	}
-	if (*act->expect || !strstr(alarm, key) || !*node || !*peer)
-		return;
-	act->seen_ns = now_ns;
-	snprintf(act->expect, sizeof(act->expect),
-		 "expect(c, \"%s\", { NodeID = \"%.128s\", RemoteNodeID = \"%.10s\" }, within "
-		 "\"%ds\")",
-		 name, node, peer, 10 + (int)((now_ns - act->began_ns) / 1000000000));
+	if (act && act->after_fault)
+		check_alarm(&act->check, act->kind, now_ns - act->began_ns, line, len);
 }
 
 /* ---- all of it --------------------------------------------------------------------------------- */
@@ -384,11 +352,10 @@ char *session_json(const struct session *s)
 	return text;
 }
 
-/* The time between one and the next. */
-static void put_gap(FILE *f, const struct act *a, const struct act *next)
+/* Lets the time pass from `reached_ns` to the next action. */
+static void put_gap(FILE *f, int64_t reached_ns, const struct act *next)
 {
-	bool seen = *a->expect && a->seen_ns > a->ended_ns;
-	int64_t ns = next->began_ns - (seen ? a->seen_ns : a->ended_ns);
+	int64_t ns = next->began_ns - reached_ns;
 
 	if (next->held && ns > 0)
 		fprintf(f, "advance \"%lld.%06lldms\"\n", (long long)(ns / 1000000),
@@ -404,7 +371,7 @@ static int answering(const struct act *last, const struct act *a)
 {
 	const char *key = strstr(a->line, "):answer(");
 
-	return last && key && !a->held && !strncmp(a->line, "c:phone(", 8) && !*last->expect &&
+	return last && key && !a->held && !strncmp(a->line, "c:phone(", 8) && !last->check.line &&
 			       a->began_ns - last->ended_ns >= 2 * STEP_NS
 		       ? (int)(key + 1 - a->line)
 		       : 0;
@@ -424,71 +391,74 @@ static bool is_found(const struct session *s)
 	return same;
 }
 
-static void put_cluster(FILE *f, const struct session *s)
+static void put_cluster(FILE *f, const struct session *s, const char *database)
 {
+	const bool options = s->realistic || s->speed > 1;
+
 	fputs("-- Recorded in the console.\nlocal c = cluster", f);
-	fputc(s->realistic ? '(' : ' ', f);
-	if (is_found(s) || !s->text)
+	fputc(options ? '(' : ' ', f);
+	if (!s->text)
+		put_text(f, database);
+	else if (is_found(s))
 		put_text(f, s->topology);
 	else if (strstr(s->text, "]=]"))
 		put_text(f, s->text);
 	else
 		fprintf(f, "[=[%s]=]", s->text);
-	if (s->realistic)
-		fputs(", { realistic = true })", f);
+	fputs(!options ? "" : s->realistic ? ", { realistic = true" : ", {", f);
+	if (s->speed > 1)
+		fprintf(f, "%s speed = %d", s->realistic ? "," : "", s->speed);
+	fputs(options ? " })" : "", f);
 }
 
-/* What such a line does and another one undoes. */
-static const struct {
-	const char *undoes, *does, *likewise[2];
-} opposites[] = { { "c:start(\"", "c:kill(\"", { "c:term(\"", "c:power_off(\"" } },
-		  { "c:thaw(\"", "c:freeze(\"", { "", "" } },
-		  { "c:relieve(\"", "c:overload(\"", { "", "" } },
-		  { "c:repair_replication(\"", "c:break_replication(\"", { "", "" } },
-		  { "c:plug(\"", "c:unplug(\"", { "", "" } },
-		  { "c:heal(\"", "c:cut(\"", { "", "" } } };
-
-/* The node that a line of that verb is about; NULL: it is of another. */
-static const char *struck(const char *line, const char *verb)
+/* The fault that the action repairs, if that was injected before the recording began. A
+ * configuration change is part of the cluster instead. */
+static enum sim_fault_kind earlier_fault(const struct session *s, const struct act *repair)
 {
-	size_t n = strlen(verb);
+	const char *target = strchr(repair->line, '(');
+	/* The node, site or phone, with the ( and " before it. */
+	const size_t n = target[1] == '"' ? 2 + strcspn(target + 2, ":\"") : 1;
 
-	return n && !strncmp(line, verb, n) ? line + n : NULL;
-}
+	if (!repair->done || sim_fault_def(repair->kind)->role != FAULT_ENDS)
+		return FAULT_NONE;
+	for (const struct act *a = s->acts; a < repair; a++) {
+		const char *at = strchr(a->line, '(');
 
-/* Did one of the first n lines do it to that node? */
-static bool was_done(const struct session *s, size_t n, const char *verb, const char *node)
-{
-	size_t len = strcspn(node, ":\"");
-
-	for (size_t i = 0; i < n; i++) {
-		const char *at = s->acts[i].done ? struck(s->acts[i].line, verb) : NULL;
-
-		if (at && !strncmp(at, node, len) && strchr(":\"", at[len]))
-			return true;
+		if (a->done && sim_fault_def(a->kind)->end == repair->kind &&
+		    !strncmp(at, target, n) && strchr(":\")", at[n]))
+			return FAULT_NONE;
 	}
-	return false;
+	for (enum sim_fault_kind kind = FAULT_NONE; kind < FAULT_KINDS; kind++)
+		if (sim_fault_def(kind)->end == repair->kind &&
+		    !(sim_fault_def(kind)->properties & FAULT_CONFIGURES))
+			return kind;
+	return FAULT_NONE;
 }
 
-/* What was undone and had not been done here was so when it began. */
-static void put_found(FILE *f, const struct session *s)
+/* Writes the check after an action, which the next one followed at `next_ns`. Returns the time that
+ * the recording had reached when the check was met, or -1 if there is none. */
+static int64_t put_check(FILE *f, const struct session *s, const struct act *a, int64_t next_ns)
 {
-	for (size_t i = 0; i < s->n; i++)
-		for (size_t k = 0; k < sizeof(opposites) / sizeof(opposites[0]); k++) {
-			const char *node = struck(s->acts[i].line, opposites[k].undoes);
+	const int64_t seen_ns = a->began_ns + a->check.seen_ns;
+	int64_t ns;
 
-			if (s->acts[i].done && node && !was_done(s, i, opposites[k].does, node) &&
-			    !was_done(s, i, opposites[k].likewise[0], node) &&
-			    !was_done(s, i, opposites[k].likewise[1], node))
-				fprintf(f, "%s%s -- state before recording began\n",
-					opposites[k].does, node);
-		}
+	/* The scenario repairs an earlier fault before it is detected, so there is no alarm. */
+	if (a->check.line && !(a->check.is_alarm && !s->before && earlier_fault(s, a))) {
+		fprintf(f, "%s\n", a->check.line);
+		return seen_ns > a->ended_ns ? seen_ns : a->ended_ns;
+	}
+	if (sim_fault_def(a->kind)->role != FAULT_BEGINS)
+		return -1;
+	ns = check_print_quiet(f, &a->check, next_ns - a->ended_ns);
+	return ns ? a->ended_ns + ns : -1;
 }
 
-char *session_text(const struct session *s)
+static char *scenario_text(const struct session *s, int64_t now_ns, const char *database)
 {
-	const struct act end = { .ended_ns = s->after_ns };
-	const struct act *last = s->before ? &end : NULL;
+	const struct act start = { .ended_ns = s->after_ns }, *end = s->acts + s->n;
+	const struct act *last = s->before ? &start : NULL;
+	int64_t reached_ns = s->after_ns;
+	bool unchecked = false;
 	char *text = NULL;
 	size_t size;
 	FILE *f = must(open_memstream(&text, &size));
@@ -496,47 +466,75 @@ char *session_text(const struct session *s)
 	if (s->before)
 		fprintf(f, "%s\n-- Recorded in the console, after that.", s->before);
 	else
-		put_cluster(f, s);
+		put_cluster(f, s, database);
 	fputs("\n\n", f);
-	if (!s->before)
-		put_found(f, s);
-	for (size_t i = 0; i < s->n; i++) {
-		const struct act *a = &s->acts[i];
-
+	for (const struct act *a = s->acts; a < end && !s->before; a++)
+		if (earlier_fault(s, a))
+			fprintf(f, "c:%s%s -- state before recording began\n",
+				sim_fault_command(earlier_fault(s, a)), strchr(a->line, '('));
+	for (const struct act *a = s->acts; a < end; a++) {
 		if (!a->done)
 			continue;
 		if (last)
-			put_gap(f, last, a);
+			put_gap(f, reached_ns, a);
 		if (answering(last, a))
 			fprintf(f, "%.*s:wait_for_state \"RINGING\"\n", answering(last, a),
 				a->line);
 		last = a;
 		fprintf(f, "%s\n", a->line);
-		if (*a->expect)
-			fprintf(f, "%s\n", a->expect);
+		reached_ns = put_check(f, s, a, a + 1 < end ? a[1].began_ns : now_ns);
+		unchecked = reached_ns < 0 &&
+			    (unchecked || sim_fault_def(a->kind)->role == FAULT_BEGINS);
+		reached_ns = reached_ns < 0 ? a->ended_ns : reached_ns;
 	}
 	if (s->n == ACTS_MAX)
 		fprintf(f, "-- Any actions after the first %d were not recorded.\n", ACTS_MAX);
 	fputs("settle \"30s\"\n", f);
+	if (unchecked)
+		fputs("c:rest() -- clears the faults, and checks that the cluster recovers\n", f);
 	fclose(f);
 	return text;
 }
 
+const char *session_needs(const struct session *s)
+{
+	return s->text || s->before || !s->topology ? NULL : basename(s->topology);
+}
+
+char *session_text(const struct session *s, int64_t now_ns)
+{
+	return scenario_text(s, now_ns, session_needs(s) ? session_needs(s) : "");
+}
+
 /* ---- files --------------------------------------------------------------------------------------- */
 
-static int write_file(const char *path, const char *text, struct sim_error *err)
+static int write_file(const char *path, const void *bytes, size_t n, mode_t mode,
+		      struct sim_error *err)
 {
-	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
 	FILE *f = fd < 0 ? NULL : fdopen(fd, "w");
 
 	if (!f)
 		return sim_fail(err, SIM_USAGE, "%s: %s", path, strerror(errno));
-	fputs(text, f);
+	fwrite(bytes, 1, n, f);
 	if (!(ferror(f) | fclose(f)))
 		return 0;
 	sim_fail(err, SIM_UNKNOWN, "%s: %s", path, strerror(errno));
 	unlink(path);
 	return -1;
+}
+
+/* The cluster may have changed the file that it runs on, so the scenario gets a copy. */
+static int write_database(const struct session *s, const char *path, struct sim_error *err)
+{
+	sqlite3_int64 size = 0;
+	const void *bytes =
+		s->db ? sqlite3_serialize(db_sqlite(s->db), "main", &size, SQLITE_SERIALIZE_NOCOPY)
+		      : NULL;
+
+	if (!bytes)
+		return sim_fail(err, SIM_UNKNOWN, "cannot copy the cluster's database");
+	return write_file(path, bytes, (size_t)size, 0600, err);
 }
 
 /* Scenarios of others may call their cluster something else than c, or end in a return. */
@@ -557,11 +555,11 @@ static int check_file(const char *path, struct sim_error *err)
 			why.text);
 }
 
-int session_save(const struct session *s, const char *name, char *said, size_t size,
+int session_save(const struct session *s, int64_t now_ns, const char *name, char *said, size_t size,
 		 struct sim_error *err)
 {
 	size_t n = strlen(name);
-	char path[NAME_SIZE + 20];
+	char path[NAME_SIZE + 20], database[NAME_SIZE + 20];
 	char *text;
 	int rc;
 
@@ -570,16 +568,18 @@ int session_save(const struct session *s, const char *name, char *said, size_t s
 		return sim_fail(err, SIM_USAGE,
 				"the name must be 1 to 64 letters, digits, '-', '_' or '.', and "
 				"must not start with '-' or '.'");
-	if (!s->text)
+	if (!s->topology)
 		return sim_fail(err, SIM_USAGE,
-				"cannot save a scenario: this cluster was started from a database, "
-				"not a topology");
+				"the console has not read the cluster yet; try again");
 	if (!said)
 		return 0;
-	text = session_text(s);
 	snprintf(path, sizeof(path), "%s.lua", name);
-	rc = write_file(path, text, err);
+	snprintf(database, sizeof(database), "%s.db", name);
+	text = scenario_text(s, now_ns, database);
+	rc = write_file(path, text, strlen(text), 0666, err);
 	free(text);
+	if (rc == 0 && session_needs(s) && (rc = write_database(s, database, err)) < 0)
+		unlink(path);
 	if (rc == 0 && s->before)
 		rc = check_file(path, err);
 	if (rc == 0)

@@ -1,8 +1,8 @@
 /*
  * session.h - what was done in the console, as the scenario that does it again.
  *
- * Each request that has succeeded is a line; between two of them as much time passes as did then. Where a
- * fault was noticed by a node, the scenario expects that, so that it judges something.
+ * Each request that has succeeded is a line, and as much time passes between two lines as did then. A
+ * check follows each fault (check.h). Faults without time between them share the check of the last one.
  */
 #ifndef SIM_CONSOLE_SESSION_H
 #define SIM_CONSOLE_SESSION_H
@@ -18,8 +18,10 @@ void session_destroy(struct session **session);
 
 /* The cluster's topology: its name, and its text (NULL: it runs on a database of its own). */
 void session_topology(struct session *session, const char *name, const char *text);
-/* The cluster runs in realistic mode. */
-void session_realistic(struct session *session);
+void session_timing(struct session *session, bool realistic, int speed);
+/* For a cluster without a text: keeps a copy of its database, which session_save() writes. Only with
+ * `again` does it replace an earlier copy. */
+void session_database(struct session *session, const char *path, bool again);
 
 /* All is done after that scenario, which was over at that time. */
 void session_after(struct session *session, const char *path, int64_t now_ns);
@@ -44,10 +46,12 @@ void session_clear(struct session *session);
 /* All lines so far as JSON: [[ms, line], ...]; the caller's. */
 char *session_json(const struct session *session);
 /* The scenario, allocated. */
-char *session_text(const struct session *session);
-/* Writes NAME.lua into the working directory; a file that is there is left alone. said gets how to run it.
- * If said is NULL, only checks that the scenario can be saved. */
-int session_save(const struct session *session, const char *name, char *said, size_t size,
-		 struct sim_error *err);
+char *session_text(const struct session *session, int64_t now_ns);
+/* The name of the database file that this text needs, or NULL. */
+const char *session_needs(const struct session *session);
+/* Writes NAME.lua into the working directory, and NAME.db if it needs a database. An existing file is
+ * left alone. said gets how to run it. If said is NULL, only checks that the scenario can be saved. */
+int session_save(const struct session *session, int64_t now_ns, const char *name, char *said,
+		 size_t size, struct sim_error *err);
 
 #endif

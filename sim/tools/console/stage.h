@@ -59,6 +59,7 @@ struct stage_ops {
 struct stage {
 	const struct stage_ops *ops;
 	int64_t now_ns;
+	const char *database; /* the file with the configuration, or NULL */
 	/* Virtual time. */
 	bool paused;
 	double speed;

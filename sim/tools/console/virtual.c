@@ -431,6 +431,7 @@ int stage_virtual(struct stage **stage, const char *topology, bool realistic, st
 		return -1;
 	}
 	v->topology->realistic |= realistic;
+	v->stage.database = v->topology->from_database ? v->topology->path : NULL;
 	return begin(v, stage, err);
 }
 
