@@ -198,29 +198,10 @@ static bool matches(const char *patterns, const char *name)
 	return false;
 }
 
-static bool is_received(uint16_t signal)
-{
-	return matcher_receives(0, signal) || matcher_receives(PHONE_SCCP, signal) ||
-	       matcher_receives(PHONE_SIP, signal) || signal == SIG_GatewayCall ||
-	       signal == SIG_GatewayRegistered || signal == SIG_GatewayUnregistered ||
-	       signal == SIG_GatewayAuditReq || signal == SIG_GatewayKeepAliveAck ||
-	       signal == SIG_GatewayDigits;
-}
-
-/* A request, command or timer that passes through a phone or application. */
-static bool is_internal(uint16_t signal)
-{
-	const struct signal_def *def = signal_def(signal);
-
-	return signal != SIG_PhoneTone &&
-	       (def->reach == REACH_CTI_REQ ||
-		matches("Client* Phone* SdlLink* *Timer AppCommand", def->name));
-}
-
 static bool is_selected(const struct reference_table *t, uint16_t signal)
 {
-	return matches(t->arguments, signal_def(signal)->name) && is_received(signal) &&
-	       !is_internal(signal);
+	return matches(t->arguments, signal_def(signal)->name) && matcher_is_received(signal) &&
+	       !matcher_is_internal(signal);
 }
 
 static void begin_event(struct reference_table *t, uint16_t signal, const char *name)
@@ -253,7 +234,7 @@ static void events(struct reference_table *t)
 static void internal(struct reference_table *t)
 {
 	for (uint16_t s = 1; s < (uint16_t)SIGNAL_COUNT; s++) {
-		if (!is_received(s) || !is_internal(s))
+		if (!matcher_is_received(s) || !matcher_is_internal(s))
 			continue;
 		begin_event(t, s, signal_def(s)->name);
 		fputs(" |\n", t->out);

@@ -35,6 +35,10 @@ const char *matcher_nearest_cause(struct sim_nearest *near, int set, const char 
 
 /* Whether some application (protocol 0), or a PHONE_SCCP or PHONE_SIP phone, receives the event. */
 bool matcher_receives(unsigned protocol, uint16_t signal);
+/* Whether any application, phone or gateway receives it. */
+bool matcher_is_received(uint16_t signal);
+/* Whether it is a request, command or timer that passes through a phone or application. */
+bool matcher_is_internal(uint16_t signal);
 /* Whether the field holds the number of a party. */
 bool matcher_is_party(const char *field);
 /* False for a field of the event's message that this event never sets. */

@@ -1,5 +1,6 @@
 #include "sim/script/matcher.h"
 
+#include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -194,6 +195,27 @@ bool matcher_receives(unsigned protocol, uint16_t signal)
 		return protocol == PHONE_SIP;
 	return protocol ? phone_receives(protocol == PHONE_SIP, signal)
 			: application_receives(&(struct actor){ .spawned = true }, signal);
+}
+
+bool matcher_is_received(uint16_t signal)
+{
+	return matcher_receives(0, signal) || matcher_receives(PHONE_SCCP, signal) ||
+	       matcher_receives(PHONE_SIP, signal) || signal == SIG_GatewayCall ||
+	       signal == SIG_GatewayRegistered || signal == SIG_GatewayUnregistered ||
+	       signal == SIG_GatewayAuditReq || signal == SIG_GatewayKeepAliveAck ||
+	       signal == SIG_GatewayDigits;
+}
+
+bool matcher_is_internal(uint16_t signal)
+{
+	static const char *const patterns[] = { "Client*", "Phone*", "SdlLink*", "*Timer",
+						"AppCommand" };
+	const struct signal_def *def = signal_def(signal);
+
+	for (size_t i = 0; i < sizeof(patterns) / sizeof(patterns[0]); i++)
+		if (fnmatch(patterns[i], def->name, 0) == 0)
+			return signal != SIG_PhoneTone;
+	return def->reach == REACH_CTI_REQ;
 }
 
 bool matcher_event_sets(uint16_t signal, const char *field)

@@ -10,6 +10,7 @@
 #include "sim/base/lua_text.h"
 #include "sim/base/output.h"
 #include "sim/verb/command.h"
+#include "sim/script/definitions.h"
 #include "sim/script/script.h"
 
 /* What of the topology it is written with; NULL = there is none. */
@@ -98,15 +99,15 @@ static void write_failover(FILE *f, const struct sim_topology *t, const struct c
 
 static void write_scenario(FILE *f, const struct sim_topology *t, const struct cast *c)
 {
-	sim_lua_print(
-		f,
-		"-- Describe what this scenario tests.\n"
-		"--\n"
-		"-- Run it with `rehome run FILE --narrate`. See scenarios.md and verbs.md in the "
-		"manual.\n\n"
-		"strict() -- a refused action or a warning fails the scenario\n\n"
-		"local c = cluster \"$\"\n",
-		c->topology);
+	sim_lua_print(f,
+		      "-- Describe what this scenario tests.\n"
+		      "--\n"
+		      "-- Run it with `rehome run FILE --challenge`, which also checks that it "
+		      "fails without\n"
+		      "-- each of its faults. See scenarios.md and verbs.md in the manual.\n\n"
+		      "strict() -- a refused action or a warning fails the scenario\n\n"
+		      "local c = cluster \"$\"\n",
+		      c->topology);
 	if (c->controlled)
 		write_application(f, t, c);
 	if (c->called)
@@ -185,6 +186,19 @@ static void write_lesson(FILE *f, const struct sim_topology *t, const char *topo
 		      backup, dn, backup);
 }
 
+/* ---- a topology ---------------------------------------------------------------------- */
+
+static void write_topology(FILE *f, const char *source)
+{
+	const char *table = strstr(source, "\nreturn {");
+	const int n = table ? (int)(table + 1 - source) : 0;
+
+	fprintf(f, "%.*s", n, source);
+	if (!strncmp(source + n, "return {", 8) && !strstr(source, DEFINITIONS_TOPOLOGY))
+		fputs(DEFINITIONS_TOPOLOGY "\n", f);
+	fputs(source + n, f);
+}
+
 /* ---- the command --------------------------------------------------------------------- */
 
 static int make(const char *path, const char *kind, const char *topology, struct sim_error *err)
@@ -217,7 +231,7 @@ static int make(const char *path, const char *kind, const char *topology, struct
 	}
 	find_cast(t, &cast);
 	if (copy)
-		fputs(t->source, out.file);
+		write_topology(out.file, t->source);
 	else if (lesson)
 		write_lesson(out.file, t, topology);
 	else if (!strcmp(kind, "transcript"))
@@ -251,7 +265,9 @@ int sim_new_command(struct sim_command *command, struct sim_error *err)
 	else if (!strcmp(kind, "lesson"))
 		printf("%s: created; take it with: rehome lesson %s\n", path, SHELL_WORD(path));
 	else
-		printf("%s: created; run it with: rehome run %s --host=virtual%s\n", path,
-		       SHELL_WORD(path), transcript ? " --rewrite" : "");
+		printf("%s: created; run it with: rehome run %s %s\n", path, SHELL_WORD(path),
+		       transcript ? "--host=virtual --rewrite" : "--challenge");
+	if (!transcript)
+		definitions_install(path);
 	return 0;
 }
