@@ -249,6 +249,52 @@ START_TEST(a_written_test_survives_a_reload_and_runs_natively)
 }
 END_TEST
 
+START_TEST(the_editor_completes_from_the_definitions)
+{
+#define BEGIN "local c = cluster 'three-nodes'\n"
+	static const char *const rows[][2] = {
+		{ BEGIN "expect_f", "expect_failover" },
+		{ BEGIN "c:fail", "fail_wan" },
+		{ BEGIN "local a, b = c:phone '1001', c:phone '1002'\nb:wait",
+		  "wait_for_node,wait_for_state" },
+		{ BEGIN "c:talk('1001', '1002'):", "expect_dropped,expect_preserved,hangup" },
+		{ BEGIN "local app = c:app('a', { user = 'x', cti", "ctimanagers" },
+		{ BEGIN "c:cut('ccm1', 'ccm2', { one", "one_way" },
+		{ BEGIN "expect(app, \"LineIn", "LineInService" },
+		{ BEGIN "local e = expect(c, 'SDLLinkOOS', { RemoteN", "RemoteNodeID" },
+		{ BEGIN "-- c:fail", "" },
+		{ BEGIN "say 'c:fail", "" },
+		{ "local c = c:phone 'x'\nc:fail", "" },
+		{ "return { nodes = { 'a' }, pho", "phones" },
+		{ "return { phones = { { 'SEP1', cfu", "cfur,cfur_css,cfur_int,cfur_int_css" },
+		{ "return { sites = { b = { pools = { { 'p', ", "connection_monitor,srst" },
+	};
+
+	browser_click("#mode-write");
+	says(RESULT, "Passed");
+	browser_ask("writing.editor.setValue(\"local c = cluster 'three-nodes'\\nc\"), "
+		    "writing.editor.focus(), writing.editor.execCommand('goDocEnd')");
+	browser_type(":");
+	says("document.querySelector('.CodeMirror-hints').textContent", "kill(target, program?");
+	browser_keep("completion");
+	browser_type("ki");
+	browser_shows("document.querySelectorAll('.CodeMirror-hint').length === 1");
+	browser_press("Tab");
+	browser_shows("writing.editor.getLine(1) === 'c:kill'");
+	browser_type(" ev");
+	says("document.querySelector('.CodeMirror-hints').textContent", "eventually");
+	browser_press("Enter");
+	browser_shows(
+		"writing.editor.lineCount() === 3 && writing.editor.getLine(1) === 'c:kill ev'");
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		define("typed", json_string(rows[i][0]));
+		ck_assert_str_eq(
+			browser_ask("completions(typed).list.map(item => item.text).join()"),
+			rows[i][1]);
+	}
+}
+END_TEST
+
 START_TEST(a_mistake_is_shown_at_its_line_and_the_page_stays_usable)
 {
 	static const struct {
@@ -488,6 +534,7 @@ int main(int argc, char **argv)
 				tear_down),
 		SUITE_CASE_WITH(a_mistake_is_shown_at_its_line_and_the_page_stays_usable, set_up,
 				tear_down),
+		SUITE_CASE_WITH(the_editor_completes_from_the_definitions, set_up, tear_down),
 		SUITE_CASE_WITH(an_export_is_audited_with_the_native_findings, set_up, tear_down),
 		SUITE_CASE_WITH(a_dropped_topology_is_shown_and_a_damaged_file_is_explained, set_up,
 				tear_down),

@@ -1,6 +1,6 @@
 // Write: an editor for topologies and scenarios. An example or a link becomes a file of the user's with the first edit.
 /* global CodeMirror, $, el, plural, model, player, film, story, telling, leaveSteps, showReference, contents, clusters, openCluster, runCommand,
-   saveAs, stored, store, storedNames, say, setMode, bring, bringing, forgetLink, button */
+   saveAs, stored, store, storedNames, say, setMode, bring, bringing, forgetLink, button, startCompletion */
 /* exported writing, startWrite, enterWrite, openText, filesToRun, decodeText, onWrittenStory, FILE_NAME, TEXT_MAX */
 const FILE_NAME = /^\w[\w.-]{0,59}\.lua$/, TEXT_MAX = 1 << 20;
 const EXAMPLES = [['Example scenarios', '/sim/scenarios/'], ['Example topologies', '/sim/topologies/']];
@@ -239,6 +239,7 @@ function startWrite() {
 	writing.editor = new CodeMirror(box, { mode: 'lua', theme: 'rehome', lineNumbers: true, lineWrapping: true, matchBrackets: true, indentWithTabs: true, indentUnit: 4,
 		gutters: ['verdicts', 'CodeMirror-linenumbers'], screenReaderLabel: 'Topology or scenario; press Escape to leave',
 		extraKeys: { 'Ctrl-Enter': run, 'Cmd-Enter': run, 'Ctrl-S': run, 'Cmd-S': run, Esc: () => $('run').focus() } });
+	startCompletion(writing.editor);
 	writing.editor.on('beforeChange', (editor, change) => {
 		if (editor.getValue().length - editor.getRange(change.from, change.to).length + change.text.join('\n').length > TEXT_MAX) {
 			change.cancel();
