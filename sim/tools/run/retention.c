@@ -17,7 +17,8 @@
 static bool is_brief(const char *name)
 {
 	static const char *const kept[] = { "report.html",  "run.json",	    "times.json",
-					    "scenario.lua", "topology.lua", "logs" };
+					    "scenario.lua", "topology.lua", "logs",
+					    "helpers" };
 
 	for (size_t i = 0; i < sizeof(kept) / sizeof(kept[0]); i++)
 		if (!strcmp(name, kept[i]))

@@ -133,6 +133,8 @@ static void look(struct series *s, const char *path, const struct series_choice 
 								       .seeded = run->seeded,
 								       .seed = run->options.seed };
 	}
+	for (void *i = json_object_iter(run->files); i; i = json_object_iter_next(run->files, i))
+		sim_output_protect(json_object_iter_key(i));
 	sim_run_free(run);
 	free(run);
 }
