@@ -4,10 +4,12 @@
 
 #include <string.h>
 
-#define ROWS_MAX    100000 /* a run with more is large */
-#define DEVICES_MAX 300	   /* timelines */
-#define NAMED_MAX   10	   /* devices whose signals are shown */
-#define ERROR	    '3'	   /* the severity of the least serious alarm that is preferred */
+#define ROWS_MAX       100000 /* a run with more is large */
+#define SMALL_ROWS_MAX 3000
+#define SMALL_DIVISOR  5   /* of the budgets and timelines of a small page */
+#define DEVICES_MAX    300 /* timelines */
+#define NAMED_MAX      10  /* devices whose signals are shown */
+#define ERROR	       '3' /* the severity of the least serious alarm that is preferred */
 
 /* Budgets in estimated bytes of the page. The end of the run gets what the others leave. */
 enum {
@@ -22,7 +24,8 @@ enum {
 
 struct selection {
 	struct report_history *h;
-	size_t spent;
+	size_t spent; /* times weight */
+	size_t weight;
 	const char *named[NAMED_MAX];
 	size_t named_n;
 	bool named_length[UINT8_MAX + 1];
@@ -97,7 +100,7 @@ static void take(struct selection *s, size_t i, int step, size_t budget, wanted 
 			continue;
 		/* Fields take more room as text than packed. */
 		bytes = ROW_BYTES + item->entry->payload_len * (is_signal(item->entry) ? 4U : 1U);
-		s->spent += bytes < ROW_BYTES_MAX ? bytes : ROW_BYTES_MAX;
+		s->spent += s->weight * (bytes < ROW_BYTES_MAX ? bytes : ROW_BYTES_MAX);
 		item->omitted = false;
 	}
 }
@@ -133,13 +136,14 @@ static bool is_large(const struct report_model *m)
 		sent += e && e->kind == SDL_REC_OUT;
 		arrived += e && e->kind == SDL_REC_IN;
 	}
-	return rows - (sent < arrived ? sent : arrived) >
-	       (m->in->signals_max ? m->in->signals_max : ROWS_MAX);
+	return rows - (sent < arrived ? sent : arrived) > (m->in->signals_max ? m->in->signals_max
+							   : m->in->small     ? SMALL_ROWS_MAX
+									      : ROWS_MAX);
 }
 
 void report_select_rows(struct report_model *m)
 {
-	struct selection s = { .h = &m->history };
+	struct selection s = { .h = &m->history, .weight = m->in->small ? SMALL_DIVISOR : 1 };
 	const size_t last = m->history.n - 1;
 
 	m->large = is_large(m);
@@ -161,7 +165,8 @@ void report_select_rows(struct report_model *m)
 	take(&s, last, -1, ALARM_BYTES, is_serious_alarm);
 	take(&s, last, -1, s.named_n ? NAMED_BYTES : 0, is_about_named);
 	take_after_faults(&s);
-	take(&s, last, -1, TOTAL_BYTES - s.spent, is_no_keepalive);
+	take(&s, last, -1, TOTAL_BYTES - (s.spent < TOTAL_BYTES ? s.spent : TOTAL_BYTES),
+	     is_no_keepalive);
 	take(&s, last, -1, TOTAL_BYTES - (s.spent < TOTAL_BYTES ? s.spent : TOTAL_BYTES),
 	     is_keepalive);
 }
@@ -178,7 +183,8 @@ static bool was_affected(const struct report_device *d)
 
 static void show(struct report_model *m, struct report_device *d)
 {
-	if (!d || d->shown || (m->large && m->devices_shown == DEVICES_MAX))
+	if (!d || d->shown ||
+	    (m->large && m->devices_shown == DEVICES_MAX / (m->in->small ? SMALL_DIVISOR : 1)))
 		return;
 	d->shown = true;
 	m->devices_shown++;

@@ -496,6 +496,7 @@ static void write_page(struct engine *e, const char *commit, const char *film)
 
 	page_fill(&p, e, commit);
 	p.report.film = film;
+	p.report.small = run->options.small_report && run->verdict == SIM_PASSED;
 	p.report.lesson = lesson;
 	p.report.source = e->text;
 	snprintf(path, sizeof(path), "%s/report.html", run->bundle);

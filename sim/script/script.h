@@ -86,6 +86,7 @@ struct sim_run_options {
 	bool calm;    /* before each verb all hear out what is under way */
 	bool strict;  /* an unexpected refusal fails the run */
 	bool strict_budgets; /* what is over its budget has failed */
+	bool small_report;   /* if the run passes */
 	bool challenge;	     /* fill in reruns */
 	json_t *rerun;	     /* the one of them to carry out; NULL = none */
 	bool allow_spawn;    /* it may start programs of this machine (c:spawn) */
