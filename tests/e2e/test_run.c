@@ -88,15 +88,17 @@ END_TEST
 
 START_TEST(watch_reruns_the_file_that_was_saved_and_outlasts_an_error)
 {
-	rehome_script(two_scenarios,
-		      "rounds() { until [ $(grep -c Watching said) = $1 ]; do kill -0 $!; sleep "
-		      "0.1; done; }\n"
-		      ": >said; \"$program\" run s --watch --no-report >>said 2>&1 &\n"
-		      "trap 'kill $!' EXIT; rounds 1\n"
-		      "echo \"$cluster c:kil()\" >new; mv new s/b.lua; rounds 2; grep "
-		      "'b.lua:1.*kil' said\n"
-		      "talk ccm2 >new; mv new s/b.lua; rounds 3; grep 'kill ccm2' said\n"
-		      "test $(grep -c 'kill ccm1' said) = 1\n");
+	rehome_script(
+		two_scenarios,
+		"rounds() { until [ $(grep -c Watching said) = $1 ]; do kill -0 $!; sleep "
+		"0.1; done; }\n"
+		": >said; \"$program\" run s --watch --no-report >>said 2>&1 &\n"
+		"trap 'kill $!' EXIT; rounds 1\n"
+		"echo \"$cluster c:kil()\" >new; mv new s/b.lua; rounds 2; grep "
+		"'b.lua:1.*kil' said\n"
+		"talk ccm1:callmanager >new; mv new s/c.lua; rounds 3\n"
+		"talk ccm2 >new; mv new s/b.lua; rounds 4; grep 'kill ccm2' said\n"
+		"grep 'kill ccm1:callmanager' said; test $(grep -c 'kill ccm1: ' said) = 1\n");
 }
 END_TEST
 

@@ -353,12 +353,12 @@ static int run(struct series *s, struct sim_error *err)
 static int watch(const struct series *options, const struct series_choice *choice,
 		 const struct sim_command *c, struct sim_error *err)
 {
-	json_t *changed = NULL;
+	json_t *changed = NULL; /* and not run yet; NULL = all */
 	int status;
 
 	do {
 		struct series s = *options;
-		json_t *before = saved_look(c), *read;
+		json_t *before = saved_look(c), *read, *saved;
 
 		status = series_select(&s, choice, c->rest, c->rest_n, err);
 		read = saved_look(c);
@@ -367,18 +367,21 @@ static int watch(const struct series *options, const struct series_choice *choic
 		if (status == 0) {
 			saved_select(&s, changed);
 			status = run(&s, err);
+			json_decref(changed);
+			changed = json_object();
 		}
 		series_forget(&s);
-		json_decref(changed);
 		if (!json_object_size(before) || *sim_job_signal) {
 			json_decref(before);
-			return status;
+			break;
 		}
 		fflush(stdout);
 		if (status && *err->text)
 			fprintf(stderr, "rehome: %s\n", err->text);
 		*err->text = '\0';
-		changed = saved_wait(c, before);
+		saved = saved_wait(c, before);
+		json_object_update(changed, saved);
+		json_decref(saved);
 	} while (!*sim_job_signal);
 	json_decref(changed);
 	return status;

@@ -61,6 +61,7 @@ json_t *saved_wait(const struct sim_command *c, json_t *before)
 		json_decref(last);
 		last = now;
 	}
+	json_object_foreach(changed, path, stamp) fprintf(stderr, "\n%s was saved.\n", path);
 	json_decref(last);
 	json_decref(before);
 	return changed;
