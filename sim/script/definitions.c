@@ -282,10 +282,26 @@ static bool look_at(const char *path, const char *text, bool *has)
 	return lstat(path, &st) == 0;
 }
 
+/* The length of the file's folder, or of the first above it that has definitions, which an editor would
+ * otherwise read twice. */
+static int folder_of(const char *file)
+{
+	const char *slash = strrchr(file, '/');
+	const char *rest = slash && (*file == '/' || strstr(file, "..")) ? slash + 1 : file;
+	char path[PATH_MAX];
+	bool has;
+
+	for (;; rest = strchr(rest, '/') + 1) {
+		snprintf(path, sizeof(path), "%.*s" FOLDER "/definitions.lua", (int)(rest - file),
+			 file);
+		if (!strchr(rest, '/') || (look_at(path, HEADER, &has) && has))
+			return (int)(rest - file);
+	}
+}
+
 void definitions_install(const char *beside)
 {
-	const char *slash = strrchr(beside, '/');
-	const int folder_n = slash ? (int)(slash + 1 - beside) : 0;
+	const int folder_n = folder_of(beside);
 	char path[PATH_MAX];
 	bool has;
 

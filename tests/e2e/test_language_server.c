@@ -68,7 +68,8 @@ START_TEST(new_refreshes_its_definitions_and_changes_no_other_file)
 		    "cmp mine a/.rehome/definitions.lua\n"
 		    "cp mine .luarc.jsonc\n"
 		    "$program new topology lab | grep -F 'in .luarc.jsonc'\n"
-		    "test ! -e .luarc.json\n");
+		    "test ! -e .luarc.json\n"
+		    "$program new scenario b/c; test ! -e b/.rehome\n");
 }
 END_TEST
 
