@@ -350,7 +350,9 @@ static void on_step(struct effects *all, const struct call *c, struct call_step 
 		meet_route(all, c, *step->note->group ? step->note->group : step->note->device,
 			   step->node);
 	if (e) {
-		meet(all, c, e);
+		/* The end of a node shows only once it reaches the parties; see touch(). */
+		if (!c->answered && step->note->kind != NOTED(NODE_ENDED))
+			meet(all, c, e);
 		step->fault = e->text;
 		b->obstacle = c->answered ? NULL : e;
 	} else if (step->note->kind == NOTED(OFFERED) && b->obstacle) {

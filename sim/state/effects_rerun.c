@@ -101,9 +101,9 @@ static void add_reruns(const struct effects *all, unsigned number, json_t *list)
 	else
 		snprintf(name, sizeof(name), "'%s' (fault %u)", c->text, number);
 	snprintf(message, sizeof(message), "this test also passes without %s, %s", name,
-		 harmed		  ? "and without the recovery from it"
+		 harmed		  ? "and if the devices that it hit never recover"
 		 : all->ever_lost ? "whose effect is not known"
-				  : "which took nothing out of service");
+				  : "which took nothing out of service during the test");
 	snprintf(unclear, sizeof(unclear),
 		 "this test may not depend on %s: no check failed without it, but a rerun ended "
 		 "with an error or a refused command",

@@ -23,7 +23,7 @@
 #define CALLS(dn)   "c:phone('1001'):call '" dn "' "
 #define RINGS(dn)   "c:phone('" dn "'):wait_for_state 'RINGING' "
 #define NOTHING_OUT "which took nothing out of service"
-#define NO_RECOVERY "and without the recovery from it"
+#define NO_RECOVERY "never recover"
 
 static struct sim_run *challenge(const char *text)
 {
@@ -73,6 +73,9 @@ static const struct {
 	{ THREE "c:kill 'ccm1' " WAIT "\nc:at('ccm2:callmanager', 'CcSetupReq', 'kill ccm3') " TALK,
 	  2, 1, NOTHING_OUT },
 	{ IVR "\nc:kill 'ccm1:ctimanager' " WAIT TALK, 1, 0, NO_RECOVERY },
+	{ ON("gateways") "c:talk('hq-gw', '5551001')\nc:power_off 'ccm1' advance '1s' "
+			 "c:phone('1001'):wait_for_state 'CONNECTED'",
+	  1, 0, NOTHING_OUT },
 	{ THREE "\nc:unplug '1003' " WAIT "c:plug '1003' " TALK, 1, 0, NO_RECOVERY },
 	{ IVR "\nc:kill 'ccm1:ctimanager' " WAIT TALK "ivr:open 'CTIP_6002'", 1, 0,
 	  "a refused command" },

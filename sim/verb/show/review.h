@@ -8,7 +8,7 @@
 
 #include "sim/verb/expectation.h"
 
-/* A client's command has succeeded, or its check was met. These note what it has looked at. */
+/* A client's command has succeeded, or its check was decided. These note what it has looked at. */
 void sim_review_command(const struct sim_call *call);
 void sim_review_check(struct sim_host *host, const struct sim_expectation *x);
 

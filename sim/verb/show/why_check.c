@@ -114,7 +114,8 @@ int sim_why_check(struct sim_call *call, const char *text)
 	if (result < 0 || sim_expectation_prepare(&x, o->topology, o->db, call->err) < 0 ||
 	    sim_expectation_look(&x, call->host, 0, call->err) < 0)
 		return -1;
-	if (x.verdict == EXPECTATION_MET)
+	/* A test may require that a check fails. */
+	if (x.verdict != EXPECTATION_PENDING)
 		sim_review_check(call->host, &x);
 	write_check(call, &x);
 	return 0;

@@ -2,7 +2,7 @@
 from __future__ import annotations
 
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, Dict, get_args, get_origin, get_type_hints
+from typing import TYPE_CHECKING, Any, Dict, Literal, get_args, get_origin, get_type_hints
 
 from ._schema import check_choice
 
@@ -31,11 +31,11 @@ class _Record(Dict[str, Any]):
 
 class ProgramStatus(_Record):
     name: str
-    state: str  # "down", "starting", "ready" or "frozen"
+    state: Literal["down", "starting", "ready", "frozen"]
     pid: int
     end: str
     active: bool
-    power: str
+    power: Literal["on", "off", "booting"]
 
 
 class LinkStatus(_Record):
@@ -64,7 +64,7 @@ class Registration(_Record):
 
 class DeviceStatus(_Record):
     name: str
-    kind: str  # "phone", "port" or "route point"
+    kind: Literal["phone", "port", "route point"]
     number: str
     at: list[Registration]
     last_known: list[Registration]  # at CallManagers that do not answer
@@ -121,5 +121,6 @@ class Status(_Record):
         """Returns the device with this name or first number, or raises ValueError."""
         found = [each for each in self.devices if name.upper() in (each.name.upper(), each.number)]
         if len(found) != 1:
-            raise ValueError(f"{len(found)} devices have the name or number {name!r}")
+            raise ValueError(f"{len(found)} devices have the name or number {name!r}; "
+                             "gateways and trunks are in `trunks`")
         return found[0]
