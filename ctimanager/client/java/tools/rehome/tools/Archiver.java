@@ -9,6 +9,7 @@ import java.util.GregorianCalendar;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -36,10 +37,18 @@ public final class Archiver {
             for (Map.Entry<String, Path> file : entries.entrySet()) {
                 ZipEntry entry = new ZipEntry(file.getKey());
                 entry.setTime(localTime);
-                jar.putNextEntry(entry);
-                if (!entry.isDirectory()) {
-                    Files.copy(file.getValue(), jar);
+                byte[] data =
+                        entry.isDirectory() ? new byte[0] : Files.readAllBytes(file.getValue());
+                // Inflating classes would slow the start of every application.
+                if (file.getKey().endsWith(".class")) {
+                    CRC32 crc = new CRC32();
+                    crc.update(data);
+                    entry.setCrc(crc.getValue());
+                    entry.setSize(data.length);
+                    entry.setMethod(ZipEntry.STORED);
                 }
+                jar.putNextEntry(entry);
+                jar.write(data);
             }
         }
         // A running JVM keeps reading the old file.
