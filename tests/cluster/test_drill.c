@@ -632,6 +632,52 @@ START_TEST(starts_long_outages_and_leaks_have_rows)
 }
 END_TEST
 
+#define QUIT(event, condition) ON(event, "if " condition " then app:provider_close() end")
+
+/* says: a part of the advice; NULL = there is none. */
+static const struct example advised[] = {
+	{ QUIT("ProviderOutOfService", "true"), .outcome = "shut-down",
+	  .sample = "c*-killed-idle,long", .says = "handles ProviderOutOfService" },
+	{ QUIT("LineOutOfService", "true"), .outcome = "shut-down", .sample = IDLE ",group-down",
+	  .says = "handles LineOutOfService" },
+	{ "function resume() app:provider_close() end", .outcome = "shut-down",
+	  .sample = "cti*-killed-*", .says = "ExistingCall or CallObservationEnded" },
+	{ QUIT("Response", "e.result == 'PROVIDER_CLOSED'"), .outcome = "shut-down",
+	  .sample = "cti*-killed-*", .says = "handles a failed request" },
+	{ "function resume() end", .outcome = "ignored-snapshot", .sample = BUSY,
+	  .says = "handles ExistingCall" },
+	{ ON("LineOutOfService", HANDLE("")), .outcome = "not-resumed", .sample = "c*-killed-idle",
+	  .says = "handles LineInService" },
+	{ ON("ProviderOutOfService", HANDLE("")), .outcome = "not-resumed",
+	  .sample = "c*-killed-idle", .says = "handles ProviderInService" },
+	{ ON("CallClosed", "if e.cause == 'CALLMANAGER_FAILURE' then" HANDLE("") "end"),
+	  .outcome = "stale-call", .sample = "callm*-killed-*", .says = "handles CallClosed" },
+	{ POOL(""), .outcome = "lost-capacity", "5000", .sample = "repeated,c*-killed-idle",
+	  .says = "CallObservationEnded" },
+	/* No event is to blame. */
+	{ ON("LineOutOfService", HANDLE("app:hold(call.device)")), .outcome = "not-resumed",
+	  .sample = "callm*-killed-idle" },
+	{ ON("LineOutOfService", HANDLE("app:provider_close()")), .outcome = "shut-down",
+	  .sample = "callm*-killed-idle" },
+};
+
+START_TEST(advice_names_only_the_events_that_all_rows_support)
+{
+	const struct example *e = &advised[_i];
+	json_t *failures;
+	char *text, *advice;
+
+	run_drill(e, e->sample);
+	failures = drill_failures(&drill);
+	text = drill_failure_text(json_array_get(failures, 0));
+	advice = strchr(text, '\n') + 1;
+	ck_assert_str_eq(sim_json_string(json_array_get(failures, 0), "code"), e->outcome);
+	ck_assert_msg(e->says ? strstr(advice, e->says) != NULL : !*advice, "%s", text);
+	free(text);
+	json_decref(failures);
+}
+END_TEST
+
 START_TEST(repeated_lines_of_output_are_counted)
 {
 	json_t *failures;
@@ -688,8 +734,8 @@ START_TEST(a_failure_is_shrunk_or_reported_as_not_repeating)
 	group = json_array_get(failures, 0);
 	ck_assert_uint_eq(json_array_size(failures), 1);
 	ck_assert_str_eq(sim_json_string(group, "code"), "shut-down");
-	ck_assert_str_eq(sim_json_string(json_object_get(group, "missed"), "event"),
-			 "ProviderOutOfService");
+	ck_assert_pstr_eq(json_string_value(json_array_get(json_object_get(group, "suspects"), 0)),
+			  "ProviderOutOfService");
 	ck_assert(json_equal(json_object_get(group, "repeats"), json_boolean(!_i)));
 	ck_assert_int_eq(json_array_size(json_object_get(group, "steps")) == 1, !_i);
 	ck_assert_int_eq(access(sim_json_string(group, "scenario"), R_OK) == 0, !_i);
@@ -760,6 +806,7 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(a_failure_after_an_unplanned_outage_is_unknown, scenario_set_up,
 				tear_down),
 		EACH(starts_long_outages_and_leaks_have_rows, rare),
+		EACH(advice_names_only_the_events_that_all_rows_support, advised),
 		SUITE_CASE_WITH(repeated_lines_of_output_are_counted, scenario_set_up, tear_down),
 		SUITE_CASE_WITH(a_correct_application_passes_random_sequences, scenario_set_up,
 				tear_down),

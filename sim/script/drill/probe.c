@@ -139,7 +139,7 @@ __attribute__((noreturn)) static void end_run(struct probe *p, enum sim_exit ver
 	probe_found(p, "code", json_string(code));
 	probe_found(p, "cause", sim_json_text(cause));
 	if (verdict == SIM_FAILED)
-		probe_report_missed(p, code);
+		probe_report_suspects(p, code);
 	probe_found(p, "not_reopened", probe_missing_devices(p));
 	engine_raise(p->e->L, verdict, "%s", cause);
 }

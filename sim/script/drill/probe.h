@@ -209,8 +209,9 @@ void probe_explain_tapi(const struct probe *p, const char *code, char *cause, si
 /* ---- probe_missed.c ------------------------------------------------------------------ */
 
 void probe_find_api(struct probe *p);
-/* Adds the finding "missed" if the application has received an event that explains the code. */
-void probe_report_missed(struct probe *p, const char *code);
+/* These add the findings that probe_clue.h describes. */
+void probe_report_suspects(struct probe *p, const char *code);
+void probe_report_tolerated(struct probe *p);
 
 /* ---- probe_traffic.c ----------------------------------------------------------------- */
 

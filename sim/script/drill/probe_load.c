@@ -325,4 +325,5 @@ void probe_check_work(struct probe *p)
 		json_object_clear(p->used);
 	}
 	p->work = p->works;
+	probe_report_tolerated(p);
 }

@@ -1,52 +1,65 @@
-/* The event that a failing application has probably missed, by its name in the application's API. */
+/* The events that can explain a failure, by their names in the application's API. */
 #include "sim/script/drill/probe.h"
 
 #include <string.h>
 
+#include "common/base/cause.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
+#include "sdl/view/fields.h"
 #include "sim/base/proc.h"
+#include "sim/script/drill/probe_clue.h"
 #include "sim/script/matcher.h"
+
+#define BURST_GAP_NS (PROBE_SECOND / 2)
 
 static const struct meaning {
 	uint16_t signal;
 	const char *names[PROBE_APIS]; /* PROBE_EVENTS uses the signal's name */
-	const char *codes;	       /* of the failures that it can explain */
 	const char *duty;
-} meanings[] = {
-	{ SIG_ExistingCall,
-	  { NULL, "CTI_EXISTING_CALL", "CallActiveEv with CAUSE_SNAPSHOT", "LINE_APPNEWCALL" },
-	  "ignored-snapshot, dropped-call",
-	  "reports a call that has survived" },
-	{ SIG_CallObservationEnded,
-	  { NULL, "CTI_CALL_OBSERVATION_ENDED", "CallObservationEndedEv",
-	    "LINE_CALLSTATE with LINECALLSTATE_IDLE" },
-	  "stale-call, lost-capacity, unused-destination",
-	  "may be the last event of a call" },
-	{ SIG_CallClosed,
-	  { NULL, "CTI_CALL_CLOSED", "CallInvalidEv", "LINE_CALLSTATE with LINECALLSTATE_IDLE" },
-	  "stale-call, lost-capacity, unused-destination",
-	  "ends a call in any state, also before it rings" },
-	{ SIG_LineInService,
-	  { NULL, "CTI_LINE_IN_SERVICE", "CiscoAddrInServiceEv",
-	    "LINE_LINEDEVSTATE with LINEDEVSTATE_INSERVICE" },
-	  "not-resumed, lost-capacity, unused-destination",
-	  "says that a line works again" },
-	{ SIG_ProviderInService,
-	  { NULL, "CTI_PROVIDER_IN_SERVICE", "ProvInServiceEv",
-	    "LINE_LINEDEVSTATE with LINEDEVSTATE_INSERVICE" },
-	  "not-reopened, no-start",
-	  "says that devices can be opened" },
-	{ SIG_ProviderOutOfService,
-	  { NULL, "CTI_PROVIDER_OUT_OF_SERVICE", "ProvOutOfServiceEv",
-	    "LINE_LINEDEVSTATE with LINEDEVSTATE_OUTOFSERVICE" },
-	  "exited, shut-down, released-call, not-reopened",
-	  "is temporary, and needs no action" },
-	{ SIG_LineOutOfService,
-	  { NULL, "CTI_LINE_OUT_OF_SERVICE", "CiscoAddrOutOfServiceEv",
-	    "LINE_LINEDEVSTATE with LINEDEVSTATE_OUTOFSERVICE" },
-	  "exited, shut-down, released-call, not-reopened, stuck, unreachable",
-	  "is temporary, and needs no action" },
+} meanings[PROBE_CLUES] = {
+	[PROBE_CLUE_PROVIDER_OUT] = { SIG_ProviderOutOfService,
+				      { NULL, "CTI_PROVIDER_OUT_OF_SERVICE", "ProvOutOfServiceEv",
+					"LINE_LINEDEVSTATE with LINEDEVSTATE_OUTOFSERVICE" },
+				      "is temporary, and needs no action" },
+	[PROBE_CLUE_LINE_OUT] = { SIG_LineOutOfService,
+				  { NULL, "CTI_LINE_OUT_OF_SERVICE", "CiscoAddrOutOfServiceEv",
+				    "LINE_LINEDEVSTATE with LINEDEVSTATE_OUTOFSERVICE" },
+				  "is temporary, and needs no action" },
+	[PROBE_CLUE_PROVIDER_IN] = { SIG_ProviderInService,
+				     { NULL, "CTI_PROVIDER_IN_SERVICE", "ProvInServiceEv",
+				       "LINE_LINEDEVSTATE with LINEDEVSTATE_INSERVICE" },
+				     "comes at the login, and again after each outage" },
+	[PROBE_CLUE_LINE_IN] = { SIG_LineInService,
+				 { NULL, "CTI_LINE_IN_SERVICE", "CiscoAddrInServiceEv",
+				   "LINE_LINEDEVSTATE with LINEDEVSTATE_INSERVICE" },
+				 "says that a line works again" },
+	[PROBE_CLUE_REFUSAL] = { SIG_Response,
+				 { "a failed request", "a failed request",
+				   "an exception from a request", "LINE_REPLY with an error" },
+				 "is normal during an outage" },
+	[PROBE_CLUE_SNAPSHOT] = { SIG_ExistingCall,
+				  { NULL, "CTI_EXISTING_CALL", "CallActiveEv with CAUSE_SNAPSHOT",
+				    "LINE_APPNEWCALL" },
+				  "reports a call that has survived" },
+	[PROBE_CLUE_UNOBSERVED] = { SIG_CallObservationEnded,
+				    { NULL, "CTI_CALL_OBSERVATION_ENDED", "CallObservationEndedEv",
+				      "LINE_CALLSTATE with LINECALLSTATE_IDLE" },
+				    "may be the last event of a call" },
+	[PROBE_CLUE_CALL_LOST] = { SIG_CallClosed,
+				   { NULL, "CTI_CALL_CLOSED", "CallInvalidEv",
+				     "LINE_CALLSTATE with LINECALLSTATE_IDLE" },
+				   "ends a call in any state, also before it rings" },
+};
+
+/* The application's events since the first fault. The sets have a bit for each clue. */
+struct trail {
+	unsigned seen;
+	unsigned last;	  /* in the last burst of events, and not followed by a request */
+	unsigned closing; /* what `last` was when it closed something */
+	bool closed;	  /* it has done nothing else since */
+	int unobserved;	  /* calls that no snapshot has brought back */
+	int64_t last_ns, at_ns[PROBE_CLUES];
 };
 
 void probe_find_api(struct probe *p)
@@ -65,39 +78,117 @@ void probe_find_api(struct probe *p)
 				      : PROBE_LIBCTI;
 }
 
-/* The first such signal to the application since the fault. */
-static const struct sim_event *first_of(const struct probe *p, uint16_t signal)
+/* Returns PROBE_CLUES for an event that is part of normal work. */
+static enum probe_clue clue_of(const struct sim_event *e)
 {
-	const struct sim_event *first = NULL;
+	enum probe_clue clue = 0;
+	ProtobufCMessage *m;
 
-	for (size_t i = sim_history_n(p->e->history); i-- > 0;) {
-		const struct sim_event *e = sim_history_at(p->e->history, i);
-
-		if (e->time_ns < p->faulted_ns)
-			break;
-		if (e->kind == SIM_EVENT_SIGNAL && e->number == signal &&
-		    e->to.app == SDL_APP_CTI && e->to.type == APP_CTI_APPLICATION &&
-		    e->to.node == p->view.program->node)
-			first = e;
-	}
-	return first;
+	while (clue < PROBE_CLUES && meanings[clue].signal != e->number)
+		clue++;
+	if (clue != PROBE_CLUE_REFUSAL && clue != PROBE_CLUE_CALL_LOST)
+		return clue;
+	m = sdl_fields_unpack(e->number, e->bytes, e->len);
+	if (!m ||
+	    (clue == PROBE_CLUE_REFUSAL ? !((Response *)m)->result
+					: ((CallEvent *)m)->cause == CAUSE_CALL_NORMALCALLCLEARING))
+		clue = PROBE_CLUES;
+	sdl_fields_free(&m);
+	return clue;
 }
 
-void probe_report_missed(struct probe *p, const char *code)
+static void follow(struct trail *t, const struct sim_event *e)
 {
-	for (size_t i = 0; p->faulted && i < sizeof(meanings) / sizeof(meanings[0]); i++) {
-		const struct meaning *m = &meanings[i];
-		const struct sim_event *e =
-			matcher_in_list(m->codes, code, NULL) ? first_of(p, m->signal) : NULL;
+	const enum probe_clue clue = clue_of(e);
 
-		if (!e)
-			continue;
-		probe_found(
-			p, "missed",
-			json_pack("{s:s, s:s, s:o}", "event",
-				  m->names[p->api] ? m->names[p->api] : signal_def(m->signal)->name,
-				  "meaning", m->duty, "at_ms",
-				  probe_ms(e->time_ns - sim_history_start(p->e->history))));
-		return;
+	if (e->number == SIG_ClientProviderClose || e->number == SIG_DeviceClose ||
+	    e->number == SIG_LineClose) {
+		t->closing = t->last;
+		t->closed = true;
+	} else if (signal_def(e->number)->reach == REACH_CTI_REQ || e->number == SIG_NewCall ||
+		   e->number == SIG_ClientProviderOpen || e->number == SIG_ClientDeviceOpen) {
+		t->last = 0;
+		t->closed = false;
+	} else if (clue < PROBE_CLUES && !t->closed) {
+		t->last = (e->time_ns - t->last_ns < BURST_GAP_NS ? t->last : 0) | 1U << clue;
+		t->seen |= 1U << clue;
+		t->last_ns = t->at_ns[clue] = e->time_ns;
+		t->unobserved += (clue == PROBE_CLUE_UNOBSERVED) - (clue == PROBE_CLUE_SNAPSHOT);
 	}
+}
+
+static struct trail trail_of(const struct probe *p)
+{
+	struct trail t = { 0 };
+
+	for (size_t i = 0; p->faulted && i < sim_history_n(p->e->history); i++) {
+		const struct sim_event *e = sim_history_at(p->e->history, i);
+
+		if (e->time_ns >= p->faulted_ns && e->kind == SIM_EVENT_SIGNAL &&
+		    e->to.app == SDL_APP_CTI && e->to.type == APP_CTI_APPLICATION &&
+		    e->to.node == p->view.program->node)
+			follow(&t, e);
+	}
+	return t;
+}
+
+/* Returns the events that it may have reacted badly to, or ignored. Those in *certain remain suspect
+ * even if it has tolerated them in another row, because the state of the call matters. */
+static unsigned suspects_of(const struct probe *p, const struct trail *t, const char *code,
+			    unsigned *certain)
+{
+	const struct probe_call *call = p->view.call;
+	const unsigned in_service = t->seen & (PROBE_CLUE(PROVIDER_IN) | PROBE_CLUE(LINE_IN));
+	const unsigned ends = (t->seen & PROBE_CLUE(CALL_LOST)) |
+			      (t->unobserved > 0 ? PROBE_CLUE(UNOBSERVED) : 0);
+
+	if (!strcmp(code, "exited"))
+		return t->last;
+	if (matcher_in_list("shut-down, released-call, not-reopened", code, NULL))
+		return t->closing;
+	if (!strcmp(code, "no-start"))
+		return t->last & PROBE_CLUE(PROVIDER_IN);
+	if (!strcmp(code, "ignored-snapshot") && call->snapshot_ns)
+		return *certain = t->seen & PROBE_CLUE(SNAPSHOT);
+	if (!strcmp(code, "dropped-call") && call->dropped_ns - call->snapshot_ns < PROBE_SETTLE_NS)
+		return *certain = t->seen & PROBE_CLUE(SNAPSHOT);
+	/* An application whose request for the new call was refused has not stopped working. */
+	if (p->view.refused && call->requested & ~call->done)
+		return 0;
+	if (!strcmp(code, "not-resumed"))
+		return in_service;
+	if (!strcmp(code, "stale-call"))
+		return *certain = ends;
+	if (matcher_in_list("lost-capacity, unused-destination", code, NULL))
+		return (*certain = ends) | in_service;
+	return 0;
+}
+
+void probe_report_suspects(struct probe *p, const char *code)
+{
+	const struct trail t = trail_of(p);
+	unsigned certain = 0;
+	const unsigned suspects = suspects_of(p, &t, code, &certain);
+	json_t *all = json_array();
+
+	for (enum probe_clue clue = 0; clue < PROBE_CLUES; clue++) {
+		const struct meaning *m = &meanings[clue];
+		const char *name =
+			m->names[p->api] ? m->names[p->api] : signal_def(m->signal)->name;
+
+		json_array_append_new(
+			all, suspects >> clue & 1
+				     ? json_pack("{s:s, s:s, s:o}", "event", name, "meaning",
+						 m->duty, "at_ms",
+						 probe_ms(t.at_ns[clue] -
+							  sim_history_start(p->e->history)))
+				     : json_null());
+	}
+	probe_found(p, "suspects", all);
+	probe_found(p, "certain", json_integer(certain));
+}
+
+void probe_report_tolerated(struct probe *p)
+{
+	probe_found(p, "tolerated", json_integer(trail_of(p).seen));
 }

@@ -5,6 +5,7 @@
 
 #include "common/base/checked.h"
 #include "sim/base/json_text.h"
+#include "sim/script/drill/probe_clue.h"
 
 #define OUTPUT_LINES 12
 
@@ -56,13 +57,40 @@ static json_t *last_output(const struct drill_row *row)
 	return json;
 }
 
+/* The suspects of a failed row that no passed row clears. */
+static unsigned suspects_of(const struct drill *d, const struct drill_row *row)
+{
+	unsigned suspects = 0, tolerated = 0;
+
+	for (unsigned clue = 0; clue < PROBE_CLUES; clue++)
+		if (json_is_object(json_array_get(drill_finding(row, "suspects"), clue)))
+			suspects |= 1U << clue;
+	for (const struct drill_row *other = d->rows; other < d->rows + d->rows_n; other++)
+		if (other->result.verdict == SIM_PASSED)
+			tolerated |= (unsigned)drill_number(other, "tolerated");
+	return suspects & (~tolerated | (unsigned)drill_number(row, "certain"));
+}
+
+/* Events come in bursts, so the advice names one only if no other is suspect. */
+static void add_advice(json_t *group, const struct drill_row *row, unsigned suspects)
+{
+	json_t *names = json_array(), *last = NULL;
+
+	for (unsigned clue = 0; clue < PROBE_CLUES; clue++)
+		if (suspects >> clue & 1) {
+			last = json_array_get(drill_finding(row, "suspects"), clue);
+			json_array_append(names, json_object_get(last, "event"));
+		}
+	json_object_set(group, "missed", json_array_size(names) == 1 ? last : json_null());
+	json_object_set_new(group, "suspects", names);
+}
+
 static json_t *group_of(const struct drill *d, const struct drill_row *row,
 			const struct drill_cells *c)
 {
 	const bool failed = !strcmp(c->verdict, "failed");
-	json_t *group = json_pack("{s:s, s:s, s:o, s:[], s:O?, s:o}", "verdict", c->verdict, "code",
-				  c->code, "cause", sim_json_text(c->cause), "rows", "missed",
-				  drill_finding(c->explained_by, "missed"), "output",
+	json_t *group = json_pack("{s:s, s:s, s:o, s:[], s:o}", "verdict", c->verdict, "code",
+				  c->code, "cause", sim_json_text(c->cause), "rows", "output",
 				  failed ? last_output(row) : json_string(""));
 
 	if (row->tried)
@@ -85,6 +113,7 @@ static void add_group(const struct drill *d, const struct drill_row *first, bool
 	const struct drill_row *example = first;
 	json_t *names = json_array(), *group;
 	struct drill_cells a, b;
+	unsigned suspects = ~0U; /* of all these rows */
 
 	drill_cells(d, first, &a);
 	for (const struct drill_row *row = first; row < d->rows + d->rows_n; row++) {
@@ -92,11 +121,13 @@ static void add_group(const struct drill *d, const struct drill_row *first, bool
 		if (!has_same_cause(&a, &b))
 			continue;
 		taken[row - d->rows] = true;
+		suspects &= suspects_of(d, b.explained_by);
 		example = row->shortest && !example->shortest ? row : example;
 		json_array_append_new(names, json_string(row->name));
 	}
 	drill_cells(d, example, &a);
 	group = group_of(d, example, &a);
+	add_advice(group, a.explained_by, suspects);
 	json_object_set_new(group, "rows", names);
 	json_array_append_new(all, group);
 }
@@ -129,7 +160,8 @@ char *drill_failure_text(const json_t *group)
 {
 	const json_t *missed = json_object_get(group, "missed"),
 		     *steps = json_object_get(group, "steps");
-	const json_t *repeats = json_object_get(group, "repeats");
+	const json_t *repeats = json_object_get(group, "repeats"),
+		     *suspects = json_object_get(group, "suspects");
 	char *text;
 	size_t size;
 	FILE *f = checked_memstream(&text, &size);
@@ -138,6 +170,11 @@ char *drill_failure_text(const json_t *group)
 	if (json_is_object(missed))
 		fprintf(f, "Look at how it handles %s, which %s.\n",
 			sim_json_string(missed, "event"), sim_json_string(missed, "meaning"));
+	if (json_array_size(suspects) == 2) {
+		fputs("It may have mishandled ", f);
+		print_list(f, suspects, " or ");
+		fputs(".\n", f);
+	}
 	if (steps) {
 		fputs(json_is_true(repeats) ? "Shortest sequence that repeats: "
 		      : repeats		    ? "The failure did not repeat. Its sequence was: "
