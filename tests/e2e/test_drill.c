@@ -43,6 +43,7 @@ START_TEST(a_failed_row_is_reported_everywhere_and_its_scenario_fails_alike)
 	rehome_says("logs in as ivr at ccm2");
 	rehome_says("answer, transfer (transfer 1003)");
 	rehome_says("NOT REOPENED");
+	rehome_says("run the drill with --last-failed");
 	rehome_says("Not checked:\n    The rows do not call 6002");
 	for (char *rest = rehome_output, *line; (line = strtok_r(rest, "\n", &rest));)
 		ck_assert_uint_le(strlen(line), 100);
@@ -62,6 +63,8 @@ START_TEST(a_failed_row_is_reported_everywhere_and_its_scenario_fails_alike)
 			       "\"state\":\"down\",\"fault\":\"kill\""));
 	runs(1, "run saved --name ctimanager --host=real --allow-spawn --retry-unknown 3",
 	     "only tries ccm2");
+	runs(0, "drill --last-failed --list", "ctimanager-killed-idle");
+	ck_assert_ptr_null(strstr(rehome_output, "callmanager"));
 }
 END_TEST
 
@@ -73,6 +76,7 @@ START_TEST(an_application_that_cannot_run_twice_passes_on_a_database_that_stays_
 	     "c*-killed-ringing --json -- flock -n lock " PYTHON,
 	     "\"passed\": 2");
 	rehome_says("\"required_by\": \"CAL-03\"");
+	runs(2, "drill --last-failed --list", "no row failed in the previous drill");
 	runs(2, "drill --attach --database cluster.db --call 6001 --timeout 200ms",
 	     "export REHOME_RELAY=");
 	ck_assert_int_eq(system("cksum cluster.db* | cmp - before"), 0);
@@ -100,6 +104,27 @@ START_TEST(errors_say_what_is_wrong)
 	runs(2, DRILL "--junit out.xml -- sh -c 'echo no license; exit 4'", "exited with status 4");
 	rehome_says("| no license");
 	ck_assert(rehome_wrote("out.xml", "failures=\"1\" errors=\"0\" skipped=\"37\""));
+}
+END_TEST
+
+/* These drills end before their healthy run, so none of their rows passes. */
+#define UNFINISHED(options) DRILL options " --timeout 1ms --json -- sleep 999"
+
+START_TEST(last_failed_combines_with_the_other_selections)
+{
+	runs(2, "drill --last-failed --list", "no previous drill in rehome-report");
+	runs(3, UNFINISHED("--rows fallback,group-down"), "\"unknown\": 2");
+	runs(3, UNFINISHED("--last-failed --rows group,full"), "\"unknown\": 1");
+	runs(0, "drill --last-failed --list --shard 2/2", "fallback");
+	ck_assert_ptr_null(strstr(rehome_output, "group-down"));
+	runs(2, "drill --last-failed --list --random 2", "none of the selected rows failed");
+	runs(3, UNFINISHED("--random 3 --seed 7 --shard 1/2 --realistic"), "\"unknown\": 2");
+	runs(2, "drill --last-failed --list", "add --realistic");
+	runs(0, "drill --last-failed --list --realistic", "random-7 ");
+	rehome_says("random-9 ");
+	ck_assert_ptr_null(strstr(rehome_output, "random-8"));
+	rehome_write("rehome-report/drill/last-failed.json", "[");
+	runs(2, "drill --last-failed --list", "cannot read");
 }
 END_TEST
 
@@ -163,6 +188,7 @@ int main(int argc, char **argv)
 		CASE(a_failed_row_is_reported_everywhere_and_its_scenario_fails_alike),
 		CASE(an_application_that_cannot_run_twice_passes_on_a_database_that_stays_unchanged),
 		CASE(errors_say_what_is_wrong),
+		CASE(last_failed_combines_with_the_other_selections),
 		CASE(an_interrupt_stops_the_clusters_and_lets_the_application_clean_up),
 		CASE(grp_10_a_missing_group_is_reported_everywhere),
 	};

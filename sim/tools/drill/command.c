@@ -197,6 +197,7 @@ static int conclude(struct drill *d, const char *page, const char *junit, struct
 	bool unwritten = junit && drill_write_junit(d, junit, err) < 0;
 
 	unwritten = drill_write_page(d, page, err) < 0 || unwritten;
+	unwritten = drill_write_failed(d, err) < 0 || unwritten;
 	if (d->json)
 		sim_json_print(stdout, drill_json(d));
 	else if (d->healthy.result.verdict == SIM_PASSED)
@@ -210,15 +211,21 @@ static int conclude(struct drill *d, const char *page, const char *junit, struct
 	return drill_count(d, "unknown") || !drill_count(d, "passed") ? SIM_UNKNOWN : SIM_PASSED;
 }
 
+static const char *report_of(const struct sim_command *c)
+{
+	const char *report = sim_command_value(c, "report");
+
+	return report ? report : "rehome-report";
+}
+
 static int run(struct drill *d, const struct sim_command *c, struct sim_error *err)
 {
-	const char *report = sim_command_value(c, "report"), *junit;
+	const char *junit;
 	char page[sizeof(d->report) + 16];
 
 	if (series_read_output(c, "junit", &junit, err) < 0 ||
 	    (junit && sim_job_expect(junit, SIM_JOB_JUNIT, err) < 0) ||
-	    sim_job_folder(report ? report : "rehome-report", "drill", d->report, sizeof(d->report),
-			   err) < 0)
+	    sim_job_folder(report_of(c), "drill", d->report, sizeof(d->report), err) < 0)
 		return -1;
 	snprintf(page, sizeof(page), "%s/index.html", d->report);
 	if (sim_job_expect(page, SIM_JOB_PAGE, err) < 0)
@@ -251,23 +258,23 @@ void drill_free(struct drill *d)
 	d->rows = NULL;
 	d->rows_n = 0;
 	json_decref(d->missing_groups);
-	d->missing_groups = NULL;
+	json_decref(d->last_failed);
+	d->missing_groups = d->last_failed = NULL;
 	sim_topology_destroy(&d->topology);
 }
 
 static int select_rows(struct drill *d, const struct sim_command *c, struct sim_error *err)
 {
-	const char *seed = sim_command_value(c, "seed");
+	const char *seed = sim_command_value(c, "seed"), *names = sim_command_value(c, "rows");
 	struct series_choice part;
 	unsigned random = 0;
 	size_t n = 0;
 
-	if (drill_select(d, sim_command_value(c, "rows"), err) < 0 ||
-	    series_read_shard(c, &part, err) < 0 ||
+	if (drill_select(d, names, err) < 0 || series_read_shard(c, &part, err) < 0 ||
 	    (sim_command_value(c, "random") &&
 	     series_read_count(c, "random", 1, RANDOM_MAX, &random, err) < 0))
 		return -1;
-	if (random && (sim_command_value(c, "rows") || sim_command_value(c, "attach")))
+	if (random && (names || sim_command_value(c, "attach")))
 		return sim_fail(err, SIM_USAGE,
 				"drill: --random cannot be combined with --rows or --attach");
 	if (seed && !random)
@@ -280,6 +287,12 @@ static int select_rows(struct drill *d, const struct sim_command *c, struct sim_
 		return sim_fail(err, SIM_USAGE, "drill: --shard %u/%u has none of the %zu rows",
 				part.shard, part.shards, d->rows_n);
 	d->rows_n = n;
+	/* After --shard, so that a row stays in its shard while the list of failures shrinks. */
+	if (sim_command_value(c, "last-failed") &&
+	    drill_select_failed(d, report_of(c), random || names || part.shards > 1, err) < 0)
+		return -1;
+	if (d->rows->kind == DRILL_RANDOM && sim_command_value(c, "attach"))
+		return sim_fail(err, SIM_USAGE, "drill: --attach cannot repeat random sequences");
 	return 0;
 }
 

@@ -95,6 +95,7 @@ struct drill {
 	char report[400];      /* the directory of the bundles and the page */
 	const char *scenarios; /* the directory of the scenarios */
 	bool json, terminal;
+	json_t *last_failed; /* with --last-failed: the rows of the previous drill, with their seeds */
 	json_t *missing_groups; /* sentences; see drill_find_missing_groups */
 
 	struct drill_row healthy, *rows;
@@ -142,6 +143,13 @@ size_t drill_used_nodes(const struct drill *d, const struct drill_row *row,
 /* The names of the nodes that the rolling restart reboots, in order. Returns their number. */
 size_t drill_rolling_order(const struct drill *d, const struct drill_row *row,
 			   const char *nodes[SIM_TOPOLOGY_NODES]);
+
+/* ---- last_failed.c ------------------------------------------------------------------- */
+
+/* Keeps only the rows that did not pass in the previous drill. Unless options have narrowed the
+ * selection, random sequences that failed replace the rows. */
+int drill_select_failed(struct drill *d, const char *report, bool narrowed, struct sim_error *err);
+int drill_write_failed(const struct drill *d, struct sim_error *err);
 
 /* ---- numbers.c ----------------------------------------------------------------------- */
 

@@ -209,6 +209,9 @@ void drill_show_end(const struct drill *d, const char *page)
 	sim_wrap_report(notes);
 	printf("%sreport: %s\nscenarios: %s/ROW.lua (%s)\n", *notes ? "\n" : "", page, d->scenarios,
 	       drill_rerun(d, d->clock_rate, rerun));
+	if (drill_count(d, "failed") || drill_count(d, "unknown"))
+		puts("To repeat only the rows that did not pass, run the drill with "
+		     "--last-failed.");
 	drill_show_missing_groups(d, stdout);
 	printf("%u recovered, %u failed, %u unknown, %u skipped in %.0f s\n",
 	       drill_count(d, "passed"), drill_count(d, "failed"), drill_count(d, "unknown"),
