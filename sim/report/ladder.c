@@ -13,6 +13,7 @@
 #include "common/log/pattern_note.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
+#include "sdl/view/text.h"
 #include "sim/report/ladder_sip.h"
 
 #define FIELDS_MAX 400
@@ -67,11 +68,12 @@ uint32_t report_process(struct report_model *m, struct sdl_pid pid)
 uint32_t report_chain(struct report_model *m, const struct sdl_tag *tag)
 {
 	char text[64];
+	struct sdl_text t = sdl_text_in(text, sizeof(text));
 
 	if (!tag->seq && sdl_pid_none(tag->origin))
 		return 0;
-	snprintf(text, sizeof(text), "%u,%u,%u,%u.%u", tag->origin.node, tag->origin.app,
-		 tag->origin.type, tag->origin.inst, tag->seq);
+	sdl_text_put(&t, "%u,%u,%u,%u.%u", tag->origin.node, tag->origin.app, tag->origin.type,
+		     tag->origin.inst, tag->seq);
 	return report_name(&m->names, text);
 }
 
@@ -167,7 +169,8 @@ static struct report_row *signal_new(struct ladder *l, enum report_kind kind,
 	struct report_row *row = report_row_new(l->m, kind, e->time_ns);
 	char number[24];
 
-	snprintf(number, sizeof(number), "signal %u", e->number);
+	if (!def)
+		snprintf(number, sizeof(number), "signal %u", e->number);
 	row->name = report_name(&l->m->names, def ? def->name : number);
 	row->from = from;
 	row->to = to;
