@@ -595,10 +595,24 @@ static void end_alarms(const struct engine *e, struct alarm_files *a)
 	free(a);
 }
 
+static void write_details(struct engine *e)
+{
+	struct sim_error err;
+
+	if (sim_host_save_records(e->host, e->run->bundle, &err) < 0)
+		unwritten(e, "", err.text);
+	copy_helpers(e);
+	write_events(e);
+	copy_database(e);
+	for (size_t i = 0; i < e->host->logs_n; i++)
+		if (e->host->logs[i].record)
+			write_trace(e, &e->host->logs[i]);
+}
+
 void bundle_write(struct engine *e)
 {
 	char commit[64], *film;
-	struct alarm_files *alarms;
+	struct alarm_files *alarms = NULL;
 	struct sim_error err;
 
 	if (!*e->run->bundle)
@@ -607,22 +621,18 @@ void bundle_write(struct engine *e)
 	film = sim_film_json(sim_film(e->host, false), 0);
 	/* Whoever is late with its file is attached now. */
 	sim_history_update(e->history);
-	alarms = begin_alarms(e);
-	if (sim_host_save_records(e->host, e->run->bundle, &err) < 0)
-		unwritten(e, "", err.text);
+	if (!e->run->options.brief || e->run->verdict != SIM_PASSED) {
+		alarms = begin_alarms(e);
+		write_details(e);
+	}
 	if (sim_cdr_save(e->host, e->run->bundle, &err) < 0)
 		unwritten(e, "", err.text);
-	copy_helpers(e);
-	write_events(e);
-	copy_database(e);
-	for (size_t i = 0; i < e->host->logs_n; i++)
-		if (e->host->logs[i].record)
-			write_trace(e, &e->host->logs[i]);
 	write_run(e, commit);
 	write_times(e);
 	write_page(e, commit, film);
 	free(film);
-	end_alarms(e, alarms);
+	if (alarms)
+		end_alarms(e, alarms);
 }
 
 /* ---- a run that did not pass --------------------------------------------------------------- */

@@ -91,6 +91,7 @@ struct sim_run_options {
 	json_t *rerun;	     /* the one of them to carry out; NULL = none */
 	bool allow_spawn;    /* it may start programs of this machine (c:spawn) */
 	bool explain;	     /* of a run that did not pass: last, state and ladder are made */
+	bool brief;	     /* the bundle of a passed run has no event logs, traces or database */
 	/* The run ends, unknown, as soon as it is not 0 (SIGALRM: its time is over); NULL = never. */
 	const volatile sig_atomic_t *interrupted;
 	char *doing; /* SIM_DOING_SIZE bytes that say what it is about; NULL = nobody asks */
