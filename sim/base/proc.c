@@ -1,6 +1,7 @@
 #include "sim/base/proc.h"
 
 #include <dirent.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -44,43 +45,52 @@ double sim_proc_proportional_memory(pid_t pid)
 	return bytes(pid, "smaps_rollup", "Pss:"); /* includes SwapPss */
 }
 
-/* Calls add for the file of that name of each thread. */
-static void each_task(pid_t pid, const char *file, void (*add)(const char *path, void *sum),
-		      void *sum)
+/* Calls add with that file of each thread. Clusters are sampled several times a second, so this
+ * avoids stdio and full paths. */
+static void each_task(pid_t pid, const char *file, void (*add)(char *text, void *sum), void *sum)
 {
-	char path[400];
+	char path[60], text[8 * SIM_PROC_LIST_MAX + 1];
 	struct dirent *e;
 	DIR *dir;
 
 	snprintf(path, sizeof(path), "/proc/%d/task", (int)pid);
 	dir = opendir(path);
 	while (dir && (e = readdir(dir))) {
+		size_t length = 0;
+		ssize_t n;
+		int fd;
+
 		if (e->d_name[0] == '.')
 			continue;
-		snprintf(path, sizeof(path), "/proc/%d/task/%.20s/%s", (int)pid, e->d_name, file);
-		add(path, sum);
+		snprintf(path, sizeof(path), "%.20s/%s", e->d_name, file);
+		fd = openat(dirfd(dir), path, O_RDONLY | O_CLOEXEC);
+		if (fd < 0)
+			continue;
+		/* A read returns at most a page. A much shorter one is the last. */
+		do {
+			n = read(fd, text + length, sizeof(text) - 1 - length);
+			length += n > 0 ? (size_t)n : 0;
+		} while (n > 2048);
+		close(fd);
+		text[length] = '\0';
+		add(text, sum);
 	}
 	if (dir)
 		closedir(dir);
 }
 
-static void add_times(const char *path, void *sum)
+static void add_times(char *text, void *sum)
 {
 	struct sim_proc_times *times = sum;
-	FILE *f = fopen(path, "re");
-	long long ran, waited;
 
-	if (f && fscanf(f, "%lld %lld", &ran, &waited) == 2) {
-		times->ran_ns += ran;
-		times->waited_ns += waited;
-	}
-	if (f)
-		fclose(f);
+	times->ran_ns += strtoll(text, &text, 10);
+	times->waited_ns += strtoll(text, NULL, 10);
 }
 
-static void add_switches(const char *path, void *sum)
+static void add_switches(char *text, void *sum)
 {
-	*(double *)sum += field(path, "ctxt_switches:");
+	while ((text = strstr(text, "ctxt_switches:")))
+		*(double *)sum += strtod(strchr(text, ':') + 1, &text);
 }
 
 struct sim_proc_times sim_proc_times(pid_t pid, bool descendants)
@@ -113,18 +123,15 @@ struct listing {
 	size_t n;
 };
 
-static void add_children(const char *path, void *sum)
+static void add_children(char *text, void *sum)
 {
 	struct listing *l = sum;
-	FILE *f = fopen(path, "re");
-	int child;
+	pid_t child;
 
-	while (f && l->n < SIM_PROC_LIST_MAX && fscanf(f, "%d", &child) == 1) {
+	while (l->n < SIM_PROC_LIST_MAX && (child = (pid_t)strtol(text, &text, 10)) > 0) {
 		l->parent->has_children = true;
 		l->tree[l->n++] = (struct sim_process){ .pid = child, .parent = l->parent->pid };
 	}
-	if (f)
-		fclose(f);
 }
 
 size_t sim_proc_list(pid_t root, struct sim_process tree[SIM_PROC_LIST_MAX])
