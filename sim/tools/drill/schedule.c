@@ -12,6 +12,8 @@
 #include "sim/base/proc.h"
 
 #define SAMPLE_S	   0.25
+#define STEADY_S	   1.0 /* between two samples of a row that has run for STARTUP_S */
+#define STARTUP_S	   3.0
 #define WAITING_MAX	   5.0 /* threads, on average */
 #define WAITING_MAX_FASTER 0.5 /* with --clock-rate */
 
@@ -22,7 +24,10 @@ struct batch {
 	size_t n;
 	unsigned jobs;
 	int64_t sampled_ns;
-	double waited_s[SERIES_JOBS_MAX]; /* by job, until then */
+	struct load {
+		int64_t ns, waited_ns; /* the job's last sample */
+		double waiting;	       /* threads, on average since the one before */
+	} loads[SERIES_JOBS_MAX];
 };
 
 int drill_save(const struct drill *d, struct drill_row *row, const char *directory,
@@ -139,23 +144,39 @@ static void on_status(void *arg, const struct series *s, const struct series_job
 	drill_show_progress(b->d, s, jobs);
 }
 
+static double waiting_in(const struct series_job *job, struct load *l, int64_t now)
+{
+	int64_t waited_ns;
+
+	if (job->pid <= 0)
+		return 0;
+	if (l->ns < job->began_ns)
+		*l = (struct load){ .ns = job->began_ns };
+	/* A sample reads two files for each thread. */
+	if ((double)(l->ns - job->began_ns) > STARTUP_S * 1e9 &&
+	    (double)(now - l->ns) < STEADY_S * 1e9)
+		return l->waiting;
+	waited_ns = sim_proc_times(job->pid, true).waited_ns;
+	l->waiting = waited_ns > l->waited_ns
+			     ? (double)(waited_ns - l->waited_ns) / (double)(now - l->ns)
+			     : 0;
+	l->waited_ns = waited_ns;
+	l->ns = now;
+	return l->waiting;
+}
+
 /* Another row starts only if those that are running have hardly had to wait for a processor. */
 static bool has_room(void *arg, const struct series_job *jobs)
 {
 	struct batch *b = arg;
-	double elapsed_s = (double)(series_now() - b->sampled_ns) / 1e9, waited_s = 0;
+	double waiting = 0;
 
-	if (elapsed_s < SAMPLE_S)
+	if ((double)(series_now() - b->sampled_ns) / 1e9 < SAMPLE_S)
 		return false;
-	for (unsigned i = 0; i < b->jobs; i++) {
-		double total_s = (double)sim_proc_times(jobs[i].pid, true).waited_ns / 1e9;
-
-		if (total_s > b->waited_s[i])
-			waited_s += total_s - b->waited_s[i];
-		b->waited_s[i] = total_s;
-	}
+	for (unsigned i = 0; i < b->jobs; i++)
+		waiting += waiting_in(&jobs[i], &b->loads[i], series_now());
 	b->sampled_ns = series_now();
-	return waited_s / elapsed_s < (b->d->clock_rate > 1 ? WAITING_MAX_FASTER : WAITING_MAX);
+	return waiting < (b->d->clock_rate > 1 ? WAITING_MAX_FASTER : WAITING_MAX);
 }
 
 static void run_batch(struct batch *b)
