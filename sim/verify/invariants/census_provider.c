@@ -30,6 +30,23 @@ bool census_has_handle(const struct census *c, uint8_t app_node, uint64_t device
 	return false;
 }
 
+/* CTF-10. A change of the configuration can take a device or the right to it away. */
+static void check_acquired(struct census *c, const struct watch_app *a, const struct cti_handler *h)
+{
+	const struct watch *w = c->watch;
+
+	for (uint64_t left = a->acquired; left && !w->changes_n && !w->administered_ns;
+	     left &= left - 1) {
+		const char *name = w->topology->devices[__builtin_ctzll(left)].name;
+
+		census_expect(c, WATCH_REST_ACQUIRED,
+			      name_list_has(&h->control.acquired, name) ||
+				      name_list_has(&h->control.known, name),
+			      "%s has acquired %s, but its CTIManager does not know that", a->name,
+			      name);
+	}
+}
+
 /* With several providers, it is not known which one a CTIHandler serves. */
 static void check_provider(struct census *c, const struct watch_app *a, const struct cti_handler *h)
 {
@@ -44,6 +61,7 @@ static void check_provider(struct census *c, const struct watch_app *a, const st
 	census_expect(c, WATCH_REST_OPENS, h->provider.devices.n == devices,
 		      "%s has %zu devices open, but its CTIManager has %u", a->name, devices,
 		      h->provider.devices.n);
+	check_acquired(c, a, h);
 	census_expect(c, WATCH_REST_ANSWERS, !h->provider.pending.n,
 		      "%s: a request is pending at its CTIManager", a->name);
 	census_expect(c, WATCH_REST_SETTINGS,

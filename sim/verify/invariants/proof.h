@@ -10,5 +10,10 @@
  * down, then with all of them. Then the test applications close their providers one by one, and the
  * devices that they shared are called again. The watch must be strict; a failure breaks it. */
 void proof_run(struct sim_host *host, struct watch *w);
+/* Ends all calls, but no fault. Waits for each device that can reach a server, and then calls each
+ * device, hunt pilot and route pattern. The watch must be strict; a failure breaks it. */
+void proof_services(struct watch *w);
+/* A scenario asks for that with this item of `predicted`, directly before c:rest({ prove = true }). */
+#define PROOF_FAULTS_STAY "faults stay"
 
 #endif

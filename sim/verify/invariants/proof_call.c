@@ -6,14 +6,20 @@
 #include "common/db/db.h"
 #include "common/msg/address.h"
 #include "sdl/view/fields.h"
+#include "sim/host/outside.h"
+#include "sim/state/calls.h"
+#include "sim/verify/invariants/rest.h"
 
 #define DIALED_NS 30000000000LL /* includes a SIP phone's dial timer and the interdigit timer */
 #define STEP_NS	  3000000000LL
 
 struct proof_call {
 	struct watch *watch;
-	const struct sim_device *device, *caller;
-	const char *dn;
+	const struct sim_device *device; /* NULL: whichever rings */
+	const char *caller, *callee, *dn;
+	bool tentative; /* a failure is returned, and is no violation yet */
+	const char *failure;
+	unsigned calls; /* in the story, before this one */
 	struct db_line line;
 	unsigned ends;		   /* of programs, before the call */
 	bool asked[UINT8_MAX + 1]; /* for a media address, by the application's node */
@@ -25,7 +31,8 @@ struct proof_call {
 
 static struct app_line *line_in_service(const struct proof_call *c, struct watch_app *a)
 {
-	struct app_line *l = watch_line_named(watch_device_named(a, c->device->name), c->dn);
+	struct app_line *l =
+		c->device ? watch_line_named(watch_device_named(a, c->device->name), c->dn) : NULL;
 
 	return l && l->service == TOLD_IN_SERVICE ? l : NULL;
 }
@@ -59,21 +66,29 @@ static bool is_open(const struct proof_call *c)
 
 static bool terminates(const struct proof_call *c, struct watch_app *a, MediaRegistration type)
 {
-	const struct app_device *d = watch_device_named(a, c->device->name);
+	const struct app_device *d =
+		line_in_service(c, a) ? watch_device_named(a, c->device->name) : NULL;
 
-	return line_in_service(c, a) && d->registered && d->media.type == type;
+	return d && d->registered && d->media.type == type;
 }
 
 /* NULL if nobody can answer. */
 static struct watch_app *answerer(const struct proof_call *c)
 {
-	for (struct watch_app *a = c->watch->apps; a; a = a->next)
+	for (struct watch_app *a = c->watch->apps; a && c->device; a = a->next)
 		if (c->device->kind == SIM_PHONE
 			    ? line_in_service(c, a) != NULL
 			    : terminates(c, a, MEDIA_REGISTRATION__STATIC) ||
 				      terminates(c, a, MEDIA_REGISTRATION__DYNAMIC))
 			return a;
 	return NULL;
+}
+
+const struct watch_app *proof_owner(const struct watch *w, const struct sim_device *device)
+{
+	const struct proof_call c = { (struct watch *)w, device, .dn = device->lines[0].dn };
+
+	return is_open(&c) ? answerer(&c) : NULL;
 }
 
 static bool read_line(struct proof_call *c)
@@ -149,7 +164,7 @@ static bool can_call(const struct proof_call *c, const struct sim_device *d)
 }
 
 /* The search starts after the called device, so that callers on several nodes are used. */
-static const struct sim_device *find_caller(const struct proof_call *c)
+static const char *find_caller(const struct proof_call *c)
 {
 	const struct sim_topology *t = c->watch->topology;
 
@@ -158,20 +173,21 @@ static const struct sim_device *find_caller(const struct proof_call *c)
 			&t->devices[((size_t)(c->device - t->devices) + i) % t->devices_n];
 
 		if (can_call(c, d))
-			return d;
+			return d->name;
 	}
 	return NULL;
 }
 
 /* ---- acting and waiting -------------------------------------------------------------- */
 
-static void press(const struct proof_call *c, const char *verb, const char *number)
+static void press(const struct proof_call *c, const char *phone, const char *verb,
+		  const char *number)
 {
 	PhoneCommand m = PHONE_COMMAND__INIT;
 	struct sim_host *host = c->watch->host;
 	struct sim_error ignored;
 
-	m.phone = (char *)c->caller->name;
+	m.phone = (char *)phone;
 	m.verb = (char *)verb;
 	m.number = (char *)number;
 	sim_host_post(host, sim_host_program(host, "phones"), PHONES_PHONE_INIT, SIG_PhoneCommand,
@@ -192,9 +208,42 @@ static void command(const struct proof_call *c, const struct watch_app *a, const
 		      SIG_AppCommand, &m, &ignored);
 }
 
+/* The caller may be a CTI port. */
+static void caller_acts(const struct proof_call *c, const char *key, const char *request,
+			const char *number)
+{
+	const struct sim_device *d = sim_topology_device(c->watch->topology, c->caller);
+	const struct watch_app *a = d && d->kind != SIM_PHONE ? proof_owner(c->watch, d) : NULL;
+
+	if (a)
+		command(c, a, request, c->caller, number);
+	else
+		press(c, c->caller, key, number);
+}
+
+/* NULL until the call has reached a CallManager. */
+static const struct call *story(const struct proof_call *c)
+{
+	const struct call_device *d = calls_device(c->watch->story->calls, c->caller);
+
+	return d && d->last_call > c->calls ? calls_numbered(c->watch->story->calls, d->last_call)
+					    : NULL;
+}
+
+/* Nodes may rightly disagree about a forward, so such a call proves nothing. */
+static bool is_forwarded(const struct proof_call *c)
+{
+	const struct call *call = c->tentative ? story(c) : NULL;
+
+	for (const struct call_step *s = call ? call->steps : NULL; s; s = s->next)
+		if (s->note->kind == NOTED(FORWARDS_ALL))
+			return true;
+	return false;
+}
+
 static bool is_over(const struct proof_call *c)
 {
-	return c->watch->breach.broken || c->watch->ends != c->ends;
+	return c->watch->breach.broken || c->watch->ends != c->ends || is_forwarded(c);
 }
 
 static bool look(void *arg)
@@ -215,9 +264,13 @@ static bool await(struct proof_call *c, bool (*reached)(struct proof_call *c), i
 	if (sim_host_until(w->host, look, c, sim_host_now(w->host) + ns) == SIM_BROKEN)
 		watch_break(w, WATCH_ENDED, "%s %s", sim_host_broken(w->host)->name,
 			    sim_host_broken(w->host)->end);
-	return !is_over(c) &&
-	       (!reached || watch_check(w, rule, reached(c), "a call from %s to line %s of %s %s",
-					c->caller->name, c->dn, c->device->name, failure));
+	if (is_over(c) || !reached)
+		return !is_over(c);
+	c->failure = reached(c) ? NULL : failure;
+	return c->tentative
+		       ? !c->failure
+		       : watch_check(w, rule, !c->failure, "a call from %s to line %s of %s %s",
+				     c->caller, c->dn, c->callee, failure);
 }
 
 void watch_proof_entry(struct watch *w, const struct sdl_record_entry *e)
@@ -234,15 +287,31 @@ void watch_proof_entry(struct watch *w, const struct sdl_record_entry *e)
 		    : NULL;
 	if (!m)
 		return;
-	c->caller_hears |= !strcmp(((const MediaStreamEvent *)m)->device, c->caller->name);
-	c->callee_hears |= !strcmp(((const MediaStreamEvent *)m)->device, c->device->name);
+	c->caller_hears |= !strcmp(((const MediaStreamEvent *)m)->device, c->caller);
+	c->callee_hears |= !strcmp(((const MediaStreamEvent *)m)->device, c->callee);
 	sdl_fields_free(&m);
 }
 
 /* ---- the steps of the call ----------------------------------------------------------- */
 
+/* Also learns who that is, if it is not known yet. */
+static bool rings(struct proof_call *c)
+{
+	const struct call *call = story(c);
+
+	for (const struct call_party *p = call ? call->parties : NULL; p; p = p->next)
+		if (!p->outgoing && !p->gone && p->state == CTI_CALL_STATE__ACCEPTED &&
+		    (!c->device || !strcmp(p->device->name, c->callee))) {
+			c->callee = p->device->name;
+			return true;
+		}
+	return false;
+}
+
 static bool is_offered(struct proof_call *c)
 {
+	if (c->tentative && (!c->device || c->device->kind == SIM_PHONE) && !rings(c))
+		return false;
 	for (struct watch_app *a = c->watch->apps; a; a = a->next)
 		if (line_in_service(c, a) && !watch_any_call(a, c->device->name, c->dn))
 			return false;
@@ -269,6 +338,16 @@ static bool accepts_as_asked(struct proof_call *c)
 
 static bool has_media(struct proof_call *c)
 {
+	const struct sim_host *host = c->watch->host;
+	const struct call *call = story(c);
+	unsigned senders = 0;
+
+	/* The audio of outside peers has invariants of its own. */
+	if (sim_host_outside(host, c->caller) || sim_host_outside(host, c->callee)) {
+		for (const struct call_party *p = call ? call->parties : NULL; p; p = p->next)
+			senders += p->sends;
+		return senders >= 2;
+	}
 	for (struct watch_app *a = c->watch->apps; a; a = a->next)
 		if (terminates(c, a, MEDIA_REGISTRATION__DYNAMIC) && !c->asked[a->node])
 			return false;
@@ -277,6 +356,8 @@ static bool has_media(struct proof_call *c)
 
 static bool has_ended(struct proof_call *c)
 {
+	if (c->tentative) /* a node that is out of reach may keep other calls */
+		return !story(c) || story(c)->over;
 	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
 		if (watch_legs(c->watch, node))
 			return false;
@@ -295,26 +376,32 @@ static void make_call(struct proof_call *c)
 		for (size_t i = 0; i < a->devices_n && !a->shipped; i++)
 			if (watch_line_named(&a->devices[i], c->dn))
 				command(c, a, "auto", a->devices[i].name, "off");
-	press(c, "call", c->dn);
+	caller_acts(c, "call", "call", c->dn);
 	if (!await(c, is_offered, DIALED_NS, WATCH_PROOF_OFFERED, "is not offered"))
 		return;
-	if (c->device->kind != SIM_PHONE && !(await(c, NULL, moment_ns, WATCH_RULES, "") &&
-					      await(c, accepts_as_asked, 0, WATCH_REST_SETTINGS,
-						    "ignores the auto-accept setting")))
+	if (c->device && c->device->kind != SIM_PHONE &&
+	    !(await(c, NULL, moment_ns, WATCH_RULES, "") &&
+	      await(c, accepts_as_asked, 0, WATCH_REST_SETTINGS,
+		    "ignores the auto-accept setting")))
 		return;
 	a = answerer(c);
 	if (a && !c->line.auto_answer)
 		command(c, a, "answer", c->device->name, NULL);
-	if (a && !await(c, has_media, STEP_NS, WATCH_PROOF_MEDIA, "has no two-way media"))
+	if (!a && c->tentative && await(c, NULL, moment_ns, WATCH_RULES, ""))
+		press(c, c->callee, "answer", NULL);
+	if ((a || c->tentative) &&
+	    !await(c, has_media, STEP_NS, WATCH_PROOF_MEDIA, "has no two-way media"))
 		return;
-	press(c, "hangup", NULL);
+	caller_acts(c, "hangup", "drop", NULL);
 	if (await(c, has_ended, STEP_NS, WATCH_PROOF_MEDIA, "does not end"))
 		await(c, NULL, moment_ns, WATCH_RULES, "");
 }
 
 bool proof_call(struct watch *w, const struct sim_device *device, const char *dn)
 {
-	struct proof_call c = { .watch = w, .device = device, .dn = dn, .ends = w->ends };
+	struct proof_call c = {
+		.watch = w, .device = device, .callee = device->name, .dn = dn, .ends = w->ends
+	};
 
 	if (!is_open(&c) || !read_line(&c) || *c.line.forwards.cfa || has_rival(&c))
 		return true;
@@ -325,4 +412,26 @@ bool proof_call(struct watch *w, const struct sim_device *device, const char *dn
 	make_call(&c);
 	w->proof = NULL;
 	return w->ends == c.ends;
+}
+
+const char *proof_try(struct watch *w, const struct proof_attempt *attempt)
+{
+	struct proof_call c = { .watch = w,
+				.device = attempt->device,
+				.caller = attempt->caller,
+				.callee = attempt->device ? attempt->device->name : "",
+				.dn = attempt->dn,
+				.tentative = true,
+				.calls = w->story->calls->made,
+				.ends = w->ends };
+
+	w->proof = &c;
+	make_call(&c);
+	for (int i = 0; i < 2 && is_forwarded(&c); i++) { /* at first, nobody may have it yet */
+		rest_hang_up(w->host, w);
+		sim_host_until(w->host, NULL, NULL, sim_host_now(w->host) + STEP_NS / 10);
+		watch_look(w);
+	}
+	w->proof = NULL;
+	return w->ends == c.ends ? c.failure : "is interrupted";
 }

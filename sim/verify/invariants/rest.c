@@ -151,19 +151,19 @@ static void hang_up(void *arg, const char *phone)
 	sim_host_press(arg, phone, "hangup");
 }
 
-static void outside_hang_up(struct sim_host *host, const struct watch *w)
+static void outside_hang_up(struct sim_host *host, const struct watch *w, bool plug)
 {
 	const OutsidePlug *peer;
 
 	for (size_t i = 0; (peer = sim_host_outside_at(host, i)); i++) {
 		sim_host_press(host, peer->phone,
-			       watch_outside_unplugged(w, peer->phone) ? "plug" : "hangup");
+			       plug && watch_outside_unplugged(w, peer->phone) ? "plug" : "hangup");
 		sim_host_press(host, peer->phone,
 			       "reject"); /* a dead node cannot cancel its call */
 	}
 }
 
-static void all_hang_up(struct sim_host *host, const struct watch *w)
+static void all_hang_up(struct sim_host *host, const struct watch *w, bool plug)
 {
 	const struct sim_topology *t = sim_host_options(host)->topology;
 	size_t n;
@@ -174,7 +174,7 @@ static void all_hang_up(struct sim_host *host, const struct watch *w)
 			hang_up(host, t->devices[i].name);
 	/* One that was removed goes when its user has. */
 	watch_each_added(w, hang_up, host);
-	outside_hang_up(host, w);
+	outside_hang_up(host, w, plug);
 	for (size_t i = 0; i < t->gateways_n; i++)
 		hang_up(host, t->gateways[i].name);
 	for (size_t i = 0; i < n; i++)
@@ -184,6 +184,12 @@ static void all_hang_up(struct sim_host *host, const struct watch *w)
 			watch_each_call(w, p[i].node, drop, &d);
 			watch_each_closed_line(w, p[i].node, open_line, &d);
 		}
+}
+
+void rest_hang_up(struct sim_host *host, const struct watch *w)
+{
+	all_hang_up(host, w, false);
+	drop_streams(host);
 }
 
 /* Applications can pass a call around forever, through phones that ring and forward it. */
@@ -365,7 +371,7 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 		sim_host_poke(host);
 	deadline_ns += outage_ns(host) + settle_outside(host, w);
 	while (!sim_host_interrupted(host)) {
-		all_hang_up(host, w);
+		all_hang_up(host, w, true);
 		switch (sim_host_until(host, look, w, sim_host_now(host) + round_ns)) {
 		case SIM_BROKEN:
 			broken(host, w);
@@ -414,7 +420,9 @@ int rest_check(struct sim_host *host, bool prove, bool why, struct sim_error *er
 		watch_why(w);
 	if (!b->broken && !prove && watch_suspects_ns(w))
 		sim_host_until(host, look, w, sim_host_now(host) + watch_suspects_ns(w));
-	if (!b->broken && prove)
+	if (!b->broken && prove && w->faults_stay_ns == sim_host_now(host))
+		proof_services(w);
+	else if (!b->broken && prove)
 		proof_run(host, w);
 	else if (!b->broken)
 		rest_run(host, w, sim_host_now(host) + rest_bound(sim_host_options(host)->speed));

@@ -462,6 +462,7 @@ struct watch *watch_new(struct sim_host *host, struct watch_coverage *coverage)
 
 	w->host = host;
 	w->coverage = coverage;
+	w->faults_stay_ns = -1;
 	w->topology = sim_host_options(host)->topology;
 	w->places = checked_calloc(w->topology->devices_n + 1, sizeof(*w->places));
 	w->uses = checked_calloc(w->topology->devices_n + 1, sizeof(*w->uses));

@@ -72,6 +72,7 @@ static void take_request(struct watch *w, struct watch_app *a, uint16_t signal,
 		snprintf(r.name, sizeof(r.name), "%s", open->open->device);
 	} else if (signal == SIG_ClientDeviceAcquire || signal == SIG_ClientDeviceDeAcquire) {
 		r.seq = ((const ClientDevice *)m)->device->seq;
+		snprintf(r.name, sizeof(r.name), "%s", ((const ClientDevice *)m)->device->device);
 	} else if (signal == SIG_ClientChangeEventFilter) {
 		const ClientChangeEventFilter *f = (const ClientChangeEventFilter *)m;
 
@@ -212,6 +213,19 @@ static void line_request_answered(struct watch_app *a, const struct app_request 
 	l->uncertain = m->result != 0;
 }
 
+static void acquire_answered(const struct watch *w, struct watch_app *a,
+			     const struct app_request *r, uint32_t result)
+{
+	const struct sim_device *d = sim_topology_find_device(w->topology, r->name);
+	const uint64_t bit =
+		d && d - w->topology->devices < 64 ? UINT64_C(1) << (d - w->topology->devices) : 0;
+
+	if (r->signal == SIG_ClientDeviceDeAcquire)
+		a->acquired &= ~bit;
+	else if (!result)
+		a->acquired |= bit;
+}
+
 /* own: the library's own answer to what a provider that ended may not have answered; it tells the
  * application of it only if nothing came before. */
 static void answered(struct watch *w, struct watch_app *a, const Response *m, bool own)
@@ -248,6 +262,8 @@ static void answered(struct watch *w, struct watch_app *a, const Response *m, bo
 		line_open_answered(a, &r, m);
 	else if (r.signal == SIG_LineClose || r.signal == SIG_LineAutoAcceptChange)
 		line_request_answered(a, &r, m);
+	else if (r.signal == SIG_ClientDeviceAcquire || r.signal == SIG_ClientDeviceDeAcquire)
+		acquire_answered(w, a, &r, m->result);
 	else if (r.signal == SIG_DeviceClose && !m->result && watch_device_by_handle(a, r.handle))
 		watch_drop_device(w, a, watch_device_by_handle(a, r.handle));
 	else if (r.signal == SIG_ClientProviderOpen && m->result) {
@@ -280,6 +296,7 @@ static void told_provider(struct watch *w, struct watch_app *a, uint16_t signal,
 		return;
 	watch_filter_over(a, (uint32_t)m->provider_id);
 	a->provider_asked = a->in_service != 0;
+	a->acquired = 0;
 	for (size_t i = a->devices_n; i > 0; i--)
 		if (!a->devices[i - 1].handle || watch_provider_of(&a->devices[i - 1]) == bit)
 			watch_drop_device(w, a, &a->devices[i - 1]);

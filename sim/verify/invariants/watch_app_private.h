@@ -107,8 +107,9 @@ struct watch_app {
 	size_t requests_n;
 	struct app_call *calls;
 	size_t calls_n;
-	uint64_t super;	  /* providers that may control all devices */
-	uint64_t demoted; /* ... that may no longer, and have been in service ever since */
+	uint64_t acquired; /* among the first 64 devices of the topology, as bits */
+	uint64_t super;	   /* providers that may control all devices */
+	uint64_t demoted;  /* ... that may no longer, and have been in service ever since */
 	struct app_filter filter[WATCH_PROVIDERS]; /* by provider */
 	struct app_login login[WATCH_PROVIDERS];
 	struct app_parked *parked;

@@ -1,6 +1,7 @@
 #include "sim/verify/invariants/watch_gateway.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "common/base/srst.h"
 #include "sdl/view/fields.h"
@@ -16,6 +17,13 @@ struct watch_gateway {
 	uint64_t cut;
 	int64_t plugged_ns; /* of its last configuration */
 	uint32_t channels, at;
+	int64_t moved_ns;
+	int64_t delay_ns; /* of a delayed switchback; 0: it has another kind */
+	uint32_t primary; /* 0 once it has been there; until then it may move at once */
+	int64_t asked_ns; /* when a node last accepted it while it was registered with another */
+	struct answers {
+		int64_t first_ns, last_ns; /* of an unbroken series of answers to its polls */
+	} answers[SDL_NODES_MAX + 1];
 	struct channel {
 		uint32_t call; /* the instance of its process, or 0 */
 		GatewayCall__State state;
@@ -60,28 +68,76 @@ static void on_call(struct watch *w, struct watch_gateway *g, uint32_t call, con
 	c->call = ends ? 0 : call;
 }
 
+/* GWY-03. One interval without an answer restarts the delay, and so does the loss of the link. */
+static void on_node(struct watch *w, struct watch_gateway *g, const struct sdl_record_entry *e)
+{
+	const int64_t interval_ns = param_ns(&w->phone_params, PARAM_GATEWAY_KEEPALIVE_INTERVAL);
+	struct answers *a = &g->answers[e->from.node];
+
+	if (!g->at || srst_is_router(g->at) || g->at == e->from.node) {
+		*a = (struct answers){ 0 };
+	} else if (e->number == SIG_GatewayRegisterAck) {
+		g->asked_ns = w->now_ns;
+	} else {
+		if (!a->first_ns || (w->now_ns - a->last_ns > interval_ns * 5 / 2 &&
+				     !watch_same_instant(w, e->node, e->app, a->last_ns)))
+			a->first_ns = w->now_ns;
+		a->last_ns = w->now_ns;
+		watch_check(w, WATCH_GATEWAY_WAITS,
+			    w->now_ns - MAX(a->first_ns, w->faulted_ns) <
+				    g->delay_ns + 3 * interval_ns,
+			    "a gateway has not returned to node %u", e->from.node);
+	}
+}
+
+static void check_switchback(struct watch *w, struct watch_gateway *g, uint32_t node)
+{
+	const int64_t waited_ns = w->now_ns - g->answers[node].first_ns;
+
+	if (g->asked_ns == w->now_ns && !g->primary)
+		watch_check(w, WATCH_GATEWAY_WAITS,
+			    g->answers[node].first_ns && waited_ns >= g->delay_ns,
+			    "a gateway returns to node %u after %lld ms instead of %lld ms", node,
+			    (long long)(waited_ns / 1000000), (long long)(g->delay_ns / 1000000));
+	if (node == g->primary)
+		g->primary = 0;
+}
+
 static void on_signal(struct watch *w, struct watch_gateway *g, const struct sdl_record_entry *e,
 		      const void *msg)
 {
 	const GatewayPlug *plug = msg;
 	const GatewayCall *call = msg;
+	const SdlLinkStatus *link = msg;
 	const GatewayRegistration *moved = msg;
 	const bool arrives = e->number == SIG_GatewayRegistered;
 
 	if (e->number == SIG_GatewayPlug) {
+		if (!g->plugged_ns && plug->n_group)
+			g->primary = plug->group[0];
+		g->delay_ns = w->strict && plug->switchback == GATEWAY_PLUG__SWITCHBACK__DELAYED
+				      ? plug->switchback_s * INT64_C(1000000000) /
+						sim_host_options(w->host)->speed
+				      : 0;
 		g->mgcp = plug->mgcp;
 		g->preserve = plug->preserve;
 		g->off = plug->off;
 		g->cut = plug->cut;
 		g->channels = plug->channels;
 		g->plugged_ns = w->now_ns;
+	} else if (e->number == SIG_SdlLinkOutOfService) {
+		if (link->node <= SDL_NODES_MAX)
+			g->answers[link->node].first_ns = 0;
 	} else if (e->number != SIG_GatewayCall) {
 		watch_check(w, WATCH_GATEWAY_ONE_NODE, g->at == (arrives ? 0 : moved->node),
 			    "a gateway at node %u %s node %u", g->at, arrives ? "joins" : "leaves",
 			    moved->node);
 		if (arrives)
 			check_path(w, g, moved->node);
+		if (arrives && g->delay_ns && moved->node <= SDL_NODES_MAX)
+			check_switchback(w, g, moved->node);
 		g->at = arrives ? moved->node : 0;
+		g->moved_ns = w->now_ns;
 	} else if (call->channel <= CHANNELS) {
 		on_call(w, g, e->from.inst, call);
 	}
@@ -93,9 +149,15 @@ void watch_gateway_entry(struct watch *w, const struct sdl_record_entry *e)
 
 	if (e->kind == SDL_REC_START)
 		w->gateways_n = 0;
-	if ((e->kind != SDL_REC_SIGNAL && e->kind != SDL_REC_IN) || e->to.type != PHONES_GATEWAY ||
-	    (e->number != SIG_GatewayPlug && e->number != SIG_GatewayCall &&
-	     e->number != SIG_GatewayRegistered && e->number != SIG_GatewayUnregistered))
+	if ((e->kind != SDL_REC_SIGNAL && e->kind != SDL_REC_IN) || e->to.type != PHONES_GATEWAY)
+		return;
+	if ((e->number == SIG_GatewayKeepAliveAck || e->number == SIG_GatewayRegisterAck) &&
+	    e->to.inst <= w->gateways_n && w->gateways[e->to.inst - 1].delay_ns &&
+	    e->from.node <= SDL_NODES_MAX)
+		on_node(w, &w->gateways[e->to.inst - 1], e);
+	if (e->number != SIG_GatewayPlug && e->number != SIG_GatewayCall &&
+	    e->number != SIG_GatewayRegistered && e->number != SIG_GatewayUnregistered &&
+	    e->number != SIG_SdlLinkOutOfService)
 		return;
 	if (e->number == SIG_GatewayPlug && e->to.inst == w->gateways_n + 1) {
 		w->gateways = checked_realloc(w->gateways, e->to.inst * sizeof(*w->gateways));
@@ -105,6 +167,26 @@ void watch_gateway_entry(struct watch *w, const struct sdl_record_entry *e)
 	if (m && e->to.inst <= w->gateways_n)
 		on_signal(w, &w->gateways[e->to.inst - 1], e, m);
 	sdl_fields_free(&m);
+}
+
+/* Gateways start in the order of the topology. */
+static const struct watch_gateway *followed(const struct watch *w, const struct db_gateway *g)
+{
+	static const struct watch_gateway unknown = { .off = true };
+	const size_t i = (size_t)(g - w->topology->gateways);
+
+	return i < w->gateways_n ? &w->gateways[i] : &unknown;
+}
+
+uint8_t watch_gateway_node(const struct watch *w, const struct db_gateway *g, int64_t *since_ns)
+{
+	*since_ns = followed(w, g)->moved_ns;
+	return (uint8_t)followed(w, g)->at;
+}
+
+bool watch_gateway_reaches(const struct watch *w, const struct db_gateway *g, uint8_t node)
+{
+	return !followed(w, g)->off && !(followed(w, g)->cut >> node & 1);
 }
 
 /* NULL if the gateway has quiesced. */

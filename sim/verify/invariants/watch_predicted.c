@@ -11,6 +11,7 @@
 #include "sdl/socket.h"
 #include "sdl/view/fields.h"
 #include "sdl/view/text.h"
+#include "sim/verify/invariants/proof.h"
 #include "sim/verify/invariants/watch_private.h"
 
 enum { EVENT_SIZE = 300, EVENTS_MAX = 500 }; /* further events are ignored */
@@ -88,6 +89,10 @@ static void on_note(struct watch *w, const struct sim_fault *f)
 
 	if (f->kind != FAULT_PREDICTED)
 		return;
+	if (!fnmatch("* " PROOF_FAULTS_STAY, f->a, 0)) {
+		w->faults_stay_ns = w->now_ns;
+		return;
+	}
 	snprintf(text, sizeof(text), "%s", f->a);
 	if (!w->predicted)
 		w->predicted = checked_calloc(1, sizeof(*w->predicted));

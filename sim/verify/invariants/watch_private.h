@@ -105,6 +105,7 @@ struct watch {
 	bool reset;		  /* an administrator has reset a device */
 	bool guessed;		  /* a wrong password may have been tried */
 	unsigned ends;		  /* of programs */
+	int64_t faults_stay_ns;	  /* of the last PROOF_FAULTS_STAY; -1 = never */
 	struct proof_call *proof; /* the call that proof.c is making, or NULL */
 	struct cluster_state *story; /* follows the calls for watch_story.c */
 	unsigned legs[SDL_NODES_MAX + 1];
