@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/base/same_text.h"
 #include "sim/base/lua_text.h"
 #include "sim/base/output.h"
 #include "sim/verify/explore/plan/plan.h"
@@ -34,10 +35,15 @@ static void draw(const struct drill *d, const struct drill_row *row, struct sequ
 {
 	const struct sim_node *nodes[SIM_TOPOLOGY_NODES];
 	struct plan *plan = checked_calloc(1, sizeof(*plan));
+	const size_t n = drill_used_nodes(d, row, nodes);
+	unsigned active[2] = { 0, 0 };
 	struct prng dice;
 
-	plan_draw_outages(plan, row->seed, nodes, drill_used_nodes(d, row, nodes), "app:drill",
-			  STEPS_MAX);
+	for (unsigned i = 0; i < n; i++) {
+		active[0] = same_text(nodes[i]->name, row->callmanager) ? i : active[0];
+		active[1] = same_text(nodes[i]->name, row->ctimanager) ? i : active[1];
+	}
+	plan_draw_outages(plan, row->seed, nodes, n, active, "app:drill", STEPS_MAX);
 	prng_key(&dice, row->seed, "drill", "pauses");
 	for (q->n = 0; q->n < plan->steps_n; q->n++) {
 		const struct plan_step *from = &plan->steps[q->n];

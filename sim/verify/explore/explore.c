@@ -149,7 +149,7 @@ static void died(struct explore *x, struct explore_job *job, int status)
 	uint64_t seed = atomic_load(&job->seed);
 	struct trial t = { .breach = explore_death(status) };
 
-	explore_write(x, seed, &t, 0);
+	explore_write(x, seed, &t, json_array(), 0);
 	atomic_fetch_add(&x->shared->done, 1);
 	atomic_fetch_add(&x->shared->broken, 1);
 	atomic_store(&job->status, status);
@@ -279,8 +279,7 @@ int sim_explore_command(struct sim_command *command, struct sim_error *err)
 	run(&x, began);
 	status = status_of(&x, err);
 	if (status >= 0 || err->status != SIM_USAGE)
-		explore_report(&x, began, sim_command_value(command, "details") != NULL,
-			       sim_command_value(command, "rows") != NULL);
+		explore_report(&x, began, command);
 	munmap(x.shared, sizeof(*x.shared));
 	free(x.known);
 	free(x.failed);

@@ -6,6 +6,7 @@
 #include <stdatomic.h>
 #include <sys/types.h>
 
+#include "sim/verify/explore/explore.h"
 #include "sim/verify/explore/trial.h"
 
 #define EXPLORE_JOBS_MAX 256
@@ -34,6 +35,9 @@ struct explore_shared {
 		struct plan_step varied[PLAN_STEPS_MAX];
 	} job[EXPLORE_JOBS_MAX];
 	struct watch_coverage coverage;
+	_Atomic unsigned cells[PAIR_SUBJECTS][FAULT_KINDS]
+			      [FAULT_KINDS]; /* by first, second fault */
+	_Atomic unsigned cells_filled;
 };
 
 struct explore {
@@ -66,7 +70,15 @@ int explore_append(const struct explore *x, json_t *line);
 /* 0, or -1: there are no results to resume, or they cannot be read. */
 int explore_resume(struct explore *x, const char *path, struct sim_error *err);
 bool explore_known(const struct explore *x, uint64_t seed);
-void explore_write(const struct explore *x, uint64_t seed, const struct trial *trial, double ms);
+/* Frees the pairs. */
+void explore_write(const struct explore *x, uint64_t seed, const struct trial *trial, json_t *pairs,
+		   double ms);
+
+/* explore_cells.c */
+/* Counts the pairs of faults that the trial has injected, which needs its `failed`. Returns their names. */
+json_t *explore_count_cells(struct explore_shared *s, const struct trial *trial);
+void explore_report_cells(const struct explore_shared *s);
+void explore_print_cells(const struct explore_shared *s);
 
 /* explore_worker.c */
 int64_t explore_now(void);
@@ -98,6 +110,6 @@ int explore_mutants(const struct explore *x, const char *names, bool ranged, str
 /* True once a second on a terminal, otherwise every ten seconds. */
 bool explore_progress_due(int64_t *shown_ns);
 void explore_progress(const struct explore *x, int64_t began_ns);
-void explore_report(const struct explore *x, int64_t began_ns, bool details, bool rows);
+void explore_report(const struct explore *x, int64_t began_ns, const struct sim_command *command);
 
 #endif

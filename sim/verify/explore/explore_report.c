@@ -163,8 +163,10 @@ static void report_invariants(const struct explore_shared *s)
 	       (unsigned long long)atomic_load(&s->interruptions));
 }
 
-void explore_report(const struct explore *x, int64_t began_ns, bool details, bool rows)
+void explore_report(const struct explore *x, int64_t began_ns, const struct sim_command *command)
 {
+	const bool details = sim_command_value(command, "details");
+	const bool rows = sim_command_value(command, "rows");
 	const struct explore_shared *s = x->shared;
 	double seconds = (double)(explore_now() - began_ns) / 1e9;
 	uint64_t done = atomic_load(&s->done);
@@ -183,6 +185,7 @@ void explore_report(const struct explore *x, int64_t began_ns, bool details, boo
 	printf("%u of %u invariants checked, %u of %u transitions taken%s\n",
 	       rules_reached(&s->coverage), (unsigned)WATCH_RULES, taken, all,
 	       details || rows ? "" : "; see --details");
+	explore_report_cells(s);
 	if (x->steer)
 		printf("%llu variations of seeds that took rare transitions\n",
 		       (unsigned long long)atomic_load(&s->variations));
@@ -190,6 +193,8 @@ void explore_report(const struct explore *x, int64_t began_ns, bool details, boo
 		report_resumed(x);
 	if (details)
 		report_invariants(s);
+	if (sim_command_value(command, "coverage"))
+		explore_print_cells(s);
 	if (rows) {
 		printf("\ntransitions never taken:\n");
 		count_rows(&s->coverage, &all, &taken, LIST_NEVER);

@@ -128,7 +128,8 @@ int explore_append(const struct explore *x, json_t *line)
 	return x->out >= 0 ? error : 0;
 }
 
-void explore_write(const struct explore *x, uint64_t seed, const struct trial *trial, double ms)
+void explore_write(const struct explore *x, uint64_t seed, const struct trial *trial, json_t *pairs,
+		   double ms)
 {
 	const struct watch_breach *b = &trial->breach;
 	char number[24], hash[20];
@@ -146,6 +147,8 @@ void explore_write(const struct explore *x, uint64_t seed, const struct trial *t
 		json_object_set_new(o, "text", sim_json_text(b->text));
 		json_object_set_new(o, "at_ms", json_integer(b->at_ns / 1000000));
 	}
+	json_object_set_new(o, "pairs", pairs);
+	json_object_set_new(o, "cells_filled", json_integer(atomic_load(&x->shared->cells_filled)));
 	error = explore_append(x, o);
 	if (error) {
 		atomic_store(&x->shared->unwritten, error);

@@ -104,28 +104,32 @@ static void steer(struct explore *x, struct explore_job *job, struct plan *plan,
 /* Draws, lives, writes the result; a breach leaves its bundle. */
 static void live(struct explore *x, struct explore_job *job, struct plan *plan)
 {
-	struct trial trial = { .plan = plan, .coverage = &x->shared->coverage };
+	bool failed[PLAN_STEPS_MAX] = { false };
+	struct trial trial = { .plan = plan, .failed = failed, .coverage = &x->shared->coverage };
+	json_t *pairs;
 	uint64_t seed = atomic_load(&job->seed);
 	struct sim_error err = { 0 };
 	int64_t began = explore_now();
 	struct prng dice;
 
 	prng_key(&dice, seed, "explore", "interruption");
-	if ((prng_chance(&dice, 1, SWEEP_ONE_IN) || x->steer) && !plan_seed_model(seed))
-		trial.sweep = checked_calloc(1, sizeof(*trial.sweep));
 	if (plan_draw(plan, seed, &err) < 0) {
 		trial.breach = (struct watch_breach){ .broken = true, .rule = WATCH_UP };
 		snprintf(trial.breach.text, sizeof(trial.breach.text), "%.390s", err.text);
 	} else {
+		if (((prng_chance(&dice, 1, SWEEP_ONE_IN) && !plan->history) || x->steer) &&
+		    !plan_seed_model(seed))
+			trial.sweep = checked_calloc(1, sizeof(*trial.sweep));
 		trial_run(&trial);
 	}
+	pairs = explore_count_cells(x->shared, &trial);
 	if (trial.sweep && trial.sweep->points_n && !trial.breach.broken)
 		interrupt(x, job, plan, &trial, &dice);
 	free(trial.sweep);
 	if (x->steer && !trial.breach.broken && trial.rare_after && !plan_seed_model(seed) &&
 	    atomic_load(&x->shared->done) >= STEER_AFTER)
 		steer(x, job, plan, &trial);
-	explore_write(x, seed, &trial, (double)(explore_now() - began) / 1e6);
+	explore_write(x, seed, &trial, pairs, (double)(explore_now() - began) / 1e6);
 	atomic_fetch_add(&x->shared->signals, trial.signals);
 	atomic_fetch_add(&x->shared->done, 1);
 	if (!trial.breach.broken)

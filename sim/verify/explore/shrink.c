@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "sim/base/job.h"
+#include "sim/verify/invariants/proof.h"
 
 #define STEP_RUNS 400
 #define WAIT_RUNS 300
@@ -290,6 +291,8 @@ static void write_args(FILE *out, const struct plan_step *s)
 
 static void write_step(FILE *out, const struct plan_step *s)
 {
+	if (s->verb->run == sim_do_rest)
+		fputs("c:predicted(\"SERVICE_WORKS\", \"" PROOF_FAULTS_STAY "\")\n", out);
 	switch (s->verb->subject) {
 	case SIM_ON_CLUSTER:
 		fprintf(out, "c:%s", s->verb->name);

@@ -121,8 +121,7 @@ static int start_apps(struct running *r, struct sim_error *err)
 static void act(struct running *r, size_t i)
 {
 	const struct plan_step *s = &r->trial->plan->steps[i];
-	bool failed;
-
+	bool failed = false;
 	struct sim_error err = { 0 };
 	struct sim_call call = {
 		.verb = s->verb, .host = r->host, .subject = s->subject, .out = stdout, .err = &err
@@ -130,7 +129,11 @@ static void act(struct running *r, size_t i)
 
 	for (unsigned k = 0; k < PLAN_ARGS_MAX; k++)
 		call.args[k] = *s->args[k] ? s->args[k] : NULL;
-	failed = sim_verb_run(&call) < 0;
+	/* The command would read the whole log again, with a watch of its own. */
+	if (s->verb->run == sim_do_rest)
+		proof_services(r->watch);
+	else
+		failed = sim_verb_run(&call) < 0;
 	if (r->trial->failed)
 		r->trial->failed[i] = failed;
 }
@@ -191,6 +194,7 @@ static void live(struct running *r)
 			r->trial->rare_after = i + 1;
 		rare = watch_rare(r->watch);
 	}
+	r->trial->steps_done = p->steps_n;
 	if (p->rest_ns && !wait_after(r, p->steps_n, p->rest_ns))
 		return;
 	if (!explains(r))

@@ -257,8 +257,14 @@ static void change(struct hunting *h)
 		g->off_hook |= 1u << member;
 		p->wait_ms = 100;
 	} else if (what < 7) {
-		toggle(h, probe_roll(p, PROBE_NODES));
-		p->wait_ms = 2000;
+		/* After a restart, the list's node must learn from the others whose turn it is. */
+		const unsigned restarts =
+			what == 6 ? probe_first(&p->groups[0], p->up) : PROBE_NONE;
+
+		for (int i = 0; i <= (restarts != PROBE_NONE); i++) {
+			toggle(h, restarts != PROBE_NONE ? restarts : probe_roll(p, PROBE_NODES));
+			p->wait_ms = 2000;
+		}
 	} else if (what == 7) {
 		probe_regroup(p, 0);
 	} else if (what == 8) {

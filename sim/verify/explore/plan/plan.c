@@ -111,6 +111,8 @@ int plan_draw(struct plan *plan, uint64_t seed, struct sim_error *err)
 		  !plan_seed_has_outside(seed) && !plan_seed_is_realistic(seed);
 	if (d.races)
 		plan->speed = 10;
+	else if (plan_history_is_due(seed))
+		return plan_history(&(struct plan_drawn){ .plan = plan }, err);
 	if (plan_cluster(&d, err) < 0)
 		return -1;
 	draw_apps(&d);

@@ -8,6 +8,7 @@
 #include "common/base/checked.h"
 #include "common/base/prng.h"
 #include "sim/verb/verb.h"
+#include "sim/verify/explore/plan/plan_pair.h"
 
 #define PLAN_APPS_MAX	 3
 #define PLAN_STEPS_MAX	 320
@@ -33,11 +34,13 @@ struct plan_step {
 	const struct sim_verb *verb;
 	char subject[20];
 	char args[PLAN_ARGS_MAX][PLAN_ARG_SIZE]; /* "" = not given */
+	struct plan_cell cell; /* of a pair's faults; the first one's has no second */
 };
 
 struct plan {
 	uint64_t seed;
 	int speed;
+	bool history; /* see plan_history.c */
 	char *source; /* of the topology */
 	struct sim_topology *topology;
 	struct plan_app apps[PLAN_APPS_MAX];
@@ -52,9 +55,11 @@ int plan_draw(struct plan *plan, uint64_t seed, struct sim_error *err);
 /* Changes a few of the steps shortly before that many are done: their waits and order, and which
  * other steps of the plan come between them. */
 void plan_vary(struct plan *plan, size_t after, struct prng *dice);
-/* Fills only the steps, with faults and repairs of those nodes and of the application's links. */
+/* Fills only the steps, with faults and repairs of those nodes and of the application's links. They
+ * begin with a pair of faults. active: which of the nodes have its CallManager and its CTIManager. */
 void plan_draw_outages(struct plan *plan, uint64_t seed, const struct sim_node *const *nodes,
-		       size_t n, const char *application, size_t steps_max);
+		       size_t n, const unsigned active[2], const char *application,
+		       size_t steps_max);
 void plan_free(struct plan *plan);
 /* Whether the cluster of that seed has outside phones. */
 bool plan_seed_has_outside(uint64_t seed);

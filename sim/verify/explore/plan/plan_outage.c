@@ -30,8 +30,62 @@ static bool is_possible(const struct plan_steps *s, const struct plan_step *step
 	return *a && !application && strcmp(a, s->programs[s->servers_n].name) != 0;
 }
 
+/* The server of that kind (0: CallManager, 1: CTIManager) on the preferred node, then the next one. */
+static void find_servers(const struct plan_steps *s, unsigned kind, unsigned preferred,
+			 const char *servers[2])
+{
+	unsigned n = 0;
+
+	servers[0] = "";
+	for (unsigned i = 0; i < s->d->nodes && n < 2; i++) {
+		const char *name = s->programs[2 * ((preferred + i) % s->d->nodes) + kind].name;
+
+		if (*name)
+			servers[n++] = name;
+	}
+	if (n < 2)
+		servers[1] = servers[0];
+}
+
+/* A drill neither powers nodes off nor deactivates services. */
+static bool is_drilled(enum sim_fault_kind kind)
+{
+	const enum sim_fault_target target = sim_fault_def(kind)->target;
+
+	return target == FAULT_ON_PROGRAM || target == FAULT_ON_PAIR;
+}
+
+/* Two faults of a cell, and their repairs. The second hits the same server again, or its standby. */
+static void add_pair(struct plan_steps *s, uint64_t turn, const unsigned active[2])
+{
+	const unsigned kind = turn % 2;
+	struct plan_targets t = { .client = s->programs[s->servers_n + 1].name };
+	const char *ctimanagers[2];
+	struct plan_cell cell;
+	bool standby, overlap;
+
+	turn /= 2;
+	while (cell = plan_cell_at(kind ? PAIR_PROVIDER : PAIR_DEVICE, turn),
+	       !is_drilled(cell.first) || !is_drilled(cell.second))
+		turn = plan_roll(&s->dice, 10000);
+	find_servers(s, kind, active[kind], t.servers);
+	find_servers(s, 1, active[1], ctimanagers);
+	t.client = kind ? t.client : ctimanagers[0];
+	/* A provider does not fall back, so its second failover is from the standby. */
+	standby = plan_chance(&s->dice, kind ? 75 : 40) && t.servers[1] != t.servers[0];
+	plan_pair_step(s, cell.first, &t, 0, false);
+	overlap = standby && plan_chance(&s->dice, 50);
+	if (!overlap)
+		plan_pair_step(s, cell.first, &t, 0, true);
+	plan_pair_step(s, cell.second, &t, standby, false);
+	if (overlap)
+		plan_pair_step(s, cell.first, &t, 0, true);
+	plan_pair_step(s, cell.second, &t, standby, true);
+}
+
 void plan_draw_outages(struct plan *plan, uint64_t seed, const struct sim_node *const *nodes,
-		       size_t n, const char *application, size_t steps_max)
+		       size_t n, const unsigned active[2], const char *application,
+		       size_t steps_max)
 {
 	static plan_act *const acts[] = { plan_fault_kill,    plan_fault_term, plan_fault_freeze,
 					  plan_fault_restart, plan_fault_cut,  plan_fault_drop,
@@ -56,7 +110,11 @@ void plan_draw_outages(struct plan *plan, uint64_t seed, const struct sim_node *
 	for (int draw = 0; draw < DRAWS_MAX && plan->steps_n < wanted; draw++) {
 		size_t kept = plan->steps_n;
 
-		acts[plan_weighted(&s->dice, weights, sizeof(weights) / sizeof(weights[0]))](s);
+		if (draw == 0)
+			add_pair(s, seed, active);
+		else
+			acts[plan_weighted(&s->dice, weights,
+					   sizeof(weights) / sizeof(weights[0]))](s);
 		for (size_t i = kept; i < plan->steps_n; i++)
 			if (is_possible(s, &plan->steps[i]) && kept < steps_max)
 				plan->steps[kept++] = plan->steps[i];

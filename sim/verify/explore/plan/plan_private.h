@@ -104,6 +104,9 @@ void plan_members(const struct plan_drawn *d, struct prng *dice, char *nodes, si
 int plan_cluster(struct plan_drawn *d, struct sim_error *err);
 /* probe.c: the cluster and the steps of a seed that is checked against a model. */
 int plan_modeled(struct plan_drawn *d, struct sim_error *err);
+/* plan_history.c: likewise for a history, and whether it is that seed's turn to be one. */
+bool plan_history_is_due(uint64_t seed);
+int plan_history(struct plan_drawn *d, struct sim_error *err);
 
 /* ---- who connects how (plan_security.c) ----------------------------------------------- */
 void plan_security(struct plan_drawn *d);
@@ -164,6 +167,7 @@ void plan_gateway_tables(const struct plan_drawn *d, FILE *f);
 
 /* ---- steps (plan_step.c) ------------------------------------------------------------- */
 void plan_steps(struct plan_drawn *d);
+void plan_name_programs(struct plan_steps *s);
 /* One more step, some time after the one before. Texts in the order of the verb's arguments, NULL
  * at the end. */
 void plan_add(struct plan_steps *s, enum sim_subject subject, const char *who, const char *verb,

@@ -57,7 +57,7 @@ void plan_wait(struct plan_steps *s, int64_t ns)
 		p->steps[p->steps_n - 1].after_ns = ns;
 }
 
-static void name_programs(struct plan_steps *s)
+void plan_name_programs(struct plan_steps *s)
 {
 	struct plan_drawn *d = s->d;
 
@@ -125,7 +125,7 @@ void plan_steps(struct plan_drawn *d)
 	unsigned n;
 
 	prng_key(&s.dice, d->plan->seed, "explore", "steps");
-	name_programs(&s);
+	plan_name_programs(&s);
 	if (d->races) {
 		plan_races(&s);
 		return;
