@@ -148,7 +148,7 @@ struct sim_report {
 	int64_t from_ns;	/* the page's time zero; 0 = the first entry's */
 	int64_t time_of_day_ns; /* of the clock's zero, since midnight; virtual host: 10:00 */
 	size_t signals_max;	/* with more rows, the page shows a selection; 0 = 100,000 */
-	bool small;		/* that limit and the selection are smaller */
+	bool small;		/* such a selection is smaller */
 };
 
 /* Replaces the file atomically (see sim/base/output.h). Returns 0, or -1 with a message in why. */

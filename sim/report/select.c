@@ -4,12 +4,11 @@
 
 #include <string.h>
 
-#define ROWS_MAX       100000 /* a run with more is large */
-#define SMALL_ROWS_MAX 3000
-#define SMALL_DIVISOR  5   /* of the budgets and timelines of a small page */
-#define DEVICES_MAX    300 /* timelines */
-#define NAMED_MAX      10  /* devices whose signals are shown */
-#define ERROR	       '3' /* the severity of the least serious alarm that is preferred */
+#define ROWS_MAX      100000 /* a run with more is large */
+#define SMALL_DIVISOR 5	     /* of the budgets and timelines of a small page */
+#define DEVICES_MAX   300    /* timelines */
+#define NAMED_MAX     10     /* devices whose signals are shown */
+#define ERROR	      '3'    /* the severity of the least serious alarm that is preferred */
 
 /* Budgets in estimated bytes of the page. The end of the run gets what the others leave. */
 enum {
@@ -136,9 +135,8 @@ static bool is_large(const struct report_model *m)
 		sent += e && e->kind == SDL_REC_OUT;
 		arrived += e && e->kind == SDL_REC_IN;
 	}
-	return rows - (sent < arrived ? sent : arrived) > (m->in->signals_max ? m->in->signals_max
-							   : m->in->small     ? SMALL_ROWS_MAX
-									      : ROWS_MAX);
+	return rows - (sent < arrived ? sent : arrived) >
+	       (m->in->signals_max ? m->in->signals_max : ROWS_MAX);
 }
 
 void report_select_rows(struct report_model *m)

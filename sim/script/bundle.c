@@ -487,12 +487,17 @@ static json_t *lesson_results(const struct sim_run *run)
 	return results;
 }
 
+#define SMALL_PAGE_BYTES 900000
+#define SMALL_PAGE_ROWS	 10000 /* more never fit */
+
 static void write_page(struct engine *e, const char *commit, const char *film)
 {
 	const struct sim_run *run = e->run;
 	json_t *lesson = lesson_results(run);
 	struct page p;
 	char path[800], why[300];
+	struct stat st;
+	int result;
 
 	page_fill(&p, e, commit);
 	p.report.film = film;
@@ -500,7 +505,14 @@ static void write_page(struct engine *e, const char *commit, const char *film)
 	p.report.lesson = lesson;
 	p.report.source = e->text;
 	snprintf(path, sizeof(path), "%s/report.html", run->bundle);
-	if (sim_report_write(&p.report, path, why, sizeof(why)) < 0)
+	p.report.signals_max = p.report.small ? SMALL_PAGE_ROWS : 0;
+	result = sim_report_write(&p.report, path, why, sizeof(why));
+	if (result == 0 && p.report.small && stat(path, &st) == 0 &&
+	    st.st_size > SMALL_PAGE_BYTES) {
+		p.report.signals_max = 1;
+		result = sim_report_write(&p.report, path, why, sizeof(why));
+	}
+	if (result < 0)
 		unwritten(e, "", why);
 	page_free(&p);
 	json_decref(lesson);
