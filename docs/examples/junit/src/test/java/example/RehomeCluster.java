@@ -197,7 +197,8 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         private void expect(String kind, Duration within) throws IOException, InterruptedException {
             // Of two members with one name, the later one counts.
             check(caller, state.substring(0, state.lastIndexOf('}')) + ",\"check\":\"" + kind
-                    + "\",\"began\":0,\"within\":" + Review.limit(within).toMillis() / 1000.0 + "}");
+                    + "\",\"began\":0,\"within\":"
+                    + Review.limit(within).toMillis() / 1000.0 + "}");
         }
     }
 

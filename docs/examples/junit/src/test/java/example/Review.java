@@ -19,7 +19,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /**
  * Prints the notes about a test of {@link RehomeCluster} that has passed. With the system property
- * {@code rehome.challenge=true}, it also reruns the test without each fault, and without its recovery.
+ * {@code rehome.challenge=true}, it also reruns the test without each fault or its recovery.
  */
 final class Review {
     /** The review of the test that this thread runs. */
@@ -71,7 +71,8 @@ final class Review {
     }
 
     boolean isChallenged() {
-        return Boolean.parseBoolean(context.getConfigurationParameter("rehome.challenge").orElse(""));
+        return context.getConfigurationParameter("rehome.challenge", Boolean::valueOf)
+                .orElse(false);
     }
 
     /** Returns the argument of {@code rehome status --review}. */
