@@ -72,9 +72,11 @@ static void on_call(struct watch *w, struct watch_gateway *g, uint32_t call, con
 static void on_node(struct watch *w, struct watch_gateway *g, const struct sdl_record_entry *e)
 {
 	const int64_t interval_ns = param_ns(&w->phone_params, PARAM_GATEWAY_KEEPALIVE_INTERVAL);
+	const bool registered = g->at && !srst_is_router(g->at);
 	struct answers *a = &g->answers[e->from.node];
 
-	if (!g->at || srst_is_router(g->at) || g->at == e->from.node) {
+	/* Answers that arrive while it is still registering with another node count too. */
+	if (g->at == e->from.node || (!registered && e->number == SIG_GatewayRegisterAck)) {
 		*a = (struct answers){ 0 };
 	} else if (e->number == SIG_GatewayRegisterAck) {
 		g->asked_ns = w->now_ns;
@@ -84,8 +86,9 @@ static void on_node(struct watch *w, struct watch_gateway *g, const struct sdl_r
 			a->first_ns = w->now_ns;
 		a->last_ns = w->now_ns;
 		watch_check(w, WATCH_GATEWAY_WAITS,
-			    w->now_ns - MAX(a->first_ns, w->faulted_ns) <
-				    g->delay_ns + 3 * interval_ns,
+			    !registered ||
+				    w->now_ns - MAX(MAX(a->first_ns, g->moved_ns), w->faulted_ns) <
+					    g->delay_ns + 3 * interval_ns,
 			    "a gateway has not returned to node %u", e->from.node);
 	}
 }
