@@ -35,6 +35,9 @@ static const struct wait {
 	[EXPECT_FAILOVER] = { "expect_failover(c:app('u', { ctimanagers = { 'a' } }), "
 			      "'PORT', 'b', day)",
 			      "timed out" },
+	[EXPECT_READY] = { "c:freeze 'a:ctimanager' c:app('u', { ctimanagers = { 'a' }, wait = "
+			   "false }) c:wait_for_apps(day)",
+			   "timed out" },
 	[EXPECTED_KINDS] = { "advance '24h'", NULL },
 	{ "expect(a, 'StationCallState', day)", "timed out" },
 	{ "never(a, 'StationCallState', day)", NULL },

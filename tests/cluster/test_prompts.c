@@ -109,7 +109,7 @@ START_TEST(a_recording_that_cannot_be_played_is_refused_with_its_menu)
 	scenario_refused(LAB "c:app('menu', { user = 'u', kind = 'ivr', config = { route_point = "
 			     "'CTIRP_5000', ports = { 'CTIP_6001' }, menus = { m = { say = 'x', "
 			     "audio = 'welcome.wav' } } } })",
-			 2, "audio needs an absolute path");
+			 2, "menu m: audio: cannot open /tmp/welcome.wav");
 }
 END_TEST
 
