@@ -54,7 +54,7 @@ static enum outcome attempt(struct attempt *a, json_t *rerun)
 	while (waitpid(copy.pid, &status, 0) < 0 && *sim_job_signal)
 		kill(copy.pid, SIGTERM);
 	status = WIFEXITED(status) ? WEXITSTATUS(status) : UNCLEAR;
-	return status == PASSES || status == FAILS ? status : UNCLEAR;
+	return status == PASSES || status == FAILS ? (enum outcome)status : UNCLEAR;
 }
 
 static void add_note(struct sim_run *run, const json_t *rerun, const char *message)
