@@ -13,13 +13,13 @@ static const struct subject {
 	unsigned targets;
 	bool cuts_only; /* its links cannot be slowed or dropped */
 } subjects[PAIR_SUBJECTS] = {
-	[PAIR_PHONE] = { "phone", SERVERS | ON(PHONE) | ON(CALLMANAGER) },
+	[PAIR_PHONE] = { "phone", SERVERS | ON(PHONE) | ON(CALLMANAGER), 0 },
 	[PAIR_GATEWAY] = { "gateway", SERVERS | ON(PHONE) | ON(SITE), true },
-	[PAIR_SRST] = { "srst", ON(PROGRAM) | ON(SITE) },
-	[PAIR_DEVICE] = { "cti-device", SERVERS },
-	[PAIR_PROVIDER] = { "provider", SERVERS | ON(SERVICE) },
-	[PAIR_APPLICATION] = { "application", ON(PROGRAM) },
-	[PAIR_LIST] = { "hunt-or-route-list", SERVERS },
+	[PAIR_SRST] = { "srst", ON(PROGRAM) | ON(SITE), 0 },
+	[PAIR_DEVICE] = { "cti-device", SERVERS, 0 },
+	[PAIR_PROVIDER] = { "provider", SERVERS | ON(SERVICE), 0 },
+	[PAIR_APPLICATION] = { "application", ON(PROGRAM), 0 },
+	[PAIR_LIST] = { "hunt-or-route-list", SERVERS, 0 },
 	[PAIR_REPLICA] = { "replica", SERVERS | ON(DATABASE), true },
 	[PAIR_TRUNK] = { "trunk", SERVERS | ON(DATAGRAMS), true },
 	[PAIR_OUTSIDE_PHONE] = { "outside-phone", SERVERS | ON(PHONE), true },
