@@ -1,5 +1,5 @@
 /* What the page of a large run shows. The choice is made on the raw entries, so that nothing is decoded
- * or formatted only to be dropped. docs/reference/running.md describes the result. */
+ * or formatted only to be dropped. docs/internals/architecture.md describes the result. */
 #include "sim/report/report_private.h"
 
 #include <string.h>

@@ -191,7 +191,7 @@ START_TEST(realistic_values_are_in_range_and_an_override_survives_even_if_it_is_
 }
 END_TEST
 
-/* The ranges are those of the sources in docs/reference/outages.md, or of the assumption in the table. */
+/* The ranges are those of the sources in docs/internals/sources.md, or of the assumption in the table. */
 START_TEST(realistic_values_agree_with_their_sources)
 {
 	static const struct {

@@ -1,4 +1,4 @@
-"""A connection to the relay. The protocol is described in remote.md."""
+"""A connection to the relay. The protocol is described in relay-protocol.md."""
 from __future__ import annotations
 
 import hashlib
