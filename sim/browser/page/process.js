@@ -22,8 +22,20 @@ function fromBase64(text) {
 	return bytes;
 }
 
+// Decodes the text of packed() in packaging/web/assemble. A short last group is padded with the highest digit.
+function fromAscii85(text) {
+	const digits = text.replaceAll('~', '<') + 'uuuu', words = new DataView(new ArrayBuffer(4 * Math.ceil(text.length / 5)));
+	for (let at = 0; at < text.length; at += 5) {
+		let word = 0;
+		for (let i = at; i < at + 5; i++)
+			word = word * 85 + digits.charCodeAt(i) - 33;
+		words.setUint32(at / 5 * 4, word);
+	}
+	return new Uint8Array(words.buffer, 0, Math.floor(text.length * 4 / 5));
+}
+
 const loaded = (async () => {
-	const unpack = id => transform(fromBase64($(id).textContent), new DecompressionStream('gzip'));
+	const unpack = id => transform(fromAscii85($(id).textContent), new DecompressionStream('gzip'));
 	const [module, rest] = await Promise.all([unpack('engine').then(WebAssembly.compile), unpack('contents')]);
 	contents = JSON.parse(new TextDecoder().decode(rest));
 	return { module, url: URL.createObjectURL(new Blob([contents.worker], { type: 'text/javascript' })) };
