@@ -581,6 +581,9 @@ enum db_kind {
 	DB_KIND_GATEWAY,
 	DB_KIND_SRST,
 	DB_KIND_LOCATION,
+	DB_KIND_MEDIA_RESOURCE,
+	DB_KIND_MEDIA_GROUP,
+	DB_KIND_MEDIA_LIST,
 	DB_KINDS, /* how many there are */
 };
 /* The names of all objects of a kind, in order: what lists and completion show. Numbers as DN or

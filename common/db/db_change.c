@@ -48,6 +48,10 @@ static const struct {
 	{ 8, "rehomenodelocation", "fkprocessnode", "processnode", "name" },
 	{ 8, "rehomephone", "fkdevice", "device", "name" },
 	{ 8, "rehomeapplication", "name", NULL, NULL },
+	{ 10, "mediaresourcegroup", "name", NULL, NULL },
+	{ 10, "mediaresourcegroupmember", "fkmediaresourcegroup", "mediaresourcegroup", "name" },
+	{ 10, "mediaresourcelist", "name", NULL, NULL },
+	{ 10, "mediaresourcelistmember", "fkmediaresourcelist", "mediaresourcelist", "name" },
 };
 
 /* The SQL of whose the row is that the trigger calls NEW or OLD. */

@@ -42,6 +42,12 @@ static const struct {
 	[DB_KIND_SRST] = { "SRST reference", DB_S_SRST_PKID, DB_S_USES_SRST, DB_S_ALL_SRST },
 	[DB_KIND_LOCATION] = { "location", DB_S_LOCATION_PKID, DB_S_USES_LOCATION,
 			       DB_S_ALL_LOCATIONS },
+	[DB_KIND_MEDIA_RESOURCE] = { "media resource", DB_S_MEDIA_PKID, DB_S_USES_MEDIA,
+				     DB_S_ALL_MEDIA },
+	[DB_KIND_MEDIA_GROUP] = { "media resource group", DB_S_MEDIA_GROUP_PKID,
+				  DB_S_USES_MEDIA_GROUP, DB_S_ALL_MEDIA_GROUPS },
+	[DB_KIND_MEDIA_LIST] = { "media resource group list", DB_S_MEDIA_LIST_PKID,
+				 DB_S_USES_MEDIA_LIST, DB_S_ALL_MEDIA_LISTS },
 };
 
 int db_find_number(struct db *db, const char *name, char pkid[DB_PKID], struct db_error *err)

@@ -168,6 +168,20 @@ const struct admin_kind admin_system_kinds[] = {
 	{ .name = NULL },
 };
 
+const struct admin_kind admin_media_kinds[] = {
+	{ RECORD(media_resource, "device"), .name = "mediaresource", .title = "media resource",
+	  .plural = "media resources", .order = "t.name", .depends = DB_KIND_MEDIA_RESOURCE,
+	  .constant = "tkclass = 4, tkmodel = 50", .where = "t.mediatype IS NOT NULL",
+	  .help = "a conference bridge, media termination point, transcoder or music source" },
+	{ RECORD(media_group, "mediaresourcegroup"), .name = "mediagroup", .order = "t.name",
+	  .title = "media resource group", .plural = "media resource groups",
+	  .depends = DB_KIND_MEDIA_GROUP, .help = "media resources that share the load" },
+	{ RECORD(media_list, "mediaresourcelist"), .name = "medialist", .order = "t.name",
+	  .title = "media resource group list", .plural = "media resource group lists",
+	  .depends = DB_KIND_MEDIA_LIST, .help = "media resource groups that are tried in order" },
+	{ .name = NULL },
+};
+
 /* Only for topologies. `rehome admin` has user groups with more columns, and hides the others. */
 static const struct admin_kind topology_kinds[] = {
 	{ RECORD(role_group, "dirgroup"), .name = "usergroup", .title = "user group",
@@ -192,6 +206,9 @@ const struct admin_kind *db_record_kind(enum db_record type)
 		[DB_RECORD_TRANSLATION] = &admin_pattern_kinds[2],
 		[DB_RECORD_VOICE_MAIL_PILOT] = &admin_system_kinds[0],
 		[DB_RECORD_SRST_REFERENCE] = &admin_system_kinds[1],
+		[DB_RECORD_MEDIA_RESOURCE] = &admin_media_kinds[0],
+		[DB_RECORD_MEDIA_GROUP] = &admin_media_kinds[1],
+		[DB_RECORD_MEDIA_LIST] = &admin_media_kinds[2],
 		[DB_RECORD_USER_GROUP] = &topology_kinds[0],
 		[DB_RECORD_UNCHECKED] = &topology_kinds[1],
 		[DB_RECORD_PLACEHOLDER] = &topology_kinds[2],

@@ -95,6 +95,23 @@ struct admin_column {
 
 #define LOCATION_HELP "location; it decides the site of a pool that has none"
 
+/* Columns that several kinds have. Each starts with the column's name. */
+#define MEDIA_LIST_COLUMN                                                                          \
+	"fkmediaresourcelist",                                                                     \
+		.how = ADMIN_LATER, .reference = ADMIN_REF_MEDIALIST,                              \
+		.label = "Media Resource Group List",                                              \
+		.help = "media resource group list; a device's overrides its pool's"
+#define MTP_REQUIRED_COLUMN                                                                        \
+	"mtprequired", .how = ADMIN_LATER, .label = "Media Termination Point Required",            \
+		       .help = "whether its calls need a media termination point"
+#define CODECS_COLUMN                                                                              \
+	"codecs", .how = ADMIN_LATER, .reference = ADMIN_REF_CODECS, .label = "Codecs",            \
+		  .help = "codecs that its far end supports: any (default), g711 or g729"
+#define ADMIN_MEDIA_LIST                                                                           \
+	{                                                                                          \
+		.name = MEDIA_LIST_COLUMN, .type = ADMIN_REFERS, .place = 't'                      \
+	}
+
 #define ADMIN_COLUMNS_MAX 48
 
 enum {			   /* struct admin_kind.can */
@@ -140,7 +157,7 @@ struct admin_kind {
 
 /* Each ends with a kind whose name is NULL. */
 extern const struct admin_kind admin_hunt_kinds[], admin_route_kinds[], admin_pattern_kinds[],
-	admin_system_kinds[];
+	admin_system_kinds[], admin_media_kinds[];
 
 const struct admin_kind *db_record_kind(enum db_record type);
 /* The field that has the CHECK constraint of that name, or NULL. */

@@ -74,6 +74,9 @@ struct db_trunk {
 	const char *css;	/* this and the next two apply to inbound calls */
 	int significant_digits; /* 0 to 32, or DB_ALL_DIGITS */
 	const char *prefix;
+	const char *media_list;
+	bool mtp_required;
+	unsigned codecs;     /* enum db_codecs; the writer takes 0 for any */
 	struct db_ping ping; /* if enabled, the writer adds a SIP profile with the trunk's name */
 };
 

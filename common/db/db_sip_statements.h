@@ -72,11 +72,13 @@
 	X(TRUNK_ADD,                                                                               \
 	  "INSERT INTO device (pkid, name, description, fkdevicepool, fkcallingsearchspace,"       \
 	  " runonallnodes, fksipprofile, fksecurityprofile, tkclass, tkmodel, tkdeviceprotocol,"   \
-	  " tkprotocolside, tkproduct, fklocation) VALUES (?1, ?2, ?3, ?4, ?5, ?6,"                \
+	  " tkprotocolside, tkproduct, fklocation, mtprequired, codecs, fkmediaresourcelist)"      \
+	  " VALUES (?1, ?2, ?3, ?4, ?5, ?6,"                                                       \
 	  " coalesce(?7, (SELECT pkid FROM sipprofile WHERE name = 'Standard SIP Profile')),"      \
 	  " (SELECT min(pkid) FROM securityprofile WHERE tkmodel = 131 AND tktransport = ?8),"     \
 	  " 18, 131, 11, 0, 95, (SELECT pkid FROM location WHERE name = coalesce(?9, "             \
-	  "'Hub_None')))")                                                                         \
+	  "'Hub_None')), ?10, max(?11, 1), (SELECT pkid FROM mediaresourcelist WHERE name = "      \
+	  "?12))")                                                                                 \
 	X(SIP_DEVICE_ADD,                                                                          \
 	  "INSERT INTO sipdevice (pkid, fkdevice, sigdigits, prefixdn) VALUES (?1, ?2, ?3, ?4)")   \
 	X(DESTINATIONS_REMOVE, "DELETE FROM siptrunkdestination WHERE fksipdevice IN"              \
@@ -90,7 +92,9 @@
 	  " c.name, coalesce(x.sigdigits, 99), x.prefixdn, f.enableoutboundoptionsping,"           \
 	  " coalesce(f.optionspingintervalwhenstatusok, 60),"                                      \
 	  " coalesce(f.optionspingintervalwhenstatusnotok, 120),"                                  \
-	  " coalesce(f.sipoptionspingtimer, 500), coalesce(f.sipoptionspingretrycount, 6)"         \
+	  " coalesce(f.sipoptionspingtimer, 500), coalesce(f.sipoptionspingretrycount, 6),"        \
+	  " d.mtprequired, d.codecs,"                                                              \
+	  " (SELECT name FROM mediaresourcelist WHERE pkid = d.fkmediaresourcelist)"               \
 	  " FROM device AS d JOIN devicepool AS p ON p.pkid = d.fkdevicepool"                      \
 	  " JOIN callmanagergroup AS g ON g.pkid = p.fkcallmanagergroup"                           \
 	  " LEFT JOIN securityprofile AS s ON s.pkid = d.fksecurityprofile"                        \

@@ -160,6 +160,18 @@ int db_add_application(struct db *db, const struct db_application *a, struct db_
 	return written(db, rc, "Adding an application", a->name, err);
 }
 
+int db_set_media_list(struct db *db, bool pool, const char *name, const char *list,
+		      struct db_error *err)
+{
+	const enum db_stmt set = pool ? DB_S_POOL_MEDIA_LIST_SET : DB_S_DEVICE_MEDIA_LIST_SET;
+	char pkid[DB_PKID];
+	const int rc = db_need_optional(db, DB_S_MEDIA_LIST_PKID, "media resource group list", list,
+					pkid, err);
+
+	return rc ? rc
+		  : written(db, db_exec(db, set, "ts", name, pkid), "Setting a list", name, err);
+}
+
 int db_set_enbloc(struct db *db, const char *phone, bool enbloc, struct db_error *err)
 {
 	char pkid[DB_PKID];

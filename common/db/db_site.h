@@ -60,6 +60,9 @@ int db_place_pool(struct db *db, const struct db_pool *pool, struct db_error *er
 int db_place_node(struct db *db, const char *node, const char *location, struct db_error *err);
 int db_add_application(struct db *db, const struct db_application *a, struct db_error *err);
 int db_set_owner(struct db *db, const char *device, const char *userid, struct db_error *err);
+/* Sets the media resource group list of a pool or, if `pool` is false, of a device. */
+int db_set_media_list(struct db *db, bool pool, const char *name, const char *list,
+		      struct db_error *err);
 int db_set_enbloc(struct db *db, const char *phone, bool enbloc, struct db_error *err);
 
 #endif

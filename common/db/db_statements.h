@@ -15,7 +15,7 @@
 	" CASE WHEN " fk " IS NOT NULL THEN"                                                       \
 	" (SELECT name FROM callingsearchspace WHERE pkid = " fk ") END"
 /* SQLite builds a table for an IN list of three or more values each time that a statement runs. */
-#define DB_IS_ENDPOINT "d.tkclass NOT IN (2, 7) AND d.tkclass <> 18"
+#define DB_IS_ENDPOINT "d.tkclass NOT IN (2, 7) AND d.tkclass <> 18 AND d.mediatype IS NULL"
 /* Number ?1 in either spelling. A database upgraded from version 2 may have both. */
 #define DB_IS_NUMBER	  E164_SQL_SAME("n.dnorpattern", "?1")
 #define DB_EXACT_FIRST	  " ORDER BY n.dnorpattern <> ?1"
@@ -54,7 +54,8 @@
 /* How dependency records name the type of a row of the table device. */
 #define DB_DEVICE_TYPE                                                                             \
 	"CASE tkclass WHEN 2 THEN 'gateway' WHEN 18 THEN 'SIP trunk' WHEN 7 THEN"                  \
-	" iif(tkproduct = 100090, 'route list', 'hunt list') ELSE 'device' END"
+	" iif(tkproduct = 100090, 'route list', 'hunt list')"                                      \
+	" ELSE iif(mediatype, 'media resource', 'device') END"
 
 /* CROSS JOIN makes SQLite follow the index of names, instead of sorting the list for each page. */
 #define DB_CONTROLLED_AFTER(user)                                                                  \
@@ -110,7 +111,7 @@
 	X(DEVICE_PKID,                                                                             \
 	  "SELECT pkid FROM device AS d WHERE name = ?1 AND " DB_IS_ENDPOINT                       \
 	  " UNION ALL SELECT * FROM (SELECT pkid FROM device WHERE name = ?1 COLLATE NOCASE"       \
-	  " AND tkclass NOT IN (2, 7, 18) ORDER BY name LIMIT 1)")                                 \
+	  " AND tkclass NOT IN (2, 7, 18) AND mediatype IS NULL ORDER BY name LIMIT 1)")           \
 	X(ENDUSER_PKID, "SELECT pkid FROM enduser WHERE userid = ?1")                              \
 	X(APPUSER_PKID, "SELECT pkid FROM applicationuser WHERE name = ?1")                        \
 	X(USERGROUP_PKID, "SELECT pkid FROM dirgroup WHERE name = ?1")                             \
@@ -281,7 +282,7 @@
 	X(DEVICES, "SELECT " DB_DEVICE_COLUMNS ", (SELECT n.dnorpattern"                           \
 		   " FROM devicenumplanmap AS m JOIN numplan AS n ON n.pkid = m.fknumplan"         \
 		   " WHERE m.fkdevice = d.pkid ORDER BY m.numplanindex)" DB_DEVICE_TABLES          \
-		   " WHERE d.tkclass NOT IN (2, 7, 18) ORDER BY d.ctiid")                          \
+		   " WHERE d.tkclass NOT IN (2, 7, 18) AND d.mediatype IS NULL ORDER BY d.ctiid")  \
 	X(CTI_USERS,                                                                               \
 	  "SELECT name FROM applicationuser UNION SELECT u.userid FROM enduser AS u"               \
 	  " JOIN enduserdirgroupmap AS m ON m.fkenduser = u.pkid WHERE m.fkdirgroup IN"            \
@@ -429,7 +430,8 @@
 	X(ALL_POOLS, "SELECT name FROM devicepool ORDER BY name")                                  \
 	X(ALL_PARTITIONS, "SELECT name FROM routepartition ORDER BY name")                         \
 	X(ALL_CSS, "SELECT name FROM callingsearchspace ORDER BY name")                            \
-	X(ALL_DEVICES, "SELECT name FROM device WHERE tkclass NOT IN (2, 7, 18) ORDER BY name")    \
+	X(ALL_DEVICES, "SELECT name FROM device WHERE tkclass NOT IN (2, 7, 18) AND mediatype IS " \
+		       "NULL ORDER BY name")                                                       \
 	X(ALL_NUMBERS, "SELECT n.dnorpattern || coalesce('/' || r.name, '') FROM numplan AS n"     \
 		       " LEFT JOIN routepartition AS r ON r.pkid = n.fkroutepartition"             \
 		       " ORDER BY n.dnorpattern, r.name")                                          \
@@ -439,7 +441,9 @@
 	X(ALL_DIALRULES, "SELECT name FROM dialrules ORDER BY name")                               \
 	X(ALL_PICKUPS, "SELECT name FROM pickupgroup ORDER BY name")                               \
 	/* dependency records: kind, name */                                                       \
-	X(USES_NODE, "SELECT 'CallManager group', g.name FROM callmanagergroupmember AS m"         \
+	X(USES_NODE, "SELECT 'media resource', name FROM device WHERE mediatype IS NOT NULL"       \
+		     " AND fkprocessnode = ?1 UNION ALL"                                           \
+		     " SELECT 'CallManager group', g.name FROM callmanagergroupmember AS m"        \
 		     " JOIN callmanagergroup AS g ON g.pkid = m.fkcallmanagergroup"                \
 		     " JOIN callmanager AS c ON c.pkid = m.fkcallmanager"                          \
 		     " WHERE c.fkprocessnode = ?1 UNION ALL"                                       \
@@ -472,6 +476,26 @@
 		    " WHERE c.fkcallingsearchspace_cfa = ?1 UNION ALL SELECT 'voice mail pilot',"  \
 		    " directorynumber FROM voicemessagingpilot WHERE fkcallingsearchspace = ?1"    \
 		    " ORDER BY 1, 2")                                                              \
+	X(MEDIA_PKID,                                                                              \
+	  "SELECT pkid FROM device WHERE name = ?1 COLLATE NOCASE AND mediatype NOT NULL")         \
+	X(ALL_MEDIA, "SELECT name FROM device WHERE mediatype IS NOT NULL ORDER BY +name")         \
+	X(USES_MEDIA, "SELECT 'media resource group', name FROM mediaresourcegroup WHERE pkid IN"  \
+		      " (SELECT fkmediaresourcegroup FROM mediaresourcegroupmember WHERE "         \
+		      "fkdevice = ?1) ORDER BY 2")                                                 \
+	X(MEDIA_GROUP_PKID, "SELECT pkid FROM mediaresourcegroup WHERE name = ?1")                 \
+	X(ALL_MEDIA_GROUPS, "SELECT name FROM mediaresourcegroup ORDER BY name")                   \
+	X(USES_MEDIA_GROUP,                                                                        \
+	  "SELECT 'media resource group list', name FROM mediaresourcelist"                        \
+	  " WHERE pkid IN (SELECT fkmediaresourcelist FROM mediaresourcelistmember"                \
+	  " WHERE fkmediaresourcegroup = ?1) ORDER BY 2")                                          \
+	X(MEDIA_LIST_PKID, "SELECT pkid FROM mediaresourcelist WHERE name = ?1")                   \
+	X(ALL_MEDIA_LISTS, "SELECT name FROM mediaresourcelist ORDER BY name")                     \
+	X(USES_MEDIA_LIST,                                                                         \
+	  "SELECT 'device pool', name FROM devicepool WHERE fkmediaresourcelist = ?1"              \
+	  " UNION ALL SELECT " DB_DEVICE_TYPE ", name FROM device"                                 \
+	  " WHERE fkmediaresourcelist = ?1 ORDER BY 1, 2")                                         \
+	X(POOL_MEDIA_LIST_SET, "UPDATE devicepool SET fkmediaresourcelist = ?2 WHERE name = ?1")   \
+	X(DEVICE_MEDIA_LIST_SET, "UPDATE device SET fkmediaresourcelist = ?2 WHERE name = ?1")     \
 	X(SRST_PKID, "SELECT pkid FROM srst WHERE name = ?1 ORDER BY pkid LIMIT 1")                \
 	X(ALL_SRST, "SELECT name FROM srst ORDER BY name")                                         \
 	X(USES_SRST, "SELECT 'device pool', name FROM devicepool WHERE fksrst = ?1 ORDER BY 2")    \

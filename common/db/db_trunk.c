@@ -144,9 +144,9 @@ static int add_trunk_rows(struct db *db, const struct db_trunk *t, const char *p
 	db_pkid(db, pkid);
 	if (p->enabled)
 		db_pkid(db, profile);
-	return db_exec(db, DB_S_TRUNK_ADD, "stsssssis", pkid, t->name, t->description, pool, css,
+	return db_exec(db, DB_S_TRUNK_ADD, "stsssssissis", pkid, t->name, t->description, pool, css,
 		       flag(t->all_nodes), profile, t->udp ? DB_TRANSPORT_UDP : DB_TRANSPORT_TCP,
-		       t->location) ||
+		       t->location, flag(t->mtp_required), (int)t->codecs, t->media_list) ||
 	       (p->enabled && db_exec(db, DB_S_SIP_PROFILE_ADD, "stiiii", profile, t->name, p->up_s,
 				      p->down_s, p->retry_ms, p->retries)) ||
 	       db_exec(db, DB_S_SIP_DEVICE_ADD, "ssis", sip_device, pkid, t->significant_digits,
@@ -235,6 +235,9 @@ int db_each_trunk(struct db *db, int (*each)(void *arg, const struct db_trunk *t
 			.ping = { db_column_flag(stmt, 10), sqlite3_column_int(stmt, 11),
 				  sqlite3_column_int(stmt, 12), sqlite3_column_int(stmt, 13),
 				  sqlite3_column_int(stmt, 14) },
+			.mtp_required = db_column_flag(stmt, 15),
+			.codecs = (unsigned)sqlite3_column_int(stmt, 16),
+			.media_list = db_column_text(stmt, 17),
 		};
 
 		rc = db_group_by_name(db, db_query_text(stmt, 4), &t.group, err);

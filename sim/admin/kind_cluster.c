@@ -149,6 +149,7 @@ static const struct admin_column pool_columns[] = {
 	  .label = "Connection Monitor Duration",
 	  .help = "seconds until phones return from SRST; none or -1 means the enterprise "
 		  "parameter" },
+	ADMIN_MEDIA_LIST,
 	{ .name = NULL },
 };
 

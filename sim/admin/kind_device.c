@@ -117,6 +117,7 @@ static const struct admin_column phone_columns[] = {
 	  .expression = "coalesce((SELECT enbloc FROM rehomephone WHERE fkdevice = t.pkid), 'f')",
 	  .label = "En Bloc Dialing",
 	  .help = "whether a simulated SCCP phone sends a whole number at once" },
+	ADMIN_MEDIA_LIST,
 	{ .name = "outside",
 	  .type = ADMIN_SHOWN,
 	  .how = ADMIN_LATER,
@@ -126,7 +127,9 @@ static const struct admin_column phone_columns[] = {
 	{ .name = NULL },
 };
 
-static const struct admin_column cti_columns[] = { NAME, COMMON, ITS_LINES, { .name = NULL } };
+static const struct admin_column cti_columns[] = {
+	NAME, COMMON, ADMIN_MEDIA_LIST, ITS_LINES, { .name = NULL }
+};
 
 static const struct admin_column voice_mail_columns[] = {
 	{ .name = "name",
@@ -136,6 +139,7 @@ static const struct admin_column voice_mail_columns[] = {
 	  .help = "letters, digits, dots, underscores and dashes; unique among devices" },
 	BASIC,
 	LOCATION,
+	ADMIN_MEDIA_LIST,
 	ITS_LINES,
 	{ .name = NULL },
 };
@@ -267,7 +271,7 @@ const struct admin_kind admin_device_kinds[] = {
 	  .instead = "Use the object type phone, port, routepoint or voicemailport.",
 	  .table = "device",
 	  .from = "device AS t",
-	  .where = "t.tkclass NOT IN (2, 7, 18)",
+	  .where = "t.tkclass NOT IN (2, 7, 18) AND t.mediatype IS NULL",
 	  .order = "t.name",
 	  .columns = device_columns,
 	  .depends = DB_KIND_DEVICE },
@@ -280,7 +284,7 @@ const struct admin_kind admin_device_kinds[] = {
 	  .from = "devicenumplanmap AS t JOIN numplan AS n ON n.pkid = t.fknumplan"
 		  " JOIN device AS d ON d.pkid = t.fkdevice"
 		  " LEFT JOIN callforwarddynamic AS c ON c.fknumplan = n.pkid",
-	  .where = "d.tkclass NOT IN (2, 7, 18)",
+	  .where = "d.tkclass NOT IN (2, 7, 18) AND d.mediatype IS NULL",
 	  .order = "d.name, t.numplanindex",
 	  .columns = line_columns,
 	  .depends = -1,

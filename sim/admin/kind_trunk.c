@@ -70,6 +70,9 @@ static const struct admin_column trunk_columns[] = {
 	  .place = 't',
 	  .reference = ADMIN_REF_LOCATION,
 	  .help = LOCATION_HELP },
+	ADMIN_MEDIA_LIST,
+	{ .name = MTP_REQUIRED_COLUMN, .type = ADMIN_FLAG, .place = 't' },
+	{ .name = CODECS_COLUMN, .type = ADMIN_REFERS, .place = 't' },
 	{ .name = NULL },
 };
 

@@ -26,6 +26,9 @@ struct db_hunt_list;
 struct db_hunt_pilot;
 struct db_line_group;
 struct db_local_route_group;
+struct db_media_group;
+struct db_media_list;
+struct db_media_resource;
 struct db_park_number;
 struct db_placeholder;
 struct db_pool_route_group;
@@ -64,6 +67,7 @@ struct sim_group {
 struct sim_pool {
 	const char *name;
 	const char *group;
+	const char *media_list;		   /* only in a file */
 	unsigned site;			   /* see site.h */
 	const struct sim_site_pool *entry; /* in that site; NULL at the main site */
 };
@@ -105,8 +109,8 @@ struct sim_device {
 	bool enbloc;
 	bool cti_restricted;
 	const char *pool;
-	const char *css;		 /* calling search space, or NULL */
-	const char *description, *owner; /* only in a file */
+	const char *css;			      /* calling search space, or NULL */
+	const char *description, *owner, *media_list; /* only in a file */
 	struct sim_line *lines;
 	size_t lines_n;
 	bool without_lines; /* in a file; as from a database, it then has one with the number "-" */
@@ -221,6 +225,12 @@ struct sim_topology {
 	size_t hunt_lists_n;
 	struct db_hunt_pilot *hunt_pilots;
 	size_t hunt_pilots_n;
+	struct db_media_resource *media_resources; /* these three are read with the trunks */
+	size_t media_resources_n;
+	struct db_media_group *media_groups;
+	size_t media_groups_n;
+	struct db_media_list *media_lists;
+	size_t media_lists_n;
 	struct db_trunk *sip_trunks; /* see common/db/db_sip.h */
 	size_t sip_trunks_n;
 	struct db_gateway *gateways; /* see common/db/db_field.def */

@@ -50,8 +50,10 @@ static void check_groups(struct loader *l, struct topology_mistakes *m)
 	}
 	for (const struct sim_pool *p = t->pools; p < t->pools + t->pools_n; p++) {
 		snprintf(what, sizeof(what), "pool %s", p->name);
-		if (topology_enter(m, "pools", p->name, 0))
-			REQUIRE(l, what, "group", p->group, t->groups);
+		if (!topology_enter(m, "pools", p->name, 0))
+			continue;
+		REQUIRE(l, what, "group", p->group, t->groups);
+		REFERENCE(l, what, "media resource group list", p->media_list, t->media_lists);
 	}
 }
 
@@ -128,6 +130,7 @@ static void check_device(struct loader *l, const struct sim_device *d, struct to
 	REQUIRE(l, d->name, "pool", d->pool, l->t->pools);
 	REFERENCE(l, d->name, "calling search space", d->css, l->t->spaces);
 	REFERENCE(l, d->name, "set of dial rules", d->dial_rules, l->t->dial_rules);
+	REFERENCE(l, d->name, "media resource group list", d->media_list, l->t->media_lists);
 	REFERENCE(l, d->name, "user", d->owner, l->t->users);
 	for (size_t i = 0; i < d->lines_n; i++)
 		check_line(l, d->name, &d->lines[i]);

@@ -99,6 +99,11 @@ static void fill_dial_plan(const struct sim_topology *t, struct db *db, struct d
 		if (topology_enter(m, "sites", t->sites[i].id, 0) &&
 		    db_add_site(db, t->sites[i].name, t->sites_declared, e) < 0)
 			topology_refused(m, NULL, e);
+	topology_fill_records(t, TOPOLOGY_AFTER_POOLS, db, e, m);
+	for (const struct sim_pool *p = t->pools; p && p < t->pools + t->pools_n; p++)
+		if (p->media_list && topology_enter(m, "pools", p->name, 0) &&
+		    db_set_media_list(db, true, p->name, p->media_list, e) < 0)
+			topology_refused(m, "media_list", e);
 	topology_fill_trunks(t, db, e, m);
 	topology_fill_records(t, TOPOLOGY_AFTER_ROUTES, db, e, m);
 	for (size_t i = 0; i < t->pickup_groups_n; i++) {
@@ -211,6 +216,9 @@ static void fill_devices(const struct sim_topology *t, struct db *db, struct sim
 		for (size_t k = 0; k < d->lines_n && !d->without_lines && !m->faulty; k++)
 			if (fill_line(db, d->name, &d->lines[k], k, e) < 0)
 				topology_refused(m, d->lines[k].dn, e);
+		if (d->media_list && !m->faulty &&
+		    db_set_media_list(db, false, d->name, d->media_list, e) < 0)
+			topology_refused(m, "media_list", e);
 		if (d->enbloc && !m->faulty && db_set_enbloc(db, d->name, true, e) < 0)
 			topology_refused(m, "enbloc", e);
 	}

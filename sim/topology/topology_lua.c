@@ -84,10 +84,17 @@ static void read_group(struct loader *l, size_t i, void *groups)
 static void read_pool(struct loader *l, size_t i, void *pools)
 {
 	struct sim_pool *p = (struct sim_pool *)pools + i;
+	const int type = lua_getfield(l->d.L, -1, p->name);
 
-	if (lua_getfield(l->d.L, -1, p->name) != LUA_TSTRING)
+	if (type == LUA_TSTRING) {
+		p->group = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
+	} else if (type == LUA_TTABLE) {
+		topology_read_members(l, p->name, "pool", p);
+	}
+	if (!p->group)
 		data_stop(&l->d, NULL, "pool %s: write %s = \"GROUP\"", p->name, p->name);
-	p->group = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
+	if (type == LUA_TTABLE)
+		topology_only(l, p->name, "pool", 0);
 }
 
 /* Names of parameters ignore case, so Lua does not see every repetition. */
@@ -207,6 +214,7 @@ static void read_topology(struct sim_data *d, void *arg)
 	topology_enter(&l->mistakes, NULL, NULL, 0);
 	READ_MAP(l, "search_spaces", l->t->spaces, read_space);
 	READ_MAP(l, "dial_rules", l->t->dial_rules, read_dial_rules);
+	topology_read_records(l, TOPOLOGY_AFTER_POOLS);
 	topology_read_trunks(l);
 	topology_read_records(l, TOPOLOGY_AFTER_ROUTES);
 	l->t->pickup_groups =

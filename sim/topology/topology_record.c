@@ -38,6 +38,9 @@ static const struct list {
 	[DB_RECORD_TRANSLATION] = LIST(translation, ROUTES),
 	[DB_RECORD_VOICE_MAIL_PILOT] = LIST(voice_mail_pilot, ROUTES),
 	[DB_RECORD_SRST_REFERENCE] = LIST(srst_reference, ROUTES),
+	[DB_RECORD_MEDIA_RESOURCE] = LIST(media_resource, POOLS),
+	[DB_RECORD_MEDIA_GROUP] = LIST(media_group, POOLS),
+	[DB_RECORD_MEDIA_LIST] = LIST(media_list, POOLS),
 	[DB_RECORD_USER_GROUP] = LIST(user_group, ROUTES),
 	[DB_RECORD_UNCHECKED] = NAMED(unchecked, unchecked, DEVICES),
 	[DB_RECORD_PLACEHOLDER] = LIST(placeholder, DEVICES),
@@ -120,7 +123,10 @@ static void describe(const struct admin_column *c, const char *table, topology_v
 				    .help = c->help };
 
 	if (c->words) {
-		snprintf(initial, sizeof(initial), "`\"%s\"`", c->words[c->initial - 1]);
+		if (c->initial)
+			snprintf(initial, sizeof(initial), "`\"%s\"`", c->words[c->initial - 1]);
+		else
+			f.default_text = "required";
 		keywords(c, "`\"", "\"`", ", ", limits);
 	} else if (c->type == ADMIN_WHOLE) {
 		f.type = "integer";
@@ -235,6 +241,13 @@ static const char *check_reference(struct loader *l, const char *owner,
 			       : REFERENCE(l, owner, what, name, t->sip_trunks);
 	case ADMIN_REF_ROUTE:
 		return REFERENCE(l, owner, "SIP trunk", name, t->sip_trunks);
+	case ADMIN_REF_MEDIA:
+		return REFERENCE(l, owner, what, name, t->media_resources);
+	case ADMIN_REF_MEDIAGROUP:
+		return REFERENCE(l, owner, what, name, t->media_groups);
+	case ADMIN_REF_MEDIALIST:
+		return REFERENCE(l, owner, what, name, t->media_lists);
+	case ADMIN_REF_NODE:
 	case ADMIN_REF_CALLMANAGER:
 		return REFERENCE(l, owner, what, name, t->nodes);
 	case ADMIN_REF_DISCARD:
@@ -266,10 +279,15 @@ static int read_keyword(struct loader *l, const char *owner, const struct admin_
 	for (int i = 0; word && c->words[i]; i++)
 		if (!strcmp(word, c->words[i]))
 			return i + 1;
-	if (word)
+	if (word || !c->initial)
 		data_mistake(&l->d, word, "%s: %s must be %s", owner, c->key,
 			     keywords(c, "\"", "\"", " or ", text));
 	return c->initial;
+}
+
+unsigned topology_read_codecs(struct loader *l, const char *owner)
+{
+	return (unsigned)read_keyword(l, owner, db_column_of_rule("RH_CODECS"));
 }
 
 static bool is_set(struct loader *l, const char *key)

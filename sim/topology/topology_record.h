@@ -8,6 +8,7 @@
 
 /* A list can refer only to what has been read and written before its stage. */
 enum topology_stage {
+	TOPOLOGY_AFTER_POOLS,
 	TOPOLOGY_AFTER_TRUNKS,
 	TOPOLOGY_AFTER_ROUTES, /* these are not loaded from a database */
 	TOPOLOGY_AFTER_DEVICES,
@@ -15,6 +16,8 @@ enum topology_stage {
 
 /* Reads the lists from the Lua table. */
 void topology_read_records(struct loader *l, enum topology_stage stage);
+/* Reads the field "codecs", which a trunk has as a gateway does. */
+unsigned topology_read_codecs(struct loader *l, const char *owner);
 /* Writes the lists into the database, and collects what it refuses. */
 void topology_fill_records(const struct sim_topology *t, enum topology_stage stage, struct db *db,
 			   struct db_error *e, struct topology_mistakes *m);

@@ -50,6 +50,8 @@ static void read_trunk(struct loader *l, const char *name, void *element, const 
 	trunk->udp = topology_udp(l, name);
 	read_destinations(l, trunk);
 	trunk->css = REFERENCE(l, name, "calling search space", trunk->css, t->spaces);
+	REFERENCE(l, name, "media resource group list", trunk->media_list, t->media_lists);
+	trunk->codecs = topology_read_codecs(l, name);
 	trunk->location = topology_location(l, name, trunk->location);
 	if (trunk->significant_digits < 0)
 		trunk->significant_digits = DB_ALL_DIGITS;
@@ -143,8 +145,8 @@ static int keep_trunk(void *arg, const struct db_trunk *row)
 {
 	struct sim_topology *t = arg;
 	struct db_trunk trunk = *row;
-	const char **texts[] = { &trunk.name, &trunk.description, &trunk.pool, &trunk.css,
-				 &trunk.prefix };
+	const char **texts[] = { &trunk.name, &trunk.description, &trunk.pool,
+				 &trunk.css,  &trunk.prefix,	  &trunk.media_list };
 
 	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++)
 		*texts[i] = topology_kept(t, *texts[i]);
@@ -161,6 +163,7 @@ int topology_load_trunks(struct sim_topology *t, struct db *db, struct db_error 
 
 	t->sip_trunks_n = 0;
 	rc = db_each_trunk(db, keep_trunk, t, e);
+	rc = rc ? rc : topology_load_records(t, TOPOLOGY_AFTER_POOLS, db, e);
 	return rc ? rc : topology_load_records(t, TOPOLOGY_AFTER_TRUNKS, db, e);
 }
 

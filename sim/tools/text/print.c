@@ -444,6 +444,11 @@ static void put_entry(struct printer *p, struct text_object *o)
 
 	if (id == TEXT_PARAMETER) {
 		put_parameter(p, key, o->values[1]);
+	} else if (id == TEXT_POOL && text_get(o, "media_list")) {
+		open_table(p, key);
+		put_string(p, "group", text_get(o, "group"));
+		put_string(p, "media_list", text_get(o, "media_list"));
+		close_table(p);
 	} else if (id == TEXT_POOL || id == TEXT_PARTITION || (id == TEXT_NODE && !has_values(o))) {
 		put_string(p, key, o->values[id == TEXT_POOL]);
 	} else if (id == TEXT_GROUP || id == TEXT_SPACE || id == TEXT_DIAL_RULES) {

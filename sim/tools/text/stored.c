@@ -225,6 +225,24 @@ static void filter_all(struct text_model *m)
 		}
 }
 
+/* The pools come from m->topology, which has no lists when it is read from a database. */
+static int read_pool_lists(struct text_model *m, struct admin *a, struct db_error *e)
+{
+	sqlite3_stmt *row =
+		admin_sql(a,
+			  "SELECT p.name, l.name FROM devicepool AS p"
+			  " JOIN mediaresourcelist AS l ON l.pkid = p.fkmediaresourcelist",
+			  0, NULL, e);
+	struct text_object *pool;
+
+	if (!row)
+		return e->code;
+	while (sqlite3_step(row) == SQLITE_ROW)
+		if ((pool = text_find(m, TEXT_POOL, (const char *)sqlite3_column_text(row, 0))))
+			text_set(m, pool, "media_list", (const char *)sqlite3_column_text(row, 1));
+	return sqlite3_reset(row) ? db_last_error(a->db, "Reading the configuration", e) : 0;
+}
+
 int text_from_db(struct text_model *m, struct admin *a, struct db_error *e)
 {
 	int rc = 0;
@@ -240,7 +258,8 @@ int text_from_db(struct text_model *m, struct admin *a, struct db_error *e)
 		return db_error_set(e, DB_EIO,
 				    "The sites cannot be read; 'rehome audit' reports why.");
 	text_add_sites(m);
-	if ((rc = db_each_parameter(a->db, read_parameter, m, e)) ||
+	if ((rc = read_pool_lists(m, a, e)) ||
+	    (rc = db_each_parameter(a->db, read_parameter, m, e)) ||
 	    (rc = db_each_application(a->db, read_app, m, e)))
 		return rc;
 	text_link_lines(m);

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "common/db/db_sip.h"
 #include "common/db/db_sip_statements.h"
 #include "sim/host/host.h"
 #include "sim/topology/topology_record.h"
@@ -25,6 +26,9 @@ static struct text_type types[TEXT_TYPES] = {
 	[TEXT_GROUP] = { KIND("groups", "group", "group"), .referred_as = AS(GROUP) },
 	[TEXT_POOL] = { KIND("pools", "devicepool", "pool"), .referred_as = AS(POOL),
 			.write = text_write_pool },
+	[TEXT_MEDIA_RESOURCE] = { RECORD(MEDIA_RESOURCE), .referred_as = AS(MEDIA) },
+	[TEXT_MEDIA_GROUP] = { RECORD(MEDIA_GROUP), .referred_as = AS(MEDIAGROUP) },
+	[TEXT_MEDIA_LIST] = { RECORD(MEDIA_LIST), .referred_as = AS(MEDIALIST) },
 	[TEXT_PARTITION] = { KIND("partitions", "partition", "partition"),
 			     .referred_as = AS(PARTITION) },
 	[TEXT_SPACE] = { KIND("search_spaces", "searchspace", "space"), .referred_as = AS(CSS) },
@@ -121,7 +125,8 @@ static const struct text_field details[] = {
 	SERVICE("management", 27),
 	{ STORED("node", "site", STRING, "fklocation"), .how = TEXT_CUSTOM, .preset = "Hub_None" },
 	{ STORED("group", "nodes", LIST, "members") },
-	{ STORED("pool", "group", STRING, "fkcallmanagergroup"), .how = ADMIN_NEEDED },
+	{ OF("pool", "group"), .how = ADMIN_NEEDED },
+	{ OF("pool", "media_list"), .how = TEXT_LATE },
 	{ STORED("pool", "site", STRING, "fklocation") },
 	{ STORED("pool", "srst", STRING, "fksrst") },
 	{ STORED("pool", "connection_monitor", INTEGER, "connectionmonitorduration"), .usual = -1 },
@@ -138,6 +143,8 @@ static const struct text_field details[] = {
 	{ STORED("sip_trunk", "transport", STRING, "transport"),
 	  .sql = "iif(" TRANSPORT(2) ", 'udp', NULL)", .preset = "tcp" },
 	{ OF("sip_trunk", "significant_digits"), .usual = 99 },
+	{ STORED("sip_trunk", "codecs", INTEGER, "codecs"), WORDS("any", "g711", "g729"),
+	  .how = TEXT_MEMBER, .offset = offsetof(struct db_trunk, codecs), .usual = DB_CODECS_ANY },
 	PING("ping", "'t'"),
 	PING("ping_up", "optionspingintervalwhenstatusok"),
 	PING("ping_down", "optionspingintervalwhenstatusnotok"),

@@ -31,8 +31,8 @@ static const char covered[] = " callforwarddynamic callmanager credential dialru
 static const struct {
 	const char *what, *sql;
 } leftovers[] = {
-	{ "devices of other classes",
-	  "SELECT name FROM device WHERE tkclass NOT IN (1, 2, 7, 8, 10, 18)" },
+	{ "devices of other classes", "SELECT name FROM device WHERE tkclass NOT IN (1, 2, 7, 8, "
+				      "10, 18) AND mediatype IS NULL" },
 	{ "numbers and patterns of other types",
 	  "SELECT dnorpattern FROM numplan WHERE tkpatternusage NOT IN (0, 2, 3, 4, 5, 7)" },
 	{ "Forward All to voice mail, or with a secondary search space",

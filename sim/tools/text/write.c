@@ -374,6 +374,9 @@ int text_write(struct text_writing *w, bool late)
 	char buffers[ADMIN_COLUMNS_MAX][16];
 	bool any = false;
 
+	if (late && text_id(type) == TEXT_POOL)
+		return db_set_media_list(w->a->db, true, w->want->key, wanted(w, "media_list"),
+					 w->e);
 	if (type->write)
 		return late ? 0 : type->write(w);
 	if (!w->want)
