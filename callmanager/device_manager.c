@@ -148,7 +148,7 @@ static int on_link_up(struct sdl_process *self, const struct sdl_signal *sig)
 	return sdl_state(self);
 }
 
-/* Numbers are read anew as a whole, forwards of users one by one; Da also looks whose line it is that
+/* Numbers are read anew as a whole, forwards and logins (the dynamic tables) one by one; Da also looks whose line it is that
  * has changed. */
 static int on_change(struct sdl_process *self, const struct sdl_signal *sig)
 {
@@ -159,9 +159,7 @@ static int on_change(struct sdl_process *self, const struct sdl_signal *sig)
 		if (change->caught_up)
 			sdl_send(self, sdl_local(self, CM_CTI_REGISTRAR), SIG_DbCaughtUpInd, NULL);
 	}
-	if (strcmp(change->table, "callforwarddynamic") != 0 &&
-	    strcmp(change->table, "numplandynamic") != 0 &&
-	    !sdl_timer_running(self, SIG_DbReloadTimer))
+	if (!strstr(change->table, "dynamic") && !sdl_timer_running(self, SIG_DbReloadTimer))
 		sdl_timer_start(self, SIG_DbReloadTimer, SETTLE_NS);
 	return sdl_state(self);
 }

@@ -462,7 +462,7 @@ static bool is_about_devices(const char *table)
 {
 	return !strcmp(table, "device") || !strcmp(table, "devicenumplanmap") ||
 	       !strcmp(table, "numplan") || !strcmp(table, "routepartition") ||
-	       !strcmp(table, "pickupgrouplinemap");
+	       !strcmp(table, "pickupgrouplinemap") || !strcmp(table, "extensionmobilitydynamic");
 }
 
 static int tell_handlers(struct sdl_process *self, char *user, bool devices)
@@ -503,7 +503,7 @@ static int on_db_change(struct sdl_process *self, const struct sdl_signal *sig)
 		tell_handlers(self, NULL, true);
 	if (named)
 		sdl_send(self, named->pid, SIG_CtiDeviceConfigChanged, NULL);
-	else
+	else if (strcmp(change->table, "extensionmobilitydynamic") != 0) /* it names its phone */
 		tell_devices(self, SIG_CtiDeviceConfigChanged);
 	return READY;
 }

@@ -148,6 +148,8 @@ static int page_add(void *arg, const struct db_number *row)
 	n->partition = set(r->partition);
 	n->name = set(r->name);
 	n->has_kind = r->device[0] != '\0';
+	if (r->device_class == DB_CLASS_DEVICE_PROFILE) /* it is a phone's line when it is used */
+		r->device_class = DB_CLASS_PHONE;
 	n->kind = n->has_kind ? db_device_kind(r->device_class, r->model, r->protocol)
 			      : DEVICE_KIND__DEVICE_UNKNOWN;
 	set_forwards(n, &r->forwards);

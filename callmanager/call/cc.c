@@ -157,6 +157,12 @@ static int on_cdr_alarm(struct sdl_process *self, const struct sdl_signal *sig)
 	    ind->alarm == ALARM_CDRAgentSendFileFailedContinues ||
 	    ind->alarm == ALARM_CDRWriteFailed)
 		sdl_alarm(self, ind->alarm, &(struct alarm_param){ "Reason", ind->reason }, 1);
+	else if (ind->alarm == ALARM_EMRequestRefused && ind->device && ind->user)
+		sdl_alarm(self, ind->alarm,
+			  (struct alarm_param[]){ { "Reason", ind->reason },
+						  { "DeviceName", ind->device },
+						  { "UserID", ind->user } },
+			  3);
 	return sdl_state(self);
 }
 

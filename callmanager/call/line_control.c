@@ -252,7 +252,9 @@ static void reject(struct sdl_process *self, const struct sdl_signal *sig, uint3
 	struct cm_party party;
 
 	note(self, setup, is,
-	     cause == CAUSE_CALL_USERBUSY		 ? why_busy(sdl_data(self), setup, is)
+	     cause == CAUSE_CALL_DESTINATIONOUTOFORDER && setup->has_hunted && is->line->hunt_logout
+		     ? NOTED(HUNT_LOGGED_OUT)
+	     : cause == CAUSE_CALL_USERBUSY		 ? why_busy(sdl_data(self), setup, is)
 	     : cause == CAUSE_CALL_DESTINATIONOUTOFORDER ? NOTED(UNREGISTERED)
 							 : NOTED(FORWARDS_ALL),
 	     &forward);
@@ -308,8 +310,11 @@ static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (setup->has_pickup || setup->resume)
 		return on_picked_up(self, sig);
-	if (cm_forward_all(config).to &&
-	    (!setup->has_hunted || sdl_mutant(self, MUTANT_HUNT_MEMBER_FORWARDS)))
+	if (setup->has_hunted && config->hunt_logout)
+		reject(self, sig, CAUSE_CALL_DESTINATIONOUTOFORDER, (struct cm_forward){ 0 },
+		       FEATURE_REASON__FORWARDBUSY);
+	else if (cm_forward_all(config).to &&
+		 (!setup->has_hunted || sdl_mutant(self, MUTANT_HUNT_MEMBER_FORWARDS)))
 		reject(self, sig, CAUSE_CALL_NORMALCALLCLEARING, cm_forward_all(config),
 		       FEATURE_REASON__FORWARDALL);
 	else if (own(setup, is) || (setup->idle_only && calls(line)) ||

@@ -425,7 +425,10 @@ static int on_change(struct sdl_process *self, const struct sdl_signal *sig)
 		return sdl_state(self);
 	mark_changed(da, change->name);
 	if (strcmp(change->table, "devicenumplanmap") == 0 ||
-	    strcmp(change->table, "device") == 0) {
+	    strcmp(change->table, "device") == 0 ||
+	    strcmp(change->table, "rehomehlogdynamic") == 0 ||
+	    (strcmp(change->table, "extensionmobilitydynamic") == 0 &&
+	     !sdl_mutant(self, MUTANT_LOGIN_NOT_APPLIED))) {
 		da_device_changed(self, change->name);
 	} else if (strcmp(change->table, "callforwarddynamic") == 0 ||
 		   strcmp(change->table, "numplandynamic") == 0) {

@@ -47,6 +47,8 @@ const char *param_service_name(enum param_service service)
 		return "Cisco CTIManager";
 	case PARAM_WEBDIALER:
 		return "Cisco WebDialer Web Service";
+	case PARAM_MOBILITY:
+		return "Cisco Extension Mobility";
 	case PARAM_ENTERPRISE:
 		return "Enterprise Wide";
 	case PARAM_JTAPI_INI:

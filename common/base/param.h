@@ -22,6 +22,7 @@ enum param_service {
 	PARAM_WEBDIALER,   /* Cisco WebDialer Web Service */
 	PARAM_ENTERPRISE,  /* Enterprise Wide */
 	PARAM_JTAPI_INI,   /* an application's jtapi.ini */
+	PARAM_MOBILITY,	   /* Cisco Extension Mobility */
 };
 
 enum param_unit {

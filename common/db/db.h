@@ -98,6 +98,7 @@ enum db_service { /* typeservice */
 		  DB_SERVICE_CTIMANAGER = 2,
 		  DB_SERVICE_ENTERPRISE = 11,
 		  DB_SERVICE_WEBDIALER = 12,
+		  DB_SERVICE_MOBILITY = 13,
 		  DB_SERVICE_MANAGEMENT = 27,
 };
 enum db_model { /* typemodel, those that code must know; SCCP and SIP phones share models */
@@ -442,8 +443,11 @@ struct db_device {
 	char outside_user[DB_NAME]; /* the digest user of an outside phone (db_sip.h), or "" */
 	bool local_routes;	    /* its pool maps a local route group */
 	bool enbloc;		    /* the simulated phone sends a whole number at once */
+	bool extension_mobility;
+	bool logged_in, hunt_logout; /* see db_login.h; db_each_device does not set these */
 };
-/* DB_ENOTFOUND if there is none; free with db_device_free on success. */
+/* DB_ENOTFOUND if there is none; free with db_device_free on success. While a user is logged in, a
+ * phone has the lines of the device profile. */
 int db_device_by_name(struct db *db, const char *name, struct db_device *dev, struct db_error *err);
 void db_device_free(struct db_device *dev);
 /* Every device in the order of its addition, without group members. Of its lines, only the first dn

@@ -52,6 +52,8 @@ static const struct {
 	{ 10, "mediaresourcegroupmember", "fkmediaresourcegroup", "mediaresourcegroup", "name" },
 	{ 10, "mediaresourcelist", "name", NULL, NULL },
 	{ 10, "mediaresourcelistmember", "fkmediaresourcelist", "mediaresourcelist", "name" },
+	{ 10, "extensionmobilitydynamic", "fkdevice", "device", "name" },
+	{ 10, "rehomehlogdynamic", "pkid", "device", "name" },
 };
 
 /* The SQL of whose the row is that the trigger calls NEW or OLD. */

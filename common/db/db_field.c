@@ -182,6 +182,17 @@ const struct admin_kind admin_media_kinds[] = {
 	{ .name = NULL },
 };
 
+const struct admin_kind admin_login_kinds[] = {
+	{ RECORD(device_profile, "device"), .name = "deviceprofile", .title = "device profile",
+	  .plural = "device profiles", .order = "t.name", .depends = DB_KIND_DEVICE,
+	  .constant = "tkclass = 254, tkmodel = 7, tkdeviceprofile = 1", .where = "t.tkclass = 254",
+	  .help = "the lines that a phone takes when a user logs in (Extension Mobility)" },
+	{ RECORD(login_service, "rehomeloginservice"), .name = "loginservice",
+	  .title = "login service", .plural = "login services", .order = "t.name", .depends = -1,
+	  .help = "a URL at which phones log users in (Extension Mobility)" },
+	{ .name = NULL },
+};
+
 /* Only for topologies. `rehome admin` has user groups with more columns, and hides the others. */
 static const struct admin_kind topology_kinds[] = {
 	{ RECORD(role_group, "dirgroup"), .name = "usergroup", .title = "user group",
@@ -209,6 +220,8 @@ const struct admin_kind *db_record_kind(enum db_record type)
 		[DB_RECORD_MEDIA_RESOURCE] = &admin_media_kinds[0],
 		[DB_RECORD_MEDIA_GROUP] = &admin_media_kinds[1],
 		[DB_RECORD_MEDIA_LIST] = &admin_media_kinds[2],
+		[DB_RECORD_DEVICE_PROFILE] = &admin_login_kinds[0],
+		[DB_RECORD_LOGIN_SERVICE] = &admin_login_kinds[1],
 		[DB_RECORD_USER_GROUP] = &topology_kinds[0],
 		[DB_RECORD_UNCHECKED] = &topology_kinds[1],
 		[DB_RECORD_PLACEHOLDER] = &topology_kinds[2],

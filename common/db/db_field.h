@@ -157,7 +157,7 @@ struct admin_kind {
 
 /* Each ends with a kind whose name is NULL. */
 extern const struct admin_kind admin_hunt_kinds[], admin_route_kinds[], admin_pattern_kinds[],
-	admin_system_kinds[], admin_media_kinds[];
+	admin_system_kinds[], admin_media_kinds[], admin_login_kinds[];
 
 const struct admin_kind *db_record_kind(enum db_record type);
 /* The field that has the CHECK constraint of that name, or NULL. */

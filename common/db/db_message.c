@@ -149,6 +149,7 @@ void db_device_config_make(struct db_device_config *config, struct db_device *de
 		line->n_css = db_css_order(line->css, m->kind, dev->lines[i].forwards.line_css,
 					   dev->search_space);
 		line->pool = dev->local_routes ? dev->device_pool : NULL;
+		line->has_hunt_logout = line->hunt_logout = dev->hunt_logout;
 		line->auto_answer |= dev->device_class == DB_CLASS_VOICE_MAIL;
 		config->line_list[i] = &config->lines[i];
 	}

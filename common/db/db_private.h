@@ -112,6 +112,9 @@ int db_make_object_triggers(struct db *db, int version);
 int db_find_user(struct db *db, const char *userid, char pkid[DB_PKID], bool *application,
 		 struct db_error *err);
 
+/* For db_forward_copy(): copies a phone's login (key @PKID) or hunt group logout (#PKID). */
+int db_login_copy(struct db *to, struct db *from, const char *key, struct db_error *err);
+
 /* Those of the device, into it. */
 int db_read_dial_rules(struct db *db, struct db_device *dev);
 

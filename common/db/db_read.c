@@ -3,6 +3,7 @@
 #include "common/base/node_name.h"
 #include "common/db/db_bulk.h"
 #include "common/db/db_name.h"
+#include "common/db/db_login.h"
 #include "common/db/db_private.h"
 
 #include <stdio.h>
@@ -155,9 +156,9 @@ static void read_line(sqlite3_stmt *stmt, struct db_line *line)
 	line->message_waiting = db_column_flag(stmt, 30);
 }
 
-static int read_lines(struct db *db, struct db_device *dev)
+static int read_lines(struct db *db, const char *owner, struct db_device *dev)
 {
-	sqlite3_stmt *stmt = db_bind(db, DB_S_LINES, "s", dev->pkid);
+	sqlite3_stmt *stmt = db_bind(db, DB_S_LINES, "s", owner);
 	size_t room = 0;
 	int rc;
 
@@ -194,9 +195,10 @@ static void read_device(sqlite3_stmt *stmt, struct db_device *dev)
 	db_column(stmt, 13, dev->outside_user, sizeof(dev->outside_user));
 	dev->local_routes = sqlite3_column_int(stmt, 14);
 	dev->enbloc = db_column_flag(stmt, 16);
+	dev->extension_mobility = db_column_flag(stmt, 17);
 }
 
-static int query_device(struct db *db, const char *name, struct db_device *dev,
+static int query_device(struct db *db, const char *name, bool own, struct db_device *dev,
 			struct db_error *err)
 {
 	sqlite3_stmt *stmt = db_bind(db, DB_S_DEVICE, "t", name);
@@ -208,9 +210,12 @@ static int query_device(struct db *db, const char *name, struct db_device *dev,
 			  : db_error_set(err, DB_ENOTFOUND, "There is no device '%s'.", name);
 	/* The statement stays active, so that the others share its read transaction. */
 	read_device(stmt, dev);
+	dev->logged_in = db_column_text(stmt, 18) != NULL;
+	dev->hunt_logout = sqlite3_column_int(stmt, 19);
 	rc = read_members(db, db_column_text(stmt, 12), &dev->group);
 	if (!rc)
-		rc = read_lines(db, dev);
+		rc = read_lines(db, dev->logged_in && !own ? db_column_text(stmt, 18) : dev->pkid,
+				dev);
 	if (!rc && dev->protocol == DB_PROTOCOL_SIP && sqlite3_column_int(stmt, 15))
 		rc = db_read_dial_rules(db, dev);
 	if (rc) {
@@ -226,7 +231,7 @@ int db_device_by_name(struct db *db, const char *name, struct db_device *dev, st
 	struct db_cached *c = db_cached(db, __func__, name);
 
 	if (!c || !c->complete) {
-		const int rc = query_device(db, name, dev, err);
+		const int rc = query_device(db, name, false, dev, err);
 
 		if (rc || !c)
 			return rc;
@@ -240,6 +245,11 @@ int db_device_by_name(struct db *db, const char *name, struct db_device *dev, st
 	dev->dial_rules =
 		db_cache_copy(dev->dial_rules, dev->n_dial_rules * sizeof(*dev->dial_rules));
 	return 0;
+}
+
+int db_own_device(struct db *db, const char *name, struct db_device *dev, struct db_error *err)
+{
+	return query_device(db, name, true, dev, err);
 }
 
 void db_device_free(struct db_device *dev)
@@ -262,7 +272,7 @@ int db_each_device(struct db *db, int (*each)(void *arg, const struct db_device 
 
 	while (db_row(stmt, &rc)) {
 		read_device(stmt, &dev);
-		db_column_number(stmt, 17, first.dn);
+		db_column_number(stmt, 18, first.dn);
 		dev.lines = &first;
 		dev.n_lines = *first.dn != '\0';
 		rc = each(arg, &dev);

@@ -230,6 +230,8 @@ int db_forward_copy(struct db *to, struct db *from, const char *number, struct d
 			db_query_text(stmt, 0), db_column_text(stmt, 1), number);
 	if (*number == '*')
 		db_write_lamp(&write, number + 1, db_query_int(&read, DB_LAMP_OF, number + 1));
+	if (*number == '@' || *number == '#')
+		return db_login_copy(to, from, number, err);
 	return read.rc ? read.rc : write.rc;
 }
 

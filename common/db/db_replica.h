@@ -1,7 +1,7 @@
 /* db_replica.h - a node's private copy of the database, for the time that it misses changes.
  *
- * Only Call Forward All and message waiting lamps are written to a replica. Its change log continues
- * that of the source from the replica's base, so IDs above the base mean different changes in the two.
+ * Only Call Forward All, message waiting lamps and logins are written to a replica. Its change log
+ * continues that of the source from the replica's base, so IDs above the base mean different changes in the two.
  */
 #ifndef COMMON_DB_DB_REPLICA_H
 #define COMMON_DB_DB_REPLICA_H
@@ -29,10 +29,11 @@ int64_t db_replica_base(struct db *db);
 int db_replica_seal(struct db *db, struct db_error *err);
 
 /* Calls `each` with the pkid of every number whose Call Forward All was written after the change
- * *cursor, oldest first, and advances the cursor. For a lamp, the pkid has the prefix '*'. */
+ * *cursor, oldest first, and advances the cursor. For a lamp, the pkid has the prefix '*'. For a
+ * login or hunt group logout, it is that of the phone, with the prefix '@' or '#'. */
 int db_forwards_written(struct db *db, int64_t *cursor, void (*each)(void *arg, const char *number),
 			void *arg, struct db_error *err);
-/* Copies a number's Call Forward All or lamp. Does nothing if either side lacks the number. */
+/* Copies what such a pkid names. Does nothing if either side lacks the number or phone. */
 int db_forward_copy(struct db *to, struct db *from, const char *number, struct db_error *err);
 
 /* The number of changes after that one; 0 if the database cannot be read. */

@@ -43,7 +43,12 @@
 	"d.pkid, d.name, d.description, d.tkmodel, d.tkdeviceprotocol, s.tktransport, d.tkclass,"  \
 	" p.name, css.name, u.userid, d.allowcticontrolflag, g.name, g.pkid," DB_OUTSIDE_USER      \
 	", EXISTS (SELECT 1 FROM devicepoolroutegroupmap WHERE fkdevicepool = p.pkid)"             \
-	", d.fkdialrules IS NOT NULL, (SELECT enbloc FROM rehomephone WHERE fkdevice = d.pkid)"
+	", d.fkdialrules IS NOT NULL, (SELECT enbloc FROM rehomephone WHERE fkdevice = d.pkid)"    \
+	", d.allowhotelingflag"
+/* The device profile whose lines the phone has, or NULL. */
+#define DB_LOGIN_PROFILE                                                                           \
+	"CASE WHEN d.allowhotelingflag = 't' THEN (SELECT fkprofile FROM rehomelogin WHERE pkid "  \
+	"= d.pkid) END"
 #define DB_DEVICE_TABLES                                                                           \
 	" FROM device AS d LEFT JOIN devicepool AS p ON p.pkid = d.fkdevicepool"                   \
 	" LEFT JOIN callmanagergroup AS g ON g.pkid = p.fkcallmanagergroup"                        \
@@ -94,7 +99,9 @@
 	/* replicas */                                                                             \
 	X(REPLICA_BASE, "SELECT seq FROM sqlite_sequence WHERE name = 'rehomereplica'")            \
 	X(FORWARDS_WRITTEN,                                                                        \
-	  "SELECT h.id, iif(h.tablename = 'numplandynamic', '*' || h.rowpkid, c.fknumplan)"        \
+	  "SELECT h.id, coalesce(CASE h.tablename WHEN 'numplandynamic' THEN '*'"                  \
+	  " WHEN 'extensionmobilitydynamic' THEN '@' WHEN 'rehomehlogdynamic' THEN '#' END"        \
+	  " || h.rowpkid, c.fknumplan)"                                                            \
 	  " FROM rehomechange AS h LEFT JOIN callforwarddynamic AS c"                              \
 	  " ON h.tablename = 'callforwarddynamic' AND c.pkid = h.rowpkid"                          \
 	  " WHERE h.id > ?1 ORDER BY h.id")                                                        \
@@ -278,7 +285,9 @@
 		   " JOIN callmanager AS c ON c.pkid = m.fkcallmanager"                            \
 		   " WHERE m.fkcallmanagergroup = ?1 ORDER BY m.priority")                         \
 	X(DEVICE,                                                                                  \
-	  "SELECT " DB_DEVICE_COLUMNS DB_DEVICE_TABLES " WHERE d.name = ?1 AND " DB_IS_ENDPOINT)   \
+	  "SELECT " DB_DEVICE_COLUMNS ", " DB_LOGIN_PROFILE                                        \
+	  ", EXISTS (SELECT 1 FROM rehomehlogdynamic WHERE pkid = d.pkid)" DB_DEVICE_TABLES        \
+	  " WHERE d.name = ?1 AND " DB_IS_ENDPOINT)                                                \
 	X(DEVICES, "SELECT " DB_DEVICE_COLUMNS ", (SELECT n.dnorpattern"                           \
 		   " FROM devicenumplanmap AS m JOIN numplan AS n ON n.pkid = m.fknumplan"         \
 		   " WHERE m.fkdevice = d.pkid ORDER BY m.numplanindex)" DB_DEVICE_TABLES          \
@@ -322,11 +331,12 @@
 					    "n.pkid AND n.tkpatternusage NOT IN (5, 7)"            \
 					    " LEFT JOIN device AS d ON d.pkid = m.fkdevice"        \
 					    " ORDER BY n.dnorpattern, r.name, d.name")             \
-	X(NUMBER_DEVICES,                                                                          \
-	  "SELECT d.name FROM numplan AS n"                                                        \
-	  " JOIN devicenumplanmap AS m ON m.fknumplan = n.pkid"                                    \
-	  " JOIN device AS d ON d.pkid = m.fkdevice"                                               \
-	  " WHERE " DB_IS_NUMBER " AND n.tkpatternusage NOT IN (5, 7) ORDER BY d.name")            \
+	X(NUMBER_DEVICES, "SELECT d.name FROM numplan AS n"                                        \
+			  " JOIN devicenumplanmap AS m ON m.fknumplan = n.pkid"                    \
+			  " LEFT JOIN rehomelogin AS l ON l.fkprofile = m.fkdevice"                \
+			  " JOIN device AS d ON d.pkid = coalesce(l.pkid, m.fkdevice)"             \
+			  " WHERE " DB_IS_NUMBER                                                   \
+			  " AND n.tkpatternusage NOT IN (5, 7) GROUP BY d.name ORDER BY d.name")   \
 	X(PARK_NUMBERS, "SELECT n.dnorpattern, cm.ctiid, r.name FROM numplan AS n"                 \
 			" JOIN callmanager AS cm ON cm.pkid = n.fkcallmanager"                     \
 			" LEFT JOIN routepartition AS r ON r.pkid = n.fkroutepartition"            \
@@ -384,7 +394,8 @@
 		       " n.allowcticontrolflag, m.maxnumcalls, m.busytrigger, n.tkautoanswer,"     \
 		       " m.label, gn.dnorpattern, gr.name"                                         \
 		       " FROM device AS d JOIN typemodel AS t ON t.enum = d.tkmodel"               \
-		       " LEFT JOIN devicenumplanmap AS m ON m.fkdevice = d.pkid"                   \
+		       " LEFT JOIN devicenumplanmap AS m"                                          \
+		       " ON m.fkdevice = coalesce(" DB_LOGIN_PROFILE ", d.pkid)"                   \
 		       " LEFT JOIN numplan AS n ON n.pkid = m.fknumplan"                           \
 		       " LEFT JOIN routepartition AS r ON r.pkid = n.fkroutepartition"             \
 		       " LEFT JOIN pickupgrouplinemap AS gl ON gl.fknumplan_line = n.pkid"         \

@@ -26,6 +26,7 @@ static const char *service_name(enum db_service service)
 		return "Cisco WebDialer Web Service";
 	case DB_SERVICE_MANAGEMENT:
 		return "Cisco AXL Web Service";
+	case DB_SERVICE_MOBILITY:
 	case DB_SERVICE_ENTERPRISE:
 		break;
 	}

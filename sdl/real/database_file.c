@@ -191,6 +191,8 @@ static const char *service_name(enum db_service service)
 		return param_service_name(PARAM_CTIMANAGER);
 	case DB_SERVICE_WEBDIALER:
 		return param_service_name(PARAM_WEBDIALER);
+	case DB_SERVICE_MOBILITY:
+		return param_service_name(PARAM_MOBILITY);
 	case DB_SERVICE_ENTERPRISE:
 		return param_service_name(PARAM_ENTERPRISE);
 	default:

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "common/base/phone_model.h"
+#include "common/db/db_login.h"
 #include "common/db/db_name.h"
 #include "common/db/db_sip.h"
 #include "common/db/db_site.h"
@@ -226,7 +227,7 @@ int admin_phone_after(struct admin *a, struct admin_object *o, struct db_error *
 		rc = db_set_digest_user(a->db, name, user, err);
 	if (rc || !*user)
 		return rc;
-	rc = db_device_by_name(a->db, name, &d, err);
+	rc = db_own_device(a->db, name, &d, err);
 	if (rc)
 		return rc;
 	if (d.protocol != DB_PROTOCOL_SIP || d.transport == DB_TRANSPORT_TLS)

@@ -11,7 +11,7 @@ const struct admin_kind *admin_kind_at(size_t i)
 	static const struct admin_kind *const tables[] = {
 		admin_device_kinds, admin_plan_kinds,  admin_pattern_kinds, admin_hunt_kinds,
 		admin_trunk_kinds,  admin_route_kinds, admin_media_kinds,   admin_cluster_kinds,
-		admin_system_kinds, admin_site_kinds,  admin_user_kinds
+		admin_system_kinds, admin_site_kinds,  admin_user_kinds,    admin_login_kinds
 	};
 
 	for (size_t t = 0; t < sizeof(tables) / sizeof(tables[0]); t++)

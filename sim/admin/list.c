@@ -7,22 +7,25 @@
 
 #include "sim/admin/sentence.h"
 
-static int add_member(struct admin *a, const struct admin_object *o, const struct admin_list *list,
+static int add_member(struct admin *a, const struct admin_object *o, const struct admin_column *c,
 		      const char *name, int place, struct db_error *err)
 {
+	const struct admin_list *list = c->list;
 	char pkid[DB_PKID];
 	int rc = admin_refer(a, list->reference, name, pkid, sizeof(pkid), err);
 
 	a->member = (struct db_fact){ list->fact, name };
-	if (!rc && db_insert_member(a->db, list, NULL, o->pkid, pkid, place))
+	if (!rc &&
+	    db_insert_member(a->db, list, list->where ? c->constant : NULL, o->pkid, pkid, place))
 		rc = admin_refused(a, o, "Setting the members of", err);
 	a->member = (struct db_fact){ 0 };
 	return rc;
 }
 
-static int store(struct admin *a, const struct admin_object *o, const struct admin_list *list,
+static int store(struct admin *a, const struct admin_object *o, const struct admin_column *c,
 		 const char *text, struct db_error *err)
 {
+	const struct admin_list *list = c->list;
 	const char *pkid[1] = { o->pkid };
 	char *names = strdup(text);
 	struct sentence s;
@@ -47,7 +50,7 @@ static int store(struct admin *a, const struct admin_object *o, const struct adm
 				name[--n] = '\0';
 			name += strspn(name, " ");
 		}
-		rc = add_member(a, o, list, name, place++, err);
+		rc = add_member(a, o, c, name, place++, err);
 	}
 	free(names);
 	return rc;
@@ -80,7 +83,7 @@ int admin_store_lists(struct admin *a, const struct admin_object *o, struct db_e
 
 	for (size_t i = 0; o->kind->columns[i].name && !rc; i++)
 		if (o->text[i] && o->kind->columns[i].type == ADMIN_LIST)
-			rc = store(a, o, o->kind->columns[i].list, o->text[i], err);
+			rc = store(a, o, &o->kind->columns[i], o->text[i], err);
 		else if (o->text[i] && o->kind->columns[i].mapped)
 			rc = map(a, o, i, err);
 	return rc;

@@ -56,7 +56,8 @@ static void due(struct sim_cdr *cdr, int64_t at_ns)
 static bool raise_alarm(struct sim_host *host, uint8_t node, enum alarm_id id, const char *reason)
 {
 	struct sim_program *p = sim_host_program_at(host, node, SDL_APP_CALLMANAGER);
-	CdrAlarm ind = { PROTOBUF_C_MESSAGE_INIT(&cdr_alarm__descriptor), id, (char *)reason };
+	CdrAlarm ind = { PROTOBUF_C_MESSAGE_INIT(&cdr_alarm__descriptor), id, (char *)reason, NULL,
+			 NULL };
 	struct sim_error err;
 
 	return p && p->state == SIM_READY &&

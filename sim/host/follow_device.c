@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/db/db_login.h"
 #include "common/db/db_sip.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
@@ -175,7 +176,7 @@ static int follow_device(struct sim_host *host, const struct sim_topology *befor
 {
 	struct db_error e = { 0 };
 	struct db_device d;
-	int rc = db_device_by_name(host->options.db, name, &d, &e);
+	int rc = db_own_device(host->options.db, name, &d, &e);
 
 	if (rc == DB_ENOTFOUND) {
 		if (place)

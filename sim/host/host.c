@@ -1,4 +1,5 @@
 #include "sim/host/host_private.h"
+#include "sim/host/login.h"
 
 #include <assert.h>
 #include <jansson.h>
@@ -61,6 +62,7 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 	host->first = t;
 	host->replication = sim_replication_new();
 	host->cdr = checked_calloc(1, sizeof(*host->cdr));
+	host->login_due_ns = t->from_database && t->device_profiles_n; /* at once */
 	host->groupless = json_object();
 	host->options.realistic |= t->realistic;
 	if (host->options.speed < 1)
@@ -89,6 +91,7 @@ void sim_host_free(struct sim_host *host)
 {
 	sim_replication_free(host);
 	sim_cdr_free(host);
+	sim_login_free(host);
 	sim_changes_free(host);
 	if (host->film)
 		host->filming.destroy(host->film);
@@ -505,8 +508,9 @@ int64_t sim_host_deadline(const struct sim_host *host)
 {
 	const int64_t power_ns = sim_power_deadline(host), wan_ns = sim_wan_next(host);
 	const int64_t fault_ns = power_ns < wan_ns ? power_ns : wan_ns, cdr_ns = host->cdr->due_ns;
+	const int64_t first_ns = cdr_ns && cdr_ns < fault_ns ? cdr_ns : fault_ns;
 
-	return cdr_ns && cdr_ns < fault_ns ? cdr_ns : fault_ns;
+	return host->login_due_ns && host->login_due_ns < first_ns ? host->login_due_ns : first_ns;
 }
 
 void sim_host_advance(struct sim_host *host)
@@ -516,6 +520,8 @@ void sim_host_advance(struct sim_host *host)
 		sim_wan_advance(host);
 	if (host->cdr->due_ns && host->cdr->due_ns <= sim_host_now(host))
 		sim_cdr_advance(host);
+	if (host->login_due_ns && host->login_due_ns <= sim_host_now(host))
+		sim_login_advance(host);
 }
 
 /* What was put off while programs were at work. */

@@ -151,7 +151,9 @@ struct sim_host {
 	struct sim_tracking tracking;
 	struct sim_replication *replication;
 	struct sim_cdr *cdr;
-	struct sim_wiring *wiring; /* NULL until it is needed */
+	struct sim_login_result *logins; /* login.c: the latest of each phone */
+	int64_t login_due_ns;		 /* when a login may reach its time limit; 0 = never */
+	struct sim_wiring *wiring;	 /* NULL until it is needed */
 	struct sim_program *broken;
 	bool restart; /* a service is to be started again */
 	bool ending;  /* nothing is, any more */

@@ -239,8 +239,9 @@ static void perform(lua_State *L, const struct actor *a, struct sim_call *call)
 	call->action = refusals_track(L, verb, what);
 	actions_at(e->actions, call->action)->fault = sim_call_injects(verb, call->args);
 	e->administered = e->administered || verb->run == sim_do_administer;
-	/* The harness itself plugs and unplugs a simulated phone or gateway. */
-	if (verb->run == sim_do_unplug && !sim_host_outside(e->host, a->name))
+	/* The harness itself plugs and unplugs a simulated phone or gateway, and logs users in. */
+	if (verb->run == sim_do_login ||
+	    (verb->run == sim_do_unplug && !sim_host_outside(e->host, a->name)))
 		actions_at(e->actions, call->action)->delivered = true;
 	if (verb->run == sim_do_at)
 		actions_await_fault(e->actions, call->action, call->args[2]);

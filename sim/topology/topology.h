@@ -20,6 +20,7 @@
 #include "sim/base/gate.h"
 
 struct db;
+struct db_device_profile;
 struct db_error;
 struct db_gateway;
 struct db_hunt_list;
@@ -29,6 +30,7 @@ struct db_local_route_group;
 struct db_media_group;
 struct db_media_list;
 struct db_media_resource;
+struct db_login_service;
 struct db_park_number;
 struct db_placeholder;
 struct db_pool_route_group;
@@ -107,6 +109,7 @@ struct sim_device {
 	bool encrypted;		/* a security profile over TLS */
 	const char *dial_rules; /* SIP phones: a set of them, or NULL */
 	bool enbloc;
+	bool extension_mobility;
 	bool cti_restricted;
 	const char *pool;
 	const char *css;			      /* calling search space, or NULL */
@@ -218,7 +221,7 @@ struct sim_topology {
 	size_t numbers_n;
 	struct sim_pickup_group *pickup_groups;
 	size_t pickup_groups_n;
-	/* See common/db/db_hunt.h. These three do not follow later changes to the database. */
+	/* See common/db/db_hunt.h. These five do not follow later changes to the database. */
 	struct db_line_group *line_groups;
 	size_t line_groups_n;
 	struct db_hunt_list *hunt_lists;
@@ -231,6 +234,10 @@ struct sim_topology {
 	size_t media_groups_n;
 	struct db_media_list *media_lists;
 	size_t media_lists_n;
+	struct db_device_profile *device_profiles;
+	size_t device_profiles_n;
+	struct db_login_service *login_services;
+	size_t login_services_n;
 	struct db_trunk *sip_trunks; /* see common/db/db_sip.h */
 	size_t sip_trunks_n;
 	struct db_gateway *gateways; /* see common/db/db_field.def */

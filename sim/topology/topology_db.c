@@ -9,6 +9,7 @@
 #include "common/base/param.h"
 #include "common/base/phone_model.h"
 #include "common/db/db_bulk.h"
+#include "common/db/db_login.h"
 #include "common/db/db_name.h"
 #include "common/db/db_site.h"
 #include "common/db/db_snapshot.h"
@@ -221,6 +222,8 @@ static void fill_devices(const struct sim_topology *t, struct db *db, struct sim
 			topology_refused(m, "media_list", e);
 		if (d->enbloc && !m->faulty && db_set_enbloc(db, d->name, true, e) < 0)
 			topology_refused(m, "enbloc", e);
+		if (d->extension_mobility && !m->faulty && db_allow_login(db, d->name, e) < 0)
+			topology_refused(m, "extension_mobility", e);
 	}
 	for (size_t i = 0; i < t->numbers_n; i++)
 		if (topology_enter(m, "numbers", t->numbers[i].dn, i + 1) &&
@@ -354,7 +357,7 @@ static void fill_apps(const struct sim_topology *t, struct db *db, struct db_err
 static const enum db_service services[] = {
 	[PARAM_CALLMANAGER] = DB_SERVICE_CALLMANAGER, [PARAM_CTIMANAGER] = DB_SERVICE_CTIMANAGER,
 	[PARAM_WEBDIALER] = DB_SERVICE_WEBDIALER,     [PARAM_ENTERPRISE] = DB_SERVICE_ENTERPRISE,
-	[PARAM_JTAPI_INI] = DB_SERVICE_ENTERPRISE,
+	[PARAM_JTAPI_INI] = DB_SERVICE_ENTERPRISE,    [PARAM_MOBILITY] = DB_SERVICE_MOBILITY,
 };
 
 void sim_topology_apply(struct sim_topology *topology, const struct sim_parameter *parameter)

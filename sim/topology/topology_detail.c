@@ -2,6 +2,7 @@
  * every start of a large cluster. */
 #include "sim/topology/topology_list.h"
 
+#include "common/db/db_login.h"
 #include "common/db/db.h"
 
 static const char *text_or_null(struct sim_topology *t, const char *text)
@@ -19,7 +20,7 @@ static int read_lines(struct sim_topology *t, struct db *db, struct sim_device *
 		      struct db_error *e)
 {
 	struct db_device d;
-	const int rc = db_device_by_name(db, to->name, &d, e);
+	const int rc = db_own_device(db, to->name, &d, e);
 
 	if (rc)
 		return rc;

@@ -120,6 +120,7 @@ bool sim_reading_device(struct sim_reading *r, const struct db_device *d, struct
 		.udp = d->transport == DB_TRANSPORT_UDP,
 		.encrypted = d->transport == DB_TRANSPORT_TLS,
 		.enbloc = d->enbloc,
+		.extension_mobility = d->extension_mobility,
 		.cti_restricted = !d->allow_cti,
 		.pool = sim_reading_pool(r, d->device_pool),
 		.outside = *d->outside_user,

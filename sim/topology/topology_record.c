@@ -41,6 +41,8 @@ static const struct list {
 	[DB_RECORD_MEDIA_RESOURCE] = LIST(media_resource, POOLS),
 	[DB_RECORD_MEDIA_GROUP] = LIST(media_group, POOLS),
 	[DB_RECORD_MEDIA_LIST] = LIST(media_list, POOLS),
+	[DB_RECORD_DEVICE_PROFILE] = LIST(device_profile, DEVICES),
+	[DB_RECORD_LOGIN_SERVICE] = LIST(login_service, DEVICES),
 	[DB_RECORD_USER_GROUP] = LIST(user_group, ROUTES),
 	[DB_RECORD_UNCHECKED] = NAMED(unchecked, unchecked, DEVICES),
 	[DB_RECORD_PLACEHOLDER] = LIST(placeholder, DEVICES),

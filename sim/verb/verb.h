@@ -238,6 +238,7 @@ int sim_do_administer(struct sim_call *call);
 int sim_do_activate(struct sim_call *call);
 int sim_do_reset(struct sim_call *call); /* verb_reset.c */
 int sim_do_phone(struct sim_call *call); /* verb_endpoint.c */
+int sim_do_login(struct sim_call *call); /* verb_login.c */
 int sim_do_app(struct sim_call *call);
 int sim_do_start_app(struct sim_call *call);
 int sim_do_spawn(struct sim_call *call);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "common/base/shell_text.h"
+#include "common/db/db_login.h"
 #include "common/db/db.h"
 #include "sim/admin/admin.h"
 #include "sim/admin/impact.h"
@@ -122,7 +123,7 @@ static int change_device(struct sim_call *call, struct db *db, struct db_error *
 	struct db_device d = { 0 };
 	const char *pool = call->args[1];
 	const char *cti = call->args[2];
-	int result = db_device_by_name(db, call->args[0], &d, e);
+	int result = db_own_device(db, call->args[0], &d, e);
 	struct db_device_spec spec = {
 		.name = call->args[0],
 		.description = d.description,

@@ -24,6 +24,8 @@ static const char *const objects[] = {
 	"add routepattern 9.!",
 	"add translation 0",
 	"add voicemailpilot 8000",
+	"add deviceprofile desk --lines 4001",
+	"add loginservice url --nodes ccm1",
 };
 
 static void set_up(void)

@@ -64,6 +64,8 @@ static struct text_type types[TEXT_TYPES] = {
 	[TEXT_USER_GROUP] = { RECORD(USER_GROUP), .referred_as = AS(USERGROUP) },
 	[TEXT_END_USER] = { KIND("users", "enduser", "user"), .referred_as = AS(ENDUSER),
 			    .unless = "iif(t.status = 1, NULL, 'it is inactive')" },
+	[TEXT_DEVICE_PROFILE] = { RECORD(DEVICE_PROFILE), .referred_as = AS(DEVICE) },
+	[TEXT_LOGIN_SERVICE] = { RECORD(LOGIN_SERVICE) },
 	[TEXT_APP_USER] = { KIND("users", "applicationuser", "user"),
 			    .unless = "iif(t.name IN ('" SIM_ADMINISTRATOR "', '" SIM_SERVICE_USER
 				      "'), 'the cluster adds it when a service needs it', NULL)" },
