@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "common/base/cti_error.h"
+#include "common/db/db_cluster.h"
 #include "common/db/db_message.h"
 #include "common/msg/messages.h"
 
@@ -21,6 +22,8 @@ static uint32_t check_login(struct db *db, const char *userid, const char *passw
 		return CTIERR_DIRECTORY_LOGIN_FAILED;
 	if (rc < 0)
 		return CTIERR_DIRECTORY_TEMPORARY_UNAVAILABLE;
+	if (db_directory_unreachable(db, &user))
+		return CTIERR_DIRECTORY_LOGIN_TIMEOUT;
 	if (db_session_password_matches(db, &user, password))
 		return CTIERR_SUCCESS;
 	return db_password_matches(&user, password) ? CTIERR_SUCCESS

@@ -184,6 +184,13 @@ int ctim_handler_on_login_check_res(struct sdl_process *self, const struct sdl_s
 	if (res->async_response != h->open_seq)
 		return sdl_state(self); /* of an attempt that was given up */
 	tell_outcome(self, res->result);
+	/* DIR-02: no server answers, so the login ends with the Directory Login Timer. */
+	if (res->result == CTIERR_DIRECTORY_LOGIN_TIMEOUT) {
+		if (sdl_mutant(self, MUTANT_DIRECTORY_OUTAGE_IGNORED))
+			return verify(self);
+		ctim_alarm(self, ALARM_LDAPServerUnreachable, { "LoginUserId", h->user });
+		return sdl_state(self);
+	}
 	if (res->result) {
 		ctim_alarm(self, ALARM_kCtiDirectoryLoginFailure,
 			   { "SeqNumber", ctim_decimal(h->open_seq).text });

@@ -54,6 +54,7 @@ static const struct {
 	{ 10, "mediaresourcelistmember", "fkmediaresourcelist", "mediaresourcelist", "name" },
 	{ 10, "extensionmobilitydynamic", "fkdevice", "device", "name" },
 	{ 10, "rehomehlogdynamic", "pkid", "device", "name" },
+	{ 10, "ldapauthenticationhost", "hostname", NULL, NULL },
 };
 
 /* The SQL of whose the row is that the trigger calls NEW or OLD. */

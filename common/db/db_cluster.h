@@ -5,14 +5,21 @@
 #include <stdbool.h>
 
 struct db;
+struct db_user;
+
+#define DB_DIRECTORY_SERVERS 3 /* at most */
 
 struct db_cluster {
 	int number; /* the SQL function ifx_address() puts it into 127.c.0.N, unless it is 0 */
 	bool realistic;
 	char key[33]; /* for db_session_password: the token of the run; empty in a simulation */
+	bool directory_lost; /* the node that makes the present request reaches no directory server */
 };
 
 /* The connection's settings, for reading and writing. They are zero at first. */
 struct db_cluster *db_cluster(struct db *db);
+/* Whether the user's password cannot be checked now (DIR-02). Every login asks this first, and does not
+ * count the attempt as a wrong password. It does not apply to PINs. */
+bool db_directory_unreachable(const struct db *db, const struct db_user *user);
 
 #endif

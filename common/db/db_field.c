@@ -165,6 +165,9 @@ const struct admin_kind admin_system_kinds[] = {
 	{ RECORD(srst_reference, "srst"), .name = "srst", .order = "t.name",
 	  .title = "SRST reference", .plural = "SRST references", .depends = DB_KIND_SRST,
 	  .help = "a router that serves a pool's phones while they reach no CallManager" },
+	{ RECORD(directory_server, "ldapauthenticationhost"), .name = "directoryserver",
+	  .order = "t.rowid", .title = "directory server", .plural = "directory servers",
+	  .depends = -1, .help = "an LDAP server that checks the passwords of end users" },
 	{ .name = NULL },
 };
 
@@ -222,6 +225,7 @@ const struct admin_kind *db_record_kind(enum db_record type)
 		[DB_RECORD_MEDIA_LIST] = &admin_media_kinds[2],
 		[DB_RECORD_DEVICE_PROFILE] = &admin_login_kinds[0],
 		[DB_RECORD_LOGIN_SERVICE] = &admin_login_kinds[1],
+		[DB_RECORD_DIRECTORY_SERVER] = &admin_system_kinds[2],
 		[DB_RECORD_USER_GROUP] = &topology_kinds[0],
 		[DB_RECORD_UNCHECKED] = &topology_kinds[1],
 		[DB_RECORD_PLACEHOLDER] = &topology_kinds[2],

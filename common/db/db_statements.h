@@ -515,6 +515,8 @@
 	X(USES_LOCATION,                                                                           \
 	  "SELECT 'device pool', name FROM devicepool WHERE fklocation = ?1"                       \
 	  " UNION ALL SELECT 'application', name FROM rehomeapplication WHERE fklocation = ?1"     \
+	  " UNION ALL SELECT 'directory server', hostname FROM ldapauthenticationhost"             \
+	  " WHERE fklocation = ?1"                                                                 \
 	  " UNION ALL SELECT 'node', n.name FROM rehomenodelocation AS l"                          \
 	  " JOIN processnode AS n ON n.pkid = l.fkprocessnode WHERE l.fklocation = ?1"             \
 	  " UNION ALL SELECT " DB_DEVICE_TYPE ", name FROM device WHERE fklocation = ?1"           \

@@ -117,6 +117,11 @@ bool db_password_matches(const struct db_user *user, const char *password)
 	       crypto_pwhash_str_verify(user->secret, password, strlen(password)) == 0;
 }
 
+bool db_directory_unreachable(const struct db *db, const struct db_user *user)
+{
+	return db->cluster.directory_lost && !user->application;
+}
+
 void db_session_password(struct db *db, const struct db_user *user, char text[DB_SESSION_PASSWORD])
 {
 	unsigned char hash[(DB_SESSION_PASSWORD - 1) / 2];

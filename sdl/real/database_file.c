@@ -43,6 +43,16 @@ bool sdl_database_file(const char *shared, uint8_t node, char file[SDL_DATABASE_
 	return replica;
 }
 
+bool sdl_directory_lost(const char *shared, uint8_t node)
+{
+	const char *slash = strrchr(shared, '/');
+	char path[SDL_DATABASE_PATH_SIZE], target;
+
+	snprintf(path, sizeof(path), "%.*s" SDL_NO_DIRECTORY_LINK,
+		 slash ? (int)(slash + 1 - shared) : 0, shared, node);
+	return readlink(path, &target, 1) > 0;
+}
+
 struct telling {
 	struct sdl_database *place;
 	struct sdl_answer *answer;
@@ -132,11 +142,16 @@ static void *select_database(void *arg, void *resource)
 
 	sdl_database_file(place->path, place->node, file);
 	if ((!strcmp(file, place->file) && !db_is_replaced(old, file)) ||
-	    open_file(&db, place, NULL))
-		return resource;
-	sdl_database_switch(place, db);
-	db_break(db, db_broken(old));
-	db_close(&old);
+	    open_file(&db, place, NULL)) {
+		db = old;
+	} else {
+		sdl_database_switch(place, db);
+		db_break(db, db_broken(old));
+		db_close(&old);
+	}
+	/* Only CallManagers write, and they check no passwords. */
+	if (db && !place->writes)
+		db_cluster(db)->directory_lost = sdl_directory_lost(place->path, place->node);
 	return db;
 }
 

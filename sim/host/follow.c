@@ -73,7 +73,8 @@ static int collect(void *arg, const struct db_change *c)
 	else if (!strcmp(c->table, "devicepool"))
 		all->pools = true;
 	else if (!strncmp(c->table, "sip", 3) || !strncmp(c->table, "routegroup", 10) ||
-		 !strcmp(c->table, "routelist") || !strcmp(c->table, "devicepoolroutegroupmap"))
+		 !strcmp(c->table, "routelist") || !strcmp(c->table, "devicepoolroutegroupmap") ||
+		 !strcmp(c->table, "ldapauthenticationhost"))
 		all->trunks = true;
 	return 0;
 }
@@ -202,7 +203,7 @@ static int follow_trunks(struct sim_host *host, const struct changes *changes,
 			 struct sim_error *err)
 {
 	const struct sim_topology *t = topology_of(host);
-	bool changed = changes->trunks ||
+	bool changed = changes->trunks || (t->directory_servers_n && changes->sites) ||
 		       ((t->sip_trunks_n || t->gateways_n) && (changes->groups || changes->pools));
 	struct sim_reading r;
 
@@ -216,6 +217,7 @@ static int follow_trunks(struct sim_host *host, const struct changes *changes,
 	r = follow_writing(host, err);
 	if (sim_reading_trunks(&r) < 0)
 		return -1;
+	sim_directory_update(host);
 	for (size_t i = 0; r.t->gateways_n && i < host->programs_n; i++)
 		sim_wan_announce(host, &host->programs[i]);
 	return 0;

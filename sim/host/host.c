@@ -82,6 +82,7 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 	if (phones || (!ops->is_virtual && t->sip_trunks_n && t->devices_n)) /* or for the MTP */
 		sim_host_declare(host, SIM_NODE_PHONES, SDL_APP_PHONES, "phones", "");
 	sim_wan_init(host);
+	sim_directory_init(host);
 	host->change = options->db ? db_last_change(options->db) : 0;
 	sim_host_params(host, 0, &params);
 	host->secure_links = param_value(&params, PARAM_CLUSTER_SECURITY_MODE);

@@ -7,6 +7,7 @@
 #include "sim/host/fault/network.h"
 #include "sim/host/outside.h"
 #include "sim/host/fault/power_private.h"
+#include "sim/host/fault/directory.h"
 #include "sim/host/fault/wan.h"
 #include "sim/host/wine.h"
 #include "sim/outside/outside.h"
@@ -200,6 +201,7 @@ struct sim_host {
 	struct sim_network network;
 	struct sim_power_state power;
 	struct sim_wan wan;
+	struct sim_directory directory;
 	struct sim_relay relay;
 	struct sim_point *points; /* point.c; a point's number is its place here and one */
 	size_t points_n;

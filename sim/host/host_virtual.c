@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "callmanager/base/callmanager.h"
+#include "common/db/db_cluster.h"
 #include "common/base/checked.h"
 #include "common/base/srst.h"
 #include "common/msg/address.h"
@@ -163,6 +164,8 @@ static void *resource_select(void *arg, void *resource)
 
 	if (db != resource)
 		sdl_database_switch(&m->place, db);
+	if (db)
+		db_cluster(db)->directory_lost = sim_directory_lost(&m->v->host, m->program->node);
 	return db;
 }
 

@@ -12,6 +12,8 @@ function faultSubject(film, mark, name) {
 	const { program, device, node } = film.named;
 	if (mark.on === 'site')
 		return 'the site ' + (film.of.site.find(site => site.last?.id === name)?.name ?? name);
+	if (mark.on === 'directory')
+		return 'the directory server ' + name;
 	if (mark.on === 'phone' && device.has(name))
 		return device.get(name).type.replace('outside ', '') + ' ' + deviceLabel(device.get(name));
 	if (mark.on === 'pair' && program.get(name)?.role === 'phones')

@@ -1,6 +1,6 @@
 // Draws nodes, their programs, and applications.
 /* global el, capital, duration, nodeTitle, serverTitle, programTitle, programLabel, programWord, waitOf, sessionsOf, eventsOf, eventWords,
-   drawGroup, isTold, faultIs, DETAIL */
+   drawGroup, isTold, faultIs, lacksDirectory, DETAIL */
 /* exported drawProgram, drawNode, drawApplication */
 const PROGRAM_ORDER = ['ctimanager', 'service', 'callmanager'];
 const EVENTS_SHOWN = 8; // of all applications
@@ -42,6 +42,8 @@ function drawNode(map, node) {
 	const notes = map.pairs.map(pair => pair.notes.get(node.number)).filter(note => note);
 	if (!publisher && !dead && map.programs.some(program => program.node === map.nodes[0].number && program.value.state === 'down' && program.value.stop?.on === 'node'))
 		notes.push({ words: 'uses its own copy of', whom: 'the database' });
+	if (!dead && lacksDirectory(film, node.value.site))
+		notes.push({ words: 'reaches no', whom: 'directory server' });
 	const refused = publisher && film.lastMark(film.time, mark => mark.refused || mark.step || isTold(mark))?.refused;
 	const wait = own.map(program => program.value.state === 'ready' && waitOf(film, program.name)).find(w => w?.until);
 	return parts.name(parts.div(key, 'server' + map.color(node.number) + (dead ? ' dead' : ''), [

@@ -1,5 +1,5 @@
 // Draws sites: applications above the nodes, and pools below. Sites and pools that there is no room for become tiles.
-/* global el, plural, abridged, viewOf, wanFault, waitOf, drawApplication, drawNode, drawProgram, drawPool, drawBar, DETAIL */
+/* global el, plural, abridged, viewOf, wanFault, directoryDown, waitOf, drawApplication, drawNode, drawProgram, drawPool, drawBar, DETAIL */
 /* exported drawSites, linkWires */
 const POOLS_UNFOLDED = 4, TILES_MAX = 60, LINKED_NODES_MAX = 4;
 
@@ -29,6 +29,12 @@ function drawPair(map, pair, first, second) {
 		[map.parts.text(key + ' name', 'span', pair.cut ? '\u2715 cut ' : 'link ')], pair.cut);
 }
 
+function drawDirectory(map, name) {
+	const key = 'directory ' + name, down = directoryDown(map.film, name), { parts } = map;
+	return parts.name(parts.button(key, { kind: 'directory', name, last: true }, { class: 'program ' + (down ? 'down' : 'ready'), 'data-directory': name },
+		[parts.text(key + ' name', 'span', name + ' ', 'name'), parts.text(key + ' word', 'b', down ? 'down ' : '')], down), name);
+}
+
 function drawServers(map, site) {
 	const nodes = nodesAt(map, site), router = routerOf(map, site);
 	const row = nodes.flatMap((node, i) => {
@@ -36,6 +42,8 @@ function drawServers(map, site) {
 		return [pair && drawPair(map, pair, nodes[i - 1], node), drawNode(map, node)];
 	});
 	return map.parts.div('servers ' + site.name, 'servers', [...row,
+		site.value.directory && map.parts.div('directories ' + site.name, 'server router m0',
+			[map.parts.text('ldap ' + site.name, 'small', 'directory '), ...site.value.directory.map(name => drawDirectory(map, name))]),
 		router && map.parts.div('router ' + site.name, 'server router m0', [drawProgram(map, router, 'SRST router', 'program router ' + site.name)])]);
 }
 
@@ -94,7 +102,7 @@ function drawSite(map, site) {
 function siteItem(map, site) {
 	const summaries = map.pools.get(site.name), router = routerOf(map, site);
 	const failed = isIsolated(map, site) || summaries.some(hasUnplugged) || !!router && router.value.state !== 'ready';
-	const fixed = nodesAt(map, site).length > 0 || appsAt(map, site).length > 0 || map.points(site.name) || summaries.some(s => isPointedPool(map, s));
+	const fixed = nodesAt(map, site).length > 0 || !!site.value.directory || appsAt(map, site).length > 0 || map.points(site.name) || summaries.some(s => isPointedPool(map, s));
 	return { key: 'site ' + site.name, name: site.name, site, summaries, failed, fixed, troubled: failed || summaries.some(s => s.troubled) };
 }
 

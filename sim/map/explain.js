@@ -1,6 +1,6 @@
 // Why a part of the map is in its state at the film's position. It needs no server, so reports have it too.
 /* global el, listOf, plural, capital, clockOf, countdown, deviceLabel, nodeTitle, programTitle, serverTitle, viewOf, obstacle, placeOf, waitOf,
-   waitWords, poolSummary, programWord, sessionsOf, nodePairs, callsOf, callWords, failureOf, wanFault, eventsOf, eventWords */
+   waitWords, poolSummary, programWord, sessionsOf, nodePairs, callsOf, callWords, failureOf, wanFault, directoryDown, eventsOf, eventWords */
 /* exported explainPart */
 const ABOUT = {
 	callmanager: 'A CallManager registers devices and sets up their calls.',
@@ -131,6 +131,11 @@ const EXPLAINERS = {
 	program: explainProgram,
 	node: explainNode,
 	pool: explainPool,
+	directory: (film, { name }) => [
+		'Directory server ' + name,
+		directoryDown(film, name) ? 'It is down.' : 'It is running.',
+		'End users can log in only at a node that reaches a directory server. Application users and PINs need none.',
+	],
 	pair: (film, pair) => [
 		'SDL link',
 		pair.cut && 'The network between the nodes is cut.',

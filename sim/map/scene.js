@@ -1,6 +1,6 @@
 // What the map shows at the film's position: where each device and application is, what works, and what is awaited.
 /* global serverTitle, nodeTitle, programTitle, programLabel, listOf, plural, countdown */
-/* exported faultIs, viewOf, wanFault, obstacle, programWord, placeOf, ownGroup, poolSummary, waitOf, waitWords, sessionsOf, nodePairs */
+/* exported faultIs, viewOf, wanFault, directoryDown, lacksDirectory, obstacle, programWord, placeOf, ownGroup, poolSummary, waitOf, waitWords, sessionsOf, nodePairs */
 const FAULT_BITS = { kills: 1, divides: 32, configures: 128, internal: 1024 }; // see sim/host/fault/fault.h
 const faultIs = (row, target, property) => row.on === target && (row.properties & FAULT_BITS[property]) > 0;
 
@@ -10,6 +10,15 @@ const viewOf = film => ({ film, key: 'value', faults: film.faults });
 function wanFault(view, site) {
 	const id = view.film.named.site.get(site)?.[view.key]?.id;
 	return id && view.faults.find(fault => fault[view.key].on === 'site' && fault.target === id);
+}
+
+const directoryDown = (film, name) => film.faults.some(fault => fault.value.on === 'directory' && fault.target === name);
+
+// Whether the cluster has directory servers, and a node at that site can use none.
+function lacksDirectory(film, from) {
+	const sites = film.present('site').filter(site => site.value.directory), cut = name => wanFault(viewOf(film), name);
+	return sites.length > 0 && sites.every(({ name, value }) =>
+		name !== from && (cut(name) || cut(from)) || value.directory.every(server => directoryDown(film, server)));
 }
 
 const divides = (view, fault, from, to) => faultIs(fault[view.key], 'pair', 'divides') && fault.target === from && fault.peer === to;

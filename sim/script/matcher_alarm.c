@@ -84,6 +84,7 @@ static const char *const raised[ALARM_IDS] = {
 		"DeviceName, AvailableRemotePeers, UnavailableRemotePeersWithReasonCode",
 	[ALARM_kCtiDeviceOpenFailAccessDenied] = "LoginUserId, DeviceName",
 	[ALARM_kCtiDirectoryLoginFailure] = "LoginUserId, Reason, SeqNumber",
+	[ALARM_LDAPServerUnreachable] = "LoginUserId",
 	[ALARM_kCtiIllegalQbeHeader] = "CTIconnectionId",
 	[ALARM_kCtiProviderOpenInvalidUserNameSize] = "CTIconnectionId, Length",
 	[ALARM_kCtiQbeLengthMisMatch] = "CTIconnectionId, Length",

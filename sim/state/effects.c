@@ -7,6 +7,7 @@
 #include <utlist.h>
 
 #include "common/base/checked.h"
+#include "common/log/alarm.h"
 #include "common/msg/address.h"
 #include "sim/host/fault/power.h"
 #include "sim/host/host_private.h"
@@ -280,7 +281,8 @@ static void add_targets(struct effects *all, struct effect *e, const struct sim_
 		t.site = site > 0 ? (unsigned)site : 0;
 		add_target(all, e, t, NULL);
 	} else if (!t.a) {
-		add_target(all, e, t, on == FAULT_ON_PHONE ? f->a : NULL);
+		add_target(all, e, t,
+			   on == FAULT_ON_PHONE || on == FAULT_ON_DIRECTORY ? f->a : NULL);
 	}
 }
 
@@ -331,6 +333,36 @@ static void on_link_lost(struct effects *all, const struct sdl_record_entry *ent
 		e->links++;
 }
 
+/* Whether the fault keeps the node from a directory server. */
+static bool hides_directory(const struct effects *all, const struct target *t, uint8_t node)
+{
+	const struct sim_topology *topology = sim_host_options(all->host)->topology;
+
+	for (size_t i = 0; t->site && i < topology->directory_servers_n; i++)
+		if ((sim_directory_site(topology, &topology->directory_servers[i]) == t->site) !=
+		    (sim_wan_site_of(all->host, node) == t->site))
+			return true;
+	return sim_fault_def(t->kind)->target == FAULT_ON_DIRECTORY;
+}
+
+static void on_alarm(struct effects *all, const struct sdl_record_entry *entry)
+{
+	char line[ALARM_LINE_MAX];
+	struct alarm_line alarm;
+
+	if (!sim_host_options(all->host)->topology->directory_servers_n)
+		return;
+	snprintf(line, sizeof(line), "%.*s", (int)entry->payload_len, entry->payload);
+	if (alarm_parse(&alarm, line) < 0 || alarm.id != ALARM_LDAPServerUnreachable)
+		return;
+	for (size_t i = all->n; i-- > 0 && i + RECENT_MAX > all->n;)
+		for (const struct target *t = all->list[i]->targets; t; t = t->next)
+			if (!t->repairs && !t->ended_ns && hides_directory(all, t, entry->node)) {
+				all->list[i]->logins++;
+				return;
+			}
+}
+
 static void on_entry(void *arg, const struct sdl_record_entry *entry)
 {
 	struct effects *all = arg;
@@ -342,6 +374,8 @@ static void on_entry(void *arg, const struct sdl_record_entry *entry)
 		pass_orders(all, entry->time_ns, all->seq + 1);
 	if (entry->kind == SDL_REC_LINK && !entry->state)
 		on_link_lost(all, entry);
+	if (entry->kind == SDL_REC_ALARM && entry->app == SDL_APP_CTIMANAGER)
+		on_alarm(all, entry);
 	state_follow(all->state, entry);
 	if (entry->kind != SDL_REC_STATE || state_role_of(entry->to) != ROLE_CALL_CONTROL ||
 	    state_phase_of(entry->to, entry->state) != PHASE_THROTTLED)

@@ -81,6 +81,7 @@ struct effect {
 	unsigned open; /* outages that last */
 	unsigned links, preserved, dropped;
 	unsigned failed, rerouted;	  /* calls that it has kept from a destination */
+	unsigned logins;		  /* that it has kept from the directory */
 	uint32_t down_before, down_after; /* CallManagers, as bits by node */
 };
 

@@ -93,6 +93,7 @@ static void describe(const struct effects *all, const struct effect *e, struct t
 	put_count(text, e->dropped, "call", "dropped");
 	put_count(text, e->rerouted, "call", "rerouted");
 	put_count(text, e->failed, "new call", "failed");
+	put_count(text, e->logins, "end user login", "failed");
 	if (!text->wanted && e->is_fault && !e->incomplete)
 		sdl_text_put(text, "no registration, provider or existing call was affected");
 	if (e->incomplete)

@@ -343,6 +343,54 @@ void explain_database(struct state_explanation *x)
 	say_remedy(x, FAULT_LOCK_DATABASE, "", "");
 }
 
+static bool explain_directory_failure(struct state_explanation *x,
+				      const struct db_directory_server *server)
+{
+	if (!sim_directory_failed(x->state->host, server))
+		return false;
+	BECAUSE(DIRECTORY, NULL, "The directory server %s is down.", server->name);
+	say_remedy(x, FAULT_FAIL_DIRECTORY, server->name, "");
+	return true;
+}
+
+bool state_explain_directory(struct state_explanation *x, uint8_t node)
+{
+	const struct sim_host *host = x->state->host;
+	const struct sim_topology *t = sim_host_options(host)->topology;
+
+	if (!sim_directory_lost(host, node))
+		return false;
+	BECAUSE(DIRECTORY, NULL, "%s reaches no directory server, so no end user can log in there.",
+		NODE(node));
+	for (size_t i = 0; i < t->directory_servers_n; i++) {
+		const struct db_directory_server *server = &t->directory_servers[i];
+		const unsigned wan = sim_wan_between(host, sim_wan_site_of(host, node),
+						     sim_directory_site(t, server));
+
+		if (explain_directory_failure(x, server))
+			continue;
+		FACT("The directory server %s is across the WAN.", server->name);
+		explain_wan(x, NULL, wan);
+	}
+	return true;
+}
+
+void state_explain_directory_server(struct state_explanation *x,
+				    const struct db_directory_server *server)
+{
+	const struct sim_topology *t = sim_host_options(x->state->host)->topology;
+	uint8_t nodes[SIM_TOPOLOGY_NODES];
+	size_t n = 0;
+
+	for (uint8_t node = 1; node <= t->nodes_n; node++)
+		if (*t->nodes[node - 1].name && sim_directory_used(x->state->host, node) == server)
+			nodes[n++] = node;
+	if (!explain_directory_failure(x, server))
+		FACT("The directory server %s is up, and checks passwords for %s.", server->name,
+		     n ? explain_nodes(x, nodes, n).text : "no node");
+	explain_wan(x, NULL, sim_directory_site(t, server));
+}
+
 /* ---- programs and sites ---- */
 
 void state_explain_program(struct state_explanation *x, const struct state_program *p)
@@ -351,6 +399,8 @@ void state_explain_program(struct state_explanation *x, const struct state_progr
 		x->standing = STANDING_OUT;
 	else
 		FACT("%s has been running for %s.", TITLE(p), AGO(p->since_ns));
+	if (p->app == SDL_APP_CTIMANAGER)
+		state_explain_directory(x, p->node);
 	for (const struct state_program *other = x->state->programs; other; other = other->next)
 		if (other != p && p->state != SIM_DOWN && other->state != SIM_DOWN &&
 		    (sim_host_links_to(x->state->host, p->is, other->is) ||

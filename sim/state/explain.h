@@ -12,6 +12,8 @@
 
 #include "sim/state/state.h"
 
+struct db_directory_server;
+
 /* Sentences have this where a line must not be broken. */
 #define STATE_NBSP "\u00a0"
 
@@ -32,6 +34,7 @@ enum state_cause {
 	BECAUSE_UNPLUGGED,
 	BECAUSE_CONFIGURATION,
 	BECAUSE_DATABASE,
+	BECAUSE_DIRECTORY,
 	BECAUSE_REFUSED,
 	BECAUSE_CALL,
 	BECAUSE_NOT_OPEN,
@@ -80,6 +83,10 @@ void state_explain_links(struct state_explanation *x, const struct state_program
 void state_explain_trunk(struct state_explanation *x, const char *trunk, uint32_t nodes);
 void state_explain_gateway(struct state_explanation *x, const char *name);
 void state_explain_site(struct state_explanation *x, unsigned site);
+/* If the node reaches no directory server, why; returns whether that is so. */
+bool state_explain_directory(struct state_explanation *x, uint8_t node);
+void state_explain_directory_server(struct state_explanation *x,
+				    const struct db_directory_server *server);
 void state_explanation_free(struct state_explanation *x);
 
 /* Prints a line for each program whose last known state is incomplete. */

@@ -32,6 +32,17 @@ static bool blocks(struct state_explanation *x, const struct state_program *app,
 				SDL_APP_CTIMANAGER);
 }
 
+/* Whether the user cannot log in at that node for lack of a directory server. */
+static bool lacks_directory(struct state_explanation *x, const char *name, uint8_t node)
+{
+	const struct sim_user *user =
+		name && sim_directory_lost(x->state->host, node)
+			? sim_topology_user(sim_host_options(x->state->host)->topology, name)
+			: NULL;
+
+	return user && !user->application && state_explain_directory(x, node);
+}
+
 /* The provider believes in a CTIManager that it cannot use. */
 static bool is_cut_off(const struct state_explanation *x, const struct state_process *p)
 {
@@ -50,7 +61,8 @@ static void say_outage(struct state_explanation *x, const struct state_process *
 	uint8_t usable = 0;
 
 	for (unsigned i = 0; i < p->group_n; i++)
-		if (!blocks(x, p->program, p->group[i]) && !usable)
+		if (!blocks(x, p->program, p->group[i]) &&
+		    !lacks_directory(x, p->details->user, p->group[i]) && !usable)
 			usable = p->group[i];
 	say_last_refusal(x, "Its last login", p);
 	explain_database(x);
@@ -97,6 +109,8 @@ static void say_provider(struct state_explanation *x, const struct state_process
 		     "another works.",
 		     explain_nodes(x, p->group, p->group_n).text);
 	}
+	if (!blocked && lacks_directory(x, p->details->user, p->at))
+		FACT("The provider stays open, but could not log in there again.");
 }
 
 static void say_devices(struct state_explanation *x, struct state_program *app, unsigned open,
@@ -134,13 +148,15 @@ static void say_no_provider(struct state_explanation *x, struct state_program *a
 	else if (app->login_error)
 		say_refusal(x, "Its last login", app->login_error);
 	for (size_t i = 0; spec && i < spec->ctimanagers_n; i++)
-		blocks(x, app, spec->ctimanagers[i]);
+		if (!blocks(x, app, spec->ctimanagers[i]))
+			lacks_directory(x, spec->user, spec->ctimanagers[i]);
 	explain_database(x);
 	NEXT(APPLICATION, -1, "It is out of service until it opens a new provider.");
 }
 
 void state_explain_application(struct state_explanation *x, struct state_program *app)
 {
+	const struct sim_app *spec = sim_host_app_of(x->state->host, app->is);
 	unsigned providers = 0, open = 0, out = 0;
 
 	if (app->source != SOURCE_ANSWER)
@@ -150,6 +166,8 @@ void state_explain_application(struct state_explanation *x, struct state_program
 		x->standing = STANDING_OUT;
 		BECAUSE(DOWN, app, "%s is not running.", TITLE(app));
 		say_refusal(x, "Its last login", app->login_error);
+		for (size_t i = 0; spec && i < spec->ctimanagers_n; i++)
+			lacks_directory(x, spec->user, spec->ctimanagers[i]);
 		NEXT(ADMINISTRATOR, -1, "Correct that, and then start it again.");
 		return;
 	}

@@ -184,10 +184,9 @@ static void mark(struct sim_film *f, json_t *value)
 
 static json_t *fault_json(const struct sim_fault *fault)
 {
-	static const char *const targets[] = {
-		"text", "program", "program", "service",  "node",
-		"pair", "site",	   "phone",   "database", "datagrams"
-	};
+	static const char *const targets[] = { "text",	    "program",	"program",  "service",
+					       "node",	    "pair",	"site",	    "phone",
+					       "directory", "database", "datagrams" };
 	const struct sim_fault_def *def = sim_fault_def(fault->kind);
 	char detail[100];
 

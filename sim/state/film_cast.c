@@ -117,6 +117,18 @@ static bool is_gone(struct sim_film *f, const struct film_thing *thing)
 	return (thing->kind <= FILM_POOL || thing->kind == FILM_DEVICE) && !thing->cast;
 }
 
+/* NULL if the site has none. */
+static json_t *directory_servers(const struct sim_topology *t, unsigned site)
+{
+	json_t *names = NULL;
+
+	for (size_t i = 0; i < t->directory_servers_n; i++)
+		if (sim_directory_site(t, &t->directory_servers[i]) == site)
+			json_array_append_new(names = names ? names : json_array(),
+					      sim_json_text(t->directory_servers[i].name));
+	return names;
+}
+
 static void cast_configuration(struct sim_film *f)
 {
 	const struct sim_topology *t = f->host->options.topology;
@@ -134,9 +146,10 @@ static void cast_configuration(struct sim_film *f)
 		if (!thing)
 			continue;
 		thing->site = site;
-		film_set_json(
-			f, thing,
-			json_pack("{s:o}", "id", sim_json_text(site ? t->sites[site - 1].id : "")));
+		film_set_json(f, thing,
+			      json_pack("{s:o, s:o*}", "id",
+					sim_json_text(site ? t->sites[site - 1].id : ""),
+					"directory", directory_servers(t, site)));
 	}
 	for (uint8_t node = 1; node <= t->nodes_n; node++) {
 		const char *name = t->nodes[node - 1].name;

@@ -23,6 +23,7 @@ struct db;
 struct db_device_profile;
 struct db_error;
 struct db_gateway;
+struct db_directory_server;
 struct db_hunt_list;
 struct db_hunt_pilot;
 struct db_line_group;
@@ -240,6 +241,8 @@ struct sim_topology {
 	size_t login_services_n;
 	struct db_trunk *sip_trunks; /* see common/db/db_sip.h */
 	size_t sip_trunks_n;
+	struct db_directory_server *directory_servers; /* read together with the trunks */
+	size_t directory_servers_n;
 	struct db_gateway *gateways; /* see common/db/db_field.def */
 	size_t gateways_n;
 	struct db_route_group *route_groups; /* without the local ones */

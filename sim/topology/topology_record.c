@@ -43,6 +43,7 @@ static const struct list {
 	[DB_RECORD_MEDIA_LIST] = LIST(media_list, POOLS),
 	[DB_RECORD_DEVICE_PROFILE] = LIST(device_profile, DEVICES),
 	[DB_RECORD_LOGIN_SERVICE] = LIST(login_service, DEVICES),
+	[DB_RECORD_DIRECTORY_SERVER] = LIST(directory_server, TRUNKS),
 	[DB_RECORD_USER_GROUP] = LIST(user_group, ROUTES),
 	[DB_RECORD_UNCHECKED] = NAMED(unchecked, unchecked, DEVICES),
 	[DB_RECORD_PLACEHOLDER] = LIST(placeholder, DEVICES),

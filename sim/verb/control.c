@@ -96,6 +96,7 @@ bool sim_control_is_token(const struct sim_arg *arg)
 	case SIM_ARG_SIDE:
 	case SIM_ARG_NODE:
 	case SIM_ARG_SITE:
+	case SIM_ARG_LDAP_SERVER:
 	case SIM_ARG_NODES:
 	case SIM_ARG_DEVICE:
 	case SIM_ARG_DIGITS:

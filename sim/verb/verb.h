@@ -52,6 +52,7 @@ enum sim_arg_type {
 	SIM_ARG_GROUP, /* of CallManagers */
 	SIM_ARG_POOL,
 	SIM_ARG_TRUNK,
+	SIM_ARG_LDAP_SERVER,
 	SIM_ARG_USER,
 	SIM_ARG_USER_GROUP,
 	SIM_ARG_ANYBODY, /* a device or an application, or what else a verb knows */
@@ -220,6 +221,7 @@ int sim_do_rest(struct sim_call *call);
 int sim_do_at(struct sim_call *call); /* verb_fault.c */
 int sim_do_drop_link(struct sim_call *call);
 int sim_do_database(struct sim_call *call);
+int sim_do_directory(struct sim_call *call);
 int sim_do_skew(struct sim_call *call);
 int sim_do_unplug(struct sim_call *call);   /* verb_unplug.c; also plug */
 int sim_do_overload(struct sim_call *call); /* verb_overload.c */

@@ -9,6 +9,7 @@
 #include "common/msg/messages.h"
 #include "sim/base/blank.h"
 #include "sim/base/spelling.h"
+#include "sim/host/fault/directory.h"
 #include "sim/host/fault/fault.h"
 #include "sim/state/effects.h"
 #include "sim/verb/usage.h"
@@ -240,6 +241,12 @@ int sim_do_database(struct sim_call *call)
 						 "it is so already"));
 	sim_host_damage(call->host, now ^ bit);
 	return 0;
+}
+
+int sim_do_directory(struct sim_call *call)
+{
+	return sim_directory_set(call->host, call->args[0],
+				 sim_verb_fault(call->verb) == FAULT_FAIL_DIRECTORY, call->err);
 }
 
 int sim_do_skew(struct sim_call *call)

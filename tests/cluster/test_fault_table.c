@@ -604,7 +604,7 @@ static void document(FILE *f)
 {
 	static const char *const targets[] = {
 		"",	     "programs", "a CallManager", "a service",	  "a node",
-		"two sides", "a site",	 "a phone",	  "the database", "SIP datagrams"
+		"two sides", "a site",	 "a phone", "a directory server", "the database", "SIP datagrams"
 	};
 	static const char *const effects[] = { "ends programs at once",
 					       "ends programs gracefully",

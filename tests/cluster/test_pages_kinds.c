@@ -176,6 +176,7 @@ static const char *const samples[][3] = {
 	{ "voicemailport", "name", "VM-VI1" },
 	{ "voicemailport", "fkdevicepool", "devices" },
 	{ "voicemailpilot", "directorynumber", "7000" },
+	{ "directoryserver", "hostname", "ldap1.example.com" },
 	{ "routelist", "name", "Route list" },
 	{ "node", "name", "ccm4" },
 	{ "application", "name", "<b>$(b)&" },

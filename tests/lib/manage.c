@@ -9,6 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/db/db_cluster.h"
+#include "sim/host/fault/directory.h"
 #include "sim/admin/admin.h"
 #include "sim/manage/services.h"
 #include "sim/state/mesh.h"
@@ -103,6 +105,8 @@ static const char *request(struct managed *m, const char *target, const char *bo
 				    .ip = 0x7f000001 };
 	struct manage_reply reply;
 
+	service_of(m);
+	db_cluster(m->db)->directory_lost = sim_directory_lost(m->host, m->node);
 	if (m->user) {
 		snprintf(credentials, sizeof(credentials), "%s:%s", m->user, m->password);
 		sodium_bin2base64(authorization + 6, sizeof(authorization) - 6,

@@ -26,6 +26,7 @@ static const char *const objects[] = {
 	"add voicemailpilot 8000",
 	"add deviceprofile desk --lines 4001",
 	"add loginservice url --nodes ccm1",
+	"add directoryserver ldap1",
 };
 
 static void set_up(void)

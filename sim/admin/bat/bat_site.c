@@ -1,4 +1,4 @@
-/* Imports locations, SRST references, local route groups and voice mail pilots. */
+/* Imports locations, SRST references, directory servers, local route groups and voice mail pilots. */
 #include "sim/admin/bat/bat_route.h"
 
 #include <string.h>
@@ -64,12 +64,29 @@ static int add_references(struct bat *bat, struct bat_row *row, struct db_error 
 	return 0;
 }
 
+static int write_directory(struct bat *bat, struct bat_row *row, struct db_error *e)
+{
+	for (const struct bat_cell *c = row->cells; c < row->cells + row->n; c++) {
+		struct bat_draft d;
+
+		if (c->slot->field != BAT_F_DIRECTORY || !bat_is_set(row, BAT_F_USE_DIRECTORY, 0))
+			continue;
+		bat_draft(&d, bat_kind(BAT_DIRECTORY));
+		if (bat_copy(bat, &d, row, BAT_PART_LIST, c->slot->index, e) ||
+		    bat_save_row(bat, &d, row, e))
+			return e->code;
+	}
+	return 0;
+}
+
 int bat_write_sites(struct bat *bat, struct db_error *e)
 {
 	int rc = bat_each(bat, BAT_LOCATION, write_row, e);
 
 	if (!rc)
 		rc = bat_each(bat, BAT_SRST, write_row, e);
+	if (!rc)
+		rc = bat_each(bat, BAT_DIRECTORY, write_directory, e);
 	for (enum bat_file file = 0; !rc && file < BAT_FILES; file++)
 		if (bat_columns[BAT_F_ITS_LOCATION].files >> file & 1)
 			rc = bat_each(bat, file, add_references, e);

@@ -7,6 +7,7 @@
 
 #include "common/base/phone_model.h"
 #include "common/db/db.h"
+#include "common/db/db_cluster.h"
 #include "common/msg/messages.h"
 #include "sim/apps/webdialer/secret.h"
 #include "sim/apps/webdialer/webdialer.h"
@@ -103,7 +104,7 @@ static enum wd_result find(struct finding *f, const WebdialerQuery *q, const cha
 
 	if (rc == DB_ENOTFOUND)
 		return WD_AUTHENTICATION;
-	if (rc < 0)
+	if (rc < 0 || (q->password && db_directory_unreachable(f->db, &user)))
 		return WD_DIRECTORY;
 	if (q->password && !is_password(&user, password))
 		return WD_AUTHENTICATION;

@@ -45,6 +45,7 @@ void sim_host_end_faults(struct sim_host *host)
 
 	sim_host_forget_points(host);
 	sim_wan_restore_all(host);
+	sim_directory_set(host, NULL, false, &unread);
 	if (host->noisy || (sim_host_is_virtual(host) && sim_host_outside_at(host, 0)))
 		sim_host_noise(host, &(struct sim_noise){ 0 }, &unread);
 	for (struct sim_program *p = host->programs; p < host->programs + host->programs_n; p++) {

@@ -35,7 +35,8 @@ enum sim_fault_target {
 	FAULT_ON_PAIR, /* from a to b: programs, or a program and an outside peer */
 	FAULT_ON_SITE,
 	FAULT_ON_PHONE,
-	FAULT_ON_DATABASE, /* this and the next name nothing */
+	FAULT_ON_DIRECTORY, /* one of its servers */
+	FAULT_ON_DATABASE,  /* this and the next name nothing */
 	FAULT_ON_DATAGRAMS,
 };
 

@@ -149,6 +149,7 @@ static void apply(struct sim_host *host)
 			(uint8_t)(host->wan.links[site].failed << site % 8);
 	sim_host_add_barrier(host, blocks, NULL);
 	sim_host_network_changed(host);
+	sim_directory_update(host);
 	for (size_t i = 0; i < host->programs_n; i++)
 		sim_wan_announce(host, &host->programs[i]);
 }

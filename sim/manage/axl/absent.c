@@ -37,8 +37,8 @@ static const char types[] =
 	"GatewaySccpEndpoints Vg224 AppServerInfo CcdFeatureConfig CcdRequestingService "
 	"CredentialPolicyDefault DeviceProfileOptions EmccFeatureConfig EnterprisePhoneConfig "
 	"FallbackFeatureConfig FixedMohAudioSource HandoffConfiguration HttpProfile IlsConfig "
-	"ImeFeatureConfig ImeLearnedRoutes InterClusterServiceProfile LdapAuthentication Mobility "
-	"LdapSyncStatus LdapSystem LineOptions MobileVoiceAccess PageLayoutPreferences "
+	"ImeFeatureConfig ImeLearnedRoutes InterClusterServiceProfile Mobility "
+	"LdapSystem LineOptions MobileVoiceAccess PageLayoutPreferences "
 	"PhoneOptions PhoneTypeDisplayInstance SNMPCommunityString SNMPMIB2List SNMPUser "
 	"SecureConfig SipProfileOptions SmartLicenseStatus SoftKeySet SyslogConfiguration "
 	"TransPatternOptions TransportSettings ";

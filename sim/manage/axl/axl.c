@@ -16,13 +16,8 @@
 
 /* Ends with NULL. The first family that knows an operation runs it. */
 static const struct axl_family *const families[FAMILIES_MAX] = {
-	&axl_object_family,
-	&axl_sql_family,
-	&axl_change_family,
-	&axl_device_family,
-	&axl_system_family,
-	&axl_absent_family,
-	NULL,
+	&axl_object_family, &axl_sql_family,	   &axl_change_family, &axl_device_family,
+	&axl_system_family, &axl_directory_family, &axl_absent_family, NULL,
 };
 
 struct service {

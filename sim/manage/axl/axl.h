@@ -55,7 +55,7 @@ struct axl_family {
 };
 
 extern const struct axl_family axl_object_family, axl_sql_family, axl_change_family,
-	axl_device_family, axl_system_family, axl_absent_family;
+	axl_device_family, axl_system_family, axl_directory_family, axl_absent_family;
 extern const struct manage_service axl_service;
 
 /* Finds the object of that type, such as "Phone", that the children of the request's operation

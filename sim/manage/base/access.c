@@ -20,6 +20,10 @@
 	"Too many logins have failed. Wait for the Failed Login Timer (60 seconds by default) "    \
 	"and try again."
 
+#define NO_DIRECTORY                                                                               \
+	"This node reaches no directory server, so end users cannot log in. Try again later, or "  \
+	"use an application user."
+
 struct waiter {
 	struct waiter *next;
 	struct sdl_pid who;
@@ -318,7 +322,7 @@ static bool check_password(struct manage_call *call, const char *password, bool 
 	return true;
 }
 
-/* Returns NULL or the reason. err->code is set if the database cannot be read. */
+/* Returns NULL or the reason. err->code is set if the password cannot be checked. */
 static const char *log_in(struct manage_call *call, const char *user, const char *password,
 			  bool shared, struct db_error *err)
 {
@@ -336,6 +340,11 @@ static const char *log_in(struct manage_call *call, const char *user, const char
 	if (rc && rc != DB_ENOTFOUND) {
 		tried(call, who, THROTTLE_UNKNOWN);
 		return "The database cannot be read. Try again later.";
+	}
+	if (!rc && db_directory_unreachable(call->connection->db, &call->connection->user)) {
+		tried(call, who, THROTTLE_UNKNOWN);
+		db_error_set(err, DB_ELOCKED, NO_DIRECTORY);
+		return NO_DIRECTORY;
 	}
 	err->code = 0;
 	if (!rc && check_password(call, password, shared)) {
@@ -373,6 +382,8 @@ int manage_check_password(struct manage_call *call, const char *user, const char
 				"SELECT credentials FROM credential WHERE fkenduser = ?1 AND "
 				"tkcredential = 4",
 				1, &pkid, found.secret, sizeof(found.secret), err);
+	else if (!rc && db_directory_unreachable(call->db, &found))
+		rc = db_error_set(err, DB_ELOCKED, NO_DIRECTORY);
 	if (rc && rc != DB_ENOTFOUND) {
 		tried(call, who, THROTTLE_UNKNOWN);
 		return rc;

@@ -91,6 +91,8 @@ const ACTIONS = {
 	program: programActions,
 	site: siteActions,
 	pool: () => [],
+	directory: ({ name }) => [repairable('restore_directory', name) ? action('Restore', '', () => act('restore_directory', { server: name }), 'good') :
+		action('Fail', 'stop checking passwords', () => act('fail_directory', { server: name }), 'bad')],
 	pair({ first, second }) {
 		const a = film.nodeName(first), b = film.nodeName(second);
 		return [cutAction(a, b, nodesAreCut(a, b))];

@@ -233,8 +233,10 @@ static int run(struct drill *d, const struct sim_command *c, struct sim_error *e
 	if (d->supervisor || (d->relay.fixed ? d->relay.port : d->relay.listen))
 		d->jobs = 1; /* rows cannot share a cluster or a port */
 	sim_job_interruptible();
-	if ((d->supervisor && drill_choose(d, c, err) < 0) ||
-	    drill_find_missing_groups(d, err) < 0 || drill_run(d, err) < 0)
+	if (d->supervisor && drill_choose(d, c, err) < 0)
+		return -1;
+	drill_narrow(d);
+	if (drill_find_missing_groups(d, err) < 0 || drill_run(d, err) < 0)
 		return -1;
 	sim_job_checked(drill_count(d, "passed"));
 	return conclude(d, page, junit, err);

@@ -31,6 +31,7 @@ enum drill_kind {
 	DRILL_REPEATED,
 	DRILL_MANY,
 	DRILL_LONG,
+	DRILL_DIRECTORY,
 	DRILL_RANDOM,
 	/* In realistic mode only. */
 	DRILL_POWER_LOSS,
@@ -129,6 +130,8 @@ void drill_serve(int fd, struct sim_host *host);
 
 /* Fills in the rows of its mode. names: parts of names, or patterns, separated by commas; NULL = all. */
 int drill_select(struct drill *d, const char *names, struct sim_error *err);
+/* Leaves out the rows that concern a feature which the application does not use, unless no other is left. */
+void drill_narrow(struct drill *d);
 /* Chooses the target of each row from the result of the healthy run, or skips the row. */
 void drill_plan(struct drill *d);
 /* The number of activated CallManagers in the device's group, apart from the one on that node. */

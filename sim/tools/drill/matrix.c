@@ -5,7 +5,7 @@
 
 #include "common/base/checked.h"
 
-#define DRILL_ROWS 41
+#define DRILL_ROWS 42
 
 static void list_rows(struct drill_row rows[DRILL_ROWS])
 {
@@ -46,6 +46,8 @@ static void list_rows(struct drill_row rows[DRILL_ROWS])
 		  .kind = DRILL_OVERLOAD },
 		{ "rolling-restart", "The publisher, the backups and the primaries reboot in turn.",
 		  .kind = DRILL_ROLLING_RESTART, .target = DRILL_NODE },
+		{ "directory-outage", "An end user's CTIManager fails while the directory is down.",
+		  .kind = DRILL_DIRECTORY, .target = DRILL_CTIMANAGER },
 	};
 	struct drill_row *row = rows;
 
@@ -99,6 +101,19 @@ int drill_select(struct drill *d, const char *names, struct sim_error *err)
 	return 0;
 }
 
+static bool needs_directory(const struct drill *d)
+{
+	const struct sim_user *user = d->user ? sim_topology_user(d->topology, d->user) : NULL;
+
+	return d->topology->directory_servers_n && user && !user->application;
+}
+
+void drill_narrow(struct drill *d)
+{
+	if (d->rows_n > 1 && d->rows[d->rows_n - 1].kind == DRILL_DIRECTORY && !needs_directory(d))
+		d->rows_n--;
+}
+
 bool drill_shortens_heartbeat(const struct drill *d, const struct drill_row *row)
 {
 	const bool silent = (row->target != DRILL_CALLMANAGER && row->fault != DRILL_KILLED) ||
@@ -112,7 +127,8 @@ int drill_clock_rate(const struct drill *d, const struct drill_row *row)
 {
 	if (d->clock_rate > 1)
 		return d->clock_rate;
-	return d->can_hurry && (row->kind == DRILL_LONG || row->kind == DRILL_START_IN_OUTAGE)
+	return d->can_hurry && (row->kind == DRILL_LONG || row->kind == DRILL_DIRECTORY ||
+				row->kind == DRILL_START_IN_OUTAGE)
 		       ? DRILL_LONG_RATE
 		       : 1;
 }
@@ -252,6 +268,11 @@ static void plan_row(const struct drill *d, struct drill_row *row)
 		plan_repeated(d, row);
 	if (row->kind == DRILL_ROLLING_RESTART)
 		plan_rolling(d, row);
+	if (row->kind == DRILL_DIRECTORY && needs_directory(d))
+		require_backup_ctimanager(d, row);
+	else if (row->kind == DRILL_DIRECTORY)
+		strcpy(row->skipped, "Not applicable: it needs a cluster with directory servers, "
+				     "and an application that logs in as an end user.");
 	if (row->kind != DRILL_FAILOVER && row->kind != DRILL_FALLBACK &&
 	    row->kind != DRILL_POWER_LOSS && row->kind != DRILL_START)
 		return;

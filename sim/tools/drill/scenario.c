@@ -150,7 +150,8 @@ static void write_behavior(const struct drill *d, FILE *f)
 
 static long long recovery_ms(const struct drill *d, const struct drill_row *row)
 {
-	const bool waits = row->kind == DRILL_LONG || row->kind == DRILL_START_IN_OUTAGE;
+	const bool waits = row->kind == DRILL_LONG || row->kind == DRILL_DIRECTORY ||
+			   row->kind == DRILL_START_IN_OUTAGE;
 
 	return waits && d->recovery_ms < LONG_RECOVERY_MS ? LONG_RECOVERY_MS : d->recovery_ms;
 }
@@ -433,7 +434,7 @@ static void write_repeated(const struct drill *d, const struct drill_row *row, F
 	fputc('\n', f);
 }
 
-static void write_wan_failure(const struct drill *d, FILE *f)
+static void write_without_ctimanagers(const struct drill *d, FILE *f)
 {
 	const struct sim_topology *t = d->topology;
 
@@ -441,7 +442,25 @@ static void write_wan_failure(const struct drill *d, FILE *f)
 	for (size_t i = 0, n = 0; i < t->nodes_n; i++)
 		if (t->nodes[i].ctimanager)
 			sim_lua_print(f, "$\"$:ctimanager\"", n++ ? ", " : "", t->nodes[i].name);
-	fputs(")\nc:fail_wan \"" SITE "\"\np:survives \"2m\"\n\n"
+	fputs(")\n", f);
+}
+
+static void write_directory_outage(const struct drill *d, FILE *f)
+{
+	fputs("local target = p:ctimanager()\nc:fail_directory()\n"
+	      "-- The open provider goes on working, but no CTIManager can log it in again.\n"
+	      "p:handles_call()\n",
+	      f);
+	write_without_ctimanagers(d, f);
+	fputs("c:kill(target)\np:survives \"45s\"\n\n"
+	      "p:without(target)\nc:restore_directory()\np:settles()\n",
+	      f);
+}
+
+static void write_wan_failure(const struct drill *d, FILE *f)
+{
+	write_without_ctimanagers(d, f);
+	fputs("c:fail_wan \"" SITE "\"\np:survives \"2m\"\n\n"
 	      "p:restored()\nc:restore_wan \"" SITE "\"\np:recovers()\n",
 	      f);
 }
@@ -543,6 +562,9 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 		break;
 	case DRILL_LONG:
 		write_long_outage(d, row, f);
+		break;
+	case DRILL_DIRECTORY:
+		write_directory_outage(d, f);
 		break;
 	case DRILL_MANY:
 	case DRILL_RANDOM:

@@ -61,6 +61,7 @@ static struct text_type types[TEXT_TYPES] = {
 	[TEXT_HUNT_LIST] = { RECORD(HUNT_LIST), .referred_as = AS(HUNTLIST) },
 	[TEXT_HUNT_PILOT] = { RECORD(HUNT_PILOT) },
 	[TEXT_VOICE_MAIL_PILOT] = { RECORD(VOICE_MAIL_PILOT) },
+	[TEXT_DIRECTORY_SERVER] = { RECORD(DIRECTORY_SERVER) },
 	[TEXT_USER_GROUP] = { RECORD(USER_GROUP), .referred_as = AS(USERGROUP) },
 	[TEXT_END_USER] = { KIND("users", "enduser", "user"), .referred_as = AS(ENDUSER),
 			    .unless = "iif(t.status = 1, NULL, 'it is inactive')" },

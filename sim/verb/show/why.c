@@ -11,6 +11,7 @@
 #include "common/db/db.h"
 #include "sim/base/json_text.h"
 #include "sim/base/wrap.h"
+#include "sim/host/fault/directory.h"
 #include "sim/host/fault/power.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/fault/wan.h"
@@ -377,6 +378,23 @@ static bool why_place(struct sim_why *w)
 	return true;
 }
 
+/* A directory server, or an end user while a node reaches none. */
+static bool why_directory(struct sim_why *w)
+{
+	const struct sim_topology *t = sim_host_options(w->call->host)->topology;
+	const struct sim_user *user = t->directory_servers_n ? sim_topology_user(t, w->name) : NULL;
+	struct state_explanation x = { .state = w->state };
+
+	for (size_t i = 0; i < t->directory_servers_n; i++)
+		if (!strcmp(t->directory_servers[i].name, w->name))
+			state_explain_directory_server(&x, &t->directory_servers[i]);
+	for (uint8_t node = 1; user && !user->application && node <= t->nodes_n; node++)
+		if (*t->nodes[node - 1].name)
+			state_explain_directory(&x, node);
+	sim_why_say_all(w, &x);
+	return w->said;
+}
+
 /* In a transcript, a node that has no power, is overloaded or is stale gets no other line. */
 static bool why_terse_node(struct sim_why *w)
 {
@@ -397,7 +415,7 @@ int sim_why_name(struct sim_why *w)
 	if (is_call_name(w->name))
 		return sim_why_call(w);
 	if (why_application(w) || sim_why_trunk(w) || why_device(w) ||
-	    (w->terse && why_terse_node(w)) || why_user(w) || why_place(w))
+	    (w->terse && why_terse_node(w)) || (why_user(w) + why_directory(w)) || why_place(w))
 		return 0;
 	if (sim_device_resolve(o->topology, o->db, &w->name, w->call->err) < 0)
 		return -1;

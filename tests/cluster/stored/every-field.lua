@@ -48,6 +48,11 @@ return {
 		  port = add("srst_reference.port", 2001) },
 		add("topology.srst_references", { "spare" }),
 	},
+	directory_servers = {
+		{ "ldap2", site = add("directory_server.site", "far"), port = add("directory_server.port", 636),
+		  tls = on "directory_server.tls" },
+		add("topology.directory_servers", { "ldap1" }),
+	},
 	partitions = { "P", "Q", add("topology.partitions", "R") },
 	search_spaces = { S = { "P" }, T = { v("topology.search_spaces", "Q", "P") } },
 	dial_rules = { short = { v("topology.dial_rules", ".... 0", "... 0") } },

@@ -270,6 +270,13 @@ class Cluster:
         """Restores a site's WAN link, and ends flap_wan."""
         self.run("restore-wan", site)
 
+    def fail_directory(self, server: str | None = None) -> None:
+        """Fails a directory server, or all of them."""
+        self.run("fail-directory", *([] if server is None else [server]))
+
+    def restore_directory(self, server: str | None = None) -> None:
+        self.run("restore-directory", *([] if server is None else [server]))
+
     def flap_wan(self, site: str, down: float, up: float, count: int | None = None) -> None:
         """Fails a site's WAN link for `down` seconds and restores it for `up` seconds, `count`
         times or until restore_wan. Returns at once."""
