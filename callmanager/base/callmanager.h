@@ -18,6 +18,7 @@ struct cm_park_numbers;
 struct cm_hunt_plan;
 struct cm_trunk_plan;
 struct cm_outside_phones;
+struct cm_media_plan;
 
 /* What all processes of one CallManager may read. One process writes each field; the host owns the
  * struct, zeroed, and keeps it until the program is destroyed. */
@@ -28,6 +29,7 @@ struct cm_context {
 	struct cm_registry *registry;		  /* Da: numbers, and where they are registered */
 	struct cm_hunt_plan *hunt_plan;		  /* Da */
 	struct cm_trunk_plan *trunk_plan;	  /* Da; see trunk_plan.h for other writers */
+	struct cm_media_plan *media_plan;	  /* Da; see media_plan.h for other writers */
 	struct cm_park_numbers *park_numbers;	  /* ParkManager */
 	struct cm_outside_phones *outside_phones; /* Da; see outside_phones.h for other writers */
 	struct sdl_pid sip_registrar;  /* DeviceManager; none until the node needs a SIP port */

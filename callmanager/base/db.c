@@ -249,6 +249,7 @@ static bool read_numbers(struct db *db, struct sdl_answer *a)
 	    db_each_number(db, page_add, page, &err) == 0 &&
 	    db_each_pattern(db, page_add_pattern, page, &err) == 0 &&
 	    db_each_hunt_page(db, send_whole_page, a, &err) == 0 &&
+	    db_each_media_page(db, send_whole_page, a, &err) == 0 &&
 	    db_each_sip_page(db, send_whole_page, a, &err) == 0)
 		err.code = 0;
 	db_read_end(db);

@@ -4,7 +4,7 @@
  * change to another peer in leg_transfer.c, consult calls in leg_consult.c, pickup in leg_pickup.c, what
  * device and applications are told in leg_view.c, how long it may last in leg_limit.c, the counters in
  * leg_count.c, conference members in leg_members.c, the move to another device of a shared line in
- * leg_shared.c, routes over trunks in leg_trunk.c, call detail records in leg_record.c, the end in
+ * leg_shared.c, routes over trunks in leg_trunk.c, media resources in leg_resource.c, call detail records in leg_record.c, the end in
  * leg_end.c.
  *
  * A leg is one party's half of a call, at the node of the party's device. It speaks with its device
@@ -22,6 +22,7 @@
 #include "callmanager/base/party.h"
 #include "callmanager/base/rtp_format.h"
 #include "callmanager/base/srtp.h"
+#include "common/base/media_type.h"
 
 enum leg_state {
 	LEG_NULL = 0,
@@ -66,6 +67,11 @@ struct leg_media {
 	bool detects;	   /* the application has asked for digits as events only */
 	MtpStreams at_mtp; /* ports 0: it has not answered */
 	CcMedia *offer;	   /* an outside caller's, until the call is answered; own copy */
+	MediaResource *resources[MEDIA_TYPES]; /* own copies */
+	uint8_t tried;			       /* a bit for each type that it has asked for */
+	uint8_t codecs, peer_codecs;	       /* as in CcMedia */
+	char *peer_list;		       /* own copy */
+	bool plain; /* it lacks an MTP, and therefore supplementary services */
 };
 
 /* A consult call that is under way: of a held leg, or of the leg that was made for it. */
@@ -236,6 +242,8 @@ int leg_finish(struct sdl_process *self);
  * cleared. */
 int leg_fail(struct sdl_process *self, uint32_t cause);
 
+/* Preserves the call without its peer if it can, or else clears it. */
+int leg_lose_peer(struct sdl_process *self, uint32_t cause);
 /* Onwards to where the line's configuration says, or else the caller is told. */
 int leg_forward(struct sdl_process *self, NoteKind why, struct cm_forward forward, uint32_t cause);
 sdl_handler leg_on_released, leg_on_disconnect, leg_on_peer_lost, leg_on_link_down,
@@ -397,6 +405,17 @@ sdl_handler leg_on_media_timeout;
 sdl_handler leg_on_media_ind;
 sdl_handler leg_on_remote_hold;
 sdl_handler leg_on_remote_retrieve;
+
+/* ---- media resources (leg_resource.c) --------------------------------------------------------- */
+/* Notes the device's codecs, and puts them into a message for the peer. */
+void leg_resources_offer(struct sdl_process *self, const CcMediaOpened *opened);
+void leg_resources_describe(struct sdl_process *self, CcMedia *media);
+/* Both addresses are known, or one has changed. */
+void leg_resources_connect(struct sdl_process *self);
+void leg_resources_held(struct sdl_process *self);
+/* kept: the audio may go on without the leg. */
+void leg_resources_release(struct sdl_process *self, bool kept);
+sdl_handler leg_on_resource;
 
 /* ---- being called (leg_called.c) -------------------------------------------------------------- */
 sdl_handler leg_on_setup, leg_on_accept, leg_on_answer, leg_on_not_accepted, leg_on_not_answered,

@@ -41,6 +41,8 @@ int leg_on_setup_consult(struct sdl_process *self, const struct sdl_signal *sig)
 	bool transfer = sig->number == SIG_CtiLineCallTransferSetupReq;
 	CcConsult ask = CC_CONSULT__INIT;
 
+	if (leg->media.plain)
+		return leg_on_consult_refused(self, sig);
 	if (leg->consult) {
 		leg_answer(self, sig, CTIERR_CONSULTCALL_ALREADY_OUTSTANDING);
 		return sdl_state(self);

@@ -160,7 +160,7 @@ int leg_on_device_release(struct sdl_process *self, const struct sdl_signal *sig
 
 /* The stream goes on if it flows and nothing was under way; everything else ends (CAL-02, CAL-03).
  * cause: what was lost. */
-static int lose_peer(struct sdl_process *self, uint32_t cause)
+int leg_lose_peer(struct sdl_process *self, uint32_t cause)
 {
 	struct leg *leg = sdl_data(self);
 	bool keep = sdl_state(self) == LEG_ACTIVE10 && leg_media_established(leg) &&
@@ -189,7 +189,7 @@ int leg_on_peer_lost(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	if (!leg_from_peer(sdl_data(self), sig))
 		return sdl_state(self);
-	return lose_peer(self, CAUSE_CALL_DESTINATIONOUTOFORDER);
+	return leg_lose_peer(self, CAUSE_CALL_DESTINATIONOUTOFORDER);
 }
 
 int leg_on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
@@ -207,7 +207,7 @@ int leg_on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
 		leg_watch(self);
 	}
 	if (!sdl_pid_none(leg->peer) && leg->peer.node == status->node)
-		return lose_peer(self, CAUSE_CALL_CALLMANAGER_FAILURE);
+		return leg_lose_peer(self, CAUSE_CALL_CALLMANAGER_FAILURE);
 	if (!called_lost)
 		return sdl_state(self);
 	if (leg->route)
@@ -239,6 +239,7 @@ int leg_on_device_lost(struct sdl_process *self, const struct sdl_signal *sig)
 	}
 	leg_note(self, CM_NOTE_OF(DEVICE_LOST, .cause = CAUSE_CALL_DESTINATIONOUTOFORDER));
 	leg_record_end(self, true, CAUSE_CALL_DESTINATIONOUTOFORDER);
+	leg_resources_release(self, true);
 	if (sdl_state(self) == LEG_CONNECT_REQUEST) /* there is no stream to preserve yet */
 		return leg_clear(self, CAUSE_CALL_DESTINATIONOUTOFORDER);
 	if (!sdl_pid_none(leg->peer))

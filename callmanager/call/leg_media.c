@@ -2,6 +2,8 @@
  * listens. */
 #include "callmanager/call/leg.h"
 
+#include <string.h>
+
 #include "common/msg/cti_relay.h"
 #include "sdl/socket.h"
 
@@ -39,7 +41,7 @@ void leg_media_new_peer(struct leg *leg)
 {
 	leg->media.told = leg->media.seen = 0;
 	leg->media.local_hold = leg->media.remote_hold = false;
-	leg->media.peer_known = false;
+	leg->media.peer_known = leg->media.plain = false;
 }
 
 void leg_media_start(struct sdl_process *self)
@@ -50,6 +52,7 @@ void leg_media_start(struct sdl_process *self)
 
 	if (m->rx != LEG_RX_CLOSED || m->local_hold || m->remote_hold)
 		return;
+	leg_resources_release(self, false); /* its music */
 	m->rx = LEG_RX_OPENING;
 	open.ci = leg->ci;
 	open.open = ++m->open;
@@ -71,6 +74,7 @@ void leg_media_stop(struct sdl_process *self)
 		sdl_send(self, leg->device, SIG_CcMediaCloseReq, &end);
 	if (m->mtp_asked)
 		ask_mtp(self, m, SIG_MtpClose);
+	leg_resources_release(self, false);
 	sdl_timer_stop(self, SIG_MediaExchangeTimer);
 	m->rx = LEG_RX_CLOSED;
 	m->sending = m->peer_known = m->deferred = m->adopted = false;
@@ -97,6 +101,7 @@ static void announce(struct sdl_process *self, uint32_t ip, uint32_t port,
 	ind.rtp = formats ? cm_rtp_message(formats, &rtp) : NULL;
 	if (srtp)
 		CM_SRTP_PUT(&ind, srtp);
+	leg_resources_describe(self, &ind);
 	sdl_send(self, leg->peer, SIG_CcMediaInd, &ind);
 }
 
@@ -180,6 +185,8 @@ static int send_when_known(struct sdl_process *self)
 	struct leg_media *m = &leg->media;
 	const bool rtp = cm_rtp_used(&m->peer_rtp);
 
+	if (m->rx == LEG_RX_OPEN && m->peer_known && m->peer_port)
+		leg_resources_connect(self);
 	if ((m->rx != LEG_RX_OPEN && !m->deferred) || !m->peer_known || m->sending ||
 	    (leg->is->outside && !rtp))
 		return sdl_state(self);
@@ -234,6 +241,7 @@ int leg_on_media_open(struct sdl_process *self, const struct sdl_signal *sig)
 	m->codec = res->has_codec ? res->codec : CM_CODEC_DEFAULT;
 	m->rtp = formats_of(leg, res);
 	m->mtp = (uint8_t)res->mtp;
+	leg_resources_offer(self, res);
 	CM_SRTP_TAKE(&srtp, res);
 	m->keyed = srtp.keyed;
 	announce(self, m->ip, m->port, leg->is->outside ? &m->rtp : NULL, &srtp);
@@ -322,6 +330,9 @@ int leg_on_media_ind(struct sdl_process *self, const struct sdl_signal *sig)
 	m->peer_codec = ind->codec;
 	CM_SRTP_TAKE(&m->peer_srtp, ind);
 	m->peer_rtp = cm_rtp_of(ind->rtp);
+	m->peer_codecs = (uint8_t)ind->codecs;
+	free(m->peer_list);
+	m->peer_list = ind->media_list ? strdup(ind->media_list) : NULL;
 	m->peer_known = true;
 	return send_when_known(self);
 }
@@ -335,6 +346,7 @@ int leg_on_remote_hold(struct sdl_process *self, const struct sdl_signal *sig)
 	leg->media.seen++;
 	leg->media.remote_hold = true;
 	leg_media_stop(self);
+	leg_resources_held(self);
 	return sdl_state(self);
 }
 

@@ -13,7 +13,7 @@ int leg_on_lock(struct sdl_process *self, const struct sdl_signal *sig)
 	const CcTransferLock *req = sig->msg;
 	CcTransferLocked res = CC_TRANSFER_LOCKED__INIT;
 
-	if (sdl_pid_none(leg->peer) || leg->target)
+	if (sdl_pid_none(leg->peer) || leg->target || leg->media.plain)
 		return leg_on_lock_refused(self, sig);
 	leg->before = (enum leg_state)sdl_state(self);
 	leg->coordinator = sdl_pid_unpack(req->coordinator);

@@ -273,6 +273,8 @@ static const struct sdl_row rows[] = {
 	{ LEG_TRANSFER_REQUEST, SIG_CcMediaRestartReq, sdl_save, 0 },
 	{ LEG_TRANSFERRING, SIG_CcMediaRestartReq, sdl_save, 0 },
 	{ SDL_ANY, SIG_CcMediaRestartReq, leg_on_media_restart, TO(LEG_ACTIVE10) },
+	{ LEG_RELEASE_REQUEST, SIG_CcResourceInd, sdl_ignore, 0 },
+	{ SDL_ANY, SIG_CcResourceInd, leg_on_resource, TO(LEG_PRESERVED) | TO_RELEASE },
 	{ SDL_ANY, SIG_CcHoldInd, leg_on_remote_hold, 0 },
 	{ SDL_ANY, SIG_CcRetrieveInd, leg_on_remote_retrieve, 0 },
 	/* Sent before their sender knew better. */
@@ -336,6 +338,9 @@ static void stop(struct sdl_process *self)
 	leg_forget_route(leg);
 	leg_media_set_offer(leg, NULL);
 	leg_set_members(leg, NULL, 0);
+	for (size_t i = 0; i < MEDIA_TYPES; i++)
+		free(leg->media.resources[i]);
+	free(leg->media.peer_list);
 	free(leg->transfer);
 	free(leg->record);
 }
@@ -477,6 +482,8 @@ static int on_redirect(struct sdl_process *self, const struct sdl_signal *sig)
 	struct leg *leg = sdl_data(self);
 	const CtiLineCallRedirectReq *req = sig->msg;
 
+	if (leg->media.plain)
+		return on_refused(self, sig);
 	if (!leg_number_valid(req->destination)) {
 		leg_answer(self, sig, CTIERR_REDIRECT_CALL_UNKNOWN_DESTINATION);
 		return sdl_state(self);
@@ -510,6 +517,8 @@ void leg_hold(struct sdl_process *self)
 
 static int on_hold(struct sdl_process *self, const struct sdl_signal *sig)
 {
+	if (((const struct leg *)sdl_data(self))->media.plain)
+		return on_refused(self, sig);
 	leg_answer(self, sig, CTIERR_SUCCESS);
 	leg_hold(self);
 	return LEG_HOLD;
@@ -556,6 +565,8 @@ static int on_blind_transfer(struct sdl_process *self, const struct sdl_signal *
 	const CtiLineCallToReq *req = sig->msg;
 	struct cm_forward to;
 
+	if (leg->media.plain)
+		return on_refused(self, sig);
 	if (!leg_number_valid(req->destination)) {
 		leg_answer(self, sig, CTIERR_TRANSFERFAILED_DESTINATION_UNALLOCATED);
 		return sdl_state(self);

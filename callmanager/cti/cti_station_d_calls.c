@@ -1,5 +1,6 @@
 /* CTIStationD: what applications ask of a port or route point, and the media of its calls. */
 #include "callmanager/cti/cti_station_d.h"
+#include "callmanager/route/media_plan.h"
 
 #include <string.h>
 
@@ -21,7 +22,8 @@ static void listen_there(struct sdl_process *self, struct cm_station_call *call,
 	res.mtp = r->mtp;
 	res.codecs = (uint32_t *)r->codec;
 	/* Without outside devices the signal stays as released, so that old records replay. */
-	if (r->codec_n > 1 && !sdl_pid_none(cm_context(self)->sip_handler))
+	if (r->codec_n > 1 &&
+	    (!sdl_pid_none(cm_context(self)->sip_handler) || cm_media_configured(self)))
 		res.n_codecs = r->codec_n;
 	cm_station_opened(self, &d->station, call, &res);
 }

@@ -9,6 +9,7 @@
 
 #include <stdio.h>
 
+#include "callmanager/route/media_plan.h"
 #include "common/msg/call_details.h"
 
 enum { READY = 0, ENDING = 1 };
@@ -39,6 +40,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CcMediaSendStopReq, conference_on_media_send_stop, 0 },
 	{ SDL_ANY, SIG_StationOpenReceiveChannelAck, conference_on_channel_open, 0 },
 	{ SDL_ANY, SIG_StationMediaTransmissionFailure, conference_on_stream_lost, 0 },
+	{ SDL_ANY, SIG_CcResourceInd, conference_on_resource, 0 },
 	{ SDL_ANY, SIG_CcLegUseInd, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_CcFeatureInd, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_CcDtmfInd, on_dtmf, 0 },
@@ -63,6 +65,7 @@ static void stop(struct sdl_process *self)
 		c->parties = p->next;
 		free(p);
 	}
+	free(c->resource);
 }
 
 static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
@@ -73,6 +76,7 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 	if (!sdl_pid_equal(sig->from, sdl_parent(self)))
 		return cm_stranger(self, sig);
 	c->bridge = sdl_pid_unpack(init->bridge);
+	c->resource = msg_clone(init->resource);
 	snprintf(c->name, sizeof c->name, "%s", init->name);
 	sdl_label(self, c->name);
 	sdl_watch(self, c->bridge.node, c->bridge.app);
@@ -151,6 +155,8 @@ static struct sdl_pid new_party(struct sdl_process *self, bool confers)
 	init.kind = DEVICE_KIND__DEVICE_CONFERENCE_BRIDGE;
 	init.device_pid = sdl_pid_pack(sdl_self(self));
 	init.line = &line;
+	init.has_codecs = c->resource ? c->resource->host != 0 : cm_media_configured(self);
+	init.codecs = init.has_codecs ? CM_ONLY_G711 : 0;
 	sdl_send(self, p->leg, SIG_CcLegInit, &init);
 	return p->leg;
 }
@@ -208,7 +214,8 @@ static int on_add(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (!may_add(c, sig))
 		return cm_stranger(self, sig);
-	if (req->parties > most || parties(c) + req->parties > most) {
+	if (req->parties > most || parties(c) + req->parties > most ||
+	    (c->resource && req->parties > cm_media_free_streams(self, c->resource))) {
 		answer_add(self, req, CTIERR_CONFERENCE_FULL);
 		return end_if_empty(self);
 	}
@@ -220,6 +227,7 @@ static int on_add(struct sdl_process *self, const struct sdl_signal *sig)
 		abort();
 	for (uint32_t i = 0; i < req->parties; i++)
 		legs[i] = sdl_pid_pack(new_party(self, fresh && i + 1 == req->parties));
+	conference_use_bridge(self, parties(c));
 	res.result = CTIERR_SUCCESS;
 	res.has_conference = true;
 	res.conference = sdl_self(self).inst;
@@ -350,6 +358,7 @@ static void forget(struct sdl_process *self, struct conference_party *gone)
 	*at = gone->next;
 	free(gone);
 	--*sdl_tally(self, COUNTER_OF_CALLMANAGER, "", "SWConferenceResourceActive");
+	conference_use_bridge(self, parties(c));
 	tell_members(self);
 }
 
@@ -365,6 +374,8 @@ static int on_call(struct sdl_process *self, const struct sdl_signal *sig)
 	comes = !p->ci;
 	p->ci = ind->call->ci;
 	c->gci = ind->call->gci;
+	if (!c->noted)
+		conference_use_bridge(self, parties(c));
 	if (ind->kind != CALL_IND_KIND__CALL_CLOSED) {
 		cm_party_set(&p->member, ind->call->calling, ind->call->calling_party);
 		if (ind->kind != CALL_IND_KIND__CALL_MEMBERS && !ind->call->cause)

@@ -18,7 +18,9 @@ struct conference_party {
 struct conference {
 	struct conference_party *parties;
 	struct sdl_pid bridge;
-	struct sdl_pid device; /* of who confers */
+	MediaResource *resource; /* own copy; NULL: the bridge is built in, or has been lost */
+	bool noted;		 /* the call's story has that resource */
+	struct sdl_pid device;	 /* of who confers */
 	uint32_t ci;
 	uint64_t gci;
 	char name[CM_DN_SIZE];
@@ -29,8 +31,10 @@ struct conference {
 struct conference_party *conference_party(const struct conference *c, struct sdl_pid leg);
 
 /* ---- rows about the bridge (conference_bridge.c) --------------------------------------------- */
-sdl_handler conference_on_media_open, conference_on_media_close, conference_on_media_send,
-	conference_on_media_send_stop, conference_on_channel_open, conference_on_stream_lost,
-	conference_on_link_down;
+/* Tells a configured bridge how many streams the conference takes. */
+void conference_use_bridge(struct sdl_process *self, uint32_t streams);
+sdl_handler conference_on_resource, conference_on_media_open, conference_on_media_close,
+	conference_on_media_send, conference_on_media_send_stop, conference_on_channel_open,
+	conference_on_stream_lost, conference_on_link_down;
 
 #endif

@@ -1,7 +1,9 @@
 /* The bridge of a Conference: each leg's media is a port of it. */
 #include "callmanager/feature/conference.h"
 
+#include "callmanager/base/note.h"
 #include "callmanager/base/rtp_format.h"
+#include "callmanager/route/media_plan.h"
 
 static struct conference_party *party_at(const struct conference *c, uint32_t ci)
 {
@@ -107,16 +109,49 @@ int conference_on_stream_lost(struct sdl_process *self, const struct sdl_signal 
 	return sdl_state(self);
 }
 
+void conference_use_bridge(struct sdl_process *self, uint32_t streams)
+{
+	struct conference *c = sdl_data(self);
+
+	if (!c->resource)
+		return;
+	if (c->gci && !c->noted)
+		cm_note(self, c->gci, CM_RESOURCE_NOTE(RESOURCE_USED, c->resource));
+	c->noted = c->gci != 0;
+	cm_media_use(self, c->resource, (MediaUse){ .streams = streams, .gci = c->gci });
+}
+
+static int lose_bridge(struct sdl_process *self)
+{
+	for (struct conference_party *p = ((struct conference *)sdl_data(self))->parties; p;
+	     p = p->next)
+		if (p->ci)
+			sdl_send(self, p->leg, SIG_CcDeviceLostInd, NULL);
+	return sdl_state(self);
+}
+
+/* The bridge is no longer registered. If it still runs, it keeps mixing for the preserved parties. */
+int conference_on_resource(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct conference *c = sdl_data(self);
+
+	(void)sig;
+	if (!c->resource)
+		return sdl_state(self);
+	if (c->gci)
+		cm_note(self, c->gci, CM_RESOURCE_NOTE(RESOURCE_LOST, c->resource));
+	cm_media_use(self, c->resource, (MediaUse){ .streams = 1, .kept = true, .gci = c->gci });
+	free(c->resource);
+	c->resource = NULL;
+	return lose_bridge(self);
+}
+
 /* The bridge is gone, and all its streams. */
 int conference_on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	const struct conference *c = sdl_data(self);
 	const SdlLinkStatus *status = sig->msg;
 
-	if (status->node != c->bridge.node || status->app != c->bridge.app)
-		return sdl_state(self);
-	for (struct conference_party *p = c->parties; p; p = p->next)
-		if (p->ci)
-			sdl_send(self, p->leg, SIG_CcDeviceLostInd, NULL);
-	return sdl_state(self);
+	return status->node == c->bridge.node && status->app == c->bridge.app ? lose_bridge(self)
+									      : sdl_state(self);
 }

@@ -1,8 +1,9 @@
-/* MediaResourceManager: the conference bridges that are registered at this node, and the
- * conferences that have one. Whoever wants something of a conference asks here, for a conference
- * may have ended meanwhile. */
+/* MediaResourceManager: the node's built-in bridge, the registrations of configured media resources
+ * (media_plan.h), and the node's conferences. Requests for a conference go through it, because the
+ * conference may have ended meanwhile. */
+#include "callmanager/base/note.h"
 #include "callmanager/base/pids.h"
-#include "callmanager/base/process.h"
+#include "callmanager/route/media_plan.h"
 
 #include <stdio.h>
 
@@ -12,12 +13,15 @@ static const struct sdl_state states[] = {
 	[READY] = { "ready", 0, PARAM_NONE, "" },
 };
 
-static sdl_handler on_register, on_link_down, on_add, on_drop, on_gone;
+static sdl_handler on_register, on_resource, on_keepalive, on_link_down, on_link_up, on_add,
+	on_drop, on_gone;
 
 static const struct sdl_row rows[] = {
 	{ READY, SIG_StationRegister, on_register, 0 },
+	{ READY, SIG_MediaResourceInd, on_resource, 0 },
+	{ READY, SIG_MediaResourceKeepAlive, on_keepalive, 0 },
 	{ READY, SIG_SdlLinkOutOfService, on_link_down, 0 },
-	{ READY, SIG_SdlLinkInService, sdl_ignore, 0 },
+	{ READY, SIG_SdlLinkInService, on_link_up, 0 },
 	{ READY, SIG_CcConferenceAddReq, on_add, 0 },
 	{ READY, SIG_CcConferenceDropReq, on_drop, 0 },
 	{ READY, SIG_CcConferenceGoneInd, on_gone, 0 },
@@ -29,6 +33,7 @@ struct media_resource_manager {
 	struct sdl_pid bridge; /* none: no bridge is registered */
 	char name[NAME_SIZE];
 	struct cm_pids conferences;
+	bool watches; /* it has heard of a configured resource */
 };
 
 static void stop(struct sdl_process *self)
@@ -58,11 +63,45 @@ static int on_register(struct sdl_process *self, const struct sdl_signal *sig)
 	return READY;
 }
 
+static int on_resource(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct media_resource_manager *m = sdl_data(self);
+
+	if (!m->watches) {
+		sdl_watch(self, 0, SDL_APP_CALLMANAGER);
+		sdl_watch(self, CM_PHONE_INIT.node, SDL_APP_PHONES);
+	}
+	m->watches = true;
+	if (sdl_link_up(self, sig->from.node, sig->from.app))
+		cm_media_report(self,
+				sig->from.app == SDL_APP_PHONES ? sdl_self(self).node
+								: sig->from.node,
+				sig->msg);
+	return READY;
+}
+
+static int on_keepalive(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	sdl_send(self, sig->from, SIG_MediaResourceKeepAlive, NULL);
+	return READY;
+}
+
+static int on_link_up(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	const SdlLinkStatus *status = sig->msg;
+
+	if (status->app == SDL_APP_CALLMANAGER)
+		cm_media_announce(self, (uint8_t)status->node);
+	return READY;
+}
+
 static int on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct media_resource_manager *m = sdl_data(self);
 	const SdlLinkStatus *status = sig->msg;
 
+	cm_media_forget_node(self, status->app == SDL_APP_PHONES ? sdl_self(self).node
+								 : (uint8_t)status->node);
 	if (m->bridge.node != status->node || m->bridge.app != status->app)
 		return READY;
 	sdl_unwatch(self, m->bridge.node, m->bridge.app);
@@ -79,17 +118,32 @@ static struct sdl_pid find(const struct media_resource_manager *m, uint32_t conf
 	return (struct sdl_pid){ 0 };
 }
 
-static struct sdl_pid make(struct sdl_process *self)
+/* Without a resource, it uses the built-in bridge. */
+static struct sdl_pid make(struct sdl_process *self, const MediaResource *resource)
 {
 	struct media_resource_manager *m = sdl_data(self);
 	struct sdl_pid conference = sdl_create(self, &cm_conference);
 	CcConferenceInit init = CC_CONFERENCE_INIT__INIT;
 
-	init.bridge = sdl_pid_pack(m->bridge);
-	init.name = m->name;
+	init.bridge = resource ? resource->bridge : sdl_pid_pack(m->bridge);
+	init.name = resource ? resource->name : m->name;
+	init.resource = (MediaResource *)resource;
 	sdl_send(self, conference, SIG_CcConferenceInit, &init);
 	cm_pids_add(&m->conferences, conference);
 	return conference;
+}
+
+static struct sdl_pid make_on_resource(struct sdl_process *self, const CcConferenceAdd *req)
+{
+	char *list = cm_media_device(self, req->name)->list;
+	const MediaResource *r =
+		cm_media_choose(self, MEDIA_TYPE__MEDIA_BRIDGE, list, req->parties);
+
+	if (r)
+		return make(self, r);
+	cm_note(self, (uint64_t)sdl_self(self).node << 32 | req->ci,
+		CM_NO_RESOURCE_NOTE(NO_RESOURCE, MEDIA_TYPE__MEDIA_BRIDGE, list));
+	return (struct sdl_pid){ 0 };
 }
 
 static int on_add(struct sdl_process *self, const struct sdl_signal *sig)
@@ -101,8 +155,10 @@ static int on_add(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (!sdl_pid_equal(sig->from, sdl_pid_unpack(req->device)))
 		return cm_stranger(self, sig);
-	if (req->conference == 0 && !sdl_pid_none(m->bridge))
-		conference = make(self);
+	if (req->conference == 0 && req->name)
+		conference = make_on_resource(self, req);
+	else if (req->conference == 0 && !sdl_pid_none(m->bridge))
+		conference = make(self, NULL);
 	if (!sdl_pid_none(conference)) {
 		sdl_relay(self, conference, sig);
 		return READY;

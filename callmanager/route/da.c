@@ -2,6 +2,7 @@
  * routes, and is the door of its node for calls from other nodes. */
 #include "callmanager/route/da.h"
 #include "callmanager/route/hunt_plan.h"
+#include "callmanager/route/media_plan.h"
 #include "callmanager/route/outside_phones.h"
 #include "callmanager/route/park_numbers.h"
 #include "callmanager/route/trunk_plan.h"
@@ -56,6 +57,7 @@ static int start(struct sdl_process *self)
 	da->registry = cm_registry_new(sdl_self(self).node);
 	cm_context(self)->registry = da->registry;
 	cm_context(self)->hunt_plan = cm_hunt_plan_new();
+	cm_context(self)->media_plan = cm_media_plan_new();
 	cm_context(self)->outside_phones = cm_outside_phones_new();
 	cm_context(self)->trunk_plan = cm_trunk_plan_new(sdl_self(self).node);
 	sdl_watch(self, 0, SDL_APP_CALLMANAGER);
@@ -71,6 +73,7 @@ static void stop(struct sdl_process *self)
 	cm_context(self)->registry = NULL;
 	cm_registry_destroy(&da->registry);
 	cm_hunt_plan_destroy(&cm_context(self)->hunt_plan);
+	cm_media_plan_destroy(&cm_context(self)->media_plan);
 	cm_outside_phones_destroy(&cm_context(self)->outside_phones);
 	cm_trunk_plan_destroy(&cm_context(self)->trunk_plan);
 }

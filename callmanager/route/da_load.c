@@ -2,6 +2,7 @@
  * transition, so that a call never sees part of a change. */
 #include "callmanager/route/da.h"
 #include "callmanager/route/hunt_plan.h"
+#include "callmanager/route/media_plan.h"
 #include "callmanager/route/outside_phones.h"
 #include "callmanager/route/trunk_plan.h"
 
@@ -36,6 +37,7 @@ static void apply_page(struct sdl_process *self, const DbNumbersRes *page)
 	for (size_t i = 0; i < page->n_number; i++)
 		cm_registry_load(da->registry, page->number[i]);
 	cm_hunt_plan_load(cm_context(self)->hunt_plan, page);
+	cm_media_plan_load(cm_context(self)->media_plan, page);
 	cm_outside_load(self, page);
 	cm_trunk_plan_load(cm_context(self)->trunk_plan, self, page);
 }
@@ -65,6 +67,7 @@ void da_load_apply(struct sdl_process *self, const DbNumbersRes *last)
 
 	cm_registry_load_begin(da->registry);
 	cm_hunt_plan_clear(cm_context(self)->hunt_plan);
+	cm_media_plan_clear(cm_context(self)->media_plan);
 	for (const struct da_page *kept = da->pages; kept; kept = kept->next)
 		apply_kept(self, kept);
 	apply_page(self, last);

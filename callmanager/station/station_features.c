@@ -2,6 +2,8 @@
  * process that does it. */
 #include "callmanager/station/phone.h"
 
+#include "callmanager/route/media_plan.h"
+
 /* The legs are told here and not by the Transfer: what the device sends them comes before its word
  * that they may go. */
 static void lock(struct sdl_process *self, struct sdl_pid leg, struct sdl_pid coordinator)
@@ -122,6 +124,9 @@ static void reserve(struct sdl_process *self, const struct cm_station_call *call
 	req.parties = (uint32_t)others + (call->conference ? 0 : 2);
 	req.device = sdl_pid_pack(sdl_self(self));
 	req.ci = call->ci;
+	req.name = cm_media_declared(self, MEDIA_TYPE__MEDIA_BRIDGE)
+			   ? ((struct cm_station *)sdl_data(self))->name
+			   : NULL;
 	sdl_send(self, sdl_local(self, CM_MEDIA_RESOURCE_MANAGER), SIG_CcConferenceAddReq, &req);
 }
 

@@ -107,6 +107,10 @@ struct admin_column {
 #define CODECS_COLUMN                                                                              \
 	"codecs", .how = ADMIN_LATER, .reference = ADMIN_REF_CODECS, .label = "Codecs",            \
 		  .help = "codecs that its far end supports: any (default), g711 or g729"
+#define ADMIN_MTP_REQUIRED                                                                         \
+	{                                                                                          \
+		.name = MTP_REQUIRED_COLUMN, .type = ADMIN_FLAG, .place = 't'                      \
+	}
 #define ADMIN_MEDIA_LIST                                                                           \
 	{                                                                                          \
 		.name = MEDIA_LIST_COLUMN, .type = ADMIN_REFERS, .place = 't'                      \

@@ -59,5 +59,8 @@ int db_each_hunt_page(struct db *db, void (*each)(void *arg, const DbNumbersRes 
 /* The same for each outside phone, trunk, route group and route list. */
 int db_each_sip_page(struct db *db, void (*each)(void *arg, const DbNumbersRes *page), void *arg,
 		     struct db_error *err);
+/* The same for media resources, their lists, and the media settings of devices. */
+int db_each_media_page(struct db *db, void (*each)(void *arg, const DbNumbersRes *page), void *arg,
+		       struct db_error *err);
 
 #endif

@@ -172,6 +172,12 @@ int db_set_media_list(struct db *db, bool pool, const char *name, const char *li
 		  : written(db, db_exec(db, set, "ts", name, pkid), "Setting a list", name, err);
 }
 
+int db_require_mtp(struct db *db, const char *device, struct db_error *err)
+{
+	return written(db, db_exec(db, DB_S_MTP_REQUIRE, "t", device), "Setting MTP Required",
+		       device, err);
+}
+
 int db_set_enbloc(struct db *db, const char *phone, bool enbloc, struct db_error *err)
 {
 	char pkid[DB_PKID];

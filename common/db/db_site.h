@@ -64,5 +64,6 @@ int db_set_owner(struct db *db, const char *device, const char *userid, struct d
 int db_set_media_list(struct db *db, bool pool, const char *name, const char *list,
 		      struct db_error *err);
 int db_set_enbloc(struct db *db, const char *phone, bool enbloc, struct db_error *err);
+int db_require_mtp(struct db *db, const char *device, struct db_error *err);
 
 #endif

@@ -62,6 +62,7 @@
 	X(APPLICATION_NODE_ADD,                                                                    \
 	  "INSERT INTO rehomeapplicationnode (pkid, fkapplication, fkprocessnode, place)"          \
 	  " SELECT ?1, ?2, pkid, ?4 FROM processnode WHERE name = ?3")                             \
+	X(MTP_REQUIRE, "UPDATE device SET mtprequired = 't' WHERE name = ?1")                      \
 	X(OWNER_SET, "UPDATE device SET fkenduser = ?2 WHERE name = ?1")                           \
 	X(ENBLOC_SET, "INSERT INTO rehomephone (pkid, fkdevice, enbloc)"                           \
 		      " SELECT ?1, pkid, ?3 FROM device WHERE name = ?2"                           \

@@ -20,6 +20,7 @@
 #include "rtp.pb-c.h"
 #include "outside.pb-c.h"
 #include "gateway.pb-c.h"
+#include "media_resource.pb-c.h"
 
 #define NOTED(kind)   NOTE_KIND__NOTE_##kind
 #define FORWARD(kind) NOTE_FORWARD__FORWARD_##kind

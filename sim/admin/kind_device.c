@@ -124,6 +124,7 @@ static const struct admin_column phone_columns[] = {
 	  .place = 't',
 	  .label = "Enable Extension Mobility",
 	  .help = "whether users can log in at the phone" },
+	ADMIN_MTP_REQUIRED,
 	{ .name = "outside",
 	  .type = ADMIN_SHOWN,
 	  .how = ADMIN_LATER,
@@ -134,7 +135,7 @@ static const struct admin_column phone_columns[] = {
 };
 
 static const struct admin_column cti_columns[] = {
-	NAME, COMMON, ADMIN_MEDIA_LIST, ITS_LINES, { .name = NULL }
+	NAME, COMMON, ADMIN_MEDIA_LIST, ADMIN_MTP_REQUIRED, ITS_LINES, { .name = NULL }
 };
 
 static const struct admin_column voice_mail_columns[] = {
@@ -146,6 +147,7 @@ static const struct admin_column voice_mail_columns[] = {
 	BASIC,
 	LOCATION,
 	ADMIN_MEDIA_LIST,
+	ADMIN_MTP_REQUIRED,
 	ITS_LINES,
 	{ .name = NULL },
 };

@@ -71,7 +71,7 @@ static const struct admin_column trunk_columns[] = {
 	  .reference = ADMIN_REF_LOCATION,
 	  .help = LOCATION_HELP },
 	ADMIN_MEDIA_LIST,
-	{ .name = MTP_REQUIRED_COLUMN, .type = ADMIN_FLAG, .place = 't' },
+	ADMIN_MTP_REQUIRED,
 	{ .name = CODECS_COLUMN, .type = ADMIN_REFERS, .place = 't' },
 	{ .name = NULL },
 };

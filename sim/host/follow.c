@@ -188,7 +188,12 @@ static int is_named(void *names, const char *name)
 	return has_name(names, name);
 }
 
-/* A gateway is one row of the table device, so a new one is only in the database. */
+static int is_named_record(void *names, const void *record)
+{
+	return has_name(names, *(const char *const *)record);
+}
+
+/* A gateway or media resource is one row of the table device, so a new one is only in the database. */
 static bool gateways_changed(const struct sim_host *host, struct name *devices)
 {
 	const struct sim_topology *t = topology_of(host);
@@ -196,15 +201,22 @@ static bool gateways_changed(const struct sim_host *host, struct name *devices)
 	for (size_t i = 0; i < t->gateways_n; i++)
 		if (has_name(devices, t->gateways[i].name))
 			return true;
-	return db_each_name(host->options.db, DB_KIND_GATEWAY, is_named, devices, NULL) != 0;
+	for (size_t i = 0; i < t->media_resources_n; i++)
+		if (has_name(devices, t->media_resources[i].name))
+			return true;
+	return db_each_name(host->options.db, DB_KIND_GATEWAY, is_named, devices, NULL) ||
+	       db_each_record(host->options.db, DB_RECORD_MEDIA_RESOURCE, is_named_record, devices,
+			      NULL);
 }
 
 static int follow_trunks(struct sim_host *host, const struct changes *changes,
 			 struct sim_error *err)
 {
 	const struct sim_topology *t = topology_of(host);
-	bool changed = changes->trunks || (t->directory_servers_n && changes->sites) ||
-		       ((t->sip_trunks_n || t->gateways_n) && (changes->groups || changes->pools));
+	bool changed =
+		changes->trunks || (t->directory_servers_n && changes->sites) ||
+		((t->sip_trunks_n || t->gateways_n) && (changes->groups || changes->pools)) ||
+		(t->media_resources_n && (changes->groups || changes->pools || changes->nodes));
 	struct sim_reading r;
 
 	for (size_t i = 0; i < t->sip_trunks_n && !changed; i++)
@@ -235,8 +247,20 @@ static int follow_gateways(struct sim_host *host, const struct sim_topology *bef
 		sim_wiring_forget(host, name);
 		sim_host_plug_gateway(host, name);
 	}
+	for (size_t i = 0; i < before->media_resources_n; i++) {
+		const char *name = before->media_resources[i].name;
+		const struct db_media_resource *now =
+			sim_topology_resource(topology_of(host), name);
+
+		if (now && !strcmp(now->name, name))
+			continue;
+		sim_wiring_forget(host, name);
+		sim_host_plug_resource(host, name);
+	}
 	sim_host_plug_gateway(host, NULL);
-	if (topology_of(host)->gateways_n && !sim_host_program(host, "phones"))
+	sim_host_plug_resource(host, NULL);
+	if ((topology_of(host)->gateways_n || topology_of(host)->media_resources_n) &&
+	    !sim_host_program(host, "phones"))
 		return follow_plug(host, NULL, err);
 	return 0;
 }
@@ -305,7 +329,8 @@ static int follow_objects(struct sim_host *host, const struct sim_topology *befo
 		rc = follow_devices(host, before, changes->devices, err);
 	if (!rc)
 		rc = follow_trunks(host, changes, err);
-	if (!rc && (sites || topology_of(host)->gateways != before->gateways))
+	if (!rc && (sites || topology_of(host)->gateways != before->gateways ||
+		    topology_of(host)->media_resources != before->media_resources))
 		rc = follow_gateways(host, before, err);
 	if (!rc && changes->auto_restart)
 		follow_auto_restart(host, err);
@@ -412,5 +437,6 @@ void sim_host_follow_pools(struct sim_host *host, const char *device)
 		follow_layout(host, &before, false, &changes, &unread);
 		free_names(&changes.devices);
 		sim_host_plug_gateway(host, NULL);
+		sim_host_plug_resource(host, NULL);
 	}
 }

@@ -9,6 +9,7 @@
 #include "common/log/alarm_stamp.h"
 #include "common/msg/address.h"
 #include "sim/host/fault/outside_cut.h"
+#include "sim/host/fault/power.h"
 #include "sim/host/fault/wiring.h"
 #include "sim/host/host_private.h"
 #include "sim/topology/trunk_place.h"
@@ -101,6 +102,34 @@ static void post(struct sim_host *host, const char *name, const struct db_gatewa
 	if (g && !strcmp(g->name, name))
 		describe(host, g, &m);
 	sim_host_post(host, phones, PHONES_PHONE_INIT, SIG_GatewayPlug, &m.plug, &unread);
+}
+
+void sim_host_plug_resource(struct sim_host *host, const char *name)
+{
+	const struct sim_topology *t = host->options.topology;
+	const struct db_media_resource *r = name ? sim_topology_resource(t, name) : NULL;
+	struct sim_program *phones = sim_host_program_at(host, SIM_NODE_PHONES, SDL_APP_PHONES);
+	MediaResource m = MEDIA_RESOURCE__INIT;
+	uint32_t group[SIM_TOPOLOGY_MEMBERS];
+	struct sim_error unread;
+
+	for (size_t i = 0; !name && i < t->media_resources_n; i++)
+		sim_host_plug_resource(host, t->media_resources[i].name);
+	if (!name || !phones || host->plug || !phones->was_ready)
+		return;
+	m.name = (char *)name;
+	if (r && !strcmp(r->name, name)) {
+		m.type = (MediaType)r->type;
+		m.capacity = (uint32_t)r->capacity;
+		m.has_host = m.has_site = m.has_off = true;
+		m.host = sim_resource_host(t, r);
+		m.site = sim_resource_site(t, r);
+		m.group = group;
+		m.n_group = sim_resource_nodes(t, r, group);
+		m.off = sim_host_is_unplugged(host, name) ||
+			(m.host && sim_host_power(host, (uint8_t)m.host) != SIM_POWER_ON);
+	}
+	sim_host_post(host, phones, PHONES_PHONE_INIT, SIG_MediaResourcePlug, &m, &unread);
 }
 
 void sim_host_plug_gateway(struct sim_host *host, const char *name)

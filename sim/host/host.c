@@ -53,7 +53,7 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 {
 	const struct sim_topology *t = options->topology;
 	struct param_set params;
-	bool phones = t->gateways_n > 0;
+	bool phones = t->gateways_n || t->media_resources_n;
 
 	assert(ops->start && ops->kill && ops->term && ops->freeze && ops->thaw && ops->post &&
 	       ops->now && ops->turn && ops->poke && ops->alarms);
@@ -422,6 +422,7 @@ void sim_host_plug_phones(struct sim_host *host)
 		if (*t->nodes[i].name)
 			plug_bridge(host, p, (uint32_t)i + 1);
 	sim_host_plug_gateway(host, NULL);
+	sim_host_plug_resource(host, NULL);
 	for (size_t i = 0; p && i < t->devices_n; i++) {
 		if (sim_device_simulated(&t->devices[i]))
 			sim_host_plug(host, p, &t->devices[i]);

@@ -209,7 +209,7 @@ function detection(marks, beat) {
 }
 
 // Names keep their case.
-const asSentences = texts => texts.map(text => (/^(a|the|no|pool|phone|gateway|audio|each|calls) /.test(text) ? capital(text) : text).replace(/\.?$/, '.')).join(' ');
+const asSentences = texts => texts.map(text => (/^(a|the|no|pool|phone|gateway|media|audio|each|calls) /.test(text) ? capital(text) : text).replace(/\.?$/, '.')).join(' ');
 
 // Returns { cause, repair, delay, effect }, all of which but `repair` are text. A cause before `from` is left out.
 function caption(film, beat, from) {

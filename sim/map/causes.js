@@ -30,7 +30,7 @@ class Scope {
 		const ranks = nodes.filter(node => node).map(node => group.includes(node) ? group.indexOf(node) : group.length);
 		this.names.add(device.name);
 		this.sites.add(pool?.site);
-		if (device.type === 'phone' || device.type === 'gateway')
+		if (['phone', 'gateway', 'media resource'].includes(device.type))
 			this.addProgram(film.named.program.get('phones'));
 		for (const node of [...group.slice(0, Math.max(0, ...ranks) + 1), ...nodes, ...values.map(value => value?.at)])
 			this.addProgram(film.program(node));

@@ -9,6 +9,7 @@ const ICONS = {
 	'route point': ['M12 .5L23.5 12L12 23.5L.5 12z', 'M12 17v-5l-3-3M12 12l3-3'],
 	trunk: ['M6.5 2h11L23 12l-5.5 10h-11L1 12z', 'M7 10h10l-3-3M17 14H7l3 3'],
 	gateway: ['M12 1L23 9v13H1V9z', 'M7 13h10l-3-3M17 17H7'],
+	'media resource': ['M5 4h14q4 0 4 4v8q0 4-4 4H5q-4 0-4-4V8q0-4 4-4', 'M7 11v2M10 8v8M14 9v6M17 11v2'],
 };
 
 const COUNTED_WORDS = { unaware: n => n > 1 && 'have not noticed', preserved: () => 'in a preserved call' };

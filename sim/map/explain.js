@@ -12,6 +12,7 @@ const ABOUT = {
 	'outside phone': 'This is a SIP phone outside Rehome. It registers when it is started with its credentials.',
 	trunk: 'A trunk carries calls to and from another system, and is in service while that responds.',
 	gateway: 'A gateway leads to the public telephone network.',
+	'media resource': 'A media resource mixes, relays or converts the audio of calls, or plays music on hold.',
 };
 const OUT_SENTENCES = {
 	off: 'It is unplugged.',

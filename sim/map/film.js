@@ -1,7 +1,7 @@
 // A film (sim/state/film.h) in the page: each thing's values over time. Times are milliseconds.
 /* global lastAtMost, BeatWriter */
 /* exported Film */
-const DEVICE_TYPES = ['phone', 'outside phone', 'port', 'route point', 'trunk', 'gateway'];
+const DEVICE_TYPES = ['phone', 'outside phone', 'port', 'route point', 'trunk', 'gateway', 'media resource'];
 
 // The kinds of thing, and what follows the name in the description of each.
 const THING_FIELDS = {

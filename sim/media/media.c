@@ -14,7 +14,7 @@
 #include <string.h>
 
 #include "common/msg/address.h"
-#include "sim/media/network.h"
+#include "sim/media/path.h"
 
 enum { QUIET = 0, STREAMING = 1 };
 
@@ -28,11 +28,12 @@ struct media {
 	uint32_t starts;
 	uint32_t speeches;
 	struct sim_isolation network;
+	struct media_path *paths;
 };
 
 static sdl_handler on_start_reception, on_stop_reception, on_start_transmission,
 	on_stop_transmission, on_say, on_tick, on_interval, on_rtp, on_peer_changed, on_digit,
-	on_prompt_done, on_network;
+	on_prompt_done, on_network, on_use;
 
 static const struct sdl_state states[] = {
 	[QUIET] = { .name = "quiet", .waits = "" },
@@ -55,6 +56,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_RtpDigit, on_digit, 0 },
 	{ SDL_ANY, SIG_RtpDone, on_prompt_done, 0 },
 	{ SDL_ANY, SIG_SimNetwork, on_network, 0 },
+	{ SDL_ANY, SIG_MediaUseInd, on_use, 0 },
 };
 
 static struct stream *find(struct media *m, uint32_t port)
@@ -96,6 +98,13 @@ static void remove_stream(struct media *m, struct stream *s)
 	free(s);
 }
 
+static void review_paths(struct sdl_process *self)
+{
+	struct media *m = sdl_data(self);
+
+	media_paths_review(self, &m->paths, m->streams, &m->network);
+}
+
 /* Forgets a stream that does nothing any more. Returns the state that is left. */
 static int drop_idle(struct sdl_process *self, struct stream *s)
 {
@@ -108,7 +117,7 @@ static int drop_idle(struct sdl_process *self, struct stream *s)
 	return m->streams ? STREAMING : QUIET;
 }
 
-/* Whether the other end is across an isolated boundary. Only the phones program knows the sites of
+/* Whether the other end is across an isolated boundary, or behind a failed media resource. Only the phones program knows the sites of
  * its streams, so it decides for both directions. */
 static bool is_separated(struct sdl_process *self, const struct stream *s, uint32_t ip,
 			 uint32_t port)
@@ -117,6 +126,8 @@ static bool is_separated(struct sdl_process *self, const struct stream *s, uint3
 	const uint8_t here = sdl_self(self).node, there = (uint8_t)ip;
 	const struct stream *other;
 
+	if (media_paths_block(m->paths, s->port, ip, port))
+		return true;
 	if (!m->network.any_isolated || (there == PHONES_NODE && here != PHONES_NODE))
 		return false;
 	other = there == here ? find(m, port) : NULL;
@@ -237,6 +248,7 @@ static int on_start_transmission(struct sdl_process *self, const struct sdl_sign
 	s->to_ip = req->to_ip;
 	s->to_port = req->to_port;
 	s->next = ++m->starts << 16;
+	review_paths(self);
 	send_tick(self, s, false);
 	return STREAMING;
 }
@@ -251,6 +263,7 @@ static int on_stop_transmission(struct sdl_process *self, const struct sdl_signa
 		if (!req->silently)
 			send_tick(self, s, true);
 		s->transmitting = false;
+		review_paths(self);
 		if (!s->rtp.room)
 			stream_rtp_close(self, s);
 	}
@@ -425,6 +438,15 @@ static int on_network(struct sdl_process *self, const struct sdl_signal *sig)
 	struct media *m = sdl_data(self);
 
 	sim_isolation_read(&m->network, sig->msg);
+	review_paths(self);
+	return sdl_state(self);
+}
+
+static int on_use(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	if (((const MediaUse *)sig->msg)->resource)
+		media_paths_set(&((struct media *)sdl_data(self))->paths, sig);
+	review_paths(self);
 	return sdl_state(self);
 }
 
@@ -441,6 +463,7 @@ static void stop(struct sdl_process *self)
 
 	HASH_ITER (hh, m->streams, s, next)
 		remove_stream(m, s);
+	media_paths_free(m->paths);
 }
 
 const struct sdl_type sim_media = {

@@ -12,6 +12,7 @@
 
 #include "common/base/checked.h"
 #include "common/msg/address.h"
+#include "sim/media/path.h"
 
 #define NS_PER_MS INT64_C(1000000)
 #define FRAME_NS  (RTP_FRAME_MS * NS_PER_MS)
@@ -34,13 +35,15 @@ static const struct sdl_state states[] = {
 	[READY] = { .name = "ready", .waits = "" },
 };
 
-static sdl_handler on_open, on_close, on_digits, on_ask, on_data, on_refused, on_down, on_timer;
+static sdl_handler on_open, on_close, on_digits, on_ask, on_data, on_refused, on_down, on_timer,
+	on_use;
 
 static const struct sdl_row rows[] = {
 	{ READY, SIG_RtpOpen, on_open, 0 },
 	{ READY, SIG_RtpClose, on_close, 0 },
 	{ READY, SIG_RtpDigits, on_digits, 0 },
 	{ READY, SIG_RtpAsk, on_ask, 0 },
+	{ READY, SIG_MediaUseInd, on_use, 0 },
 	{ READY, SIG_MediaRtp, rtp_on_for_media, 0 },
 	{ READY, SIG_MediaTickTimer, rtp_on_probe_timer, 0 },
 	{ READY, SIG_SocketUp, sdl_ignore, 0 },
@@ -254,6 +257,18 @@ static int on_ask(struct sdl_process *self, const struct sdl_signal *sig)
 	return READY;
 }
 
+static int on_use(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	media_paths_set(&((struct rtp_engine *)sdl_data(self))->paths, sig);
+	return READY;
+}
+
+static bool is_blocked(struct sdl_process *self, const struct rtp_session *s)
+{
+	return media_paths_block(((const struct rtp_engine *)sdl_data(self))->paths, s->config.port,
+				 s->config.to_ip, s->config.to_port);
+}
+
 /* ---- the peer ------------------------------------------------------------------------------- */
 
 static void report(struct sdl_process *self, const struct rtp_end *end, RtpPeerState state,
@@ -336,7 +351,7 @@ static void relay(struct sdl_process *self, const RtpStream *config, const Socke
 {
 	const struct rtp_session *out = rtp_end_at(self, config->ip, config->relay)->session;
 
-	if (out && out->flow.socket && out->flow.remote.port &&
+	if (out && out->flow.socket && out->flow.remote.port && !is_blocked(self, out) &&
 	    !(config->drop_events && packet->type >= RTP_FIRST_DYNAMIC_TYPE))
 		sdl_socket_send(self, &out->flow, event->bytes.data, event->bytes.len);
 }
@@ -348,7 +363,7 @@ static int on_data(struct sdl_process *self, const struct sdl_signal *sig)
 	struct rtp_packet packet;
 	char digit;
 
-	if (!end || end->session->closing ||
+	if (!end || end->session->closing || is_blocked(self, end->session) ||
 	    !rtp_parse(&packet, event->bytes.data, event->bytes.len) ||
 	    !accepts(end->session, sdl_flow_of(event).remote, now_ms(self)))
 		return READY;
@@ -407,11 +422,11 @@ static void mix(const struct rtp_engine *engine, const struct rtp_end *end,
 							    : sum[i]);
 }
 
-static bool sends(const struct rtp_session *s)
+static bool sends(struct sdl_process *self, const struct rtp_session *s)
 {
 	const bool gone = s->reported && s->state == RTP_PEER_STATE__RTP_GONE;
 
-	return s->config.send && s->flow.socket && s->flow.remote.port &&
+	return s->config.send && s->flow.socket && s->flow.remote.port && !is_blocked(self, s) &&
 	       (!gone || s->frames < PROBE_AFTER_FRAMES || s->frames % PROBE_EVERY_FRAMES == 0);
 }
 
@@ -427,7 +442,7 @@ static void send_frame(struct sdl_process *self, struct rtp_end *end)
 	else
 		rtp_sound_next(end, samples);
 	s->frames++;
-	if (!sends(s)) {
+	if (!sends(self, s)) {
 		rtp_sender_skip(&s->sender, 1);
 		return;
 	}
@@ -487,6 +502,7 @@ static void stop(struct sdl_process *self)
 	struct rtp_end *end = engine->ends, *next;
 
 	rtp_probes_free(engine);
+	media_paths_free(engine->paths);
 	HASH_CLEAR(hh, engine->sockets);
 	HASH_CLEAR(hh, engine->ends);
 	for (; end; end = next) {

@@ -77,6 +77,7 @@ struct rtp_engine {
 	struct rtp_end *open;
 	struct rtp_socket *sockets;
 	struct rtp_probe *probes; /* oldest first */
+	struct media_path *paths; /* that are blocked */
 	int64_t due_ns;		  /* of the next frame */
 	uint32_t jobs;
 };

@@ -1,5 +1,6 @@
 /*
- * ConferenceBridge - the software conference bridge of a node.
+ * ConferenceBridge - the built-in conference bridge of a node, or the ports of a configured one,
+ * which has no node and leaves its registration to a MediaResource.
  *
  *   unplugged --PhoneStart--> ready: registers whenever its CallManager comes into service
  *
@@ -13,9 +14,6 @@
  */
 #include "sim/phone/phone.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #include "common/base/cti_error.h"
 #include "common/msg/messages.h"
 #include "sim/phone/voice.h"
@@ -28,7 +26,7 @@ static const struct sdl_state states[] = {
 };
 
 static sdl_handler on_start, on_cm_in_service, on_link_out, on_open, on_close, on_send,
-	on_send_stop, on_heard, on_stopped, on_failure, on_command, on_wiring;
+	on_send_stop, on_heard, on_stopped, on_failure, on_command, on_wiring, on_kept;
 
 static const struct sdl_row rows[] = {
 	{ UNPLUGGED, SIG_PhoneStart, on_start, TO(READY) },
@@ -47,6 +45,7 @@ static const struct sdl_row rows[] = {
 	{ READY, SIG_StationMediaFailureTimer, on_failure, 0 },
 	{ READY, SIG_PhoneCommand, on_command, 0 },
 	{ READY, SIG_PhoneWiring, on_wiring, 0 },
+	{ READY, SIG_MediaUseInd, on_kept, 0 },
 };
 
 struct port {
@@ -61,8 +60,10 @@ struct port {
 };
 
 struct bridge {
-	char name[PHONE_NAME_MAX + 1];
+	const char *name; /* the label */
 	uint8_t node;
+	uint16_t site; /* this and the next: of a configured one */
+	bool off;
 	uint32_t first; /* port of its own in this program */
 	struct port port[BRIDGE_PORTS];
 	unsigned ports;
@@ -85,15 +86,24 @@ static struct port *port_numbered(struct bridge *b, uint32_t number)
 	return NULL;
 }
 
-static struct port *port_new(struct bridge *b, struct sdl_pid conference, uint32_t reference)
+static bool *is_taken(struct sdl_process *self, uint32_t number)
 {
+	return &((struct phones_context *)sdl_context(self))
+			->bridge_port_used[number - BRIDGE_FIRST_PORT];
+}
+
+static struct port *port_new(struct sdl_process *self, struct sdl_pid conference,
+			     uint32_t reference)
+{
+	struct bridge *b = sdl_data(self);
 	struct port *p = &b->port[b->ports];
 	uint32_t number = b->first;
 
-	if (b->ports == BRIDGE_PORTS)
-		return NULL;
-	while (port_numbered(b, number))
+	while (number < GATEWAY_FIRST_PORT && *is_taken(self, number))
 		number++;
+	if (b->ports == BRIDGE_PORTS || number == GATEWAY_FIRST_PORT)
+		return NULL;
+	*is_taken(self, number) = true;
 	b->ports++;
 	*p = (struct port){ .reference = reference,
 			    .number = number,
@@ -110,7 +120,7 @@ static struct sim_stream own_end(struct sdl_process *self, const struct port *p)
 	return (struct sim_stream){ .ip = sim_media_ip(context->cluster, sdl_self(self).node),
 				    .port = p->number,
 				    .device = b->name,
-				    .site = context->network.site[b->node] };
+				    .site = b->node ? context->network.site[b->node] : b->site };
 }
 
 static bool others_heard(const struct bridge *b, const struct port *p)
@@ -170,6 +180,7 @@ static void port_close(struct sdl_process *self, struct port *p)
 		sim_media_stop_receiving(self, p->number);
 	if (p->sending)
 		sim_media_stop_transmitting(self, p->number);
+	*is_taken(self, p->number) = false;
 	*p = b->port[--b->ports];
 	mix(self, room);
 	mix_audio(self, room);
@@ -210,10 +221,9 @@ static int on_start(struct sdl_process *self, const struct sdl_signal *sig)
 	struct bridge *b = sdl_data(self);
 	const PhoneStart *start = sig->msg;
 
-	strncpy(b->name, start->phone, PHONE_NAME_MAX);
+	b->name = sdl_label(self, start->phone);
 	b->node = start->n_group ? (uint8_t)start->group[0] : 0;
 	b->first = start->port;
-	sdl_label(self, b->name);
 	sdl_watch(self, b->node, SDL_APP_CALLMANAGER);
 	if (sim_phone_cm_usable(self, b->node))
 		register_at_cm(self);
@@ -229,30 +239,47 @@ static int on_cm_in_service(struct sdl_process *self, const struct sdl_signal *s
 	return READY;
 }
 
-/* What still streams goes on without it. */
-static int on_link_out(struct sdl_process *self, const struct sdl_signal *sig)
+/* What still streams goes on without that conference or, if it has no instance, without its node. */
+static int orphan(struct sdl_process *self, struct sdl_pid owner)
 {
 	struct bridge *b = sdl_data(self);
 
-	(void)sig;
 	for (unsigned i = b->ports; i > 0; i--) {
 		struct port *p = &b->port[i - 1];
 
-		p->conference = (struct sdl_pid){ 0 };
-		if (!p->hearing)
+		if (p->conference.node == owner.node &&
+		    (!owner.inst || p->conference.inst == owner.inst))
+			p->conference = (struct sdl_pid){ 0 };
+		if (sdl_pid_none(p->conference) && !p->hearing)
 			port_close(self, p);
 	}
 	close_lonely(self);
 	return READY;
 }
 
-/* Its node has lost power. New ports need a CallManager, so there is nothing to undo at the boot. */
+static int on_link_out(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	return orphan(self,
+		      (struct sdl_pid){ .node = (uint8_t)((const SdlLinkStatus *)sig->msg)->node });
+}
+
+static int on_kept(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	return orphan(self, sig->from);
+}
+
+/* The ports of a built-in bridge need its CallManager, so it is not told of the boot. */
 static int on_wiring(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct bridge *b = sdl_data(self);
+	const PhoneWiring *wiring = sig->msg;
 
-	while (((const PhoneWiring *)sig->msg)->off && b->ports > 0)
-		sim_media_vanish(self, b->port[--b->ports].number);
+	b->site = (uint16_t)wiring->site;
+	b->off = wiring->off && !b->node;
+	while (wiring->off && b->ports > 0) {
+		*is_taken(self, b->port[--b->ports].number) = false;
+		sim_media_vanish(self, b->port[b->ports].number);
+	}
 	return READY;
 }
 
@@ -264,8 +291,10 @@ static int on_open(struct sdl_process *self, const struct sdl_signal *sig)
 	struct port *p = port_of(b, sig->from, open->call_reference);
 	StationOpenReceiveChannelAck ack = STATION_OPEN_RECEIVE_CHANNEL_ACK__INIT;
 
+	if (b->off)
+		return READY;
 	if (!p)
-		p = port_new(b, sig->from, open->call_reference);
+		p = port_new(self, sig->from, open->call_reference);
 	ack.call_reference = open->call_reference;
 	ack.status = p ? 0 : 1;
 	if (p) {
@@ -362,22 +391,20 @@ static int on_stopped(struct sdl_process *self, const struct sdl_signal *sig)
 	return READY;
 }
 
-/* With independent keepalives, the link to a CallManager outlasts its loss of power or network. */
-static bool is_cut_off(struct sdl_process *self)
+/* With independent keepalives, the link to a CallManager outlasts its loss of power or network.
+ * Returns whether the bridge is cut off from its own node. */
+static bool close_silent(struct sdl_process *self)
 {
-	const struct phones_context *context = sdl_context(self);
-	const struct bridge *b = sdl_data(self);
-
-	return context->network.lost >> b->node & 1;
-}
-
-static void close_silent(struct sdl_process *self)
-{
+	const uint64_t lost = ((const struct phones_context *)sdl_context(self))->network.lost;
 	struct bridge *b = sdl_data(self);
 
-	for (unsigned i = b->ports; i > 0; i--)
-		if (!b->port[i - 1].hearing)
-			port_close(self, &b->port[i - 1]);
+	for (unsigned i = b->ports; i > 0; i--) {
+		struct port *p = &b->port[i - 1];
+
+		if (!p->hearing && (lost >> (b->node ? b->node : p->conference.node) & 1))
+			port_close(self, p);
+	}
+	return lost >> b->node & 1;
 }
 
 /* As a phone does: told again and again, for the CallManager may come to know only later that the
@@ -399,9 +426,7 @@ static int on_failure(struct sdl_process *self, const struct sdl_signal *sig)
 		failure.call_reference = p->reference;
 		sdl_send(self, p->conference, SIG_StationMediaTransmissionFailure, &failure);
 	}
-	if (is_cut_off(self))
-		close_silent(self);
-	else if (any)
+	if (!close_silent(self) && any)
 		sdl_timer_start_param(self, SIG_StationMediaFailureTimer,
 				      PARAM_STATION_RETRY_INTERVAL);
 	return READY;

@@ -14,6 +14,7 @@ enum {
 	PHONES_CONFERENCE_BRIDGE = 12,
 	PHONES_GATEWAY = 14, /* 13 is in sim/outside/outside.h */
 	PHONES_GATEWAY_CHANNEL = 15,
+	PHONES_MEDIA_RESOURCE = 16,
 };
 
 /* Makes the phones and hands them what the user does. */
@@ -25,18 +26,18 @@ extern const struct sdl_type sim_sip_phone;
 
 /* One per conference bridge. */
 extern const struct sdl_type sim_conference_bridge;
+/* One per configured media resource. */
+extern const struct sdl_type sim_media_resource;
 /* See gateway.h. */
 extern const struct sdl_type sim_gateway, sim_gateway_channel;
 
 /* typemodel.enum of a conference bridge: PhonePlug with it plugs one in, for the CallManager that is
  * its group. */
 #define BRIDGE_MODEL 50
-/* Parties at a bridge. */
-#define BRIDGE_PORTS 128
 /* Media ports of bridges lie above those of phones. */
 #define BRIDGE_FIRST_PORT 60001
 /* Those of gateways follow, and then those of the MTP. */
-#define GATEWAY_FIRST_PORT (BRIDGE_FIRST_PORT + SDL_NODES_MAX * BRIDGE_PORTS)
+#define GATEWAY_FIRST_PORT (BRIDGE_FIRST_PORT + ALL_BRIDGE_PORTS)
 
 /* Longest name of a phone, as in a device's configuration: SEP and twelve digits. */
 #define PHONE_NAME_MAX 15

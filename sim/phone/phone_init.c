@@ -4,6 +4,7 @@
  *   ready: PhonePlug ............ a new phone
  *          OutsidePlug .......... a new outside peer, or new options for one
  *          GatewayPlug .......... a new gateway, or a new configuration for one
+ *          MediaResourcePlug .... the same for a media resource
  *          PhoneUnplug .......... one goes, when its calls have ended; it says so (PhoneUnplugged)
  *          PhoneCommand ......... to the phone of that name
  *          CcmInService ......... told to every phone, in the order they were plugged in; to
@@ -50,7 +51,7 @@ struct gateway_entry {
 
 struct phone_init {
 	struct entry *phones;
-	struct gateway_entry *gateways;
+	struct gateway_entry *gateways, *resources;
 	uint32_t ports; /* given out */
 	uint32_t bridges;
 	uint64_t announced; /* a bit per node that has been in service */
@@ -81,6 +82,7 @@ static const struct sdl_row rows[] = {
 	{ READY, SIG_PhoneWiring, on_wiring, 0 },
 	{ READY, SIG_PhoneGroup, on_group, 0 },
 	{ READY, SIG_GatewayPlug, on_gateway_signal, 0 },
+	{ READY, SIG_MediaResourcePlug, on_gateway_signal, 0 },
 	{ READY, SIG_GatewayConfigured, on_gateway_signal, 0 },
 	{ READY, SIG_GatewaySetup, on_gateway_signal, 0 },
 	{ READY, SIG_GatewayCallInfo, on_gateway_signal, 0 },
@@ -264,14 +266,17 @@ static bool relay_to_gateway(struct sdl_process *self, const char *name,
 {
 	struct phone_init *init = sdl_data(self);
 	const size_t length = strlen(name);
-	struct gateway_entry *e;
+	const struct sdl_type *type =
+		sig->number == SIG_MediaResourcePlug ? &sim_media_resource : &sim_gateway;
+	struct gateway_entry **table = type == &sim_gateway ? &init->gateways : &init->resources,
+			     *e;
 
-	HASH_FIND(hh, init->gateways, name, length, e);
-	if (!e && sig->number == SIG_GatewayPlug) {
+	HASH_FIND(hh, *table, name, length, e);
+	if (!e && (sig->number == SIG_GatewayPlug || sig->number == SIG_MediaResourcePlug)) {
 		e = checked_calloc(1, sizeof(*e) + length + 1);
-		e->pid = sdl_create(self, &sim_gateway);
+		e->pid = sdl_create(self, type);
 		memcpy(e->name, name, length + 1);
-		HASH_ADD_KEYPTR(hh, init->gateways, e->name, length, e);
+		HASH_ADD_KEYPTR(hh, *table, e->name, length, e);
 	}
 	if (e)
 		sdl_relay(self, e->pid, sig);
@@ -293,6 +298,8 @@ static void tell_gateways(struct sdl_process *self)
 	const struct phone_init *init = sdl_data(self);
 
 	for (const struct gateway_entry *e = init->gateways; e; e = e->hh.next)
+		sdl_send(self, e->pid, SIG_GatewayNetworkChanged, NULL);
+	for (const struct gateway_entry *e = init->resources; e; e = e->hh.next)
 		sdl_send(self, e->pid, SIG_GatewayNetworkChanged, NULL);
 }
 
@@ -431,17 +438,24 @@ static int start(struct sdl_process *self)
 	return READY;
 }
 
+static void free_gateways(struct gateway_entry *table)
+{
+	struct gateway_entry *e = table;
+
+	HASH_CLEAR(hh, table);
+	for (struct gateway_entry *next; e; e = next) {
+		next = e->hh.next;
+		free(e);
+	}
+}
+
 static void stop(struct sdl_process *self)
 {
 	struct phone_init *init = sdl_data(self);
-	struct gateway_entry *gateway = init->gateways;
 	struct entry *e, *next;
 
-	HASH_CLEAR(hh, init->gateways);
-	for (struct gateway_entry *after; gateway; gateway = after) {
-		after = gateway->hh.next;
-		free(gateway);
-	}
+	free_gateways(init->gateways);
+	free_gateways(init->resources);
 	HASH_ITER (hh, init->phones, e, next) {
 		HASH_DEL(init->phones, e);
 		forget_again(e);

@@ -28,6 +28,9 @@
 /* The highest node number of anything that a phone registers with. */
 #define PHONE_NODES_MAX SIM_NETWORK_MAX
 #define MTP_CALLS_MAX	512
+/* Parties at one bridge, and at all together. */
+#define BRIDGE_PORTS	 128
+#define ALL_BRIDGE_PORTS (SDL_NODES_MAX * BRIDGE_PORTS)
 /* Connected calls of all gateways together. */
 #define GATEWAY_PORTS 900
 
@@ -42,8 +45,9 @@ struct phones_context {
 		struct sdl_pid leg; /* none: free */
 		bool heard[2];
 		int64_t changed_ns;
-	} mtp[MTP_CALLS_MAX];		       /* see mtp.c */
-	bool gateway_port_used[GATEWAY_PORTS]; /* GatewayChannel writes these two */
+	} mtp[MTP_CALLS_MAX];			 /* see mtp.c */
+	bool bridge_port_used[ALL_BRIDGE_PORTS]; /* ConferenceBridge */
+	bool gateway_port_used[GATEWAY_PORTS];	 /* GatewayChannel writes these two */
 	unsigned gateway_ports_taken;
 };
 

@@ -7,10 +7,11 @@
 #include "sim/phone/phone.h"
 
 static const struct sdl_type *const types[] = {
-	&sdl_link_admin,   &sim_phone_init,	   &sim_media,	      &sim_sccp_phone,
-	&sim_sip_phone,	   &sim_conference_bridge, &sim_rtp,	      &sim_sound_files,
-	&sim_outside_peer, &wire_handler,	   &wire_transaction, &wire_dialog,
-	&sim_gateway,	   &sim_gateway_channel,
+	&sdl_link_admin, &sim_phone_init,      &sim_media,
+	&sim_sccp_phone, &sim_sip_phone,       &sim_conference_bridge,
+	&sim_rtp,	 &sim_sound_files,     &sim_outside_peer,
+	&wire_handler,	 &wire_transaction,    &wire_dialog,
+	&sim_gateway,	 &sim_gateway_channel, &sim_media_resource,
 };
 
 void phones_program(struct sdl_config *config, struct phones_context *context)

@@ -247,7 +247,8 @@ static const char *missing(const struct sim_topology *t, enum name_kind kind, co
 	switch (kind) {
 	case NAME_DEVICE:
 		return sim_topology_device(t, name) || sim_topology_trunk(t, name) ||
-				       sim_topology_gateway(t, name)
+				       sim_topology_gateway(t, name) ||
+				       sim_topology_resource(t, name)
 			       ? NULL
 			       : sim_nearest_device(near, t, name);
 	case NAME_NODE:

@@ -107,6 +107,7 @@ static bool take_value(struct state_process *p, struct state_details *d, const c
 		{ "target", .node = &d->target },
 		{ "srst", .node = &d->router },
 		{ "cause", .count = &p->cause },
+		{ "streams", .count = &d->streams },
 		{ "missed", .count = &d->missed },
 		{ "devices", .count = &d->devices },
 		{ "out", .count = &d->devices_out },

@@ -186,7 +186,7 @@ void calls_end(struct calls *all, struct call *c)
 		return;
 	c->over = true;
 	c->ended_ns = all->now_ns;
-	if ((c->lost || (c->failed && !c->hung_up)) && c->outcome < CALL_FAILED)
+	if ((c->lost || ((c->failed || c->silenced) && !c->hung_up)) && c->outcome < CALL_FAILED)
 		c->outcome = c->answered ? CALL_DROPPED : CALL_FAILED;
 	else if (c->outcome < CALL_FAILED && !c->trial)
 		c->outcome = CALL_ENDED;
@@ -237,7 +237,15 @@ void calls_add_step(struct calls *all, struct call *c, uint8_t node, const CallN
 		text_copy(c->dialed, sizeof(c->dialed), note->number);
 	if (note->kind == NOTED(OFFERED) && c->outcome == CALL_DIALING)
 		c->outcome = CALL_OFFERED;
+	c->silenced |= call_step_silences(step);
 	calls_tell(all, (struct call_event){ CALL_STEP, .call = c, .step = step });
+}
+
+bool call_step_silences(const struct call_step *step)
+{
+	return (step->note->kind == NOTED(RESOURCE_OFF) ||
+		step->note->kind == NOTED(RESOURCE_CUT_OFF)) &&
+	       step->note->value != MEDIA_TYPE__MEDIA_MUSIC;
 }
 
 bool call_step_is_obstacle(const struct call_step *step)
@@ -263,6 +271,9 @@ bool call_step_is_obstacle(const struct call_step *step)
 	case NOTED(ANSWERED):
 	case NOTED(HELD):
 	case NOTED(RESUMED):
+	case NOTED(RESOURCE_USED):
+	case NOTED(RESOURCE_REQUIRED): /* the step before it has the reason */
+	case NOTED(NO_FEATURES):
 		return false;
 	case NOTED(MEMBER):
 		return !step->note->value;
@@ -353,9 +364,16 @@ static void on_note(struct calls *all, const struct sdl_record_entry *e, const C
 		on_record(all, sdl_pid_pack(e->to), note);
 		return;
 	}
+	/* These can name the call by one of its legs, and can arrive after its end. */
+	if (note->kind >= NOTED(RESOURCE_USED) && note->kind <= NOTED(RESOURCE_CUT_OFF)) {
+		c = c ? c : calls_with_id(all, note->gci);
+		if (!c || c->over)
+			return;
+	}
 	/* A leg logs its first notes before its device has handled the CcCallInd that announces it. */
 	if (!c || (trial_of(e) && c->trial != trial_of(e)))
 		c = begin(all, note->gci, trial_of(e));
+	c->failed |= note->kind == NOTED(RESOURCE_REQUIRED);
 	c->hung_up |= note->kind == NOTED(LEFT) && !c->over && !c->lost;
 	if (old)
 		calls_add_step(all, old, e->node, note);

@@ -93,6 +93,7 @@ struct call {
 	int64_t left_ns;       /* when a party last left; 0 while a hangup is under way */
 	bool failed;	       /* a party has lost it, but the others may go on */
 	bool lost;	       /* and there is nobody left for them to talk to */
+	bool silenced;	       /* its audio has stopped at a media resource */
 	uint8_t unrecorded_at; /* the node that ended before it wrote the call's detail records */
 	unsigned unrecorded;   /* how many */
 	int64_t unrecorded_ns; /* when the first of those began */
@@ -175,6 +176,14 @@ static inline bool call_audio_flows(const struct call_party *from, const struct 
 bool call_cause_is_failure(uint32_t cause);
 /* Whether the step kept the call from a destination, or ended it against the will of its parties. */
 bool call_step_is_obstacle(const struct call_step *step);
+static inline bool call_step_has_resource(const struct call_step *step)
+{
+	return step->note->kind >= NOTED(RESOURCE_USED) &&
+	       step->note->kind <= NOTED(RESOURCE_CUT_OFF);
+}
+
+/* Whether the step has stopped the audio between the parties. */
+bool call_step_silences(const struct call_step *step);
 /* The step that explains the call's end or failure, or NULL. */
 const struct call_step *call_reason(const struct call *c);
 

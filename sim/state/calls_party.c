@@ -139,7 +139,8 @@ static void on_over(struct calls *all, struct call_party *p, bool was_connected)
 	const bool failed = call_cause_is_failure(p->cause) && counts(p) &&
 			    (p->role == ROLE_STATION || was_connected || (p->outgoing && !channel));
 
-	c->hung_up |= normal && counts(p) && (!c->failed || (channel && has_phone(all, c)));
+	c->hung_up |= normal && counts(p) && !c->silenced &&
+		      (!c->failed || (channel && has_phone(all, c)));
 	c->failed |= failed;
 	c->left_ns = all->now_ns;
 	if (failed && channel)
@@ -511,6 +512,7 @@ static void on_heard(struct calls *all, const struct sdl_record_entry *e, const 
 	if (!p || p->deaf == deaf)
 		return;
 	p->deaf = deaf;
+	p->call->silenced &= deaf;
 	calls_tell(all, (struct call_event){ CALL_PARTY_HEARS, p->call, .party = p });
 }
 

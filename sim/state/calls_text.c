@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "common/base/cause.h"
+#include "common/base/media_type.h"
 #include "common/base/srst.h"
 #include "common/db/db_hunt.h"
 #include "sim/state/explain.h"
@@ -440,6 +441,49 @@ static void put_routing(const struct telling *t)
 	}
 }
 
+/* ---- media resources ---- */
+
+static void put_no_resource(const struct telling *t, const char *noun)
+{
+	const CallNote *n = t->n;
+
+	PUT("%s found no registered %s with free streams ", NODE(t->step->node), noun);
+	if (*n->group)
+		PUT("in the list %s or outside all groups", n->group);
+	else
+		PUT("outside the groups, and the device has no media resource group list");
+	PUT(n->value == MEDIA_TYPE__MEDIA_MUSIC ? ", so %s heard a tone on hold." : ".", n->number);
+}
+
+static void put_resource(const struct telling *t)
+{
+	const CallNote *n = t->n;
+	const char *noun = media_type(n->value, n->node)->noun;
+	const bool music = n->value == MEDIA_TYPE__MEDIA_MUSIC;
+
+	if (n->kind == NOTED(NO_RESOURCE)) {
+		put_no_resource(t, noun);
+		return;
+	}
+	if (n->kind == NOTED(RESOURCE_USED) && music)
+		PUT("On hold, %s heard the %s %s", n->number, noun, n->group);
+	else
+		PUT(n->kind == NOTED(RESOURCE_USED) ? "The audio went through the %s %s"
+						    : "The %s %s",
+		    noun, n->group);
+	if (n->node)
+		PUT(" on %s", NODE(n->node));
+	if (n->kind == NOTED(RESOURCE_LOST)) {
+		PUT(" was no longer registered with ");
+		PUT(put_nodes(t, n->nodes) ? ", as far as %s knew" : "a node", NODE(t->step->node));
+	} else if (n->kind != NOTED(RESOURCE_USED)) {
+		PUT(" %s, so the %s stopped",
+		    n->kind == NOTED(RESOURCE_OFF) ? "had no power" : "was cut off from a party",
+		    music ? "music" : "audio");
+	}
+	PUT(".");
+}
+
 /* ---- everything else ---- */
 
 /* The kinds whose sentence has a subject, and then words that need nothing else from the note. */
@@ -497,6 +541,10 @@ static const struct phrase {
 	  "is overloaded (Code Yellow), and refuses new calls" },
 	{ NOTED(NO_MEDIA), OF_PARTY, "gave no media address in time", NULL },
 	{ NOTED(NO_COMMON_CODEC), OF_PARTY, "had no codec in common with the other party", NULL },
+	{ NOTED(RESOURCE_REQUIRED), OF_PARTY, "could not do without one, so the call failed",
+	  NULL },
+	{ NOTED(NO_FEATURES), OF_PARTY,
+	  "went on without one, so the call could not be held, transferred or conferenced", NULL },
 	{ NOTED(TOO_LONG), OF_PARTY, "reached the Maximum Call Duration Timer", NULL },
 	{ NOTED(HELD_TOO_LONG), OF_PARTY, "reached the Maximum Hold Duration Timer", NULL },
 	{ NOTED(NO_SERVICE), OF_PARTY, "was not registered, so it could not call",
@@ -593,6 +641,13 @@ static void put_step(const struct telling *t)
 	case NOTED(ROUTE_EXHAUSTED):
 		put_routing(t);
 		break;
+	case NOTED(RESOURCE_USED):
+	case NOTED(NO_RESOURCE):
+	case NOTED(RESOURCE_LOST):
+	case NOTED(RESOURCE_OFF):
+	case NOTED(RESOURCE_CUT_OFF):
+		put_resource(t);
+		break;
 	case NOTED(RELEASED):
 		put_party(t);
 		PUT(" released the call with ");
@@ -601,7 +656,7 @@ static void put_step(const struct telling *t)
 		break;
 	case NOTED(PRESERVED):
 		put_party(t);
-		PUT(t->call->lost && earlier(t, NOTED(DROPPED))
+		PUT((t->call->lost && earlier(t, NOTED(DROPPED))) || t->call->silenced
 			    ? " stayed in the call, without audio."
 			    : " preserved the call: the audio went on, without features.");
 		break;
@@ -777,5 +832,5 @@ void call_headline(const struct call_names *names, const struct call *c, struct 
 		PUT(c->steps ? "is being set up"
 			     : "waits for more digits, or for the T302 Timer to end the number");
 	}
-	PUT(".");
+	PUT(c->silenced && !c->over ? ", without audio." : ".");
 }

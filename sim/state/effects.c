@@ -92,7 +92,11 @@ static bool spans(const struct effects *all, const struct uses *u, unsigned site
 		const struct sim_device *d = sim_topology_device(t, u->devices[i]);
 		const struct db_gateway *gateway =
 			d ? NULL : sim_topology_gateway(t, u->devices[i]);
+		const struct db_media_resource *resource =
+			d ? NULL : sim_topology_resource(t, u->devices[i]);
 
+		if (resource)
+			sides[sim_resource_site(t, resource) == site] = true;
 		if (gateway)
 			sides[sim_site_of_pool(t, gateway->pool, NULL) == site] = true;
 		if (d && d->kind == SIM_PHONE)
@@ -101,8 +105,23 @@ static bool spans(const struct effects *all, const struct uses *u, unsigned site
 	return sides[0] && sides[1];
 }
 
+static bool runs_on(const struct effects *all, const struct uses *u, uint8_t node)
+{
+	const struct sim_topology *t = sim_host_options(all->host)->topology;
+
+	for (unsigned i = 0; i < u->devices_n; i++) {
+		const struct db_media_resource *r = sim_topology_resource(t, u->devices[i]);
+
+		if (r && sim_resource_host(t, r) == node)
+			return true;
+	}
+	return false;
+}
+
 static bool is_used(const struct effects *all, const struct target *t, const struct uses *u)
 {
+	if ((t->kind == FAULT_POWER_OFF || t->kind == FAULT_BOOTED) && runs_on(all, u, t->node))
+		return true;
 	if (t->site)
 		return spans(all, u, t->site);
 	if (!t->a)

@@ -216,7 +216,8 @@ static void settle(struct effects *all, const struct call *c, enum effect_outcom
 		return;
 	b->outcome = outcome;
 	if (b->fault && outcome != FATE_NOT_KNOWN) {
-		b->fault->dropped += outcome == FATE_DROPPED;
+		*(c->silenced ? &b->fault->silenced : &b->fault->dropped) +=
+			outcome == FATE_DROPPED;
 		b->fault->preserved += outcome != FATE_DROPPED && b->was_answered;
 	}
 	if (b->counter && outcome == FATE_DROPPED)
@@ -274,6 +275,21 @@ static struct effect *fault_of_device(struct effects *all, const char *name, uin
 	return lasting_on(all, &u);
 }
 
+/* The newest fault that keeps that node from a resource of that type. */
+static struct effect *fault_of_resources(struct effects *all, unsigned type, uint8_t node)
+{
+	const struct sim_topology *t = sim_host_options(all->host)->topology;
+	struct effect *e = NULL;
+
+	for (size_t i = 0; i < t->media_resources_n; i++) {
+		const struct db_media_resource *r = &t->media_resources[i];
+		struct effect *own = r->type == type ? fault_of_device(all, r->name, node) : NULL;
+
+		e = own && (!e || own->index > e->index) ? own : e;
+	}
+	return e;
+}
+
 static struct effect *fault_of_step(struct effects *all, const struct call *c,
 				    const struct call_step *step)
 {
@@ -317,6 +333,20 @@ static struct effect *fault_of_step(struct effects *all, const struct call *c,
 		     n-- > 0 && !e;)
 			e = fault_of_device(all, devices[n]->name, step->node);
 		return e;
+	case NOTED(NO_RESOURCE):
+		return fault_of_resources(all, note->value, step->node);
+	case NOTED(RESOURCE_LOST):
+		uses_add(&u, state_program_at(all->state,
+					      (uint8_t)__builtin_ffsll((long long)note->nodes >> 1),
+					      SDL_APP_CALLMANAGER));
+		u.devices[u.devices_n++] = note->group;
+		return lasting_on(all, &u);
+	case NOTED(RESOURCE_OFF):
+	case NOTED(RESOURCE_CUT_OFF):
+		u = note->kind == NOTED(RESOURCE_OFF) ? u : call_uses(all, c);
+		u.devices_n -= u.devices_n == sizeof(u.devices) / sizeof(u.devices[0]);
+		u.devices[u.devices_n++] = note->group;
+		return lasting_on(all, &u);
 	case NOTED(DROPPED):
 		return blame_of(c)->fault;
 	default:
@@ -339,9 +369,12 @@ static void count(const struct call *c, unsigned *counter)
 	++*counter;
 }
 
-static void on_step(struct effects *all, const struct call *c, struct call_step *step)
+static void touch(struct effects *all, struct call *c, struct effect *e);
+
+static void on_step(struct effects *all, struct call *c, struct call_step *step)
 {
 	struct blame *b = blame_of(c);
+	const bool lacks = step->note->kind == NOTED(NO_RESOURCE);
 	struct effect *e =
 		all->n && call_step_is_obstacle(step) ? fault_of_step(all, c, step) : NULL;
 
@@ -351,11 +384,17 @@ static void on_step(struct effects *all, const struct call *c, struct call_step 
 			   step->node);
 	if (e) {
 		/* The end of a node shows only once it reaches the parties; see touch(). */
-		if (!c->answered && step->note->kind != NOTED(NODE_ENDED))
+		if ((!c->answered || lacks) && step->note->kind != NOTED(NODE_ENDED))
 			meet(all, c, e);
 		step->fault = e->text;
-		b->obstacle = c->answered ? NULL : e;
-	} else if (step->note->kind == NOTED(OFFERED) && b->obstacle) {
+		b->obstacle = c->answered && !lacks ? NULL : e;
+		if (call_step_has_resource(step) && !lacks)
+			touch(all, c, e);
+		if (call_step_silences(step))
+			settle(all, c, FATE_DROPPED);
+	} else if (step->note->kind == NOTED(RESOURCE_REQUIRED) && b->obstacle) {
+		count(c, &b->obstacle->failed);
+	} else if (step->note->kind == NOTED(OFFERED) && b->obstacle && !c->answered) {
 		count(c, &b->obstacle->rerouted);
 		b->obstacle = NULL;
 	}

@@ -41,6 +41,7 @@ enum noun {
 	NOUN_PROVIDER,
 	NOUN_TRUNK,
 	NOUN_HUNT_LIST,
+	NOUN_RESOURCE,
 	NOUN_NONE
 };
 
@@ -79,7 +80,7 @@ struct effect {
 	unsigned command; /* see effects_injects(); 0 = the fault came later, or by itself */
 	struct tally *tallies;
 	unsigned open; /* outages that last */
-	unsigned links, preserved, dropped;
+	unsigned links, preserved, dropped, silenced;
 	unsigned failed, rerouted;	  /* calls that it has kept from a destination */
 	unsigned logins;		  /* that it has kept from the directory */
 	uint32_t down_before, down_after; /* CallManagers, as bits by node */

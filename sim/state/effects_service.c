@@ -256,8 +256,9 @@ static bool is_view(struct effects *all, const struct state_process *p)
 			effects_device(all, p->label, true)->client = logs ? p->client : 0;
 		return p->client && !logs;
 	}
-	if (p->role == ROLE_GATEWAY) {
-		effects_device(all, p->label, true)->noun = NOUN_GATEWAY;
+	if (p->role == ROLE_GATEWAY || p->role == ROLE_RESOURCE) {
+		effects_device(all, p->label, true)->noun =
+			p->role == ROLE_GATEWAY ? NOUN_GATEWAY : NOUN_RESOURCE;
 		return true;
 	}
 	if (p->role != ROLE_STATION)
@@ -323,7 +324,7 @@ struct effect_service *effects_service(struct effects *all, const char *device, 
 							     : app,
 			   false);
 
-	if (!app && d && d->noun == NOUN_GATEWAY)
+	if (!app && d && (d->noun == NOUN_GATEWAY || d->noun == NOUN_RESOURCE))
 		v = d->views;
 	else if (!app)
 		v = view_of(d, ROLE_PHONE, NULL)     ? view_of(d, ROLE_PHONE, NULL)

@@ -49,7 +49,7 @@ static void put_count(struct sdl_text *text, unsigned n, const char *noun, const
 static void put_tally(const struct effects *all, const struct tally *t, struct sdl_text *text)
 {
 	static const char *const nouns[] = { "phone",	 "port",  "route point", "gateway",
-					     "provider", "trunk", "hunt list" };
+					     "provider", "trunk", "hunt list",	 "media resource" };
 	static const char *const verbs[] = { "moved to",
 					     "returned to",
 					     "registered with",
@@ -91,6 +91,7 @@ static void describe(const struct effects *all, const struct effect *e, struct t
 		sdl_text_put(text, "%sCode Yellow began", text->wanted ? "; " : "");
 	put_count(text, e->preserved + preserved, "call", "preserved");
 	put_count(text, e->dropped, "call", "dropped");
+	put_count(text, e->silenced, "call", "silenced");
 	put_count(text, e->rerouted, "call", "rerouted");
 	put_count(text, e->failed, "new call", "failed");
 	put_count(text, e->logins, "end user login", "failed");

@@ -1,5 +1,6 @@
 /* What all kinds of device share: where they are registered, and their configured group. */
 #include "sim/state/explain_private.h"
+#include "sim/topology/trunk_place.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -188,7 +189,7 @@ static void explain_simulated(struct state_explanation *x, const char *name,
 	}
 }
 
-void state_explain_device(struct state_explanation *x, const char *name)
+static void explain_station(struct state_explanation *x, const char *name)
 {
 	struct sim_host *host = x->state->host;
 	const struct sim_device *device =
@@ -228,4 +229,15 @@ void state_explain_device(struct state_explanation *x, const char *name)
 		     "It has been removed from the database, so it cannot register.");
 	if (x->standing != STANDING_HOME)
 		explain_database(x);
+}
+
+void state_explain_device(struct state_explanation *x, const char *name)
+{
+	const struct db_media_resource *resource =
+		sim_topology_resource(sim_host_options(x->state->host)->topology, name);
+
+	if (resource)
+		explain_resource(x, resource);
+	else
+		explain_station(x, name);
 }

@@ -57,6 +57,8 @@ void explain_database(struct state_explanation *x);
 void explain_phone(struct state_explanation *x, const struct state_process *phone, unsigned site);
 void explain_outside(struct state_explanation *x, const struct sim_device *device,
 		     const struct state_process *group, unsigned site);
+struct db_media_resource;
+void explain_resource(struct state_explanation *x, const struct db_media_resource *is);
 void explain_cti_device(struct state_explanation *x, const char *device);
 /* What keeps applications from controlling a phone that is in service. */
 void explain_controllers(struct state_explanation *x, const char *phone);

@@ -56,8 +56,8 @@ static struct film_thing *cast_device(struct sim_film *f, enum film_device_kind 
 				      const char *name, const char *number,
 				      const struct film_thing *pool)
 {
-	static const char *const kinds[] = { "phone",	      "port",  "route point",
-					     "outside phone", "trunk", "gateway" };
+	static const char *const kinds[] = { "phone", "port",	 "route point",	  "outside phone",
+					     "trunk", "gateway", "media resource" };
 	struct film_thing *device = cast(f, FILM_DEVICE, name,
 					 json_pack("[s, o, o, i]", kinds[kind], sim_json_text(name),
 						   sim_json_text(number), (int)pool->number));
@@ -106,6 +106,17 @@ static void cast_devices(struct sim_film *f, const struct sim_topology *t)
 		thing->per_call = !db_gateway_is_mgcp(gateway);
 		thing->drops = thing->per_call && !(gateway->preserve && allows_preservation(f));
 		thing->router = sim_gateway_router(t, gateway);
+	}
+	for (size_t i = 0; i < t->media_resources_n; i++) {
+		const struct db_media_resource *r = &t->media_resources[i];
+		struct db_group group = { .n_members = 0 };
+		uint32_t nodes[SIM_TOPOLOGY_MEMBERS];
+
+		for (size_t n = sim_resource_nodes(t, r, nodes), k = 0; k < n; k++)
+			group.members[group.n_members++] = (int)nodes[k];
+		cast_device(f, FILM_RESOURCE, r->name, "",
+			    cast_pool(f, r->pool ? r->pool : "", "", &group))
+			->site = sim_resource_site(t, r);
 	}
 }
 

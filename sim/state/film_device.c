@@ -81,7 +81,8 @@ static void place_route(const struct sim_film *f, const struct film_thing *thing
 			struct film_device *d)
 {
 	const struct state_process *gateway =
-		state_next(f->state, NULL, FILM_NAME(thing), ROLE_GATEWAY);
+		state_next(f->state, NULL, FILM_NAME(thing),
+			   thing->device == FILM_RESOURCE ? ROLE_RESOURCE : ROLE_GATEWAY);
 
 	memcpy(d->group, thing->group, sizeof(d->group));
 	STATE_EACH (p, f->state, FILM_NAME(thing), ROLE_TRUNK)
@@ -89,7 +90,9 @@ static void place_route(const struct sim_film *f, const struct film_thing *thing
 			d->listed |= UINT64_C(1) << p->at;
 	if (gateway && gateway->phase != PHASE_STANDBY) {
 		d->at = gateway->at;
-		d->listed |= (uint64_t)srst_is_router(d->at) << d->at;
+		d->listed |= (uint64_t)(srst_is_router(d->at) ||
+					(d->at && thing->device == FILM_RESOURCE))
+			     << d->at;
 		d->phase = d->at			 ? PHASE_IN_SERVICE
 			   : gateway->phase == PHASE_OFF ? PHASE_OFF
 							 : PHASE_OUT;

@@ -30,7 +30,8 @@ enum film_device_kind {
 	FILM_ROUTE_POINT,
 	FILM_OUTSIDE,
 	FILM_TRUNK,
-	FILM_GATEWAY
+	FILM_GATEWAY,
+	FILM_RESOURCE
 };
 
 /* Equal values are stored once. The bytes are a film_device, a film_call array, or JSON text. */

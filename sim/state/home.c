@@ -127,21 +127,37 @@ static size_t count_away(struct sim_host *host, const size_t *expected, int64_t 
 			 deadline_ns);
 }
 
-/* The MGCP gateways that are not at the first activated member of their group. */
+static uint32_t first_activated(const struct sim_topology *t, const uint32_t *nodes, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		if (t->nodes[nodes[i] - 1].callmanager)
+			return nodes[i];
+	return 0;
+}
+
+/* The MGCP gateways and media resources that are not at the first activated member of their group. */
 static size_t gateways_away(struct sim_host *host)
 {
 	const struct sim_topology *t = sim_host_options(host)->topology;
 	struct cluster_state *s = state_new(host);
+	struct state_program *phones = state_program_at(s, SIM_NODE_PHONES, SDL_APP_PHONES);
+	uint32_t nodes[SIM_TOPOLOGY_MEMBERS];
 	size_t away = 0;
 
-	state_look(s, state_program_at(s, SIM_NODE_PHONES, SDL_APP_PHONES), SIM_DOOR_ABOUT,
-		   ROLE_GATEWAY, NULL);
+	if (t->gateways_n)
+		state_look(s, phones, SIM_DOOR_ABOUT, ROLE_GATEWAY, NULL);
+	if (t->media_resources_n)
+		state_look(s, phones, SIM_DOOR_ABOUT, ROLE_RESOURCE, NULL);
+	for (size_t i = 0; i < t->media_resources_n; i++) {
+		const struct db_media_resource *r = &t->media_resources[i];
+		const struct state_process *p = state_next(s, NULL, r->name, ROLE_RESOURCE);
+
+		away += !p || p->at != first_activated(t, nodes, sim_resource_nodes(t, r, nodes));
+	}
 	for (const struct db_gateway *g = t->gateways; g < t->gateways + t->gateways_n; g++) {
 		const struct state_process *p = state_next(s, NULL, g->name, ROLE_GATEWAY);
-		uint32_t nodes[SIM_TOPOLOGY_MEMBERS], home = 0;
+		const uint32_t home = first_activated(t, nodes, sim_gateway_nodes(t, g, nodes));
 
-		for (size_t i = sim_gateway_nodes(t, g, nodes); i-- > 0;)
-			home = t->nodes[nodes[i] - 1].callmanager ? nodes[i] : home;
 		if (home && strlen(g->name) <= SIM_GATEWAY_NAME_MAX)
 			away += !p || (db_gateway_is_mgcp(g) && p->at != home);
 	}
@@ -152,9 +168,10 @@ static size_t gateways_away(struct sim_host *host)
 /* `why` explains a gateway that stays away. */
 static void await_gateways(struct sim_host *host)
 {
+	const struct sim_topology *t = sim_host_options(host)->topology;
 	const int64_t deadline_ns = sim_host_now(host) + GATEWAYS_NS;
 
-	while (sim_host_options(host)->topology->gateways_n && gateways_away(host) &&
+	while ((t->gateways_n || t->media_resources_n) && gateways_away(host) &&
 	       sim_host_now(host) < deadline_ns && !sim_host_interrupted(host))
 		if (sim_host_until(host, NULL, NULL, sim_host_now(host) + POLL_NS / 10) ==
 		    SIM_BROKEN)

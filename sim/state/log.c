@@ -13,7 +13,8 @@
 
 static bool follows(const struct cluster_state *s, enum state_role role)
 {
-	return role && role <= ROLE_GATEWAY_CALL && role != ROLE_HUNT && !(s->ignored >> role & 1);
+	return role && (role <= ROLE_GATEWAY_CALL || role == ROLE_RESOURCE) && role != ROLE_HUNT &&
+	       !(s->ignored >> role & 1);
 }
 
 static void recount(struct state_subject *subject)
@@ -283,8 +284,12 @@ static void on_gateway_moved(struct cluster_state *s, struct state_program *prog
 
 	if (!p)
 		return;
-	p->at = e->number == SIG_GatewayRegistered ? (uint8_t)((const GatewayRegistration *)m)->node
-						   : 0;
+	if (e->number == SIG_MediaResourceRegistered)
+		p->at = (uint8_t)((const MediaResource *)m)->at;
+	else if (e->number == SIG_GatewayRegistered)
+		p->at = (uint8_t)((const GatewayRegistration *)m)->node;
+	else
+		p->at = 0;
 	changed(s, p, p->phase);
 }
 
@@ -351,6 +356,8 @@ static on_message *handler_of(const struct cluster_state *s, const struct sdl_re
 	case SIG_GatewayRegistered:
 	case SIG_GatewayUnregistered:
 		return follows(s, ROLE_GATEWAY) ? on_gateway_moved : NULL;
+	case SIG_MediaResourceRegistered:
+		return follows(s, ROLE_RESOURCE) ? on_gateway_moved : NULL;
 	case SIG_DeviceInService:
 	case SIG_DeviceOutOfService:
 	case SIG_DeviceClosed:
@@ -384,7 +391,7 @@ static void on_signal(struct cluster_state *s, const struct sdl_record_entry *e)
 	    !follows(s, state_role_of(e->to)))
 		return;
 	p = state_find(s, state_program_at(s, e->node, e->app), sdl_pid_pack(e->to));
-	if (p && p->role != ROLE_GATEWAY && !state_is_registered(p))
+	if (p && p->role != ROLE_GATEWAY && p->role != ROLE_RESOURCE && !state_is_registered(p))
 		p->at = e->from.node;
 }
 

@@ -46,6 +46,7 @@ enum state_role {
 	ROLE_SIP_PORT,
 	ROLE_CALL_CONTROL,
 	ROLE_OUTSIDE_PEER,
+	ROLE_RESOURCE, /* a simulated media resource itself */
 };
 
 enum state_protocol { VIA_NONE, VIA_SCCP, VIA_SIP, VIA_CTI, VIA_MGCP };
@@ -127,6 +128,7 @@ struct state_details {
 	int64_t avoid_ns[STATE_GROUP_MAX]; /* by rank: for how much longer */
 	int64_t monitor_ns;		   /* left of the Connection Monitor Duration */
 	int64_t patience_ns; /* until a handler, or after its next beat a provider, gives up */
+	unsigned streams;    /* of a media resource */
 	unsigned devices, devices_out;		    /* of a provider */
 	const char *user, *agent, *address, *error; /* providers, bindings and SIP ports */
 	struct state_event {

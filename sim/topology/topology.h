@@ -112,6 +112,7 @@ struct sim_device {
 	bool enbloc;
 	bool extension_mobility;
 	bool cti_restricted;
+	bool mtp_required; /* only in a file */
 	const char *pool;
 	const char *css;			      /* calling search space, or NULL */
 	const char *description, *owner, *media_list; /* only in a file */

@@ -217,6 +217,8 @@ static void fill_devices(const struct sim_topology *t, struct db *db, struct sim
 		for (size_t k = 0; k < d->lines_n && !d->without_lines && !m->faulty; k++)
 			if (fill_line(db, d->name, &d->lines[k], k, e) < 0)
 				topology_refused(m, d->lines[k].dn, e);
+		if (d->mtp_required && !m->faulty && db_require_mtp(db, d->name, e) < 0)
+			topology_refused(m, "mtp_required", e);
 		if (d->media_list && !m->faulty &&
 		    db_set_media_list(db, false, d->name, d->media_list, e) < 0)
 			topology_refused(m, "media_list", e);

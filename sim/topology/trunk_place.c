@@ -136,6 +136,38 @@ size_t sim_gateway_nodes(const struct sim_topology *t, const struct db_gateway *
 	return g ? g->nodes_n : 0;
 }
 
+const struct db_media_resource *sim_topology_resource(const struct sim_topology *t,
+						      const char *name)
+{
+	for (size_t i = 0; i < t->media_resources_n; i++)
+		if (!strcasecmp(t->media_resources[i].name, name))
+			return &t->media_resources[i];
+	return NULL;
+}
+
+const char *sim_appliance_named(const struct sim_topology *t, const char *name)
+{
+	const struct db_media_resource *r = sim_topology_resource(t, name);
+
+	return r && strlen(r->name) <= SIM_GATEWAY_NAME_MAX ? r->name : sim_gateway_named(t, name);
+}
+
+uint8_t sim_resource_host(const struct sim_topology *t, const struct db_media_resource *r)
+{
+	return r->node ? (uint8_t)sim_topology_node(t, r->node) : 0;
+}
+
+unsigned sim_resource_site(const struct sim_topology *t, const struct db_media_resource *r)
+{
+	return r->node ? sim_site_of_node(t, r->node) : sim_site_of_pool(t, r->pool, NULL);
+}
+
+size_t sim_resource_nodes(const struct sim_topology *t, const struct db_media_resource *r,
+			  uint32_t nodes[SIM_TOPOLOGY_MEMBERS])
+{
+	return sim_gateway_nodes(t, &(struct db_gateway){ .pool = r->pool }, nodes);
+}
+
 uint8_t sim_gateway_router(const struct sim_topology *t, const struct db_gateway *gateway)
 {
 	const unsigned site = sim_site_of_pool(t, gateway->pool, NULL);

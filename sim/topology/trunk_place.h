@@ -34,6 +34,17 @@ struct sim_srst_patterns {
 };
 void sim_gateway_patterns(const struct db_gateway *gateway, struct sim_srst_patterns *patterns);
 
+/* Ignores case, and returns NULL if there is none. */
+const struct db_media_resource *sim_topology_resource(const struct sim_topology *t,
+						      const char *name);
+/* The usual spelling of a gateway or media resource that can be unplugged, or NULL. */
+const char *sim_appliance_named(const struct sim_topology *t, const char *name);
+/* Its server, or 0 for hardware; its site; and its CallManager group, as for a gateway. */
+uint8_t sim_resource_host(const struct sim_topology *t, const struct db_media_resource *r);
+unsigned sim_resource_site(const struct sim_topology *t, const struct db_media_resource *r);
+size_t sim_resource_nodes(const struct sim_topology *t, const struct db_media_resource *r,
+			  uint32_t nodes[SIM_TOPOLOGY_MEMBERS]);
+
 /* The trunks of a route list in configured order, each once. Returns their number; trunks must have room for
  * all trunks of the topology. */
 size_t sim_route_list_trunks(const struct sim_topology *t, const struct db_route_list *list,

@@ -142,7 +142,7 @@ int sim_arg_check(const struct sim_arg *arg, const char *text, const struct sim_
 		if (topology && sim_device_resolve(topology, NULL, &text, err) < 0)
 			return -1;
 		if (topology && !sim_topology_device(topology, text) &&
-		    !(!strcmp(arg->name, "phone") && sim_gateway_named(topology, text)))
+		    !(!strcmp(arg->name, "phone") && sim_appliance_named(topology, text)))
 			return sim_blame(err, text, "there is no device '%s' in %s%s", text,
 					 topology->name, sim_nearest_device(&near, topology, text));
 		return 0;

@@ -136,7 +136,7 @@ static int resolve_numbers(struct sim_call *call)
 		if (sim_device_resolve(o->topology, o->db, name, call->err) < 0)
 			return -1;
 		if (sim_topology_device(o->topology, *name) ||
-		    (call->verb->run == sim_do_unplug && sim_gateway_named(o->topology, *name)))
+		    (call->verb->run == sim_do_unplug && sim_appliance_named(o->topology, *name)))
 			continue;
 		for (size_t k = 0;
 		     k < o->topology->sip_trunks_n && !strcmp(call->verb->name, "reset"); k++)

@@ -13,13 +13,13 @@ int sim_do_unplug(struct sim_call *call)
 	const struct sim_host_options *o = sim_host_options(call->host);
 	const bool of_phone = call->verb->subject == SIM_ON_PHONE;
 	const char *name = of_phone ? call->subject : call->args[0];
+	const char *box = sim_appliance_named(o->topology, name);
 	const struct sim_device *d;
 	struct sim_call own = *call;
 
-	if (sim_gateway_named(o->topology, name))
-		return sim_host_unplug_gateway(call->host, sim_gateway_named(o->topology, name),
-					       sim_verb_fault(call->verb) == FAULT_UNPLUG,
-					       call->err);
+	if (box)
+		return sim_host_unplug_gateway(
+			call->host, box, sim_verb_fault(call->verb) == FAULT_UNPLUG, call->err);
 	if (!of_phone && sim_phone_resolve(o->topology, o->db, &name, call->err) < 0)
 		return -1;
 	d = sim_topology_device(o->topology, name);

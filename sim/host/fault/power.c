@@ -1,3 +1,4 @@
+#include "sim/host/gateway.h"
 #include "sim/host/host_private.h"
 
 #include <stdio.h>
@@ -141,6 +142,7 @@ int sim_host_power_off(struct sim_host *host, uint8_t node, struct sim_error *er
 	}
 	host->ops->silence(host, node, true);
 	sim_wiring_power_off_bridge(host, node);
+	sim_host_plug_resource(host, NULL);
 	return 0;
 }
 
@@ -157,6 +159,7 @@ static void complete_boot(struct sim_host *host, uint8_t node)
 {
 	sim_fault_log(host, FAULT_BOOTED, .a = host->options.topology->nodes[node - 1].name);
 	sim_power_forget(host, node);
+	sim_host_plug_resource(host, NULL);
 }
 
 int sim_host_boot(struct sim_host *host, uint8_t node, struct sim_error *err)

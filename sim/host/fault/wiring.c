@@ -158,7 +158,10 @@ int sim_host_unplug_gateway(struct sim_host *host, const char *gateway, bool unp
 {
 	if (set_unplugged(host, gateway, unplugged, err) < 0)
 		return -1;
-	sim_host_plug_gateway(host, gateway);
+	if (sim_topology_resource(host->options.topology, gateway))
+		sim_host_plug_resource(host, gateway);
+	else
+		sim_host_plug_gateway(host, gateway);
 	return 0;
 }
 
@@ -172,6 +175,8 @@ void sim_host_plug_all(struct sim_host *host)
 			sim_host_unplug(host, &t->devices[i], false, &unread);
 	for (size_t i = 0; host->wiring && host->wiring->unplugged && i < t->gateways_n; i++)
 		sim_host_unplug_gateway(host, t->gateways[i].name, false, &unread);
+	for (size_t i = 0; host->wiring && host->wiring->unplugged && i < t->media_resources_n; i++)
+		sim_host_unplug_gateway(host, t->media_resources[i].name, false, &unread);
 }
 
 /* ---- the network ---- */

@@ -13,6 +13,7 @@
 /* Removes power and network from a simulated phone, or restores them. -1 if it is so already. */
 int sim_host_unplug(struct sim_host *host, const struct sim_device *phone, bool unplugged,
 		    struct sim_error *err);
+/* The same for a gateway or media resource. */
 int sim_host_unplug_gateway(struct sim_host *host, const char *gateway, bool unplugged,
 			    struct sim_error *err);
 bool sim_host_is_unplugged(const struct sim_host *host, const char *phone);

@@ -452,8 +452,10 @@ static int show_tables(const struct sim_call *call, struct cluster_state *s)
 int sim_do_status(struct sim_call *call)
 {
 	const struct sim_host_options *o = sim_host_options(call->host);
-	const int what = SIM_DOOR_PROCESSES | SIM_DOOR_LINKS |
-			 (sim_has_trunks(o->topology) ? SIM_DOOR_ABOUT : 0);
+	const int what =
+		SIM_DOOR_PROCESSES | SIM_DOOR_LINKS |
+		(sim_has_trunks(o->topology) || o->topology->media_resources_n ? SIM_DOOR_ABOUT
+									       : 0);
 	struct cluster_state *s;
 	int result;
 

@@ -1,4 +1,5 @@
 #include "sim/verb/show/trunk_state.h"
+#include "common/base/media_type.h"
 
 #include <string.h>
 
@@ -340,6 +341,26 @@ static void add_route_list(struct sim_table *table, const json_t *list)
 		      joined(json_object_get(list, "trunks"), "name", trunks), reason);
 }
 
+static void print_resources(const struct cluster_state *view, FILE *out)
+{
+	const struct sim_topology *t = topology_of(view);
+	struct sim_table *table = sim_table_new();
+
+	sim_table_row(table, "MEDIA RESOURCE\tTYPE\tRUNS ON\tREGISTERED WITH\tSTREAMS");
+	for (const struct db_media_resource *r = t->media_resources;
+	     r < t->media_resources + t->media_resources_n; r++) {
+		const struct state_process *p = state_next(view, NULL, r->name, ROLE_RESOURCE);
+
+		sim_table_row(table, "%s\t%s\t%s\t%s%s\t%u of %d", r->name,
+			      media_type(r->type, r->node)->noun, r->node ? r->node : "hardware",
+			      p && p->at ? state_node_name(view, p->at).text : "-",
+			      p && p->phase == PHASE_OFF ? " (no power)" : "",
+			      p ? p->details->streams : 0, r->capacity);
+	}
+	fputc('\n', out);
+	sim_table_print(&table, out);
+}
+
 void sim_trunks_print(const struct cluster_state *view, bool compared, FILE *out)
 {
 	const struct sim_topology *t = topology_of(view);
@@ -371,6 +392,8 @@ void sim_trunks_print(const struct cluster_state *view, bool compared, FILE *out
 		fputc('\n', out);
 		sim_table_print(&table, out);
 	}
+	if (t->media_resources_n)
+		print_resources(view, out);
 	if (t->route_lists_n) {
 		table = sim_table_new();
 		sim_table_row(table, "ROUTE LIST\tSTATE\tRUNS ON\tTRUNKS\t");

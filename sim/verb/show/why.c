@@ -137,6 +137,8 @@ static int unknown_name(const struct sim_why *w)
 		sim_nearest_try(&near, t->sip_trunks[i].name);
 	for (size_t i = 0; i < t->gateways_n; i++)
 		sim_nearest_try(&near, t->gateways[i].name);
+	for (size_t i = 0; i < t->media_resources_n; i++)
+		sim_nearest_try(&near, t->media_resources[i].name);
 	for (size_t i = 0; i < t->route_lists_n; i++)
 		sim_nearest_try(&near, t->route_lists[i].name);
 	return sim_fail(w->call->err, SIM_USAGE,
@@ -254,14 +256,14 @@ static bool why_device(struct sim_why *w)
 
 	sim_why_read(w, w->name);
 	device = sim_topology_device(sim_host_options(w->call->host)->topology, w->name);
-	known = device != NULL;
+	known = device || sim_topology_resource(sim_host_options(w->call->host)->topology, w->name);
 	outside = device && device->outside;
 	STATE_EACH (p, w->state, w->name, ROLE_ANY)
 		known |= is_party(p);
 	if (!known)
 		return false;
 	x = (struct state_explanation){ .state = w->state };
-	if (w->terse)
+	if (w->terse && !state_next(w->state, NULL, w->name, ROLE_RESOURCE))
 		sim_why_terse_device(w);
 	else
 		state_explain_device(&x, w->name);

@@ -211,13 +211,13 @@ static void explain_culprit(struct sim_why *w, struct state_explanation *x, cons
 	}
 	if (gateway)
 		state_explain_gateway(&own, name);
-	else if (sim_topology_device(t, name))
+	else if (sim_topology_device(t, name) || sim_topology_resource(t, name))
 		state_explain_device(&own, name);
 	if (gateway && own.standing == STANDING_OUT)
 		add_fact(x, name, "is out of service.");
 	else if (gateway && is_full(w->call->host, gateway))
 		add_fact(x, name, "has no free channel, so it refuses new calls with cause 34.");
-	if (own.standing == STANDING_OUT)
+	if (own.standing == STANDING_OUT || sim_topology_resource(t, name))
 		(gateway ? state_explain_gateway : state_explain_device)(x, name);
 	state_explanation_free(&own);
 }
@@ -252,6 +252,15 @@ static void explain_culprits(struct sim_why *w, const struct call *c)
 		if (!call_step_is_obstacle(s) && (s->note->kind != NOTED(OFFERED) || c->answered))
 			continue;
 		nodes |= s->note->nodes;
+		for (size_t i = 0; call_step_has_resource(s) && i < o->topology->media_resources_n;
+		     i++) {
+			const struct db_media_resource *r = &o->topology->media_resources[i];
+
+			if (n < CULPRITS_MAX && (s->note->kind == NOTED(NO_RESOURCE)
+							 ? r->type == s->note->value
+							 : !strcmp(r->name, s->note->group)))
+				snprintf(names[n++], SIM_NAME_SIZE, "%s", r->name);
+		}
 		if (n < CULPRITS_MAX &&
 		    (call_line_devices(o->topology, o->db, s->note, &d, 1) || *s->note->device))
 			snprintf(names[n++], SIM_NAME_SIZE, "%s",
@@ -288,8 +297,8 @@ static void say_audio(struct sim_why *w, const struct call *c)
 			ends[n - 1] = p;
 	if (n != 2 || !c->answered)
 		return;
-	there = call_audio_flows(ends[0], ends[1]);
-	back = call_audio_flows(ends[1], ends[0]);
+	there = !c->silenced && call_audio_flows(ends[0], ends[1]);
+	back = !c->silenced && call_audio_flows(ends[1], ends[0]);
 	if (there == back)
 		sim_why_say(w, there ? "  Audio flows in both directions." : "  No audio flows.");
 	else
@@ -317,6 +326,7 @@ void sim_why_story(struct sim_why *w, const struct call *c, const char *caller)
 	char line[SIM_WHY_TEXT_SIZE];
 	struct sdl_text text = sdl_text_in(line, sizeof(line));
 	unsigned i = 0;
+	bool lacks = false;
 
 	w->told = c->number;
 	call_headline(&names, c, &text);
@@ -347,12 +357,18 @@ void sim_why_story(struct sim_why *w, const struct call *c, const char *caller)
 		caller = c->parties->device->name;
 	for (const struct call_step *s = c->steps; s && c->outcome == CALL_FAILED; s = s->next)
 		fix(w, c, s, caller);
-	if (c->lost || (c->outcome != CALL_ENDED && c->outcome != CALL_ANSWERED))
+	for (const struct call_step *s = c->steps; s; s = s->next)
+		lacks |= call_step_has_resource(s) && call_step_is_obstacle(s);
+	if (lacks || c->lost || (c->outcome != CALL_ENDED && c->outcome != CALL_ANSWERED))
 		explain_culprits(w, c);
 }
 
+/* A call that depends on a media resource is worth telling before anything goes wrong. */
 static bool went_wrong(const struct call *c)
 {
+	for (const struct call_step *s = c->steps; s; s = s->next)
+		if (call_step_has_resource(s) && (!c->over || call_step_is_obstacle(s)))
+			return true;
 	return c->outcome == CALL_FAILED || c->outcome == CALL_DROPPED || c->lost;
 }
 
@@ -372,6 +388,10 @@ void sim_why_last_call(struct sim_why *w)
 		return;
 	all = effects_state(effects_of(w->call->host, false))->calls;
 	c = last_call(all, w->name);
+	/* The last call of a conference's controller is its consult call. */
+	for (const struct call_party *p = c ? calls_device(all, w->name)->parties : NULL;
+	     p && !went_wrong(c); p = p->device_next)
+		c = p->gone || p->call->lost || !went_wrong(p->call) ? c : p->call;
 	if (c && went_wrong(c))
 		sim_why_story(w, c, NULL);
 	else if (!c && calls_device(all, w->name) && calls_device(all, w->name)->last_call)

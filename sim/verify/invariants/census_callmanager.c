@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "callmanager/cti/cti_station_d.h"
+#include "callmanager/route/media_plan.h"
 #include "callmanager/route/registry.h"
 #include "callmanager/station/phone.h"
 #include "common/db/db.h"
@@ -216,7 +217,8 @@ void census_callmanager(struct census *c, const struct sim_program *p)
 	size_t others = check_stations(c, p, CM_CTI_STATION_D, &lines, &hardware);
 	size_t phones = check_stations(c, p, CM_STATION_D, &lines, &hardware);
 	uint64_t by_alarms = sdl_program_alarms(running, ALARM_DeviceRegistered) -
-			     sdl_program_alarms(running, ALARM_DeviceUnregistered);
+			     sdl_program_alarms(running, ALARM_DeviceUnregistered) -
+			     cm_media_registered(context->media_plan, p->node);
 
 	phones += check_stations(c, p, CM_SIP_STATION_D, &lines, &hardware);
 	for (size_t at = 0; census_next(c, &at, p->node, p->app, CM_LINE_CONTROL);)

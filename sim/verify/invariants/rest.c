@@ -315,6 +315,9 @@ static bool rests(struct sim_host *host, const struct watch *w, struct answer *a
 	a->rule = WATCH_REST_GATEWAYS;
 	if (!watch_gateways_rest(w, a->why, sizeof(a->why)))
 		return false;
+	a->rule = WATCH_REST_RESOURCES;
+	if (!watch_resources_rest(w, a->why, sizeof(a->why)))
+		return false;
 	return !w->strict || watch_census(w, &a->rule, a->why, sizeof(a->why));
 }
 

@@ -422,8 +422,10 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 	watch_outside_entry(w, e);
 	watch_replica_entry(w, e);
 	watch_power_entry(w, e);
-	if (e->app == SDL_APP_PHONES)
+	if (e->app == SDL_APP_PHONES) {
 		watch_gateway_entry(w, e);
+		watch_resource_entry(w, e);
+	}
 	if (e->app == SDL_APP_CALLMANAGER) {
 		watch_call_entry(w, e);
 		watch_hunt_entry(w, e);
@@ -509,6 +511,7 @@ void watch_destroy(struct watch **watch)
 	watch_guesses_free(w->guesses);
 	watch_wan_free(w->wan);
 	free(w->gateways);
+	free(w->media_uses);
 	watch_outside_free(&w->outside);
 	free(w->predicted);
 	sim_reader_destroy(&w->reader);

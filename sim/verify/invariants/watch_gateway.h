@@ -1,4 +1,4 @@
-/* watch_gateway.h - the invariants of simulated gateways. */
+/* watch_gateway.h - the invariants of simulated gateways and media resources. */
 #ifndef SIM_WATCH_WATCH_GATEWAY_H
 #define SIM_WATCH_WATCH_GATEWAY_H
 
@@ -11,5 +11,8 @@ bool watch_gateways_rest(const struct watch *w, char *why, size_t size);
 uint8_t watch_gateway_node(const struct watch *w, const struct db_gateway *g, int64_t *since_ns);
 /* False if it is unplugged, or cut off from that node. */
 bool watch_gateway_reaches(const struct watch *w, const struct db_gateway *g, uint8_t node);
+
+void watch_resource_entry(struct watch *w, const struct sdl_record_entry *e);
+bool watch_resources_rest(const struct watch *w, char *why, size_t size);
 
 #endif

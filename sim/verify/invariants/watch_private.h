@@ -159,6 +159,8 @@ struct watch {
 	struct watch_power power;
 	struct watch_gateway *gateways; /* by instance */
 	size_t gateways_n;
+	struct watch_media_use *media_uses;
+	size_t media_uses_n;
 	const struct sdl_type *types[4][WATCH_TYPES];
 	struct watch_story *stories;
 	size_t stories_n;

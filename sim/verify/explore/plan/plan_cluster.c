@@ -123,6 +123,7 @@ static void write_device(struct plan_drawn *d, FILE *f, const char *name, unsign
 		write_sip(sip, f);
 	if (!speaks_sip && is_encrypted(d, dn))
 		fprintf(f, ", encrypted = true");
+	plan_resource_fields(d, false, f);
 	fprintf(f, " },\n");
 	for (unsigned u = 0; u < d->users; u++)
 		if (plan_chance(&d->dice, (phone ? 50u : 80u) + (d->redundant ? 15 : 0)) ||
@@ -312,6 +313,7 @@ int plan_cluster(struct plan_drawn *d, struct sim_error *err)
 	plan_hunting(d);
 	plan_outside(d);
 	plan_gateways(d);
+	plan_resources(d);
 	if (d->races) {
 		d->nodes = 2 + plan_roll(&d->dice, 2);
 		d->phones = PLAN_RACE_PHONES;
@@ -338,6 +340,7 @@ int plan_cluster(struct plan_drawn *d, struct sim_error *err)
 	write_devices(d, f);
 	plan_outside_trunks(d, f);
 	plan_gateway_tables(d, f);
+	plan_resource_tables(d, f);
 	write_features(d, f);
 	write_users(d, f);
 	if (d->races)

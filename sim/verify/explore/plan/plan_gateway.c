@@ -19,7 +19,7 @@ bool plan_has_gateways(const struct plan_steps *s)
 }
 
 /* All on one line, so that the shrinker can remove them together. */
-void plan_gateway_tables(const struct plan_drawn *d, FILE *f)
+void plan_gateway_tables(struct plan_drawn *d, FILE *f)
 {
 	static const char *const options[] = { "channels = 1", "answer = true", "circuit = \"cas\"",
 					       "srst_patterns = { \"3XXX\" }" };
@@ -39,6 +39,7 @@ void plan_gateway_tables(const struct plan_drawn *d, FILE *f)
 		for (size_t k = 0; k < sizeof(options) / sizeof(options[0]); k++)
 			if (plan_chance(&dice, k ? 55 : 20))
 				fprintf(f, ", %s", options[k]);
+		plan_resource_fields(d, true, f);
 		fprintf(f, "%s },", d->partitions ? ", css = \"all\"" : "");
 	}
 	fprintf(f,

@@ -103,6 +103,7 @@ static const struct plan_kind kinds[] = {
 	{ "gateway-call",  PLAN_WORK,     25, plan_has_gateways, plan_gateway_call },
 	{ "gateway-key",   PLAN_WORK,     20, plan_has_gateways, plan_gateway_key },
 	{ "gateway-fault", PLAN_DELAY,     8, plan_has_gateways, plan_gateway_fault },
+	{ "resource-fails", PLAN_DELAY,   15, plan_has_resources, plan_resource_fails },
 	{ "overload",      PLAN_FAULT,     3, NULL,          plan_fault_overload },
 };
 /* clang-format on */

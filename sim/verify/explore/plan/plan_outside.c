@@ -76,6 +76,7 @@ void plan_outside_trunks(struct plan_drawn *d, FILE *f)
 			fprintf(f, ", all_nodes = true");
 		if (plan_chance(dice, 50))
 			fprintf(f, ", ping = true");
+		plan_resource_fields(d, false, f);
 		fprintf(f, "%s },", d->partitions ? ", css = \"all\"" : "");
 	}
 	fprintf(f,

@@ -35,6 +35,8 @@ struct plan_drawn {
 	unsigned outside_phones, trunks;
 	struct prng outside_dice;
 	unsigned gateways;
+	bool resources; /* there are media resources */
+	struct prng resource_dice;
 };
 
 #define PLAN_SPARES 4 /* devices that are added and removed */
@@ -163,7 +165,15 @@ void plan_outside_begin(struct plan_steps *s);
 /* Decides whether there are any. Call it after plan_outside(). 3000 leads to them. */
 void plan_gateways(struct plan_drawn *d);
 bool plan_has_gateways(const struct plan_steps *s);
-void plan_gateway_tables(const struct plan_drawn *d, FILE *f);
+void plan_gateway_tables(struct plan_drawn *d, FILE *f);
+
+/* ---- media resources (plan_resource.c) ------------------------------------------------ */
+void plan_resources(struct plan_drawn *d);
+bool plan_has_resources(const struct plan_steps *s);
+/* Continues the entry of a device, trunk or gateway. */
+void plan_resource_fields(struct plan_drawn *d, bool gateway, FILE *f);
+void plan_resource_tables(struct plan_drawn *d, FILE *f);
+void plan_resource_fails(struct plan_steps *s);
 
 /* ---- steps (plan_step.c) ------------------------------------------------------------- */
 void plan_steps(struct plan_drawn *d);

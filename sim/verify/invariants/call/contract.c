@@ -37,6 +37,8 @@ static const bool optional[SIGNAL_COUNT] = {
 	[SIG_CcParkOverAck] = true,	 [SIG_DbParkNumbersReq] = true,
 	[SIG_CcHuntIdleInd] = true,	 [SIG_CdrInd] = true,
 	[SIG_CcIdentifyReq] = true,	 [SIG_CcIdentifyRes] = true,
+	[SIG_MediaUseInd] = true,	 [SIG_CcResourceInd] = true,
+	[SIG_MediaResourceInd] = true,	 [SIG_MediaResourceKeepAlive] = true,
 };
 
 /* ---- memory ---------------------------------------------------------------------------------- */

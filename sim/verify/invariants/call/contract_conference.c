@@ -304,13 +304,14 @@ static void adds(struct meeting *m, const CcConferenceAdd *req)
 	const struct sdl_pid joiner = sdl_pid_unpack(req->joiner);
 	CtiParty *members[MSG_MEMBERS_MAX];
 	LineConfig line = { .index = 1, .dn = CM_CONFERENCE_NUMBER };
+	const CcConferenceAdded *res = contract_peek(m, SIG_CcConferenceAddRes);
 	struct param_set params;
 	char why[200];
 
 	param_set_defaults(&params);
 	param_set_read(&params, (const char *)m->c.node->params->payload,
 		       m->c.node->params->payload_len, why, sizeof(why));
-	if (m->over ||
+	if (m->over || (m->is->resource && res && res->result == CTIERR_CONFERENCE_FULL) ||
 	    m->n + req->parties > (size_t)param_value(&params, PARAM_MAX_AD_HOC_CONFERENCE)) {
 		SENDS(m, joiner, CcConferenceAddRes, CcConferenceAdded,
 		      .result = m->over ? CTIERR_CONFERENCE_INACTIVE : CTIERR_CONFERENCE_FULL);
@@ -378,7 +379,7 @@ static void by_bridge(struct meeting *m, struct seat *s, const struct turn *t)
 	const StationOpenReceiveChannelAck *ack = t->msg;
 	const StationMediaTransmissionFailure *failure = t->msg;
 
-	if (t->signal == SIG_SdlLinkOutOfService && s->ci)
+	if ((t->signal == SIG_SdlLinkOutOfService || t->signal == SIG_CcResourceInd) && s->ci)
 		SENDS_AS(m, s->leg, CcDeviceLostInd, NULL);
 	else if (t->signal == SIG_StationMediaTransmissionFailure &&
 		 failure->call_reference == s->ci)
@@ -460,6 +461,11 @@ static void judge_bridges(void *contract, const struct turn *t)
 		b->registration = NULL;
 	if (t->signal != SIG_CcConferenceAddReq || add->conference)
 		return;
+	if (add->name) { /* the bridges are configured ones */
+		b->c.node->counters[COUNTER_SW_CONFERENCE_OUT_OF_RESOURCES] +=
+			!MAY_SEND(b, NO_PID, CcConferenceInit);
+		return;
+	}
 	b->c.node->counters[COUNTER_SW_CONFERENCE_OUT_OF_RESOURCES] += !b->registration;
 	if (b->registration)
 		SENDS(b, NO_PID, CcConferenceInit, CcConferenceInit,

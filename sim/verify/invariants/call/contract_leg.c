@@ -64,6 +64,7 @@ void must_pair(struct call_leg *l, struct sdl_pid peer)
 	must_stop_media(l);
 	l->peer = peer;
 	l->members.n_members = l->holds_sent = l->holds_seen = l->holds = l->is_held = false;
+	l->plain = false;
 }
 
 void must_connect(struct call_leg *l)
@@ -208,7 +209,7 @@ static bool judge_answer(struct call_leg *l, const struct turn *t)
 static void locked(struct call_leg *l, struct sdl_pid coordinator)
 {
 	if (!IN(l->state, LEG_CALL_PROCEEDING, LEG_CALL_DELIVERED, LEG_ACTIVE10, LEG_HOLD) ||
-	    sdl_pid_none(l->peer) || l->target) {
+	    sdl_pid_none(l->peer) || l->target || l->plain) {
 		SENDS(l, coordinator, CcTransferLockRes, CcTransferLocked,
 		      .result = refusal_of(l, SIG_CcTransferLockReq));
 		return;

@@ -53,6 +53,7 @@ struct call_leg {
 	CcMediaOpened opened;
 	uint32_t opens, holds_sent, holds_seen;
 	bool holds, is_held, far_keyed;
+	bool plain; /* it lacks an MTP */
 
 	LegUse use;
 	bool in_pickup_group, counts, connected, encrypted;

@@ -164,6 +164,21 @@ static void device_lost(struct call_leg *l)
 	must_clear(l, CAUSE_CALL_DESTINATIONOUTOFORDER);
 }
 
+static void resource_event(struct call_leg *l, const struct turn *t)
+{
+	const CcResource *m = t->msg;
+
+	if (m->event == CC_RESOURCE__EVENT__REQUIRED) {
+		must_clear(l, CAUSE_CALL_RESOURCESNAVAIL);
+	} else if (m->event == CC_RESOURCE__EVENT__MISSED) {
+		l->plain |= sdl_pid_equal(t->from, l->peer) || sdl_pid_equal(t->from, l->c.pid);
+	} else if (t->after != t->before && m->type != MEDIA_TYPE__MEDIA_MUSIC) {
+		SENDS_AS(l, l->peer, CcPeerLostInd, NULL);
+		l->peer = NO_PID;
+		peer_lost(l, CAUSE_CALL_DESTINATIONOUTOFORDER);
+	}
+}
+
 bool judge_outcome(struct call_leg *l, const struct turn *t)
 {
 	const bool offered = IN(l->state, LEG_CALL_PRESENT, LEG_CALL_RECEIVED);
@@ -178,6 +193,8 @@ bool judge_outcome(struct call_leg *l, const struct turn *t)
 	}
 	if (s == SIG_SdlLinkOutOfService || s == SIG_CcPeerLostInd || s == SIG_CcReleaseInd) {
 		party_gone(l, t);
+	} else if (s == SIG_CcResourceInd) {
+		resource_event(l, t);
 	} else if (s == SIG_CcDeviceLostInd) {
 		device_lost(l);
 	} else if (s == SIG_CcAppLostInd && (offered || awaits_address)) {

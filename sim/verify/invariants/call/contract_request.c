@@ -173,6 +173,12 @@ static uint32_t result_of(struct call_leg *l, const struct turn *t)
 		   offered = IN(l->state, LEG_CALL_PRESENT, LEG_CALL_RECEIVED);
 	const uint16_t s = t->signal;
 
+	if (l->plain &&
+	    ((talks &&
+	      (s == SIG_CtiLineCallRedirectReq || s == SIG_CtiLineCallTransferBlindReq ||
+	       s == SIG_CtiLineCallTransferSetupReq || s == SIG_CtiLineCallConferenceSetupReq)) ||
+	     (l->state == LEG_ACTIVE10 && s == SIG_CtiLineCallHoldReq))) /* MRS-06 */
+		return CTIERR_OPERATION_NOT_AVAILABLE_IN_CURRENT_STATE;
 	if (s == SIG_CtiLineCallRedirectReq && (talks || offered))
 		return redirect(l, t->msg);
 	if (s == SIG_CtiLineCallTransferBlindReq && talks)
