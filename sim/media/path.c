@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <utlist.h>
 
+#include "common/base/cause.h"
 #include "common/base/checked.h"
 #include "common/msg/address.h"
 #include "common/msg/clone.h"
@@ -77,6 +78,8 @@ static void note_silence(struct sdl_process *self, const MediaUse *u)
 	note.group = u->resource->name;
 	note.value = u->type;
 	note.node = u->resource->host;
+	note.has_cause = !u->resource->capacity;
+	note.cause = CAUSE_CALL_RESOURCESNAVAIL;
 	sdl_note_call(self, &note);
 }
 

@@ -1,6 +1,6 @@
 -- Media resources. The publisher ccm1 serves no phones, but runs the preferred bridge, MTP and music
 -- source, and they register with ccm3. The phones use ccm2.
--- Phone 1003 requires an MTP, and the gateway, which phones reach with 9, has only G.729.
+-- Phones 1003 and 1004 and the trunk (dial 8) require an MTP. The gateway (dial 9) has only G.729.
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },
 	groups = { phones = { "ccm2", "ccm3" }, media = { "ccm3", "ccm2" } },
@@ -26,7 +26,13 @@ return {
 	media_lists = { { "all", groups = { "first", "second" } } },
 
 	gateways = { { "gw", protocol = "MGCP", pool = "office", codecs = "g729", answer = true } },
-	route_patterns = { { "9.XXXXXXX", gateway = "gw", discard = "PreDot" } },
+	sip_trunks = {
+		{ "carrier", destinations = { "127.c.0.90:5060" }, transport = "udp", pool = "office", mtp_required = true },
+	},
+	route_patterns = {
+		{ "9.XXXXXXX", gateway = "gw", discard = "PreDot" },
+		{ "8.XXXXXXX", trunk = "carrier", discard = "PreDot" },
+	},
 	phones = {
 		{ "SEP000000001001", count = 2, dn = "1001", pool = "office" },
 		{ "SEP000000001003", count = 2, dn = "1003", pool = "office", mtp_required = true },
