@@ -8,7 +8,9 @@
 #include "common/log/alarm_stamp.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
+#include "sdl/view/text.h"
 #include "sim/host/barrier.h"
+#include "sim/host/change.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/fault/wiring.h"
 #include "sim/host/host_private.h"
@@ -63,7 +65,10 @@ static void due(struct sim_host *host, int64_t in_ns)
 		host->login_due_ns = sim_host_now(host) + in_ns;
 }
 
-/* ---- which node answers ---- */
+static bool is_hunt(const struct sim_login_request *r)
+{
+	return r->action == SIM_HUNT_LOG_IN || r->action == SIM_HUNT_LOG_OUT;
+}
 
 bool sim_login_reaches(struct sim_host *host, const char *phone, uint8_t node)
 {
@@ -87,7 +92,7 @@ bool sim_login_reaches(struct sim_host *host, const char *phone, uint8_t node)
 static enum sim_login_code find_node(struct sim_host *host, const struct sim_login_request *r,
 				     uint8_t *node)
 {
-	const bool hunt = r->action == SIM_HUNT_LOG_IN || r->action == SIM_HUNT_LOG_OUT;
+	const bool hunt = is_hunt(r);
 	uint8_t nodes[DB_NODES_MAX] = { r->node ? r->node : r->registered };
 	int n = 1;
 
@@ -106,18 +111,17 @@ static enum sim_login_code find_node(struct sim_host *host, const struct sim_log
 		       : SIM_LOGIN_NO_SERVICE;
 }
 
-/* ---- what it does ---- */
-
 static enum sim_login_code code_of(int rc, enum sim_login_code not_found)
 {
 	return rc == DB_ENOTFOUND ? not_found : rc < 0 ? SIM_LOGIN_DATABASE : SIM_LOGIN_OK;
 }
 
-static int found(void *arg, const struct db_login *login)
+/* With a host, it logs the end of each login. Otherwise, it only reports that there is one. */
+static int found(void *host, const struct db_login *login)
 {
-	(void)arg;
-	(void)login;
-	return 1;
+	if (host)
+		sim_fault_log(host, FAULT_USER, .a = login->phone);
+	return !host;
 }
 
 static enum sim_login_code log_in(struct sim_host *host, struct db *db,
@@ -139,8 +143,9 @@ static enum sim_login_code log_in(struct sim_host *host, struct db *db,
 	multiple = param_value(&params, PARAM_MULTIPLE_LOGINS);
 	limit_s = param_value(&params, PARAM_ENFORCE_LOGIN_TIME) * 60 *
 		  param_value(&params, PARAM_MAXIMUM_LOGIN_TIME);
-	if (multiple == MULTIPLE_REFUSED &&
-	    (rc = db_each_login(db, r->user, NULL, found, NULL, NULL)))
+	if (multiple != MULTIPLE_ALLOWED &&
+	    (rc = db_each_login(db, r->user, NULL, found,
+				multiple == MULTIPLE_REFUSED ? NULL : host, NULL)))
 		return rc > 0 ? SIM_LOGIN_ELSEWHERE : SIM_LOGIN_DATABASE;
 	if (multiple == MULTIPLE_AUTO_LOGOUT && db_end_logins(db, l->pkid, r->user, NULL))
 		return SIM_LOGIN_DATABASE;
@@ -166,7 +171,7 @@ static enum sim_login_code serve(struct sim_host *host, const struct sim_login_r
 	l.node = result->node;
 	if (!code && r->action == SIM_LOG_IN)
 		code = log_in(host, db, r, &l);
-	else if (!code && (r->action == SIM_HUNT_LOG_IN || r->action == SIM_HUNT_LOG_OUT))
+	else if (!code && is_hunt(r))
 		code = code_of(db_set_hunt_logout(db, l.pkid, r->action == SIM_HUNT_LOG_OUT, NULL),
 			       SIM_LOGIN_DATABASE);
 	else if (!code)
@@ -178,6 +183,10 @@ static enum sim_login_code serve(struct sim_host *host, const struct sim_login_r
 	}
 	memcpy(result->user, l.user, sizeof(l.user));
 	memcpy(result->profile, l.profile, sizeof(l.profile));
+	if (!is_hunt(r)) {
+		sim_fault_log(host, FAULT_USER, .a = l.phone, .b = r->user);
+		sim_change_add(host, SIM_CHANGE(CHANGE_LINES, .on = true));
+	}
 	return SIM_LOGIN_OK;
 }
 
@@ -199,14 +208,12 @@ static void raise_alarm(struct sim_host *host, struct sim_login_result *r)
 const struct sim_login_result *sim_login(struct sim_host *host, const struct sim_login_request *r)
 {
 	struct sim_login_result *result = checked_calloc(1, sizeof(*result)), *old;
-	const struct sim_login_result *newest = sim_login_last(host, NULL);
 	char text[SIM_NOTE_SIZE];
 	struct sim_error ignored;
 
 	sim_host_replicate(host, &ignored);
 	result->action = r->action;
 	result->at_ns = sim_host_now(host);
-	result->number = newest ? newest->number + 1 : 1;
 	snprintf(result->phone, sizeof(result->phone), "%s", r->phone);
 	snprintf(result->user, sizeof(result->user), "%s", r->user ? r->user : "");
 	result->code = find_node(host, r, &result->node);
@@ -225,13 +232,24 @@ const struct sim_login_result *sim_login(struct sim_host *host, const struct sim
 
 const struct sim_login_result *sim_login_last(const struct sim_host *host, const char *phone)
 {
-	const struct sim_login_result *result = host->logins;
+	const struct sim_login_result *result;
 
-	if (phone)
-		HASH_FIND_STR(host->logins, phone, result);
-	else if (result)
-		result = ELMT_FROM_HH(result->hh.tbl, result->hh.tbl->tail);
+	HASH_FIND_STR(host->logins, phone, result);
 	return result;
+}
+
+bool sim_login_state(const struct sim_host *host, const char *phone, char *text, size_t size)
+{
+	const struct sim_login_result *last = sim_login_last(host, phone);
+	struct db *db = sim_host_database(host, last ? last->node : 0);
+	struct sdl_text t = sdl_text_in(text, size);
+	struct db_login l = { .node = 0 };
+
+	if (db && db_login_of(db, phone, &l, NULL) == 0 && *l.user)
+		sdl_text_put(&t, "%s is logged in with the device profile %s.", l.user, l.profile);
+	if (l.hunt_logout)
+		sdl_text_put(&t, "%sThe phone is logged out of hunt groups.", *l.user ? " " : "");
+	return *l.user || l.hunt_logout;
 }
 
 /* Each node that is up ends the logins that it knows of. */

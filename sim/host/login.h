@@ -58,17 +58,18 @@ struct sim_login_result {
 	char phone[DB_NAME], user[DB_NAME], profile[DB_NAME];
 	uint8_t node; /* that answered, or 0 */
 	int64_t at_ns;
-	uint64_t number; /* counts the requests */
 	UT_hash_handle hh;
 };
 
 /* Takes no time. The result is valid until the next request for that phone. */
 const struct sim_login_result *sim_login(struct sim_host *host, const struct sim_login_request *r);
-/* The latest result of a phone, or NULL. For NULL, the newest of all; hh.prev leads to older ones. */
+/* The latest result of a phone, or NULL. */
 const struct sim_login_result *sim_login_last(const struct sim_host *host, const char *phone);
 /* "alice logged in at SEP000000000001 on ccm2", or why not. */
 void sim_login_describe(const struct sim_host *host, const struct sim_login_result *result,
 			char *text, size_t size);
+/* Says who is logged in, and whether the phone has left its hunt groups. False if neither. */
+bool sim_login_state(const struct sim_host *host, const char *phone, char *text, size_t size);
 /* Whether the phone would get an answer from that node's web server. */
 bool sim_login_reaches(struct sim_host *host, const char *phone, uint8_t node);
 

@@ -32,12 +32,14 @@ function drawIcon(map, key, device) {
 function deviceNotes(map, device, place) {
 	const { film } = map, short = label => map.short(device, label);
 	const legs = callsOf(film, device), own = ownGroup(device), arrival = place.look === 'in' && arrivalOf(film, device);
+	const user = device.users?.findLast(mark => mark.t <= film.time)?.peer;
 	const calls = legs.length > 2 ? [{ look: 'call ' + legs[0].state.toLowerCase(), text: plural(legs.length, 'call') }] :
 		legs.map(leg => ({ look: 'call ' + leg.state.toLowerCase() + (leg.deaf || leg.alone ? ' deaf' : ''), text: callWords(leg, short) }));
 	return [
 		{ look: 'place', text: place.word },
 		{ look: 'arrival', text: arrival && 'after ' + duration(arrival) },
 		{ look: 'note', text: place.note },
+		{ look: 'note', text: user && 'user ' + user },
 		{ look: 'note', text: own && 'own group: ' + own.map(node => nodeTitle(film, node)).join(', ') },
 		{ look: 'note', text: map.showsMedia && device.value.media && device.value.media + ' media' },
 		...calls,

@@ -96,6 +96,8 @@ class Film {
 			this.lasting[value ? 'add' : 'delete'](thing);
 		if (thing.kind === 'mark' && thing !== this.line) {
 			this.marks.push({ t, ...value });
+			if (value?.on === 'user' && this.named.device.has(value.target))
+				(this.named.device.get(value.target).users ??= []).push(this.marks.at(-1));
 			this.writer.mark(this.marks.at(-1));
 		} else {
 			this.writer.notice(t, thing, thing.last, value);

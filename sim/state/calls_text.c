@@ -1,4 +1,6 @@
 /* The story of a call in sentences. A trial is told in the present tense, and any other call in the past. */
+#include "common/db/db_login.h"
+#include "sim/host/fault/replication.h"
 #include "sim/state/calls.h"
 
 #include <stdlib.h>
@@ -163,7 +165,22 @@ static void put_unregistered(const struct telling *t)
 {
 	const struct sim_device *devices[DEVICES_MAX];
 	const size_t n = devices_of(t, devices);
+	const struct sim_host *host = t->names->state->host;
+	struct db *db = host ? sim_host_database(host, t->step->node) : NULL;
+	char profile[DB_NAME];
+	struct db_login l;
 
+	if (!n && db && !db_profile_with(db, t->n->pattern, t->n->partition, profile, NULL)) {
+		PUT(" is a line of the device profile %s, which %s not logged in at any phone that "
+		    "%s could reach.",
+		    profile, WAS, NODE(t->step->node));
+		return;
+	}
+	if (n == 1 && db && !db_login_of(db, devices[0]->name, &l, NULL) && *l.user) {
+		PUT(" is a line of the phone %s, which does not have it while %s is logged in.",
+		    l.phone, l.user);
+		return;
+	}
 	for (size_t i = 0; i < n; i++)
 		PUT("%sthe %s %s", i ? " and " : " is a line of ", noun_of(devices[i]),
 		    devices[i]->name);
@@ -505,6 +522,8 @@ static const struct phrase {
 	{ NOTED(OWN_LINE), OF_NUMBER, "is the caller's own line, so it was busy",
 	  "is the caller's own line, so it is busy" },
 	{ NOTED(IN_USE), OF_NUMBER, "was busy with another call", "is busy with another call" },
+	{ NOTED(HUNT_LOGGED_OUT), OF_NUMBER, "was logged out of hunt groups",
+	  "is logged out of hunt groups" },
 	{ NOTED(NOTHING_PARKED), OF_NUMBER, "had no parked call", "has no parked call" },
 	{ NOTED(RNA_TIMEOUT), OF_HUNT_LIST, "got no answer within the RNA reversion timeout",
 	  NULL },

@@ -184,9 +184,9 @@ static void mark(struct sim_film *f, json_t *value)
 
 static json_t *fault_json(const struct sim_fault *fault)
 {
-	static const char *const targets[] = { "text",	    "program",	"program",  "service",
-					       "node",	    "pair",	"site",	    "phone",
-					       "directory", "database", "datagrams" };
+	static const char *const targets[] = { "text",	    "program",	"program",   "service",
+					       "node",	    "pair",	"site",	     "phone",
+					       "directory", "database", "datagrams", "user" };
 	const struct sim_fault_def *def = sim_fault_def(fault->kind);
 	char detail[100];
 
@@ -244,6 +244,8 @@ static void on_fault(struct sim_film *f, const struct sdl_record_entry *e)
 						roles[sim_fault_role(&fault)], "a",
 						sim_json_text(fault.a), "b", sim_json_text(fault.b),
 						"command", (json_int_t)e->tag.seq));
+	if (fault.kind == FAULT_LOGIN)
+		json_object_set_new(value, "label", sim_json_text(fault.a));
 	mark(f, value);
 	LL_FOREACH_SAFE(f->faults, old, next)
 	if (ends(f, &fault, &old->is) ||

@@ -7,7 +7,7 @@ return {
 	sites = { branch = { nodes = { "ccm3" } } },
 
 	phones = {
-		{ "SEP000000000001", count = 8, model = 7960, dn = "1001", pickup_group = "all" },
+		{ "SEP000000000001", count = 8, model = 7960, dn = "1001", pickup_group = "all", extension_mobility = true },
 	},
 	route_points = {
 		{ "CTIRP_5000", dn = "5000", cfna = "1007", cfof = "1008", ring = 60 },
@@ -18,7 +18,10 @@ return {
 	},
 	park_numbers = { { "8001", node = "ccm1" } },
 	pickup_groups = { { "all", number = "8900" } },
+	device_profiles = { { "roaming", lines = { "1008" }, users = { "alice" } } },
+	login_services = { { "login", nodes = { "ccm1" } } },
 	users = {
+		alice = { password = false },
 		ivr = {
 			application = true,
 			password = "ivr",

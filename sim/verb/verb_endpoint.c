@@ -13,6 +13,7 @@
 #include "sdl/view/fields.h"
 #include "sdl/view/text.h"
 #include "sim/base/places.h"
+#include "sim/host/login.h"
 #include "sim/host/task.h"
 #include "sim/state/history.h"
 #include "sim/state/state.h"
@@ -177,7 +178,12 @@ int sim_do_phone(struct sim_call *call)
 	if (call->verb == sim_verb(SIM_ON_PHONE, "show") && call->interactive && !call->compared)
 		for (m.node_names = names; m.n_node_names < t->nodes_n; m.n_node_names++)
 			names[m.n_node_names] = (char *)(uintptr_t)t->nodes[m.n_node_names].name;
-	return command(call, PHONES_PHONE_INIT, SIG_PhoneCommand, &m);
+	if (command(call, PHONES_PHONE_INIT, SIG_PhoneCommand, &m) < 0)
+		return -1;
+	if (call->verb == sim_verb(SIM_ON_PHONE, "show") &&
+	    sim_login_state(call->host, call->subject, path, sizeof(path)))
+		fprintf(call->out, "%s\n", path);
+	return 0;
 }
 
 /* What a device is opened with unless it is said; false: to watch and control only. */

@@ -67,6 +67,7 @@ static const struct before befores[] = {
 	{ SIM_ON_CLUSTER, "plug", "c:unplug \"1001\"" },
 	{ SIM_ON_CLUSTER, "free_disk", "c:fill_disk()" },
 	{ SIM_ON_PHONE, "dial", "a:offhook()" },
+	{ SIM_ON_PHONE, "logout", "a:login \"alice\"" },
 	{ SIM_ON_PHONE, "reject", "a:call \"2001\"" },
 	{ SIM_ON_PHONE, "blind_transfer", "a:call \"2001\";o:answer()" },
 	{ SIM_ON_PHONE, "plug", "o:unplug()" },

@@ -38,6 +38,7 @@ enum sim_fault_target {
 	FAULT_ON_DIRECTORY, /* one of its servers */
 	FAULT_ON_DATABASE,  /* this and the next name nothing */
 	FAULT_ON_DATAGRAMS,
+	FAULT_ON_USER, /* a is a phone, and b who is logged in there, or "" */
 };
 
 /* Films contain these numbers, and sim/map/scene.js knows some of them. */

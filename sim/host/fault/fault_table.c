@@ -128,7 +128,7 @@ void sim_fault_parse(struct sim_fault *f, const void *line, size_t len)
 		if (!strcmp(rows[kind].name, name))
 			f->kind = kind;
 	row = &rows[f->kind];
-	if (row->target == FAULT_ON_PAIR) {
+	if (row->target == FAULT_ON_PAIR || row->target == FAULT_ON_USER) {
 		f->a = take(&rest, " ");
 		f->b = take(&rest, row->values ? " " : "");
 	} else if (row->target < FAULT_ON_DATABASE) {

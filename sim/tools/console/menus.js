@@ -66,6 +66,12 @@ function phoneActions(device) {
 	const calls = latestCalls(device.name), who = { subject: 'phone', name: device.name }, press = verb => () => act(verb, {}, who);
 	const free = film.of.device.find(d => d.type.endsWith('phone') && d.last?.at && d.number !== device.number && !latestCalls(d.name).length);
 	const number = el('input', { id: 'call-number', size: 8, value: free?.number || '', inputmode: 'tel', autocomplete: 'off' });
+	const user = el('input', { size: 8, autocomplete: 'off' });
+	const logins = folded('Log in or out', [el('form', { class: 'action', onsubmit: e => {
+		e.preventDefault();
+		act('login', { user: user.value }, who);
+	} }, el('label', {}, 'User ', user), ' ', el('button', { type: 'submit' }, 'Log in')), action('Log out', '', press('logout')),
+	action('Join hunt groups', '', press('hunt_login')), action('Leave hunt groups', '', press('hunt_logout'))]);
 	if (device.last.phase === 'off')
 		return [action('Plug in', 'boot and register', () => act('plug', { phone: device.name }), 'good')];
 	return [rings(calls) && action('Answer', '', press('answer'), 'good'), calls.length > 0 && action('Hang up', '', press('hangup'), 'bad'),
@@ -74,7 +80,7 @@ function phoneActions(device) {
 			e.preventDefault();
 			act('call', { number: number.value }, who);
 		} }, el('label', {}, 'Call ', number), ' ', el('button', { type: 'submit' }, 'Call')),
-		keypadAction(who, device.name, 'Phone ' + device.number), action('Unplug', 'remove power and network', () => act('unplug', { phone: device.name }), 'bad')];
+		keypadAction(who, device.name, 'Phone ' + device.number), action('Unplug', 'remove power and network', () => act('unplug', { phone: device.name }), 'bad'), logins];
 }
 
 // The application that the page starts does nothing by itself.

@@ -52,6 +52,9 @@ static void select_objects(struct sentence *s, const struct text_type *type)
 	}
 	sentence_add(s, " FROM %s WHERE %s%s", kind->from, kind->where ? kind->where : "1",
 		     text_id(type) == TEXT_NODE ? " ORDER BY c.ctiid" : "");
+	if (text_id(type) == TEXT_LINE) /* a device profile lists its numbers itself */
+		sentence_add(s,
+			     " AND (d.tkclass <> 254 OR coalesce(t.display, t.label, '') <> '')");
 }
 
 static int read_objects(struct text_model *m, struct admin *a, enum text_id id, struct db_error *e)

@@ -55,7 +55,8 @@ static struct text_type types[TEXT_TYPES] = {
 	[TEXT_VOICE_MAIL_PORT] = { DEVICES("voice_mail_ports", "voicemailport") },
 	[TEXT_NUMBER] = { KIND("numbers", "number", "line"), .referred_as = AS(NUMBER) },
 	[TEXT_LINE] = { KIND("lines", "line", "line"),
-			.unless = "iif(n.tkpatternusage = 2 AND t.numplanindex BETWEEN 1 AND 255, "
+			.unless = "iif(n.tkpatternusage = 2 AND t.numplanindex BETWEEN 1 AND 255 "
+				  "AND d.tkclass <> 254, "
 				  "NULL, 'it is not an ordinary line')" },
 	[TEXT_LINE_GROUP] = { RECORD(LINE_GROUP), .referred_as = AS(LINEGROUP) },
 	[TEXT_HUNT_LIST] = { RECORD(HUNT_LIST), .referred_as = AS(HUNTLIST) },
@@ -176,6 +177,7 @@ static const struct text_field details[] = {
 	{ OF("device", "encrypted"), .sql = TRANSPORT(3), .write = text_write_protocol },
 	{ OF("device", "cti_restricted"), .how = TEXT_INVERTED },
 	{ OF("device", "owner"), .how = TEXT_LATE },
+	{ OF("deviceprofile", "users"), .how = TEXT_LATE },
 	INTERNAL("cfb"),
 	INTERNAL("cfna"),
 	INTERNAL("cfur"),

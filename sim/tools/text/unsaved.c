@@ -25,14 +25,14 @@ static const char covered[] = " callforwarddynamic callmanager credential dialru
 			      "pickupgrouplinemap processnodeservice"
 			      " registrationdynamic rehomechange rehomenodelocation "
 			      "rehomeobjectchange rehomephone rehomesite"
-			      " sipdevice sipprofile siptrunkdestination sqlite_sequence ";
+			      " rehomehlogdynamic sipdevice sipprofile siptrunkdestination sqlite_sequence ";
 
 /* The rows of those tables that it does not cover. Each query returns names. */
 static const struct {
 	const char *what, *sql;
 } leftovers[] = {
 	{ "devices of other classes", "SELECT name FROM device WHERE tkclass NOT IN (1, 2, 7, 8, "
-				      "10, 18) AND mediatype IS NULL" },
+				      "10, 18, 254) AND mediatype IS NULL" },
 	{ "numbers and patterns of other types",
 	  "SELECT dnorpattern FROM numplan WHERE tkpatternusage NOT IN (0, 2, 3, 4, 5, 7)" },
 	{ "Forward All to voice mail, or with a secondary search space",

@@ -15,6 +15,7 @@
 #include "sim/host/fault/power.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/fault/wan.h"
+#include "sim/host/login.h"
 #include "sim/topology/nearest.h"
 #include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"
@@ -246,6 +247,27 @@ static void show_processes(struct sim_why *w)
 		sim_why_show(w, "calls", &calls, "tttt");
 }
 
+static void why_login(struct sim_why *w)
+{
+	const struct sim_host *host = w->call->host;
+	const struct sim_login_result *last = sim_login_last(host, w->name);
+	uint8_t nodes[DB_NODES_MAX];
+	char text[SIM_NOTE_SIZE];
+
+	if (sim_login_state(host, w->name, text, sizeof(text)))
+		sim_why_say(w, "%s", text);
+	if (!last)
+		return;
+	sim_login_describe(host, last, text, sizeof(text));
+	sim_why_say(w, "The last request was %s ago: %s.", SIM_WHY_SINCE(w, last->at_ns), text);
+	if (last->code == SIM_LOGIN_NO_HOST &&
+	    db_login_nodes(sim_host_options(host)->db, w->name, nodes, NULL) == 1)
+		sim_why_say(w,
+			    "Its login URL names only %s, and does not fail over with the phone. "
+			    "Add a login service on another node.",
+			    state_node_name(w->state, *nodes).text);
+}
+
 /* One that was added while the cluster runs may be known only to the programs. */
 static bool why_device(struct sim_why *w)
 {
@@ -280,6 +302,7 @@ static bool why_device(struct sim_why *w)
 					      .text));
 	if (outside && w->json)
 		json_object_set_new(w->json, "bindings", sim_bindings_json(w->state, w->name));
+	why_login(w);
 	show_processes(w);
 	sim_why_last_call(w);
 	return true;

@@ -93,6 +93,7 @@ int bench_row_failures(struct bench *bench, struct sim_error *err); /* row_failu
 int bench_row_managers(struct bench *bench, struct sim_error *err); /* row_providers.c */
 int bench_row_provider(struct bench *bench, struct sim_error *err);
 int bench_row_callers(struct bench *bench, struct sim_error *err); /* row_applications.c */
+int bench_row_logins(struct bench *bench, struct sim_error *err);
 int bench_row_clicks(struct bench *bench, struct sim_error *err);
 int bench_row_busy(struct bench *bench, struct sim_error *err);
 int bench_row_report(struct bench *bench, struct sim_error *err);  /* row_report.c */

@@ -56,7 +56,8 @@ static const char greetings[] =
 #include "page/verify/bench/callers.lua.inc"
 	;
 
-int bench_row_callers(struct bench *b, struct sim_error *err)
+/* Compares the scenario for many callers or users with that for a tenth of them. */
+static int scale(struct bench *b, const char *text, const char *figure, struct sim_error *err)
 {
 	size_t all = b->quick ? 50 : CALLERS;
 	struct bench_samples many = { 0 }, few = { 0 };
@@ -64,15 +65,30 @@ int bench_row_callers(struct bench *b, struct sim_error *err)
 	char name[48];
 
 	for (unsigned i = 0; i < b->repeat; i++)
-		if (play(greetings, all / 10, &few, 1, err) < 0 ||
-		    play(greetings, all, &many, 1, err) < 0)
+		if (play(text, all / 10, &few, 1, err) < 0 || play(text, all, &many, 1, err) < 0)
 			return -1;
 	for (unsigned i = 0; i < few.n; i++)
 		few.values[i] *= 10;
-	snprintf(name, sizeof(name), "callers.at-once.%zu", all);
+	snprintf(name, sizeof(name), "%s.at-once.%zu", figure, all);
 	f = bench_figure(&b->report, name, "ms", BENCH_LOWER, &many);
 	bench_yardstick(f, "ten times a tenth as many", &few);
+	if (text != greetings)
+		bench_aim(f, "ratio 0.83 or more"); /* at most 12 times the cost */
 	return 0;
+}
+
+int bench_row_callers(struct bench *b, struct sim_error *err)
+{
+	return scale(b, greetings, "callers", err);
+}
+
+int bench_row_logins(struct bench *b, struct sim_error *err)
+{
+	static const char logins[] =
+#include "page/verify/bench/logins.lua.inc"
+		;
+
+	return scale(b, logins, "logins", err);
 }
 
 /* ---- webdialer --------------------------------------------------------------------------- */

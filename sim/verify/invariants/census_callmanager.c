@@ -10,6 +10,7 @@
 #include "common/db/db.h"
 #include "ctimanager/device.h"
 #include "ctimanager/process.h"
+#include "sim/host/login.h"
 
 /* The next CTIDeviceLineMgr that has its device at this station. */
 static struct sdl_process *next_opener(const struct census *c, size_t *at, struct sdl_pid station)
@@ -152,6 +153,22 @@ static void check_current(struct census *c, struct sdl_process *station)
 	db_device_free(&now);
 }
 
+static void check_login(struct census *c, const struct cm_station *s)
+{
+	struct db_device now;
+	bool same;
+
+	if (!sim_login_last(c->watch->host, s->name) ||
+	    db_device_by_name(sim_host_options(c->watch->host)->db, s->name, &now, NULL))
+		return;
+	same = now.n_lines == s->lines_n;
+	for (size_t i = 0; same && i < now.n_lines; i++)
+		same = !strcmp(now.lines[i].dn, s->lines[i].dn);
+	census_expect(c, WATCH_REST_LOGINS, same, "%s has the wrong lines after a login or logout",
+		      s->name);
+	db_device_free(&now);
+}
+
 static void check_registry(struct census *c, const struct sim_program *p,
 			   const struct cm_registry *registry)
 {
@@ -203,6 +220,7 @@ static size_t check_stations(struct census *c, const struct sim_program *p, uint
 			      "%s does not supervise %s", p->name, s->name);
 		census_expect(c, WATCH_REST_CALLS, !s->calls && !s->remotes && !s->appearances,
 			      "%s: %s still shows a call", p->name, s->name);
+		check_login(c, s);
 		check_watchers(c, station);
 		check_known(c, station);
 	}

@@ -53,6 +53,19 @@ class Phone:
     def resume(self) -> None:
         self.press("resume")
 
+    def login(self, user: str, profile: str | None = None) -> None:
+        """Logs a user in with Extension Mobility. A refusal raises `CommandError`."""
+        self._cluster.run("phone", self.name, "login", user, profile)
+
+    def logout(self) -> None:
+        self._cluster.run("phone", self.name, "logout")
+
+    def hunt_login(self) -> None:
+        self._cluster.run("phone", self.name, "hunt_login")
+
+    def hunt_logout(self) -> None:
+        self._cluster.run("phone", self.name, "hunt_logout")
+
     def show(self) -> str:
         """Describes the phone's registration and calls."""
         return self._cluster.run("phone", self.name, "show").strip()

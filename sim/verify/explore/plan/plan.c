@@ -51,6 +51,8 @@ void plan_number(const struct plan_drawn *d, struct prng *dice, char *dn, size_t
 		snprintf(dn, size, "88%u0", 1 + plan_roll(dice, d->nodes));
 	if (d->hunting && plan_chance(dice, 25))
 		plan_pilot(dice, dn, size);
+	if (d->logins && plan_chance(dice, 20))
+		snprintf(dn, size, "%u", 4001 + plan_roll(dice, 2));
 	if (d->gateways && plan_chance(dice, 25))
 		snprintf(dn, size, "3000");
 	if (d->outside_phones && plan_chance(dice, 40))

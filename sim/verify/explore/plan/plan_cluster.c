@@ -119,6 +119,8 @@ static void write_device(struct plan_drawn *d, FILE *f, const char *name, unsign
 		fprintf(f, " }, { dn = \"%u\" } }", second);
 	if (phone && plan_chance(&d->dice, 30))
 		fprintf(f, ", enbloc = true");
+	if (phone && d->logins)
+		fprintf(f, ", extension_mobility = true");
 	if (speaks_sip)
 		write_sip(sip, f);
 	if (!speaks_sip && is_encrypted(d, dn))
@@ -205,6 +207,15 @@ static void write_users(struct plan_drawn *d, FILE *f)
 		fprintf(f, " } },\n");
 	}
 	plan_shipped_users(d, f);
+	if (d->logins)
+		fprintf(f,
+			"\t\tem1 = { password = false }, em2 = { password = false },\n\t},\n"
+			"\tnumbers = { { \"4001\", cfur = \"1001\" }, { \"4002\" } },\n"
+			"\tlogin_services = { { \"em\", nodes = { \"ccm%u\", \"ccm1\" } } },\n"
+			"\tdevice_profiles = {\n\t\t{ \"dp1\", lines = { \"4001\" }, users = { "
+			"\"em1\" } },\n"
+			"\t\t{ \"dp2\", lines = { \"4002\", \"4001\" }, users = { \"em2\" } },\n",
+			d->nodes);
 	fprintf(f, "\t},\n");
 }
 
@@ -314,6 +325,7 @@ int plan_cluster(struct plan_drawn *d, struct sim_error *err)
 	plan_outside(d);
 	plan_gateways(d);
 	plan_resources(d);
+	d->logins = d->plan->seed % 7 == 3 && !d->races && !d->shipped;
 	if (d->races) {
 		d->nodes = 2 + plan_roll(&d->dice, 2);
 		d->phones = PLAN_RACE_PHONES;

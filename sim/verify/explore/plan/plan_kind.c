@@ -104,6 +104,7 @@ static const struct plan_kind kinds[] = {
 	{ "gateway-key",   PLAN_WORK,     20, plan_has_gateways, plan_gateway_key },
 	{ "gateway-fault", PLAN_DELAY,     8, plan_has_gateways, plan_gateway_fault },
 	{ "resource-fails", PLAN_DELAY,   15, plan_has_resources, plan_resource_fails },
+	{ "login",         PLAN_WORK,     25, plan_has_logins, plan_phone_login },
 	{ "overload",      PLAN_FAULT,     3, NULL,          plan_fault_overload },
 };
 /* clang-format on */

@@ -124,3 +124,18 @@ void plan_phone_forward(struct plan_steps *s)
 
 	plan_add(s, SIM_ON_PHONE, u.phone, "forward", set ? u.dn : NULL, NULL);
 }
+
+bool plan_has_logins(const struct plan_steps *s)
+{
+	return s->d->logins;
+}
+
+void plan_phone_login(struct plan_steps *s)
+{
+	static const char *const verbs[] = { "login",  "login",	      "login",	   "logout",
+					     "logout", "hunt_logout", "hunt_login" };
+	const struct user u = draw_user(s);
+	const unsigned n = plan_roll(&s->dice, s->d->hunting ? 7 : 5);
+
+	plan_add(s, SIM_ON_PHONE, u.phone, verbs[n], n > 2 ? NULL : n ? "em1" : "em2", NULL);
+}

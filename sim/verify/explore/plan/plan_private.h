@@ -32,6 +32,7 @@ struct plan_drawn {
 	unsigned shipped_manager; /* the node, from 0, of its first CTIManager */
 	bool hunting;		  /* there are hunt pilots */
 	struct prng hunt_dice;
+	bool logins; /* the cluster has Extension Mobility */
 	unsigned outside_phones, trunks;
 	struct prng outside_dice;
 	unsigned gateways;
@@ -147,6 +148,8 @@ void plan_shipped_apps(struct plan_drawn *d, FILE *f);
 /* Decides whether there are any. Call it before numbers are drawn. */
 void plan_hunting(struct plan_drawn *d);
 bool plan_has_hunting(const struct plan_steps *s);
+bool plan_has_logins(const struct plan_steps *s); /* plan_phone.c */
+void plan_phone_login(struct plan_steps *s);
 void plan_pilot(struct prng *dice, char *dn, size_t size);
 /* Writes the tables. The topology must be complete up to its closing brace. */
 int plan_hunt_tables(struct plan_drawn *d, FILE *f, struct sim_error *err);
