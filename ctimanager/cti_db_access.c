@@ -47,7 +47,8 @@ static void serve_settings(struct db *db, const CtiUserSettingsReq *req, struct 
 	res.async_response = req->async_response;
 	res.has_devices = rc == 0 && req->count_devices;
 	if (res.has_devices)
-		rc = db_each_controlled(db, req->user, count_device, &res.devices, &err);
+		rc = db_each_controlled_after(db, req->user, NULL, count_device, &res.devices,
+					      &err);
 	if (rc == 0)
 		rc = db_missing_groups(db, req->user, NULL, missing, &err);
 	res.missing_group = groups;
@@ -77,17 +78,19 @@ static void serve_device(struct db *db, const CtiDbDeviceReq *req, struct sdl_an
 	struct db_device_config config;
 	struct db_missing_group missing[DB_PHONE_GROUPS_N];
 	int rc = db ? db_find_device(db, req->device, &dev, &err) : DB_EMISSING;
-	int controls = 0, lacks = 0;
+	int controls = 0, by_login = 0, lacks = 0;
 
 	res.cookie = req->cookie;
 	res.name = req->device;
 	if (rc == 0) {
 		controls = db_controls(db, req->user, dev.name, &err);
+		if (!controls && dev.logged_in)
+			controls = by_login = db_controls_by_login(db, req->user, dev.name, &err);
 		if (controls >= 0 && req->strict)
 			lacks = db_missing_groups(db, req->user, dev.name, missing, &err);
 		if (controls < 0 || lacks < 0)
 			rc = controls < 0 ? controls : lacks;
-		else if (req->describe)
+		else if (req->describe || req->mobility || dev.extension_mobility)
 			rc = db_device_info(db, dev.name, PAGE_BYTES, &res.info, &err);
 		if (rc < 0)
 			db_device_free(&dev);
@@ -105,6 +108,8 @@ static void serve_device(struct db *db, const CtiDbDeviceReq *req, struct sdl_an
 	res.missing_group = lacks ? missing[0].text : NULL;
 	if (lacks && res.info)
 		res.info->has_restricted = res.info->restricted = true;
+	if (by_login && res.info)
+		res.info->has_by_login = res.info->by_login = true;
 	if (req->describe)
 		res.device->n_line = res.device->n_dial_rule = 0;
 	if (!sdl_answer(a, SIG_CtiDbDeviceRes, &res)) {
@@ -121,6 +126,7 @@ static void serve_device(struct db *db, const CtiDbDeviceReq *req, struct sdl_an
 struct page {
 	struct db *db;
 	bool describe;
+	const char *user;
 	const char *strict_user; /* whose groups restrict phones; NULL = they do not */
 	DeviceInfo *info[PAGE_MAX];
 	char *name[PAGE_MAX];
@@ -149,6 +155,9 @@ static int add_to_page(void *arg, const char *device)
 	if (info && p->strict_user && info->kind == DEVICE_CLASS__PHONE)
 		rc = db_each_barred_phone(p->db, p->strict_user, device, restrict_phone, info,
 					  &err);
+	if (rc >= 0 && info && info->login_user &&
+	    (rc = db_controls(p->db, p->user, device, &err)) == 0)
+		info->has_by_login = info->by_login = true;
 	if (rc < 0) {
 		free(info);
 		return rc;
@@ -171,7 +180,7 @@ static int add_to_page(void *arg, const char *device)
 static void serve_device_list(struct db *db, const CtiDbDeviceListReq *req, struct sdl_answer *a)
 {
 	CtiDbDeviceListRes res = CTI_DB_DEVICE_LIST_RES__INIT;
-	struct page page = { .db = db, .describe = req->describe };
+	struct page page = { .db = db, .describe = req->describe, .user = req->user };
 	struct db_error err;
 	int rc;
 

@@ -26,6 +26,7 @@
 #include <string.h>
 
 #include "common/base/station_timer.h"
+#include "common/msg/device_list.h"
 #include "ctimanager/device.h"
 #include "sdl/view/text.h"
 
@@ -55,6 +56,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_DeviceClose, ctim_device_on_close, ARRIVED | ENDED },
 	{ SDL_ANY, SIG_CtiDbDeviceRes, on_db_device, SEEKING | ARRIVED | ENDED },
 	{ SDL_ANY, SIG_CtiDeviceConfigChanged, on_config_changed, TO(LOOKING_UP) },
+	{ SDL_ANY, SIG_CtiUserConfigChanged, ctim_device_on_login, SEEKING | ARRIVED | ENDED },
 	{ SDL_ANY, SIG_DbCaughtUpInd, on_caught_up, 0 },
 	{ SDL_ANY, SIG_CmStatusNotify, on_cm_status, SEEKING | ARRIVED | ENDED },
 	{ SDL_ANY, SIG_CmOpenTurn, ctim_device_on_open_turn, 0 },
@@ -68,7 +70,7 @@ static const struct sdl_row rows[] = {
 	{ WAITING, SIG_CtiDeviceRetryTimer, ctim_device_on_retry, SEEKING | ENDED },
 	{ IN_SERVICE, SIG_CtiDeviceRetryTimer, ctim_device_on_retry, TO(AWAIT_REHOME) },
 	{ SDL_ANY, SIG_CtiDeviceRetryTimer, sdl_ignore, 0 },
-	{ SDL_ANY, SIG_CtiDeviceRegisterNotifyWithLineInfo, on_register_notify, ARRIVED },
+	{ SDL_ANY, SIG_CtiDeviceRegisterNotifyWithLineInfo, on_register_notify, SEEKING | ARRIVED | ENDED },
 	{ SDL_ANY, SIG_CtiDeviceUnregisterNotify, on_unregister_notify, SEEKING | ARRIVED | ENDED },
 	/* Of registrations that were given up. */
 	{ SDL_ANY, SIG_CtiDeviceCloseDeviceRes, sdl_ignore, 0 },
@@ -108,6 +110,7 @@ static const struct sdl_row rows[] = {
 	{ CLOSING, SIG_CtiDeviceUnregisterNotify, sdl_ignore, 0 },
 	{ CLOSING, SIG_CtiDbDeviceRes, sdl_ignore, 0 },
 	{ CLOSING, SIG_CtiDeviceConfigChanged, sdl_ignore, 0 },
+	{ CLOSING, SIG_CtiUserConfigChanged, sdl_ignore, 0 },
 	{ CLOSING, SIG_CtiDeviceRetryTimer, sdl_ignore, 0 },
 	{ CLOSING, SIG_CtiRequestTimer, sdl_ignore, 0 },
 
@@ -121,6 +124,7 @@ static const struct sdl_row rows[] = {
 	{ GONE, SIG_CtiDeviceUnregisterNotify, sdl_ignore, 0 },
 	{ GONE, SIG_CtiDbDeviceRes, sdl_ignore, 0 },
 	{ GONE, SIG_CtiDeviceConfigChanged, sdl_ignore, 0 },
+	{ GONE, SIG_CtiUserConfigChanged, sdl_ignore, 0 },
 	{ GONE, SIG_CtiDeviceRetryTimer, sdl_ignore, 0 },
 	{ GONE, SIG_CtiRequestTimer, sdl_ignore, 0 },
 };
@@ -129,9 +133,11 @@ static const struct sdl_row rows[] = {
 
 static void look_up(struct sdl_process *self, const struct opener *o)
 {
+	const struct device *d = sdl_data(self);
 	CtiHandlerDeviceOpen *asked = ctim_opener_unpack(o);
 	CtiDbDeviceReq req = CTI_DB_DEVICE_REQ__INIT;
 
+	req.has_mobility = req.mobility = d->mobility;
 	req.cookie = o->id;
 	req.user = asked->login_id;
 	req.has_strict = req.strict = ctim_strict_phone_rights(self);
@@ -155,7 +161,7 @@ int ctim_device_seek_anew(struct sdl_process *self)
 	struct device *d = sdl_data(self);
 
 	ctim_device_begin_round(d);
-	if (!d->stale || !d->openers)
+	if ((!d->stale && !d->login_due) || !d->openers)
 		return ctim_device_seek(self);
 	look_up(self, admitted(d));
 	return LOOKING_UP;
@@ -299,6 +305,11 @@ static int on_register_notify(struct sdl_process *self, const struct sdl_signal 
 			return sdl_state(self);
 		leave_unnoticed(self, node);
 	}
+	ctim_device_note_lines(d, msg_lines_hash(notify->line, notify->n_line));
+	if (d->mobility && sdl_state(self) == LOOKING_UP)
+		return LOOKING_UP;
+	if (d->login_due && d->openers)
+		return ctim_device_seek_anew(self);
 	return ctim_device_attach(self, node, notify->device_pid);
 }
 
@@ -467,6 +478,7 @@ static int readopt(struct sdl_process *self, const CtiDbDeviceRes *res)
 	if (sdl_state(self) != LOOKING_UP)
 		return sdl_state(self);
 	d->stale = d->stale && !res->device;
+	d->login_due = false;
 	if (res->result == DB_RESULT__DB_NOT_FOUND || spelled_otherwise(res)) {
 		d->last_error = CTIERR_INVALID_DEVICE_NAME;
 		return ctim_device_give_up(self);
@@ -476,6 +488,7 @@ static int readopt(struct sdl_process *self, const CtiDbDeviceRes *res)
 		return ctim_device_give_up(self);
 	}
 	if (res->device) {
+		ctim_device_tell_login(self, NULL, res);
 		ctim_device_drop_lines(self, res->device);
 		adopt(self, res->device);
 	} else {
@@ -503,8 +516,10 @@ static int on_db_device(struct sdl_process *self, const struct sdl_signal *sig)
 	} else {
 		uint32_t error = verdict(self, o, res);
 
-		if (!error)
+		if (!error) {
+			ctim_device_tell_login(self, o, res);
 			return admit_opener(self, o, res->device);
+		}
 		ctim_device_refuse_open(self, o, error,
 					error == CTIERR_DEVICE_RESTRICTED ? res->missing_group
 									  : NULL);

@@ -462,19 +462,16 @@ static bool is_about_devices(const char *table)
 {
 	return !strcmp(table, "device") || !strcmp(table, "devicenumplanmap") ||
 	       !strcmp(table, "numplan") || !strcmp(table, "routepartition") ||
-	       !strcmp(table, "pickupgrouplinemap") || !strcmp(table, "extensionmobilitydynamic");
+	       !strcmp(table, "pickupgrouplinemap");
 }
 
-static int tell_handlers(struct sdl_process *self, char *user, bool devices)
+static int tell_handlers(struct sdl_process *self, const CtiUserConfigChanged *changed)
 {
 	struct cti_manager *m = sdl_data(self);
-	CtiUserConfigChanged changed = CTI_USER_CONFIG_CHANGED__INIT;
 	const struct connection *c;
 
-	changed.user = user;
-	changed.has_devices = changed.devices = devices;
 	for (uint32_t at = 0; (c = roster_next(&by_pid, &m->handlers, &at));)
-		sdl_send(self, c->handler, SIG_CtiUserConfigChanged, &changed);
+		sdl_send(self, c->handler, SIG_CtiUserConfigChanged, changed);
 	return READY;
 }
 
@@ -494,16 +491,26 @@ static int on_db_change(struct sdl_process *self, const struct sdl_signal *sig)
 	struct cti_manager *m = sdl_data(self);
 	const DbChangeNotify *change = sig->msg;
 	struct device *named = change->name ? device_of(m, change->name) : NULL;
+	CtiUserConfigChanged changed = CTI_USER_CONFIG_CHANGED__INIT;
 
 	if (change->caught_up)
 		tell_devices(self, SIG_DbCaughtUpInd);
-	if (is_about_users(change->table))
-		return tell_handlers(self, change->name, false);
-	if (is_about_devices(change->table))
-		tell_handlers(self, NULL, true);
+	if (!strcmp(change->table, "extensionmobilitydynamic")) {
+		changed.login = change->name;
+		if (named)
+			sdl_send(self, named->pid, SIG_CtiUserConfigChanged, &changed);
+		return tell_handlers(self, &changed);
+	}
+	if (is_about_users(change->table)) {
+		changed.user = change->name;
+		return tell_handlers(self, &changed);
+	}
+	changed.has_devices = changed.devices = is_about_devices(change->table);
+	if (changed.devices)
+		tell_handlers(self, &changed);
 	if (named)
 		sdl_send(self, named->pid, SIG_CtiDeviceConfigChanged, NULL);
-	else if (strcmp(change->table, "extensionmobilitydynamic") != 0) /* it names its phone */
+	else
 		tell_devices(self, SIG_CtiDeviceConfigChanged);
 	return READY;
 }

@@ -189,6 +189,8 @@ int ctim_device_on_line_open_res(struct sdl_process *self, const struct sdl_sign
 		l->state = LINE_CLOSED;
 		return sdl_state(self);
 	}
+	if (res->result == CTIERR_UNDEFINED_LINE && ctim_device_keep_line(self, l))
+		return ctim_device_arrive(self);
 	if (res->result)
 		return line_refused(self, l, res->result);
 	l->state = LINE_SNAPSHOT;

@@ -40,6 +40,16 @@ void ctim_device_respond(struct sdl_process *self, const struct opener *o, uint3
 	sdl_send(self, o->handler, SIG_Response, &res);
 }
 
+/* The caller frees the array. */
+static char **numbers_of(const DeviceConfig *config)
+{
+	char **numbers = checked_calloc(config->n_line + 1, sizeof(char *));
+
+	for (size_t i = 0; i < config->n_line; i++)
+		numbers[i] = config->line[i]->dn;
+	return numbers;
+}
+
 static void answer_opened(struct sdl_process *self, const struct opener *o)
 {
 	const struct device *d = sdl_data(self);
@@ -50,9 +60,7 @@ static void answer_opened(struct sdl_process *self, const struct opener *o)
 	res.has_device_handle = true;
 	res.device_handle = o->handle;
 	res.n_dn = config->n_line;
-	res.dn = checked_calloc(res.n_dn + 1, sizeof(char *));
-	for (size_t i = 0; i < res.n_dn; i++)
-		res.dn[i] = config->line[i]->dn;
+	res.dn = numbers_of(config);
 	sdl_send(self, o->handler, SIG_Response, &res);
 	free(res.dn);
 	ctim_alarm(self, ALARM_CtiDeviceOpened, { "DeviceName", d->name },
@@ -178,8 +186,11 @@ static void tell_device(struct sdl_process *self, const struct opener *o, uint16
 {
 	struct device *d = sdl_data(self);
 	const struct member *m = ctim_device_member(d, d->node);
+	DeviceConfig *config = d->mobility && event == SIG_DeviceInService ? ctim_device_unpack_config(d) : NULL;
 	DeviceEvent e = DEVICE_EVENT__INIT;
 
+	e.line = config ? numbers_of(config) : NULL;
+	e.n_line = config ? config->n_line : 0;
 	e.device_handle = o->handle;
 	e.device = d->name;
 	e.has_node = event == SIG_DeviceInService;
@@ -191,6 +202,8 @@ static void tell_device(struct sdl_process *self, const struct opener *o, uint16
 	e.has_reason = event == SIG_DeviceClosed;
 	e.reason = reason;
 	send_event(self, o, event, &e);
+	free(e.line);
+	device_config__free_unpacked(config, NULL);
 }
 
 static void tell_line(struct sdl_process *self, const struct opener *o, const struct line_user *u,
@@ -205,7 +218,7 @@ static void tell_line(struct sdl_process *self, const struct opener *o, const st
 	e.has_node = event == SIG_LineInService;
 	e.node = d->node;
 	e.has_cause = event == SIG_LineOutOfService;
-	e.cause = cause_for(d, o);
+	e.cause = d->mobility && !d->cause ? OUT_OF_SERVICE_CAUSE__DEVICE_UNREGISTERED : cause_for(d, o);
 	e.has_reason = event == SIG_LineClosed;
 	e.reason = reason;
 	send_event(self, o, event, &e);

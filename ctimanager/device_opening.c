@@ -48,6 +48,7 @@ void ctim_device_ask_open(struct sdl_process *self, const struct pending *p)
 
 	req.async_response = p->async;
 	req.device = (DeviceConfig *)config;
+	req.has_mobility = req.mobility = d->mobility;
 	req.has_lost_node = d->lost != 0;
 	req.lost_node = d->lost;
 	req.has_passive = p->kind == PENDING_OPEN && d->kind == DEVICE_KIND__DEVICE_CTI_PORT;
@@ -316,12 +317,14 @@ static int on_phone_answer(struct sdl_process *self, uint8_t node,
 	m->refused = res->result != CTIERR_SUCCESS;
 	m->phone = m->interest && res->registered && res->has_device_pid ? res->device_pid : 0;
 	m->ip = res->ip;
+	if (res->has_lines_hash && !ctim_device_attached(self))
+		ctim_device_note_lines(d, res->lines_hash);
 	if (m->refused)
 		d->last_error = res->result;
 	/* Its group is being asked for, and may be another one: what was said counts then. */
 	if (ctim_device_attached(self) || sdl_state(self) == LOOKING_UP)
 		return sdl_state(self);
-	return ctim_device_seek(self);
+	return d->login_due && m->phone ? ctim_device_seek_anew(self) : ctim_device_seek(self);
 }
 
 /* An opener's media are refused: it is refused, the device goes on with the others. */

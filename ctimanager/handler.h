@@ -32,6 +32,9 @@ enum handler_state {
 #define CAPABILITY_PARK_MONITOR 64
 #define CAPABILITY_AUTO_PICKUP	128 /* from a parameter, not from a group */
 
+/* The cookie of a CtiDbDeviceRes from a CTIDeviceLineMgr, whose phone now has that login. */
+#define COOKIE_RESTARTED (UINT64_C(1) << 33)
+
 /* What it knows of the user's rights (handler_control.c). */
 struct handler_control {
 	struct name_list known;	   /* his Controlled Devices, as the application was told */
@@ -105,6 +108,8 @@ uint32_t ctim_handler_capabilities(struct sdl_process *self, const CtiUserSettin
 void ctim_handler_control_begin(struct sdl_process *self);
 /* Raises alarms if more groups are missing than before (GRP-10). */
 void ctim_handler_note_groups(struct sdl_process *self, const CtiUserSettingsRes *res);
+/* Reads a phone again, because its login may have changed. */
+void ctim_handler_check_login(struct sdl_process *self, char *device);
 void ctim_handler_control_free(struct handler_control *c);
 /* Is the list the answer to a question of its own? Then it is taken, and the next state returned. */
 bool ctim_handler_control_asked(const CtiDbDeviceListRes *list);

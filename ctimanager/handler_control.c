@@ -21,6 +21,7 @@
 #define OWN_ROUND (UINT64_C(1) << 32)
 /* The cookie of a question about an open device. The other bits are its handle. */
 #define RECHECK (UINT64_C(1) << 63)
+#define LOGIN (UINT64_C(1) << 34)
 
 static void ask_list(struct sdl_process *self, const char *after)
 {
@@ -80,6 +81,21 @@ static void look(struct sdl_process *self)
 	sdl_send(self, sdl_local(self, CTIM_DB_ACCESS), SIG_CtiUserSettingsReq, &req);
 }
 
+static void look_again(struct sdl_process *self)
+{
+	struct cti_handler *h = sdl_data(self);
+
+	if (h->control.busy)
+		h->control.again = true;
+	else
+		look(self);
+}
+
+void ctim_handler_check_login(struct sdl_process *self, char *device)
+{
+	ask_device(self, device, LOGIN);
+}
+
 int ctim_handler_on_user_changed(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cti_handler *h = sdl_data(self);
@@ -90,10 +106,10 @@ int ctim_handler_on_user_changed(struct sdl_process *self, const struct sdl_sign
 		return READY;
 	if (change->devices && !h->extended && !ctim_strict_phone_rights(self))
 		return READY;
-	if (h->control.busy)
-		h->control.again = true;
+	if (change->login)
+		ctim_handler_check_login(self, change->login);
 	else
-		look(self);
+		look_again(self);
 	return READY;
 }
 
@@ -158,7 +174,7 @@ int ctim_handler_on_user_settings(struct sdl_process *self, const struct sdl_sig
 
 /* ---- devices -------------------------------------------------------------------------------- */
 
-static void tell(struct sdl_process *self, const char *device, DeviceChange change)
+static void tell_from(struct sdl_process *self, const struct name_list *list, const char *device, DeviceChange change)
 {
 	struct cti_handler *h = sdl_data(self);
 	const struct handler_control *c = &h->control;
@@ -169,10 +185,16 @@ static void tell(struct sdl_process *self, const char *device, DeviceChange chan
 	event.device = (char *)(uintptr_t)device;
 	event.change = change;
 	if (change != DEVICE_CHANGE__REMOVED)
-		event.info = msg_devices_get(
-			name_list_has(&c->acquired, device) ? &c->acquired : &c->next, device);
+		event.info = msg_devices_get(name_list_has(&c->acquired, device) ? &c->acquired : list, device);
 	sdl_send(self, h->app, SIG_ProviderDeviceConfigurationChanged, &event);
 	device_info__free_unpacked(event.info, NULL);
+}
+
+static void tell(struct sdl_process *self, const char *device, DeviceChange change)
+{
+	struct cti_handler *h = sdl_data(self);
+
+	tell_from(self, &h->control.next, device, change);
 }
 
 static bool is_super(const struct cti_handler *h)
@@ -192,6 +214,87 @@ static void take_away(struct sdl_process *self, const struct ctim_provider_devic
 	release.reason = reason;
 	sdl_send(self, sdl_local(self, CTIM_CTI_MANAGER), SIG_CtiHandlerDeviceRelease, &release);
 }
+
+/* ---- logins (EXM-20 to EXM-22) --------------------------------------------------------------- */
+
+static bool same_login(const DeviceInfo *a, const DeviceInfo *b)
+{
+	return !strcmp(a->login_user ? a->login_user : "", b->login_user ? b->login_user : "");
+}
+
+static struct ctim_provider_device *opened(const struct cti_handler *h, const char *name)
+{
+	struct ctim_provider_device *d;
+	uint32_t at = 0;
+
+	while ((d = ctim_provider_next_device(&h->provider, &at)) && strcmp(d->name, name) != 0)
+		;
+	return d;
+}
+
+/* An open phone keeps its description until it restarts with the new login. */
+static bool withholds(struct cti_handler *h, const struct name_list *list, const DeviceInfo *now)
+{
+	DeviceInfo *known = now && h->extended ? msg_devices_get(list, now->name) : NULL;
+	struct ctim_provider_device *d = known && !same_login(known, now) ? opened(h, now->name) : NULL;
+
+	device_info__free_unpacked(known, NULL);
+	if (d)
+		d->login_withheld = true;
+	return d != NULL;
+}
+
+/* The rest of `now` depends on the user for whom it was read. Returns whether the login was another. */
+static bool put_login(struct name_list *list, const DeviceInfo *now)
+{
+	DeviceInfo *known = msg_devices_get(list, now->name);
+	bool differs = known && !same_login(known, now) && !(known->by_login && !now->login_user);
+
+	if (differs) {
+		DeviceInfo merged = *now;
+
+		merged.has_restricted = merged.restricted = known->restricted;
+		merged.has_by_login = merged.by_login = known->by_login;
+		msg_devices_put(list, now->name, &merged);
+	}
+	device_info__free_unpacked(known, NULL);
+	return differs;
+}
+
+static int on_restarted(struct sdl_process *self, const DeviceInfo *now)
+{
+	struct cti_handler *h = sdl_data(self);
+	struct handler_control *c = &h->control;
+	bool changed = put_login(&c->known, now);
+
+	put_login(&c->next, now);
+	if (put_login(&c->acquired, now) || changed)
+		tell_from(self, &c->known, now->name, DEVICE_CHANGE__CHANGED);
+	return READY;
+}
+
+/* Saves reading the whole list at each login. */
+static int on_login_read(struct sdl_process *self, const CtiDbDeviceRes *res)
+{
+	struct cti_handler *h = sdl_data(self);
+	struct handler_control *c = &h->control;
+	bool known = name_list_has(&c->known, res->name);
+
+	if (c->busy || !res->info || name_list_has(&c->acquired, res->name)) {
+		look_again(self);
+	} else if (!res->controlled) {
+		if (!name_list_remove(&c->known, res->name))
+			return READY;
+		tell(self, res->name, DEVICE_CHANGE__REMOVED);
+		if (!is_super(h) && opened(h, res->name))
+			take_away(self, opened(h, res->name), CTIERR_ACCESS_TO_DEVICE_DENIED);
+	} else if (!withholds(h, &c->known, res->info) && msg_devices_put(&c->known, res->name, res->info) && (h->extended || !known)) {
+		tell_from(self, &c->known, res->name, known ? DEVICE_CHANGE__CHANGED : DEVICE_CHANGE__CREATED);
+	}
+	return READY;
+}
+
+/* ---- the list -------------------------------------------------------------------------------- */
 
 static void tell_removed(struct sdl_process *self)
 {
@@ -303,8 +406,14 @@ int ctim_handler_control_listed(struct sdl_process *self, const CtiDbDeviceListR
 		return READY;
 	if (list->result != DB_RESULT__DB_OK)
 		return look_later(self);
-	for (size_t i = 0; i < list->n_name; i++)
-		msg_devices_put(&c->next, list->name[i], i < list->n_info ? list->info[i] : NULL);
+	for (size_t i = 0; i < list->n_name; i++) {
+		const DeviceInfo *info = i < list->n_info ? list->info[i] : NULL;
+
+		if (withholds(h, &c->known, info))
+			msg_devices_copy(&c->next, &c->known, list->name[i]);
+		else
+			msg_devices_put(&c->next, list->name[i], info);
+	}
 	if (!list->more || !list->n_name)
 		return settle(self);
 	ask_list(self, list->name[list->n_name - 1]);
@@ -362,7 +471,7 @@ static int refresh_acquired(struct sdl_process *self, const CtiDbDeviceRes *res)
 		name_list_remove(&c->known, res->name);
 		tell(self, res->name, DEVICE_CHANGE__REMOVED);
 	} else if (res->info) {
-		if (msg_devices_put(&c->acquired, res->name, res->info))
+		if (!withholds(h, &c->acquired, res->info) && msg_devices_put(&c->acquired, res->name, res->info))
 			tell(self, res->name, DEVICE_CHANGE__CHANGED);
 	} else if (!c->busy) {
 		c->busy = true;
@@ -398,6 +507,10 @@ int ctim_handler_on_db_device(struct sdl_process *self, const struct sdl_signal 
 
 	if (res->cookie & RECHECK)
 		return recheck(self, res);
+	if (res->cookie == COOKIE_RESTARTED)
+		return on_restarted(self, info);
+	if (res->cookie == LOGIN)
+		return on_login_read(self, res);
 	if (res->cookie & OWN_ROUND)
 		return refresh_acquired(self, res);
 	if (!r)

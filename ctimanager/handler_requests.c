@@ -405,6 +405,8 @@ static void drop_device(struct sdl_process *self, struct ctim_provider_device *d
 		drop_line(self, d->lines);
 	if (d->open)
 		count_device(self, -1);
+	if (d->login_withheld && sdl_state(self) == READY)
+		ctim_handler_check_login(self, d->name);
 	ctim_provider_remove_device(&h->provider, d);
 }
 

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "common/base/roster.h"
+#include "common/msg/device_list.h"
 
 enum { READY = 0 };
 
@@ -50,7 +51,7 @@ struct device {
 	struct sdl_pid pid;	     /* StationD, CTIStationD; none: a phone that is not here */
 	struct interest *interested; /* phones */
 	uint32_t interested_n;
-	uint32_t ip; /* phones */
+	uint32_t ip, lines_hash; /* phones */
 	bool phone;
 	uint64_t unread; /* who asked for it, while its place must be looked up again */
 	char name[];
@@ -132,6 +133,8 @@ static void answer(struct sdl_process *self, const struct sdl_signal *sig, uint3
 	if (res.registered) {
 		res.has_device_pid = res.has_ip = true;
 		res.ip = d->ip;
+		res.has_lines_hash = req->mobility;
+		res.lines_hash = d->lines_hash;
 		res.device_pid = sdl_pid_pack(d->pid);
 	}
 	res.has_other_node = other != 0;
@@ -433,6 +436,7 @@ static int on_up(struct sdl_process *self, const struct sdl_signal *sig)
 	n.ip = d->ip = up->ip;
 	n.line = up->line;
 	n.n_line = up->n_line;
+	d->lines_hash = msg_lines_hash(up->line, up->n_line);
 	for (uint32_t i = 0; i < d->interested_n; i++)
 		sdl_send(self, d->interested[i].who, SIG_CtiDeviceRegisterNotifyWithLineInfo, &n);
 	return READY;

@@ -525,7 +525,8 @@ bool db_session_password_matches(struct db *db, const struct db_user *user, cons
 /* The user's Controlled Devices, by name. */
 int db_each_controlled(struct db *db, const char *userid,
 		       int (*each)(void *arg, const char *device), void *arg, struct db_error *err);
-/* The same, beginning after that name; NULL or "": with the first. */
+/* The devices that the user's applications control now: without profiles, and with the phones that
+ * logins add (EXM-22). Begins after that name or, for NULL or "", with the first. */
 int db_each_controlled_after(struct db *db, const char *userid, const char *after,
 			     int (*each)(void *arg, const char *device), void *arg,
 			     struct db_error *err);
@@ -539,6 +540,9 @@ int db_each_person(struct db *db, const char *text, int limit,
 int db_primary_line(struct db *db, const char *userid, char dn[DB_DN], struct db_error *err);
 /* 1 if the device is in the user's Controlled Devices, 0 if not, or a negative code. */
 int db_controls(struct db *db, const char *userid, const char *device, struct db_error *err);
+/* Likewise, whether the login at that phone gives the user control of it. */
+int db_controls_by_login(struct db *db, const char *userid, const char *phone,
+			 struct db_error *err);
 
 /* ---- change notification -------------------------------------------------------------------- */
 

@@ -28,7 +28,8 @@ enum {
 	AUTO_ANSWER,
 	LABEL,
 	PICKUP_GROUP,
-	PICKUP_PARTITION
+	PICKUP_PARTITION,
+	LOGIN_USER
 };
 
 static char *copy(sqlite3_stmt *row, int column)
@@ -66,6 +67,7 @@ static DeviceInfo *read_device(sqlite3_stmt *row)
 	info->restricted = !db_column_flag(row, ALLOWED) || kind == DEVICE_KIND__DEVICE_UNKNOWN ||
 			   (info->sip && !(model && model->cti_over_sip));
 	info->has_restricted = info->restricted;
+	info->login_user = copy_if_set(row, LOGIN_USER);
 	return info;
 }
 

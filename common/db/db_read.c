@@ -456,15 +456,27 @@ int db_each_controlled_after(struct db *db, const char *userid, const char *afte
 					   : DB_S_CONTROLLED_ENDUSER_AFTER,
 			       "ss", pkid, after);
 	else
-		stmt = db_bind(db, application ? DB_S_CONTROLLED_APPUSER : DB_S_CONTROLLED_ENDUSER,
-			       "s", pkid);
+		stmt = db_bind(db,
+			       application ? DB_S_CONTROLLED_APPUSER_FIRST
+					   : DB_S_CONTROLLED_ENDUSER_FIRST,
+			       "st", pkid, "");
 	return each_name(db, stmt, each, arg, err);
 }
 
 int db_each_controlled(struct db *db, const char *userid,
 		       int (*each)(void *arg, const char *device), void *arg, struct db_error *err)
 {
-	return db_each_controlled_after(db, userid, NULL, each, arg, err);
+	char pkid[DB_PKID];
+	bool application;
+	int rc = db_find_user(db, userid, pkid, &application, err);
+
+	if (rc)
+		return rc;
+	return each_name(db,
+			 db_bind(db,
+				 application ? DB_S_CONTROLLED_APPUSER : DB_S_CONTROLLED_ENDUSER,
+				 "s", pkid),
+			 each, arg, err);
 }
 
 int db_each_person(struct db *db, const char *text, int limit,
@@ -500,7 +512,8 @@ int db_primary_line(struct db *db, const char *userid, char dn[DB_DN], struct db
 	return rc ? db_explain(db, err, "Reading a user's line", none) : 0;
 }
 
-int db_controls(struct db *db, const char *userid, const char *device, struct db_error *err)
+static int count_ties(struct db *db, enum db_stmt which, const char *userid, const char *device,
+		      struct db_error *err)
 {
 	char pkid[DB_PKID];
 	bool application;
@@ -510,10 +523,20 @@ int db_controls(struct db *db, const char *userid, const char *device, struct db
 
 	if (rc)
 		return rc;
-	stmt = db_bind(db, DB_S_CONTROLS, "ss", pkid, device);
+	stmt = db_bind(db, which, "ss", pkid, device);
 	if (db_row(stmt, &rc)) {
 		count = sqlite3_column_int(stmt, 0);
 		sqlite3_reset(stmt);
 	}
 	return rc ? unreadable(db, err) : count;
+}
+
+int db_controls(struct db *db, const char *userid, const char *device, struct db_error *err)
+{
+	return count_ties(db, DB_S_CONTROLS, userid, device, err);
+}
+
+int db_controls_by_login(struct db *db, const char *userid, const char *phone, struct db_error *err)
+{
+	return count_ties(db, DB_S_LOGIN_GRANTS, userid, phone, err);
 }

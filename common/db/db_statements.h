@@ -63,9 +63,16 @@
 	" ELSE iif(mediatype, 'media resource', 'device') END"
 
 /* CROSS JOIN makes SQLite follow the index of names, instead of sorting the list for each page. */
-#define DB_CONTROLLED_AFTER(user)                                                                  \
-	"SELECT d.name FROM device AS d CROSS JOIN " user "devicemap AS m ON m.fkdevice = d.pkid"  \
-	" WHERE m.fk" user " = ?1 AND m.tkuserassociation = 1 AND d.name > ?2 ORDER BY d.name"
+/* Whether login l gives user ?1 its phone: it is that user's, or the user controls its profile. */
+#define DB_LOGIN_GRANTS(user)                                                                      \
+	"(l.fkenduser = ?1 OR EXISTS (SELECT 1 FROM " user "devicemap AS m WHERE m.fk" user        \
+	" = ?1"                                                                                    \
+	" AND m.fkdevice = l.fkprofile AND m.tkuserassociation = 1))"
+#define DB_CONTROLLED_AFTER(user, tables)                                                          \
+	"SELECT d.name FROM " tables " ON m.fkdevice = d.pkid WHERE m.fk" user " = ?1"             \
+	" AND m.tkuserassociation = 1 AND d.tkclass <> 254 AND d.name > ?2"                        \
+	" UNION SELECT d.name FROM rehomelogin AS l CROSS JOIN device AS d ON d.pkid = l.pkid"     \
+	" WHERE d.name > ?2 AND " DB_LOGIN_GRANTS(user) " ORDER BY 1"
 
 /* A standard CTI group has the name of its role. */
 /* The plus sign keeps SQLite from building a temporary index in each run. */
@@ -383,26 +390,41 @@
 			      " JOIN device AS d ON d.pkid = m.fkdevice"                           \
 			      " WHERE m.fkapplicationuser = ?1 AND m.tkuserassociation = 1"        \
 			      " ORDER BY d.name")                                                  \
-	X(CONTROLLED_ENDUSER_AFTER, DB_CONTROLLED_AFTER("enduser"))                                \
-	X(CONTROLLED_APPUSER_AFTER, DB_CONTROLLED_AFTER("applicationuser"))                        \
+	X(CONTROLLED_ENDUSER_FIRST,                                                                \
+	  DB_CONTROLLED_AFTER("enduser", "enduserdevicemap AS m CROSS JOIN device AS d"))          \
+	X(CONTROLLED_APPUSER_FIRST,                                                                \
+	  DB_CONTROLLED_AFTER("applicationuser",                                                   \
+			      "applicationuserdevicemap AS m CROSS JOIN device AS d"))             \
+	X(LOGIN_GRANTS,                                                                            \
+	  "SELECT count(*) FROM device AS d JOIN rehomelogin AS l ON l.pkid = d.pkid"              \
+	  " WHERE d.name = ?2 AND (" DB_LOGIN_GRANTS("enduser") " OR " DB_LOGIN_GRANTS(            \
+		  "applicationuser") ")")                                                          \
+	X(CONTROLLED_ENDUSER_AFTER,                                                                \
+	  DB_CONTROLLED_AFTER("enduser", "device AS d CROSS JOIN enduserdevicemap AS m"))          \
+	X(CONTROLLED_APPUSER_AFTER,                                                                \
+	  DB_CONTROLLED_AFTER("applicationuser",                                                   \
+			      "device AS d CROSS JOIN applicationuserdevicemap AS m"))             \
 	X(RIGHTS_DEVICE, DB_PHONE_RIGHTS("device AS d", " AND d.name = ?1"))                       \
 	X(RIGHTS_ALL, DB_PHONE_RIGHTS("device AS d", ""))                                          \
 	X(RIGHTS_ENDUSER, DB_CONTROLLED_RIGHTS("enduser"))                                         \
 	X(RIGHTS_APPUSER, DB_CONTROLLED_RIGHTS("applicationuser"))                                 \
-	X(DEVICE_INFO, "SELECT d.name, d.tkclass, d.tkmodel, t.name, d.tkdeviceprotocol,"          \
-		       " d.allowcticontrolflag, n.dnorpattern, r.name, m.display,"                 \
-		       " n.allowcticontrolflag, m.maxnumcalls, m.busytrigger, n.tkautoanswer,"     \
-		       " m.label, gn.dnorpattern, gr.name"                                         \
-		       " FROM device AS d JOIN typemodel AS t ON t.enum = d.tkmodel"               \
-		       " LEFT JOIN devicenumplanmap AS m"                                          \
-		       " ON m.fkdevice = coalesce(" DB_LOGIN_PROFILE ", d.pkid)"                   \
-		       " LEFT JOIN numplan AS n ON n.pkid = m.fknumplan"                           \
-		       " LEFT JOIN routepartition AS r ON r.pkid = n.fkroutepartition"             \
-		       " LEFT JOIN pickupgrouplinemap AS gl ON gl.fknumplan_line = n.pkid"         \
-		       " LEFT JOIN pickupgroup AS g ON g.pkid = gl.fkpickupgroup"                  \
-		       " LEFT JOIN numplan AS gn ON gn.pkid = g.fknumplan_pickup"                  \
-		       " LEFT JOIN routepartition AS gr ON gr.pkid = gn.fkroutepartition"          \
-		       " WHERE d.name = ?1 AND " DB_IS_ENDPOINT " ORDER BY m.numplanindex")        \
+	X(DEVICE_INFO,                                                                             \
+	  "SELECT d.name, d.tkclass, d.tkmodel, t.name, d.tkdeviceprotocol,"                       \
+	  " d.allowcticontrolflag, n.dnorpattern, r.name, m.display,"                              \
+	  " n.allowcticontrolflag, m.maxnumcalls, m.busytrigger, n.tkautoanswer,"                  \
+	  " m.label, gn.dnorpattern, gr.name, CASE WHEN d.allowhotelingflag = 't' THEN"            \
+	  " (SELECT u.userid FROM rehomelogin AS l JOIN enduser AS u ON u.pkid = l.fkenduser"      \
+	  " WHERE l.pkid = d.pkid) END"                                                            \
+	  " FROM device AS d JOIN typemodel AS t ON t.enum = d.tkmodel"                            \
+	  " LEFT JOIN devicenumplanmap AS m"                                                       \
+	  " ON m.fkdevice = coalesce(" DB_LOGIN_PROFILE ", d.pkid)"                                \
+	  " LEFT JOIN numplan AS n ON n.pkid = m.fknumplan"                                        \
+	  " LEFT JOIN routepartition AS r ON r.pkid = n.fkroutepartition"                          \
+	  " LEFT JOIN pickupgrouplinemap AS gl ON gl.fknumplan_line = n.pkid"                      \
+	  " LEFT JOIN pickupgroup AS g ON g.pkid = gl.fkpickupgroup"                               \
+	  " LEFT JOIN numplan AS gn ON gn.pkid = g.fknumplan_pickup"                               \
+	  " LEFT JOIN routepartition AS gr ON gr.pkid = gn.fkroutepartition"                       \
+	  " WHERE d.name = ?1 AND " DB_IS_ENDPOINT " ORDER BY m.numplanindex")                     \
 	X(PERSONS, "SELECT name, number FROM (SELECT coalesce(nullif(u.displayname, ''),"          \
 		   " nullif(trim(coalesce(u.firstname, '') || ' ' || coalesce(u.lastname, '')),"   \
 		   " ''), u.userid) AS name, coalesce(nullif(u.telephonenumber, ''),"              \

@@ -63,3 +63,19 @@ bool msg_devices_differ(const struct name_list *a, const struct name_list *b, co
 {
 	return differ(find(a, name), find(b, name));
 }
+
+static uint32_t hash_text(uint32_t hash, const char *text)
+{
+	for (; text && *text; text++)
+		hash = (hash ^ (uint8_t)*text) * 16777619;
+	return hash * 16777619;
+}
+
+uint32_t msg_lines_hash(LineConfig *const *lines, size_t n)
+{
+	uint32_t hash = 2166136261;
+
+	for (size_t i = 0; i < n; i++)
+		hash = hash_text(hash_text(hash, lines[i]->dn), lines[i]->partition);
+	return hash ? hash : 1;
+}

@@ -13,5 +13,7 @@ DeviceInfo *msg_devices_get(const struct name_list *list, const char *name);
 void msg_devices_copy(struct name_list *to, const struct name_list *from, const char *name);
 /* Whether the two lists describe the device differently. */
 bool msg_devices_differ(const struct name_list *a, const struct name_list *b, const char *name);
+/* Identifies the numbers and partitions of a phone's lines. Never 0. */
+uint32_t msg_lines_hash(LineConfig *const *lines, size_t n);
 
 #endif

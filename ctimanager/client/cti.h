@@ -138,7 +138,8 @@ enum cti_event_kind {
 	CTI_PROVIDER_OUT_OF_SERVICE = 3,
 	/* The provider has ended; its handles with it. [result, text: why] */
 	CTI_PROVIDER_CLOSED = 4,
-	/* [device, device_handle; node of the CallManager; ip of a phone] */
+	/* [device, device_handle; node of the CallManager; ip of a phone; names: the lines that a
+	 * phone with Extension Mobility has now] */
 	CTI_DEVICE_IN_SERVICE = 5,
 	/* [device, device_handle, cause] */
 	CTI_DEVICE_OUT_OF_SERVICE = 6,
@@ -233,6 +234,8 @@ struct cti_device_info {
 	bool restricted;       /* opening it fails with DEVICE_RESTRICTED */
 	const struct cti_line_info *const *lines;
 	size_t lines_n;
+	const char *login_user; /* Extension Mobility; "" = nobody is logged in */
+	bool by_login; /* the provider controls the phone only because of that login */
 };
 
 enum cti_party_kind {

@@ -39,6 +39,8 @@ static const struct cti_device_info *convert(const DeviceInfo *from, char **bloc
 	device->model_number = from->model_number;
 	device->sip = from->sip;
 	device->restricted = from->restricted;
+	device->login_user = from->login_user ? from->login_user : "";
+	device->by_login = from->by_login;
 	device->lines = lines;
 	device->lines_n = from->n_line;
 	return device;

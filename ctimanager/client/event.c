@@ -233,6 +233,10 @@ static void convert_fields(struct cti_event *e, const void *msg)
 	const LineFeatureEvent *feature = msg;
 	const ProviderDeviceEvent *changed = msg;
 
+	if (e->kind == CTI_DEVICE_IN_SERVICE) {
+		e->names = (const char *const *)((const DeviceEvent *)msg)->line;
+		e->names_n = ((const DeviceEvent *)msg)->n_line;
+	}
 	if (e->kind == CTI_RESPONSE)
 		fill_response(e, msg);
 	else if (e->kind == CTI_PROVIDER_CLOSED)

@@ -214,6 +214,14 @@ static bool has_number(const struct sim_topology *t, const char *number, struct 
 	for (size_t i = 0; i < t->hunt_pilots_n; i++)
 		if (names_number_fits(t->hunt_pilots[i].pattern, number))
 			return true;
+	for (size_t i = 0; i < t->device_profiles_n; i++)
+		for (size_t k = 0; k < t->device_profiles[i].lines_n; k++) {
+			const char *line = e164_plain(t->device_profiles[i].lines[k]);
+
+			if (strcspn(line, "/") == strlen(e164_plain(number)) &&
+			    !strncmp(line, e164_plain(number), strcspn(line, "/")))
+				return true;
+		}
 	for (size_t i = 0; i < t->devices_n; i++)
 		for (size_t k = 0; k < t->devices[i].lines_n; k++) {
 			if (names_number_fits(t->devices[i].lines[k].dn, number))

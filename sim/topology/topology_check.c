@@ -13,6 +13,7 @@
 #include "common/base/phone_model.h"
 #include "common/db/db_record.h"
 #include "sim/topology/nearest.h"
+#include "sim/topology/topology_record.h"
 
 #define SHARERS_COMPARED 100 /* bounds the work for a number that thousands of devices share */
 
@@ -183,6 +184,8 @@ static void check_controlled(const struct sim_topology *t, const struct sim_user
 			u->devices[k] = name;
 			continue;
 		}
+		if (topology_is_profile(t, u->devices[k]))
+			continue;
 		topology_mistake(m, u->devices[k], "user %s: there is no device %s%s", u->name,
 				 u->devices[k],
 				 m->n < TOPOLOGY_HINTS_MAX

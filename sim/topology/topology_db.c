@@ -233,6 +233,27 @@ static void fill_devices(const struct sim_topology *t, struct db *db, struct sim
 			topology_refused(m, NULL, e);
 }
 
+bool topology_is_profile(const struct sim_topology *t, const char *name)
+{
+	for (size_t i = 0; i < t->device_profiles_n; i++)
+		if (!strcmp(t->device_profiles[i].name, name))
+			return true;
+	return false;
+}
+
+/* Profiles name their users, so they are stored after them. */
+static void fill_controlled_profiles(const struct sim_topology *t, struct db *db,
+				     struct db_error *e, struct topology_mistakes *m)
+{
+	for (const struct sim_user *u = t->users;
+	     t->device_profiles_n && u && u < t->users + t->users_n; u++)
+		for (size_t k = 0; k < u->devices_n; k++)
+			if (topology_is_profile(t, u->devices[k]) &&
+			    topology_enter(m, "users", u->name, 0) &&
+			    db_associate(db, u->name, u->devices[k], e) < 0)
+				topology_refused(m, u->devices[k], e);
+}
+
 static void fill_users(const struct sim_topology *t, struct db *db, struct sim_progress *bulk,
 		       struct db_error *e, struct topology_mistakes *m)
 {
@@ -255,7 +276,8 @@ static void fill_users(const struct sim_topology *t, struct db *db, struct sim_p
 			if (db_join_group(db, u->name, u->groups[k], e) < 0)
 				topology_refused(m, u->groups[k], e);
 		for (size_t k = 0; k < u->devices_n && !m->faulty; k++)
-			if (db_associate(db, u->name, u->devices[k], e) < 0)
+			if (!topology_is_profile(t, u->devices[k]) &&
+			    db_associate(db, u->name, u->devices[k], e) < 0)
 				topology_refused(m, u->devices[k], e);
 	}
 	for (const struct sim_device *d = t->devices; d && d < t->devices + t->devices_n; d++)
@@ -413,6 +435,7 @@ static void fill_entries(const struct sim_topology *t, struct db *db, struct sim
 	fill_users(t, db, bulk, e, m);
 	topology_fill_digest_users(t, db, e, m);
 	topology_fill_records(t, TOPOLOGY_AFTER_DEVICES, db, e, m);
+	fill_controlled_profiles(t, db, e, m);
 	fill_sites(t, db, e, m);
 	fill_apps(t, db, e, m);
 	fill_parameters(t, db, e, m);

@@ -18,6 +18,7 @@ enum topology_stage {
 void topology_read_records(struct loader *l, enum topology_stage stage);
 /* Reads the field "codecs", which a trunk has as a gateway does. */
 unsigned topology_read_codecs(struct loader *l, const char *owner);
+bool topology_is_profile(const struct sim_topology *t, const char *name);
 /* Writes the lists into the database, and collects what it refuses. */
 void topology_fill_records(const struct sim_topology *t, enum topology_stage stage, struct db *db,
 			   struct db_error *e, struct topology_mistakes *m);

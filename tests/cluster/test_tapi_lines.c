@@ -125,6 +125,26 @@ START_TEST(lines_are_added_to_and_removed_from_an_open_device)
 }
 END_TEST
 
+START_TEST(exm_20_a_login_creates_the_new_line_before_it_closes_the_old_one)
+{
+	static const uint32_t order[] = { LINE_LINEDEVSTATE, PHONE_STATE, LINE_CREATE, LINE_CLOSE, LINE_REMOVE, PHONE_STATE };
+	size_t first;
+
+	tsp_do("admin change phone SEP1001 --allowhotelingflag t");
+	tsp_do("admin add deviceprofile Desk 1007 outside");
+	tsp_advance(10000);
+	tsp_open("1001");
+	tsp_open_phone("SEP1001");
+	first = tsp->messages_n;
+	tsp_do("phone SEP1001 login outside --node ccm1");
+	tsp_advance(10000);
+	ck_assert_uint_eq(tsp->messages_n - first, sizeof(order) / sizeof(order[0]));
+	for (size_t i = first; i < tsp->messages_n; i++)
+		ck_assert_uint_eq(tsp->messages[i].m.id, order[i - first]);
+	tsp_answered(tsp_open("SEP1001/1007"), "1005");
+}
+END_TEST
+
 /* The guide treats a change of the restriction as an addition or removal. */
 START_TEST(restricted_devices_and_lines_are_not_listed)
 {
@@ -490,6 +510,7 @@ int main(int argc, char **argv)
 		TSP_CASE(prt_04_a_port_with_two_lines_is_refused),
 		TSP_CASE(devices_are_created_and_removed),
 		TSP_CASE(lines_are_added_to_and_removed_from_an_open_device),
+		TSP_CASE(exm_20_a_login_creates_the_new_line_before_it_closes_the_old_one),
 		TSP_CASE(restricted_devices_and_lines_are_not_listed),
 		TSP_CASE(versions_are_negotiated),
 		TSP_CASE(bad_parameters_of_an_open_are_refused),

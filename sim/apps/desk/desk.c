@@ -28,14 +28,19 @@ static const char *name_of(const struct desk_call *c)
 
 /* ---- lines --------------------------------------------------------------------------- */
 
-static struct desk_line *line_of(const struct sim_desk *desk, const struct cti_event *e)
+static struct desk_line *line_in(struct desk_line *lines, const struct cti_event *e)
 {
 	struct desk_line *line;
 
-	DL_FOREACH(desk->lines, line)
+	DL_FOREACH(lines, line)
 	if (!strcmp(line->device, e->device) && !strcmp(line->dn, e->dn))
 		return line;
 	return NULL;
+}
+
+static struct desk_line *line_of(const struct sim_desk *desk, const struct cti_event *e)
+{
+	return line_in(desk->lines, e);
 }
 
 static const struct desk_device *device_of(const struct sim_desk *desk, const char *name)
@@ -52,7 +57,10 @@ static struct desk_line *add_line(struct sim_desk *desk, const struct cti_event 
 
 	if (line)
 		return line;
-	line = calloc(1, sizeof(*line));
+	if ((line = line_in(desk->removed, e)))
+		DL_DELETE(desk->removed, line);
+	else
+		line = calloc(1, sizeof(*line));
 	if (!line)
 		abort();
 	snprintf(line->device, sizeof(line->device), "%s", e->device);
@@ -196,6 +204,10 @@ static void on_line(struct sim_desk *desk, struct cti *cti, const struct cti_eve
 		calls_lost(desk, cti, line);
 	if (e->kind == CTI_LINE_CLOSED)
 		line_gone(desk, cti, line);
+	if (e->kind == CTI_LINE_CLOSED && e->result == CTIERR_UNDEFINED_LINE) {
+		DL_DELETE(desk->lines, line);
+		DL_APPEND(desk->removed, line);
+	}
 	if (line->in_service)
 		sim_desk_asks(desk, cti_line_get_forward_info(cti, line->handle), DESK_FORWARDED,
 			      line->handle);
@@ -501,6 +513,7 @@ void sim_desk_end(struct sim_desk *desk)
 		HASH_DELETE(hh, desk->calls, c);
 		free(c);
 	}
+	DL_CONCAT(desk->lines, desk->removed);
 	DL_FOREACH_SAFE (desk->lines, line, next_line)
 		free(line);
 	free(desk->devices);

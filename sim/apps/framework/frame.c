@@ -136,6 +136,8 @@ static void keep(struct sim_app *app, const struct cti_event *e, const char *dev
 			note_lines(app, device, e);
 		break;
 	case CTI_DEVICE_IN_SERVICE:
+		if (e->names_n) /* a login may have changed them */
+			note_lines(app, e->device, e);
 		open_all(app);
 		break;
 	case CTI_PROVIDER_OUT_OF_SERVICE:

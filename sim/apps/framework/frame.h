@@ -11,7 +11,7 @@ struct app_kept {
 	enum cti_registration media;
 	bool one_of_many;
 	bool in_service;
-	char (*lines)[CTI_DN_MAX + 1]; /* that it had when it was opened */
+	char (*lines)[CTI_DN_MAX + 1]; /* that it had when it was opened, or after a login */
 	size_t lines_n;
 	uint32_t refused; /* the last CTIERR at opening; it is told once */
 	struct app_kept *prev, *next;

@@ -298,8 +298,8 @@ static void draw(void)
 	if (screen.list == LIST_HISTORY)
 		screen.missed = screen.desk->missed;
 	choose_call();
-	if (!screen.line)
-		next_line();
+	if (!screen.line || !screen.line->handle)
+		screen.line = screen.desk->lines;
 	drawn = screen.desk->changes;
 	screen_draw(&screen);
 }

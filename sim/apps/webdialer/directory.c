@@ -111,7 +111,7 @@ static enum wd_result find(struct finding *f, const WebdialerQuery *q, const cha
 	refusal = q->party ? may_act_for(f->db, &user, q->party) : WD_SUCCESS;
 	if (refusal)
 		return refusal;
-	if (db_each_controlled(f->db, owner, add_phone, f, &err) < 0 ||
+	if (db_each_controlled_after(f->db, owner, NULL, add_phone, f, &err) < 0 ||
 	    db_primary_line(f->db, owner, f->primary, &err) < 0)
 		return WD_DIRECTORY;
 	return WD_SUCCESS;

@@ -166,7 +166,6 @@ static void put_answer(struct bridge *b, json_t *o, const struct cti_event *e)
 		b->providers[e->provider] = false;
 	if (e->result)
 		put_text(o, "text", e->text);
-	put_texts(o, "names", e->names, e->names_n);
 	put_texts(o, "numbers", e->numbers, e->numbers ? e->names_n : 0);
 	put_flag(o, "more", e->more);
 	put_number(o, "heartbeat_s", e->heartbeat_s);
@@ -185,6 +184,8 @@ static json_t *describe_device(const struct cti_device_info *device)
 	put_number(o, "model_number", device->model_number);
 	put_text(o, "protocol", device->sip ? "SIP" : "SCCP");
 	put_flag(o, "restricted", device->restricted);
+	put_text(o, "login_user", device->login_user);
+	put_flag(o, "by_login", device->by_login);
 	for (size_t i = 0; i < device->lines_n; i++) {
 		json_t *line = json_object();
 
@@ -224,6 +225,7 @@ static void put_event(struct bridge *b, const struct cti_event *e)
 		put_text(o, "result", cti_error_name(e->result));
 		put_text(o, "text", e->text);
 	}
+	put_texts(o, "names", e->names, e->names_n);
 	put_number(o, "provider", (uint64_t)e->provider);
 #define CTI_FIELD_AS(type, key, member, field) put_##type(o, #key, e->member);
 #define CTI_LIST(type, member, field)	       put_##type(o, #member, e->member, e->member##_n);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.cisco.jtapi.extensions.CiscoAddrCreatedEv;
 import com.cisco.jtapi.extensions.CiscoAddrInServiceEv;
 import com.cisco.jtapi.extensions.CiscoAddress;
+import com.cisco.jtapi.extensions.CiscoProvEv;
 import com.cisco.jtapi.extensions.CiscoRouteAddress;
 import com.cisco.jtapi.extensions.CiscoRouteTerminal;
 import com.cisco.jtapi.extensions.CiscoTermDataEv;
@@ -152,6 +153,47 @@ class TerminalTest extends ProviderFixture {
         events.expectOnly("Created|Removed", "CiscoAddrCreatedEv 1101", "CiscoAddrRemovedEv 1101");
         assertEquals("[1001]", Arrays.toString(terminal("PHONE1").getAddresses()));
         assertEquals(CiscoAddress.IN_SERVICE, address("1001").getState());
+    }
+
+    /** Takes these provider events, which must all have that Cisco cause. */
+    private void expectChange(int cause, String... names) {
+        events.expectOnly("Created|Added|Removed", names)
+                .forEach(event -> assertEquals(cause, ((CiscoProvEv) event).getCiscoCause()));
+    }
+
+    @Test
+    void exm_20_exm_22_a_login_replaces_the_addresses() throws Exception {
+        cluster.run("admin add enduser ann", "admin add deviceprofile Desk 2000,1003 ann",
+                "admin change phone PHONE1 --allowhotelingflag t",
+                "admin change phone PHONE2 --allowhotelingflag t",
+                "admin change applicationuser app --devices PHONE1,SHARED1,Desk");
+        cluster.advance(30_000);
+        CiscoTerminal desk = terminal("PHONE1");
+        refused(InvalidStateException.class, "DEVICE_NOT_OPEN", desk::getEMLoginUsername);
+        observe("PHONE1");
+        cluster.run("phone PHONE1 login ann --node ccm1");
+        cluster.advance(30_000);
+        expectChange(CiscoProvEv.CAUSE_EM_LOGIN, "CiscoAddrAddedToTerminalEv",
+                "CiscoAddrCreatedEv 1003", "CiscoAddrRemovedEv 1001");
+        assertEquals("ann", desk.getEMLoginUsername());
+        assertEquals(CiscoTerminal.NATIVE_LOGIN, desk.getLoginType());
+        assertNull(address("1003").getObservers());
+
+        cluster.run("kill ccm1:ctimanager", "phone PHONE1 logout --node ccm1");
+        cluster.advance(30_000);
+        expectChange(CiscoProvEv.CAUSE_EM_LOGOUT, "CiscoAddrCreatedEv 1001",
+                "CiscoAddrRemovedFromTerminalEv", "CiscoAddrRemovedEv 1003");
+        assertEquals("", desk.getEMLoginUsername());
+
+        cluster.run("phone PHONE2 login ann --node ccm1");
+        expectChange(CiscoProvEv.CAUSE_EM_LOGIN, "CiscoTermCreatedEv PHONE2",
+                "CiscoAddrAddedToTerminalEv", "CiscoAddrCreatedEv 1003");
+        cluster.run("phone PHONE2 logout --node ccm1");
+        expectChange(CiscoProvEv.CAUSE_EM_LOGOUT, "CiscoTermRemovedEv PHONE2",
+                "CiscoAddrRemovedFromTerminalEv", "CiscoAddrRemovedEv 1003");
+        cluster.run("dissociate app SHARED1");
+        expectChange(CiscoProvEv.CAUSE_NORMAL, "CiscoTermRemovedEv SHARED1",
+                "CiscoAddrRemovedEv 2000");
     }
 
     @Test

@@ -200,3 +200,17 @@ def test_ovl_06_a_provider_may_take_longer_to_open_than_the_timeout(tmp_path):
         parameters = { ["Provider Open Time"] = 300 } }""")
     with rehome.Cluster(topology, timeout=0.01) as cluster:
         assert cluster.connect("ivr", "ivr").node == "ccm1"
+
+
+@pytest.mark.rehome("hot-desks")
+def test_exm_20_a_login_changes_the_lines_of_an_open_phone(cluster: rehome.Cluster) -> None:
+    cluster.run("join-group", "bob", "Standard CTI Enabled")
+    cluster.run("associate", "bob", "SEP000000000001")
+    provider = cluster.connect("bob", "secret")
+    old = provider.open_line("1001")
+    cluster.run("phone", "1001", "login", "alice")
+    change = provider.wait_for(ev.ProviderDeviceConfigurationChanged, change="changed")
+    assert change.devices[0].login_user == "alice"
+    old.wait_for(ev.LineClosed)
+    assert old.device.numbers == ["2001", "2100"]
+    incoming(cluster, provider.open_line("2001"), "1009")

@@ -169,5 +169,7 @@ class Session:
         elif isinstance(event, events.ProviderDeviceConfigurationChanged):
             self._unlearn(event.device)
             self.learn(event.devices)
+            if event.devices and (device := self.devices.get(event.device.upper())):
+                device.numbers = [line.dn for line in event.devices[0].lines]
         elif isinstance(event, events.ProviderClosed) and not self._read_only:
             self._end("the provider was closed" + (event.text and f": {event.text}"), closed=True)

@@ -49,6 +49,8 @@ class DeviceInfo:
     protocol: str
     restricted: bool
     lines: list[LineInfo]
+    login_user: str = ""
+    by_login: bool = False
 
 
 @dataclass(repr=False)

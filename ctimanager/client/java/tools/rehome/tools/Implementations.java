@@ -14,7 +14,8 @@ final class Implementations {
             Arrays.asList("TermConnEv", "ConnEv", "CallEv", "AddrEv", "TermEv", "ProvEv");
     /** The other interfaces whose methods those classes provide. */
     private static final List<String> EVENT_COMMON =
-            Arrays.asList("Ev", "CallCtlEv", "CallCtlCallEv", "CiscoCallEv", "MediaEv");
+            Arrays.asList("Ev", "CallCtlEv", "CallCtlCallEv", "CiscoCallEv", "CiscoProvEv",
+                    "MediaEv");
 
     private final Api api;
 

@@ -1,5 +1,6 @@
 package com.cisco.jtapi;
 
+import com.cisco.jtapi.extensions.CiscoProvEv;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,6 +31,8 @@ final class Domain {
     private final Map<String, List<AddressImpl>> addresses = new LinkedHashMap<>();
     /** Other parties of calls. Each holds its own key, so its entry lasts as long as it does. */
     private final Map<String, WeakReference<AddressImpl>> outside = new WeakHashMap<>();
+    /** The cause of the change that is being reported. */
+    private EventContext change;
 
     Domain(ProviderImpl provider) {
         this.provider = provider;
@@ -138,10 +141,11 @@ final class Domain {
     void update(Message message) {
         for (Message device : message.messages("devices")) {
             TerminalImpl terminal = exactly(device.text("name"));
+            change = causeOf(terminal == null ? null : terminal.description, device);
             if (terminal == null) {
                 terminal = create(device);
                 terminals.put(terminal.getName(), terminal);
-                post(new CiscoTermCreatedEvImpl(provider, EventContext.NORMAL, terminal));
+                post(new CiscoTermCreatedEvImpl(provider, change, terminal));
             }
             terminal.description = device;
             terminal.device.restrict(device.flag("restricted"));
@@ -154,6 +158,18 @@ final class Domain {
         new ArrayList<>(open.values()).forEach(Openable::forget);
         addresses().forEach(AddressImpl::endObservation);
         terminals().forEach(TerminalImpl::endObservation);
+    }
+
+    /** A description is null if the terminal is outside the domain. */
+    private static EventContext causeOf(Message before, Message now) {
+        boolean login = before == null || now == null
+                ? (now == null ? before : now).flag("by_login")
+                : !before.text("login_user").equals(now.text("login_user"));
+        if (!login) {
+            return EventContext.NORMAL;
+        }
+        return EventContext.withCiscoCause(now == null || now.text("login_user").isEmpty()
+                ? CiscoProvEv.CAUSE_EM_LOGOUT : CiscoProvEv.CAUSE_EM_LOGIN);
     }
 
     private void pass(Message event, String handleField) {
@@ -177,9 +193,10 @@ final class Domain {
     private void remove(String name) {
         TerminalImpl terminal = terminals.remove(name);
         if (terminal != null) {
+            change = causeOf(terminal.description, null);
             terminal.lines.forEach(Line::remove);
             terminal.device.remove();
-            post(new CiscoTermRemovedEvImpl(provider, EventContext.NORMAL, terminal));
+            post(new CiscoTermRemovedEvImpl(provider, change, terminal));
             // The terminal keeps its list, because observers ask for its addresses to clean up.
             terminal.lines.forEach(this::detach);
             terminal.endObservation();
@@ -217,10 +234,10 @@ final class Domain {
             address = terminal instanceof RouteTerminalImpl
                     ? new RouteAddressImpl(provider, dn, partition) : anyAddress(dn, partition);
             addresses.computeIfAbsent(dn, key -> new ArrayList<>(1)).add(address);
-            post(new CiscoAddrCreatedEvImpl(provider, EventContext.NORMAL, address));
+            post(new CiscoAddrCreatedEvImpl(provider, change, address));
         } else {
             post(new CiscoAddrAddedToTerminalEvImpl(
-                    provider, EventContext.NORMAL, address, terminal));
+                    provider, change, address, terminal));
         }
         Line line = new Line(terminal, address);
         address.lines.add(line);
@@ -232,13 +249,13 @@ final class Domain {
         address.lines.remove(line);
         if (!address.lines.isEmpty()) {
             post(new CiscoAddrRemovedFromTerminalEvImpl(
-                    provider, EventContext.NORMAL, address, line.terminal));
+                    provider, change, address, line.terminal));
             return;
         }
         addresses.get(address.getName()).remove(address);
         addresses.remove(address.getName(), Collections.emptyList());
         keepOutside(address);
-        post(new CiscoAddrRemovedEvImpl(provider, EventContext.NORMAL, address));
+        post(new CiscoAddrRemovedEvImpl(provider, change, address));
         address.endObservation();
     }
 

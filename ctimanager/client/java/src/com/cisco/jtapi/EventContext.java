@@ -26,4 +26,9 @@ final class EventContext {
         this.ciscoCause = ciscoCause;
         this.featureReason = featureReason;
     }
+
+    static EventContext withCiscoCause(int ciscoCause) {
+        return new EventContext(Ev.CAUSE_NORMAL, Ev.META_UNKNOWN, Ev.CAUSE_NORMAL, ciscoCause,
+                CiscoFeatureReason.REASON_NORMAL);
+    }
 }

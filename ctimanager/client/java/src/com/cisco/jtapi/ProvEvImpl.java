@@ -17,6 +17,10 @@ public abstract class ProvEvImpl extends EvImpl implements ProvEv {
         return provider;
     }
 
+    public int getCiscoCause() {
+        return context.ciscoCause == 0 ? CAUSE_NORMAL : context.ciscoCause;
+    }
+
     @Override
     public Object getObserved() {
         return provider;

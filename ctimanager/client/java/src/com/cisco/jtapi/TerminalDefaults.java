@@ -84,16 +84,6 @@ abstract class TerminalDefaults extends Endpoint<TerminalObserver> implements Te
     }
 
     @Override
-    public int getLoginType() {
-        return NO_LOGIN;
-    }
-
-    @Override
-    public String getEMLoginUsername() throws InvalidStateException {
-        return null;
-    }
-
-    @Override
     public boolean getDNDStatus() throws InvalidStateException {
         return false;
     }

@@ -234,6 +234,24 @@ public class TerminalImpl extends TerminalDefaults implements TerminalBase {
     }
 
     @Override
+    public int getLoginType() {
+        return description.text("login_user").isEmpty() ? NO_LOGIN : NATIVE_LOGIN;
+    }
+
+    @Override
+    public String getEMLoginUsername() throws InvalidStateException {
+        synchronized (provider.lock) {
+            provider.requireInService();
+            if (!device.isNeeded()) {
+                throw new InvalidStateExceptionImpl(this, InvalidStateException.TERMINAL_OBJECT,
+                        OUT_OF_SERVICE, CiscoJtapiException.CTIERR_DEVICE_NOT_OPEN,
+                        device + " has no observer; add one first");
+            }
+            return description.text("login_user");
+        }
+    }
+
+    @Override
     public int getProtocol() {
         return description.text("protocol").equals("SIP")
                 ? CiscoTerminalProtocol.PROTOCOL_SIP : CiscoTerminalProtocol.PROTOCOL_SCCP;
