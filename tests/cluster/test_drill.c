@@ -47,6 +47,20 @@
 	"groups = { 'Standard CTI Enabled' }, devices = { 'CTIP_6001', 'CTIP_6002' } } }, " more   \
 	" }"
 
+#define HOT_DESK                                                                                   \
+	"return { nodes = { 'ccm1', 'ccm2' }, groups = { a = { 'ccm1', 'ccm2' } }, pools = { a = " \
+	"'a' }, "                                                                                  \
+	"phones = { { 'DESK', dn = '1001', extension_mobility = true }, { 'B', dn = '1002' } }, "  \
+	"numbers = { { '2001' } }, device_profiles = { { 'P', lines = { '2001' }, users = { "      \
+	"'ann' } } }, "                                                                            \
+	"users = { ann = { password = 'a' }, ivr = { application = true, password = 'ivr', "       \
+	"groups = { 'Standard CTI Enabled' }, devices = { 'DESK' } } } }"
+/* It opens the phone again when its line has changed and the condition holds. */
+#define FOLLOWS(condition)                                                                         \
+	"devices = { 'DESK' } local open = '1001'" ON(                                             \
+		"DeviceInService", "if e.line ~= open and " condition " then open = e.line "       \
+				   "app:close 'DESK' advance '1s' app:open 'DESK' end")
+
 static const struct example {
 	const char *behavior;
 	const char *actions;	    /* that the healthy run finds */
@@ -84,7 +98,12 @@ static const struct example {
 	  .realistic = true },
 	{ "", "answer", .cluster = "gateways", .from = "branch-gw", .sample = NODES,
 	  .realistic = true },
+	{ FOLLOWS("true"), .number = "1001", HOT_DESK, .sample = "login" },
 	/* Bugs. */
+	{ FOLLOWS("false"), .rows = "login*", "old-lines", "1001", HOT_DESK, .sample = "login",
+	  .says = "DESK/2001" },
+	{ FOLLOWS("e.line ~= '1001'"), .rows = "login*", "old-lines", "1001", HOT_DESK,
+	  .sample = "login", .says = "DESK/1001" },
 	{ "function resume(call) app:drop(call.device) end", "answer", "cti*-@(ringing|connected)",
 	  .outcome = "dropped-call", .cluster = "gateways", .from = "branch-gw" },
 	{ ON("ProviderOutOfService",
@@ -162,6 +181,7 @@ static void run_healthy(const struct example *e, const char *rows)
 		sim_topology_load(&drill.topology, drill.cluster, &err);
 	ck_assert_msg(drill.topology, "%s", err.text);
 	ck_assert_int_eq(drill_select(&drill, rows, &err), 0);
+	drill_narrow(&drill);
 	run_row(&drill.healthy);
 }
 

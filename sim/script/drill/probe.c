@@ -516,6 +516,20 @@ static int do_ctimanager(lua_State *L)
 	return 1;
 }
 
+/* p:lines(PHONE, LINES): a login or logout has replaced the lines that are wanted on that phone. */
+static int do_lines(lua_State *L)
+{
+	const char *phone = luaL_checkstring(L, 2);
+	struct probe *p = running(L);
+
+	luaL_checktype(L, 3, LUA_TTABLE);
+	lua_settop(L, 3);
+	for (struct probe_line *line = p ? p->view.lines : NULL; line; line = line->hh.next)
+		line->wanted &= strcmp(line->device->name, phone) != 0;
+	probe_read_lines(L, engine_of(L)->probe, true);
+	return 0;
+}
+
 static int do_learn(lua_State *L)
 {
 	return run_step(L, "the application handles calls", probe_learn);
@@ -542,6 +556,7 @@ static int do_probe(lua_State *L)
 		{ "hangup", do_hangup },
 		{ "dial", do_dial },
 		{ "ctimanager", do_ctimanager },
+		{ "lines", do_lines },
 		{ NULL, NULL },
 	};
 	struct engine *e = engine_of(L);

@@ -135,6 +135,8 @@ const char *probe_refusal_text(const struct probe *p, char text[PROBE_TEXT_SIZE]
 
 /* Reads the table at stack index 2. */
 void probe_read_options(lua_State *L, struct probe *p);
+/* Marks the lines in the list on top of the stack as wanted. */
+void probe_read_lines(lua_State *L, struct probe *p, bool by_login);
 /* The options that describe the work, for a scenario that is to check it. */
 json_t *probe_work_json(const struct probe_work *work);
 

@@ -203,9 +203,9 @@ static void read_others(lua_State *L, struct probe *p)
 	lua_settop(L, 2);
 }
 
-static void read_lines(lua_State *L, struct probe *p)
+void probe_read_lines(lua_State *L, struct probe *p, bool by_login)
 {
-	int type = lua_getfield(L, 2, "lines");
+	int type = lua_type(L, -1);
 
 	if (type != LUA_TTABLE && type != LUA_TNIL)
 		engine_blame(L, "lines", "probe: write lines = { \"DEVICE/NUMBER\" }");
@@ -219,8 +219,12 @@ static void read_lines(lua_State *L, struct probe *p)
 				L, name,
 				"probe: the line '%s' must be DEVICE/NUMBER, with a device of %s",
 				name, p->topology->name);
-		if (p->e->host)
-			probe_view_line(&p->view, device, name + n + 1)->wanted = true;
+		if (p->e->host) {
+			struct probe_line *line = probe_view_line(&p->view, device, name + n + 1);
+
+			line->wanted = true;
+			line->by_login = by_login;
+		}
 		lua_pop(L, 3);
 	}
 	lua_settop(L, 2);
@@ -240,7 +244,8 @@ void probe_read_options(lua_State *L, struct probe *p)
 	p->pause_ns = read_time(L, 2, "pause", PAUSE_NS);
 	lua_settop(L, 2);
 	read_others(L, p);
-	read_lines(L, p);
+	lua_getfield(L, 2, "lines");
+	probe_read_lines(L, p, false);
 }
 
 static json_t *list_of(json_t *set)

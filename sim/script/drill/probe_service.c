@@ -202,6 +202,10 @@ __attribute__((noreturn)) static void fail_line(struct probe *p, const struct pr
 			   "The application shut its provider down after %s, and did not log in "
 			   "again within %g s.%s A provider that is left open recovers by itself.",
 			   notice(p), allowed, refusal);
+	if (line->by_login && !line->open)
+		probe_fail(p, SIM_FAILED, "old-lines",
+			   "A login or logout gave the phone other lines, but the application did not open %s within %g s.%s It must follow the phone's lines (EXM-20).",
+			   line->name, allowed, refusal);
 	if (line->closed_reason)
 		probe_fail(p, SIM_UNKNOWN, "cluster",
 			   "The cluster closed %s with %s (CMF-11). Check the limits of its backup "

@@ -9,6 +9,7 @@
 #ifndef SIM_DRILL_DRILL_H
 #define SIM_DRILL_DRILL_H
 
+#include "ctimanager/client/cti.h"
 #include "sim/host/run_dir.h"
 #include "sim/script/drill/probe_limits.h"
 #include "sim/tools/run/series.h"
@@ -27,6 +28,7 @@ enum drill_kind {
 	DRILL_GROUP_DOWN,
 	DRILL_RESTART,
 	DRILL_START,
+	DRILL_LOGIN,
 	DRILL_START_IN_OUTAGE, /* this and the following rows are long */
 	DRILL_REPEATED,
 	DRILL_MANY,
@@ -62,6 +64,8 @@ struct drill_row {
 	const struct sim_device *device;
 	const char *callmanager, *ctimanager;	  /* nodes */
 	bool spare_callmanager, spare_ctimanager; /* whether there is a backup for each */
+	const struct db_device_profile *profile;  /* that DRILL_LOGIN uses at the device */
+	char profile_dn[CTI_DN_MAX + 1];	  /* its first line */
 	bool hands_over;   /* the application redirects calls to its own ports */
 	char skipped[300]; /* why the row does not apply; "" = it does */
 

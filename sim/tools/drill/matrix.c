@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/base/e164.h"
+#include "common/db/db_record.h"
 
-#define DRILL_ROWS 42
+#define DRILL_ROWS 43
 
 static void list_rows(struct drill_row rows[DRILL_ROWS])
 {
@@ -38,6 +40,9 @@ static void list_rows(struct drill_row rows[DRILL_ROWS])
 		{ "long-outage", "All servers are down for minutes.", .kind = DRILL_LONG },
 		{ "many-failovers", "Servers fail 24 times during continuous calls.",
 		  .kind = DRILL_MANY },
+		{ "login-in-failover",
+		  "A user logs in at an observed phone while the CTIManager fails.",
+		  .kind = DRILL_LOGIN, .target = DRILL_CTIMANAGER },
 		{ "power-loss", "The node loses power during a call, and boots again.",
 		  .kind = DRILL_POWER_LOSS, .target = DRILL_NODE },
 		{ "wan-failure", "The application is cut off from the cluster for minutes.",
@@ -110,8 +115,13 @@ static bool needs_directory(const struct drill *d)
 
 void drill_narrow(struct drill *d)
 {
-	if (d->rows_n > 1 && d->rows[d->rows_n - 1].kind == DRILL_DIRECTORY && !needs_directory(d))
-		d->rows_n--;
+	size_t n = 0;
+
+	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++)
+		if ((row->kind != DRILL_DIRECTORY || needs_directory(d)) &&
+		    (row->kind != DRILL_LOGIN || d->topology->device_profiles_n))
+			d->rows[n++] = *row;
+	d->rows_n = n ? n : d->rows_n;
 }
 
 bool drill_shortens_heartbeat(const struct drill *d, const struct drill_row *row)
@@ -248,6 +258,46 @@ static void plan_rolling(const struct drill *d, struct drill_row *row)
 	require_backup_ctimanager(d, row);
 }
 
+static bool has_line(const struct sim_device *device, const char *dn)
+{
+	for (size_t i = 0; i < device->lines_n; i++)
+		if (!strcmp(device->lines[i].dn, dn))
+			return true;
+	return false;
+}
+
+/* Chooses an observed phone at which nobody is logged in, and a profile with another first line. */
+static void plan_login(const struct drill *d, struct drill_row *row)
+{
+	const json_t *lines = drill_finding(&d->healthy, "lines");
+	const struct db_device_profile *all = d->topology->device_profiles;
+
+	for (size_t i = 0; i < json_array_size(lines) && !row->profile; i++) {
+		const char *line = json_string_value(json_array_get(lines, i));
+
+		row->device = drill_device(d, line);
+		if (!row->device || !row->device->extension_mobility ||
+		    !has_line(row->device, strchr(line, '/') + 1))
+			continue;
+		for (size_t k = 0; k < d->topology->device_profiles_n && !row->profile; k++) {
+			const char *first = all[k].lines_n ? e164_plain(all[k].lines[0]) : "";
+
+			snprintf(row->profile_dn, sizeof(row->profile_dn), "%.*s",
+				 (int)strcspn(first, "/"), first);
+			if (all[k].users_n && *first && !has_line(row->device, row->profile_dn))
+				row->profile = &all[k];
+		}
+	}
+	if (!row->profile)
+		strcpy(row->skipped, "Not applicable: it needs an observed phone with Extension "
+				     "Mobility, and a device profile with a user.");
+	else if (d->app)
+		strcpy(row->skipped,
+		       "Not possible with --attach: a failure would leave the user logged in.");
+	else
+		require_backup_ctimanager(d, row);
+}
+
 static void plan_row(const struct drill *d, struct drill_row *row)
 {
 	json_t *place =
@@ -266,6 +316,8 @@ static void plan_row(const struct drill *d, struct drill_row *row)
 	row->ctimanager = d->topology->nodes[ctimanager - 1].name;
 	if (row->kind == DRILL_REPEATED || row->kind == DRILL_MANY)
 		plan_repeated(d, row);
+	if (row->kind == DRILL_LOGIN)
+		plan_login(d, row);
 	if (row->kind == DRILL_ROLLING_RESTART)
 		plan_rolling(d, row);
 	if (row->kind == DRILL_DIRECTORY && needs_directory(d))

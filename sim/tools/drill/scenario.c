@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "common/base/shell_text.h"
+#include "common/db/db_record.h"
 #include "sim/base/lua_text.h"
 
 #define ITEMS_PER_LINE	 4
@@ -39,6 +40,8 @@ static void write_cluster(const struct drill *d, const struct drill_row *row, FI
 		fputs("\t\t-- Phones return from SRST at once.\n"
 		      "\t\t[\"Connection Monitor Duration\"] = 1,\n",
 		      f);
+	if (row->kind == DRILL_LOGIN)
+		fputs("\t\t[\"Intra-cluster Multiple Login Behavior\"] = 0, -- allowed\n", f);
 	if (drill_shortens_heartbeat(d, row))
 		fprintf(f,
 			"\t\t-- A silent CTIManager is detected after 2.25 intervals.\n"
@@ -465,6 +468,28 @@ static void write_wan_failure(const struct drill *d, FILE *f)
 	      f);
 }
 
+/* The application can miss the login itself, but not the logout. */
+static void write_login(const struct drill *d, const struct drill_row *row, FILE *f)
+{
+	const json_t *lines = drill_finding(&d->healthy, "lines");
+	const char *phone = row->device->name;
+
+	sim_lua_print(f,
+		      "local phone, target = c:phone \"$\", p:ctimanager \"$\"\n"
+		      "p:without(target)\nc:freeze(target)\n"
+		      "phone:login(\"$\", \"$\", { node = \"$\" })\n"
+		      "p:lines(\"$\", { \"$/$\" })\nc:kill(target)\np:recovers()\n\n",
+		      phone, phone, row->profile->users[0], row->profile->name, row->callmanager,
+		      phone, phone, row->profile_dn);
+	sim_lua_print(
+		f, "p:restored()\nc:start(target)\nphone:logout { node = \"$\" }\np:lines(\"$\", {",
+		row->callmanager, phone);
+	for (size_t i = 0; i < json_array_size(lines); i++)
+		if (drill_device(d, json_string_value(json_array_get(lines, i))) == row->device)
+			sim_lua_print(f, " \"$\",", json_string_value(json_array_get(lines, i)));
+	fputs(" })\np:settles()\n", f);
+}
+
 static void write_overload(const struct drill_row *row, FILE *f)
 {
 	sim_lua_print(f,
@@ -575,6 +600,9 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 		break;
 	case DRILL_WAN_FAILURE:
 		write_wan_failure(d, f);
+		break;
+	case DRILL_LOGIN:
+		write_login(d, row, f);
 		break;
 	case DRILL_OVERLOAD:
 		write_overload(row, f);
