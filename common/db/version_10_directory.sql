@@ -1,4 +1,4 @@
--- Version 10: the directory servers that check the passwords of end users, in the order of their rows.
+-- Version 10: the directory servers that check the passwords of end users.
 
 CREATE TABLE ldapauthenticationhost (
 	PKID,

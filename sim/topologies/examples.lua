@@ -1,10 +1,11 @@
 -- What the examples of docs/reference/verbs.md are about: three-nodes, and for each verb that needs it a second group, a second
--- pool, a site, park numbers and a pickup group.
+-- pool, a site, directory servers, park numbers and a pickup group.
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },
 	groups = { devices = { "ccm1", "ccm2" }, others = { "ccm2", "ccm3" } },
 	pools = { devices = "devices" },
 	sites = { branch = { nodes = { "ccm3" } } },
+	directory_servers = { { "ldap1" }, { "ldap2", site = "branch" } },
 
 	phones = {
 		{ "SEP000000000001", count = 8, model = 7960, dn = "1001", pickup_group = "all", extension_mobility = true },

@@ -61,6 +61,12 @@
 		"DeviceInService", "if e.line ~= open and " condition " then open = e.line "       \
 				   "app:close 'DESK' advance '1s' app:open 'DESK' end")
 
+#define END_USER                                                                                   \
+	"return { nodes = { 'ccm1', 'ccm2' }, groups = { a = { 'ccm1' } }, pools = { a = 'a' }, "  \
+	"phones = { { 'SEP1', dn = '1001' } }, ports = { { 'CTIP_6001', dn = '6001' } }, "         \
+	"directory_servers = { { 'ldap1' } }, users = { ivr = { password = 'ivr', "                \
+	"groups = { 'Standard CTI Enabled' }, devices = { 'CTIP_6001' } } } }"
+
 static const struct example {
 	const char *behavior;
 	const char *actions;	    /* that the healthy run finds */
@@ -98,12 +104,16 @@ static const struct example {
 	  .realistic = true },
 	{ "", "answer", .cluster = "gateways", .from = "branch-gw", .sample = NODES,
 	  .realistic = true },
+	{ "", "answer", .cluster = END_USER, .sample = "directory" },
 	{ FOLLOWS("true"), .number = "1001", HOT_DESK, .sample = "login" },
 	/* Bugs. */
 	{ FOLLOWS("false"), .rows = "login*", "old-lines", "1001", HOT_DESK, .sample = "login",
 	  .says = "DESK/2001" },
 	{ FOLLOWS("e.line ~= '1001'"), .rows = "login*", "old-lines", "1001", HOT_DESK,
 	  .sample = "login", .says = "DESK/1001" },
+	{ ON("ProviderOutOfService", "app:provider_close() pcall(app.provider_open, app)"),
+	  "answer", "directory-outage", .outcome = "shut-down", .cluster = END_USER,
+	  .sample = "cti*-killed-idle,directory" },
 	{ "function resume(call) app:drop(call.device) end", "answer", "cti*-@(ringing|connected)",
 	  .outcome = "dropped-call", .cluster = "gateways", .from = "branch-gw" },
 	{ ON("ProviderOutOfService",
@@ -166,6 +176,7 @@ static void run_healthy(const struct example *e, const char *rows)
 	snprintf(application, sizeof(application), APPLICATION, e->behavior);
 	drill = (struct drill){ .cluster = e->cluster ? e->cluster : "three-nodes",
 				.application = application,
+				.user = "ivr",
 				.number = e->number ? e->number : "6001",
 				.caller = e->from,
 				.startup_ms = 30000,

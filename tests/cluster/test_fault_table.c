@@ -602,10 +602,17 @@ END_TEST
 
 static void document(FILE *f)
 {
-	static const char *const targets[] = {
-		"",	     "programs", "a CallManager", "a service",	  "a node",
-		"two sides", "a site",	 "a phone", "a directory server", "the database", "SIP datagrams"
-	};
+	static const char *const targets[] = { "",
+					       "programs",
+					       "a CallManager",
+					       "a service",
+					       "a node",
+					       "two sides",
+					       "a site",
+					       "a phone",
+					       "a directory server",
+					       "the database",
+					       "SIP datagrams" };
 	static const char *const effects[] = { "ends programs at once",
 					       "ends programs gracefully",
 					       "suspends programs",

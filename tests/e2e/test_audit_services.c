@@ -130,6 +130,13 @@ static const struct row {
 	  "pool = 'p', cfur = '2' }, "
 	  "{ 'SEP2', dn = '2', pool = 'r' } }",
 	  "", 0, "no-unregistered-forward:r", NULL },
+	{ PHONES "directory_servers = { { 'l' } }", "", 0, "single-directory-server:l", NULL },
+	{ PHONES "directory_servers = { { 'l' }, { 'm' } }", "", 0, "", NULL },
+	{ "phones = { { 'SEP1', dn = '1', pool = 'p', extension_mobility = true }, { 'SEP2', dn = "
+	  "'2', pool = 'p', extension_mobility = true } }, "
+	  "login_services = { { 's', nodes = { 'b' } }, { 't', nodes = { 'c' }, phones = { 'SEP2' "
+	  "} } }",
+	  "", 0, "single-login-node:b", "URLs of 1 phone" },
 	/* gateways and sites */
 	{ PHONES
 	  "gateways = { { 'S0/DS1-0@gw', protocol = 'MGCP', pool = 'p', group = 'h' } }, " LIST(

@@ -37,6 +37,16 @@ static void has(const char *expression, const char *words)
 	ck_assert_msg(strstr(text, words), "'%s' lacks '%s'", text, words);
 }
 
+START_TEST(a_node_says_that_it_reaches_no_directory_server)
+{
+	open_report("local c = cluster 'examples' c:fail_directory 'ldap1' c:fail_wan 'branch' "
+		    "advance '1s' assert(c:node '1001')");
+	has(UNIT("ldap1"), "down");
+	has(UNIT("ccm1"), "reaches no directory server");
+	ck_assert_str_eq(browser_ask(UNIT("ccm3") ".includes('directory')"), "false");
+}
+END_TEST
+
 /* ---- fitting ---- */
 
 static void fits(int width, int height, int least_px, const char *faults)
@@ -254,6 +264,7 @@ int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, console_page_set_up, console_page_tear_down)
 	const struct suite_case cases[] = {
+		CASE(a_node_says_that_it_reaches_no_directory_server),
 		CASE(the_example_company_fits_a_laptop_and_fills_a_projector),
 		CASE(among_many_sites_each_fault_stays_in_view),
 		CASE(a_call_shows_its_path_its_hold_and_its_audio),

@@ -215,6 +215,13 @@ START_TEST(voice_mail_ports_and_pilots_are_imported)
 	SELECTS(UNCHECKED, "linegroup|Two|");
 }
 
+START_TEST(directory_servers_are_imported_if_they_are_in_use)
+{
+	bat_import(CLUSTER POOL "#ldapauthentication.csv\nAUTHENTICATE END USERS,HOST NAME 1,HOST "
+				"NAME 2\nf,a,\nt,c,b\n");
+	SELECTS("SELECT hostname FROM ldapauthenticationhost ORDER BY 1", "b c");
+}
+
 START_TEST(what_is_left_out_is_recorded_until_an_import_has_it)
 {
 	bat_import(
@@ -281,6 +288,7 @@ int main(int argc, char **argv)
 		CASE(randomly_damaged_gateway_files_never_fail),
 		CASE(pools_get_their_sites_and_local_route_groups),
 		CASE(voice_mail_ports_and_pilots_are_imported),
+		CASE(directory_servers_are_imported_if_they_are_in_use),
 		CASE(what_is_left_out_is_recorded_until_an_import_has_it),
 		CASE(a_new_import_corrects_what_an_older_one_blocked),
 		CASE(trunk_settings_are_read_from_the_headings_of_cucm),

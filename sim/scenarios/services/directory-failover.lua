@@ -1,7 +1,7 @@
 -- The directory fails, and nothing seems wrong until a CTIManager fails too. The server application
 -- fails over; the agent's application, which logs in as an end user, cannot.
 local c = cluster([[ return {
-	nodes = { "ccm1", "ccm2" }, groups = { all = { "ccm2" } }, pools = { all = "all" },
+	nodes = { "ccm1", { "ccm2", webdialer = true } }, groups = { all = { "ccm2" } }, pools = { all = "all" },
 	directory_servers = { { "ldap1" }, { "ldap2" }, { "ldap3" } },
 	users = {
 		agent = { password = "secret", groups = { "Standard CTI Enabled" } },
@@ -22,6 +22,9 @@ local ivr = c:app("ivr", { user = "ivr", ctimanagers = both })
 expect(ivr, "ProviderInService", { node = "ccm1" }, within "5s", clause "DIR-03")
 expect_refused(function() c:app("late", { user = "agent", ctimanagers = { "ccm1" } }) end,
 	"DIRECTORY_LOGIN_TIMEOUT", clause "DIR-02")
+local web = c:app "ccm2:webdialer"
+web:make_call("agent", "secret", "1001")
+expect(web, "WebdialerAnswer", { code = 4 }, within "5s", clause "DIR-02")
 never(agent, "ProviderOutOfService", within(scaled "10s"), from(m), clause "DIR-04")
 
 m = mark()

@@ -93,6 +93,10 @@ static void check_return(const struct subject *s, bool met)
 
 		if (path == PROGRESS_UNSURE)
 			return;
+		if (path == PROGRESS_WORKS && watch_lacks_directory(w, l->user, p->nodes[i])) {
+			timers_ns += attempt_ns;
+			continue;
+		}
 		works |= path == PROGRESS_WORKS;
 		backup |= path == PROGRESS_WORKS && p->nodes[i] != l->node;
 		timers_ns += path == PROGRESS_SILENT ? attempt_ns : 0;

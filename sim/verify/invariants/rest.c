@@ -7,6 +7,7 @@
 #include "common/base/srst.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
+#include "sim/host/fault/directory.h"
 #include "sim/host/fault/clear.h"
 #include "sim/state/door.h"
 #include "sim/host/fault/outside_cut.h"
@@ -365,6 +366,7 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 
 	sim_host_forget_points(host);
 	sim_wan_restore_all(host);
+	sim_directory_set(host, NULL, false, &(struct sim_error){ 0 });
 	sim_host_revive(host, !w->partial);
 	watch_look(w);
 	heal_all(host, w);

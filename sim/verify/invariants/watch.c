@@ -295,6 +295,7 @@ static void fault(struct watch *w, const struct sim_fault *f)
 		    : target != FAULT_ON_DATAGRAMS &&
 			      sim_fault_has(f, FAULT_LOSES | FAULT_DELAYS | FAULT_DIVIDES))
 		w->split = true;
+	watch_directory_fault(w, f);
 	if (target == FAULT_ON_PROGRAM)
 		struck(w, f);
 	if (sim_fault_affects(f, FAULT_SKEWS))

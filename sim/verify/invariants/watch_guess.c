@@ -1,5 +1,5 @@
 /* Guessed passwords: how many logins of a user at an address fail at a CTIManager, as its CTIHandlers tell
- * CtiManager. */
+ * CtiManager. Also the logins that need the directory. */
 #include "sim/verify/invariants/watch_private.h"
 
 #include <stdio.h>
@@ -8,6 +8,9 @@
 
 #include "common/base/cti_error.h"
 #include "sdl/view/fields.h"
+#include "sim/host/fault/directory.h"
+#include "sim/host/fault/wan.h"
+#include "sim/verify/invariants/watch_wan.h"
 
 #define SECOND_NS INT64_C(1000000000)
 
@@ -16,6 +19,8 @@ struct asker {
 	struct sdl_pid handler;
 	uint32_t ip;
 	char user[32];
+	int64_t checked_ns; /* when its password went to be checked */
+	bool unanswered;    /* no directory server could check it */
 };
 
 struct failure {
@@ -30,6 +35,8 @@ struct watch_guesses {
 	size_t askers_n;
 	struct failure *failures;
 	size_t failures_n;
+	unsigned failed_servers; /* a bit for each directory server */
+	int64_t directory_ns;	 /* of the last fault or repair that may concern them */
 };
 
 struct watch_guesses *watch_guesses_new(void)
@@ -72,8 +79,7 @@ static void asks(struct watch *w, struct sdl_pid handler, const CtiProviderOpenR
 		g->askers = watch_more(g->askers, g->askers_n, sizeof(*a));
 		a = &g->askers[g->askers_n++];
 	}
-	a->handler = handler;
-	a->ip = m->ip;
+	*a = (struct asker){ .handler = handler, .ip = m->ip };
 	snprintf(a->user, sizeof(a->user), "%s", m->login_id);
 }
 
@@ -130,10 +136,67 @@ static void gets_in(struct watch *w, struct sdl_pid handler)
 	}
 }
 
+bool watch_lacks_directory(const struct watch *w, const struct sim_user *user, uint8_t node)
+{
+	const struct sim_topology *t = w->topology;
+
+	if (!t->directory_servers_n || !user || user->application)
+		return false;
+	for (size_t i = 0; i < t->directory_servers_n; i++)
+		if (!(w->guesses->failed_servers >> i & 1) &&
+		    !watch_wan_separates(w, sim_wan_site_of(w->host, node),
+					 sim_directory_site(t, &t->directory_servers[i])))
+			return false;
+	return true;
+}
+
+void watch_directory_fault(struct watch *w, const struct sim_fault *f)
+{
+	const enum sim_fault_target on = sim_fault_def(f->kind)->target;
+
+	w->split |= on == FAULT_ON_DIRECTORY;
+	if (on == FAULT_ON_SITE || on == FAULT_ON_DIRECTORY)
+		w->guesses->directory_ns = w->now_ns;
+	for (size_t i = 0; on == FAULT_ON_DIRECTORY && i < w->topology->directory_servers_n; i++)
+		if (!strcmp(w->topology->directory_servers[i].name, f->a))
+			w->guesses->failed_servers ^= 1u << i;
+}
+
+static void follow_directory(struct watch *w, const struct sdl_record_entry *e)
+{
+	struct watch_guesses *g = w->guesses;
+	struct asker *a = e->kind == SDL_REC_SIGNAL ? asker_of(g, e->to) : NULL;
+	ProtobufCMessage *m;
+
+	if (a && e->number == SIG_CtiProceedWithAppLogin) {
+		a->checked_ns = w->now_ns;
+	} else if (a && e->number == SIG_CtiUserSettingsRes) {
+		watch_check(w, WATCH_DIRECTORY, !a->unanswered,
+			    "node %u lets %s in without the directory", e->node, a->user);
+	} else if (a && e->number == SIG_CtiLoginCheckRes && g->directory_ns < a->checked_ns &&
+		   !w->administered_ns &&
+		   (m = sdl_fields_unpack(e->number, e->payload, e->payload_len))) {
+		const uint32_t result = ((const CtiLoginCheckRes *)m)->result;
+
+		a->unanswered = result == CTIERR_DIRECTORY_LOGIN_TIMEOUT;
+		watch_check(w, WATCH_DIRECTORY,
+			    result == CTIERR_DIRECTORY_TEMPORARY_UNAVAILABLE ||
+				    a->unanswered ==
+					    watch_lacks_directory(
+						    w, sim_topology_user(w->topology, a->user),
+						    e->node),
+			    "node %u checks the login of %s with %s", e->node, a->user,
+			    cti_error_name(result));
+		sdl_fields_free(&m);
+	}
+}
+
 void watch_guess_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	ProtobufCMessage *m;
 
+	if (w->topology->directory_servers_n)
+		follow_directory(w, e);
 	if (e->kind != SDL_REC_SIGNAL ||
 	    (e->number != SIG_CtiProviderOpenReq && e->number != SIG_CtiLoginOutcomeNotify))
 		return;

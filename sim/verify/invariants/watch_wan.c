@@ -111,6 +111,11 @@ static int64_t separated_since(const struct watch *w, unsigned a, unsigned b)
 	return a == b ? INT64_MAX : a_ns < b_ns ? a_ns : b_ns;
 }
 
+bool watch_wan_separates(const struct watch *w, unsigned a, unsigned b)
+{
+	return w->wan && separated_since(w, a, b) != INT64_MAX;
+}
+
 /* Whether signals may wait in a program, or on a link, for longer than they take to travel. */
 static bool may_be_late(const struct watch *w, int64_t since_ns)
 {

@@ -6,6 +6,7 @@
 
 struct watch_wan;
 
+bool watch_wan_separates(const struct watch *w, unsigned site_a, unsigned site_b);
 void watch_wan_free(struct watch_wan *wan);
 /* Takes every entry. Returns true for those of a router, which the other checkers must not see. */
 bool watch_wan_entry(struct watch *w, const struct sdl_record_entry *e);

@@ -134,6 +134,58 @@ struct audit_outcome audit_check_shared_backup(struct audit *a, const struct aud
 	return audit_failed(finding);
 }
 
+/* ---- logins -------------------------------------------------------------------------- */
+
+const char audit_directory_sql[] = "SELECT hostname, count(*) OVER () FROM ldapauthenticationhost";
+
+struct audit_outcome audit_check_directory(struct audit *a, const struct audit_subject *s)
+{
+	struct audit_finding *finding;
+
+	if (strcmp(s->row[1], "1") != 0)
+		return audit_passed();
+	finding = audit_finding_add(a, AUDIT_SITE, "single-directory-server", s->name);
+	finding->summary = audit_format(
+		a,
+		"%s is the only directory server. While it is down or behind a failed WAN link, no "
+		"end user can log in, and their applications cannot fail over.",
+		s->name);
+	finding->advice = "Add a second server, at another site if nodes are there.";
+	audit_fix_menu(a, finding, "directoryserver", NULL, "Add Another Redundant LDAP Server");
+	return audit_failed(finding);
+}
+
+/* For each only node of some phones: their number, and a login service of theirs. Phones that have
+ * several nodes are a row without a name. */
+const char audit_login_nodes_sql[] =
+	"WITH url AS MATERIALIZED (SELECT s.pkid, s.name, p.name AS node, s.pkid NOT IN"
+	" (SELECT fkloginservice FROM rehomeloginphone) AS everywhere FROM rehomeloginservice s"
+	" JOIN rehomeloginnode n ON n.fkloginservice = s.pkid JOIN processnode p ON p.pkid = "
+	"n.fkprocessnode)"
+	" SELECT node, count(*), min(service) FROM (SELECT min(u.name) AS service,"
+	" iif(min(u.node) = max(u.node), min(u.node), '') AS node FROM url u CROSS JOIN device d"
+	" WHERE d.tkclass = 1 AND d.allowhotelingflag = 't' AND (u.everywhere OR u.pkid IN"
+	" (SELECT fkloginservice FROM rehomeloginphone WHERE fkdevice = d.pkid)) GROUP BY d.pkid) "
+	"GROUP BY 1";
+
+struct audit_outcome audit_check_login_nodes(struct audit *a, const struct audit_subject *s)
+{
+	struct audit_finding *finding;
+
+	if (!*s->name)
+		return audit_passed();
+	finding = audit_finding_add(a, AUDIT_SITE, "single-login-node", s->name);
+	finding->summary = audit_format(
+		a,
+		"%s is the only node in the Extension Mobility URLs of %s. While it is down, "
+		"nobody can log in or out there, even after the phones have failed over.",
+		s->name, audit_count(a, strtoul(s->row[1], NULL, 10), "phone"));
+	finding->advice = "Subscribe the phones to a second service on another node, or put a load "
+			  "balancer in the URL.";
+	audit_fix_menu(a, finding, "loginservice", s->row[2], "Service URL");
+	return audit_failed(finding);
+}
+
 /* ---- SRST ---------------------------------------------------------------------------- */
 
 /* Phones with Use Default Gateway can have a router on each subnet. */

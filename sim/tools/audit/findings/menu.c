@@ -19,6 +19,8 @@ static const struct menu {
 	{ "parameter", "System > Service Parameters", NULL },
 	{ "group", "System > Cisco Unified CM Group", "reset the group's devices" },
 	{ "devicepool", "System > Device Pool", "reset the pool's devices" },
+	{ "directoryserver", "System > LDAP > LDAP Authentication", NULL },
+	{ "loginservice", "Device > Device Settings > Phone Services", NULL },
 	{ "searchspace", "Call Routing > Class of Control > Calling Search Space", NULL },
 	{ "number", "Call Routing > Directory Number", NULL },
 	{ "translation", "Call Routing > Translation Pattern", NULL },

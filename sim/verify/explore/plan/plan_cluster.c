@@ -347,7 +347,7 @@ int plan_cluster(struct plan_drawn *d, struct sim_error *err)
 		write_group(d, f, 3);
 	fprintf(f, "\t},\n\tpools = { p1 = \"g1\", p2 = \"g2\"%s },\n",
 		d->races && d->nodes == 3 ? ", p3 = \"g3\"" : "");
-	plan_sites(d, f);
+	plan_directory(d, plan_sites(d, f), f);
 	plan_dialing_tables(d, f);
 	write_devices(d, f);
 	plan_outside_trunks(d, f);

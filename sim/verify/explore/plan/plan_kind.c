@@ -100,6 +100,7 @@ static const struct plan_kind kinds[] = {
 	{ "wan-flaps",     PLAN_DELAY,     6, plan_has_sites, plan_wan_flap },
 	{ "wan-returns",   PLAN_DELAY,    12, plan_has_sites, plan_wan_restore },
 	{ "router-fails",  PLAN_DELAY,     6, plan_has_sites, plan_wan_router },
+	{ "directory",     PLAN_FAULT,    60, plan_has_directory, plan_directory_fault },
 	{ "gateway-call",  PLAN_WORK,     25, plan_has_gateways, plan_gateway_call },
 	{ "gateway-key",   PLAN_WORK,     20, plan_has_gateways, plan_gateway_key },
 	{ "gateway-fault", PLAN_DELAY,     8, plan_has_gateways, plan_gateway_fault },

@@ -107,6 +107,7 @@ static void draw_weights(struct plan_steps *s, unsigned *weights)
 		off = off || (kinds[i].possible == plan_has_outside && !plan_has_outside(s));
 		off = off || (kinds[i].possible == plan_has_sites && !plan_has_sites(s));
 		off = off || (kinds[i].possible == plan_has_logins && !plan_has_logins(s));
+		off = off || (kinds[i].possible == plan_has_directory && !plan_has_directory(s));
 		weights[i] = off ? 0 : kinds[i].weight * times;
 		if (kinds[i].class == PLAN_RECOVERY && !calm)
 			weights[i] += 8;

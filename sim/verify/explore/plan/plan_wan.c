@@ -22,14 +22,14 @@ static void write_pool(struct prng *dice, FILE *f, unsigned pool)
 }
 
 /* One site on each line, so that minimizing can remove it. */
-void plan_sites(const struct plan_drawn *d, FILE *f)
+unsigned plan_sites(const struct plan_drawn *d, FILE *f)
 {
 	struct prng dice;
 	unsigned sites, first_node;
 
 	prng_key(&dice, d->plan->seed, "explore", "sites");
 	if (!plan_chance(&dice, 20))
-		return;
+		return 0;
 	sites = 1 + plan_chance(&dice, 30);
 	first_node = plan_roll(&dice, d->nodes);
 	fputs("\tsites = {\n", f);
@@ -44,6 +44,7 @@ void plan_sites(const struct plan_drawn *d, FILE *f)
 		fputs(" },\n", f);
 	}
 	fputs("\t},\n", f);
+	return sites;
 }
 
 static const struct sim_site *some_site(struct plan_steps *s)
