@@ -145,8 +145,10 @@ static int explain_constraint(struct db *db, struct db_error *err, const char *m
 	if (rule.key && !missing) {
 		snprintf(err->key, sizeof(err->key), "%s", rule.key);
 		fill(err->text, sizeof(err->text) - 1, wording(db, rule.key, rule.sentence), facts);
-		/* That rule stands in for foreign keys. */
-		return strcmp(rule.key, "RH_ROUTE_IN_USE") ? DB_ECONSTRAINT : DB_EINUSE;
+		/* These rules stand in for foreign keys. */
+		return strcmp(rule.key, "RH_ROUTE_IN_USE") && strcmp(rule.key, "RH_MEDIA_IN_USE")
+			       ? DB_ECONSTRAINT
+			       : DB_EINUSE;
 	}
 	if (sqlite3_extended_errcode(db->sq) == SQLITE_CONSTRAINT_FOREIGNKEY) {
 		snprintf(err->key, sizeof(err->key), "RH_REFERENCE");

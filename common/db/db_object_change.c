@@ -42,6 +42,9 @@ static const struct object {
 	{ 7, "voicemessagingpilot", "directorynumber", "description", NULL },
 	{ 7, "device", "name", "description", "tkclass" },
 	{ 7, "routegroup", "name", NULL, "islocalroutegroup = 't'" },
+	{ 10, "device", "name", "description", "tkclass" },
+	{ 10, "mediaresourcegroup", "name", "description", NULL },
+	{ 10, "mediaresourcelist", "name", NULL, NULL },
 };
 
 static const struct member {
@@ -73,6 +76,8 @@ static const struct member {
 	{ 5, "routegroupdevicemap", { { "routegroup", "fkroutegroup" } } },
 	{ 5, "sipdevice", { { "device", "fkdevice" } } },
 	{ 7, "devicepoolroutegroupmap", { { "devicepool", "fkdevicepool" } } },
+	{ 10, "mediaresourcegroupmember", { { "mediaresourcegroup", "fkmediaresourcegroup" } } },
+	{ 10, "mediaresourcelistmember", { { "mediaresourcelist", "fkmediaresourcelist" } } },
 };
 
 static const struct operation {
@@ -101,6 +106,9 @@ static void append_if_changed(sqlite3_str *sql, const char *column, const struct
 
 static void append_subtype(sqlite3_str *sql, const struct object *o, const char *row)
 {
+	if (o->since >= 10 && !strcmp(o->table, "device"))
+		sqlite3_str_appendf(sql, "iif(%s.mediatype, %d + %s.mediatype - %s.tkclass, 0) + ",
+				    row, DB_SUBTYPE_MEDIA, row, row);
 	if (!o->subtype)
 		sqlite3_str_appendall(sql, "0");
 	else if (o->since >= 7 && !strcmp(o->table, "device"))

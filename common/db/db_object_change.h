@@ -11,6 +11,7 @@
 
 /* The strings are valid during the callback. */
 #define DB_SUBTYPE_ROUTE_LIST 107 /* route lists share their class with hunt lists */
+#define DB_SUBTYPE_MEDIA      300 /* plus the enum db_media_type */
 
 struct db_object_change {
 	int64_t id;

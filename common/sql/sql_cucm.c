@@ -30,7 +30,7 @@ static const char unfilled[] =
 	"extensionmobilitydynamic ucserviceprofile ucservice ucuserprofile remotedestination "
 	"remotedestinationdynamic speeddial blfspeeddial personaladdressbook personalphonebook "
 	"telecasterservice telecastersubscribedservice devicexml4k devicexml8k devicexml16k "
-	"recordingprofile mediaresourcegroup mediaresourcelist enduserlicense "
+	"recordingprofile enduserlicense "
 	"licensingresourceusage directorypluginconfig facinfo cmcinfo timeschedule "
 	"physicallocation devicemobilitygroup routefilter mgcp mgcpdevicemember "
 	"functionroleresourcemap registrationdynamic fkphonetemplate fksoftkeytemplate "

@@ -608,6 +608,23 @@ START_TEST(gateways_local_route_groups_and_srst_references_survive_updates)
 }
 END_TEST
 
+START_TEST(media_resources_in_use_cannot_be_removed)
+{
+	ok("addTranscoder", "<transcoder><name>X</name><devicePoolName>devices</devicePoolName></transcoder>");
+	ok("addMediaResourceGroup", "<mediaResourceGroup><name>G</name><members><member><deviceName>X"
+		"</deviceName></member></members></mediaResourceGroup>");
+	ok("updateDevicePool", "<name>devices</name><mediaResourceListName>L</mediaResourceListName>");
+	ok("updateMediaResourceList", "<name>L</name><addMembers><member><mediaResourceGroupName>G"
+		"</mediaResourceGroupName><order>0</order></member></addMembers>");
+	ok("getMediaResourceList", "<name>L</name>");
+	IS("concat(//clause, ' ', //members)", "G G0");
+	fails("getMtp", "<name>X</name>", "5007", "");
+	fails("removeTranscoder", "<name>X</name>", "-692", "media resource group 'G'");
+	fails("removeMediaResourceGroup", "<name>G</name>", "-692", "list 'L'");
+	fails("removeMediaResourceList", "<name>L</name>", "-692", "device pool 'devices'");
+}
+END_TEST
+
 START_TEST(version_10_omits_later_elements)
 {
 	for (int major = 10; major <= 11; major++) {
@@ -667,6 +684,7 @@ int main(int argc, char **argv)
 		CASE(parameters_are_found_by_their_internal_names),
 		CASE(a_header_names_the_elements_that_are_not_simulated),
 		CASE(gateways_local_route_groups_and_srst_references_survive_updates),
+		CASE(media_resources_in_use_cannot_be_removed),
 		CASE(version_10_omits_later_elements),
 		CASE(grp_10_rollover_requires_its_group_and_notifies_the_cluster),
 	};

@@ -39,6 +39,8 @@ static void set_up(void)
 		"add routegroup Carriers Carrier",
 		"add localroutegroup Local",
 		"add routegroup Spare",
+		"add mediaresource CFB bridge --pool devices",
+		"add mediagroup Bridges CFB",
 		"add gateway S0/DS1-0@gw MGCP --pool devices",
 		"change routegroup Spare --members S0/DS1-0@gw",
 		"add routelist PSTN devices Carriers,Local",
@@ -172,6 +174,7 @@ static const char *const samples[][3] = {
 	{ "siptrunk", "fkdevicepool", "devices" },
 	{ "routegroup", "name", "Route group" },
 	{ "gateway", "name", "S0/SU0/DS1-0@gw.example.com" },
+	{ "mediaresource", "name", "CFB_2" },
 	{ "localroutegroup", "name", "Local group" },
 	{ "voicemailport", "name", "VM-VI1" },
 	{ "voicemailport", "fkdevicepool", "devices" },
@@ -229,6 +232,8 @@ static bool alter(const struct admin_column *c)
 		pages_set(name, c->list->reference == ADMIN_REF_NUMBER	     ? "3001\n3000/Internal"
 				: c->list->reference == ADMIN_REF_PARTITION  ? "Internal"
 				: c->list->reference == ADMIN_REF_LINEGROUP  ? "Sales"
+				: c->list->reference == ADMIN_REF_MEDIA ? "CFB"
+				: c->list->reference == ADMIN_REF_MEDIAGROUP ? "Bridges"
 				: c->list->reference == ADMIN_REF_WAYOUT     ? "Carrier"
 				: c->list->reference == ADMIN_REF_ROUTEGROUP ? "Carriers"
 									     : "ccm3");

@@ -24,6 +24,9 @@ static const char *const objects[] = {
 	"add routepattern 9.!",
 	"add translation 0",
 	"add voicemailpilot 8000",
+	"add mediaresource CFB bridge --pool Default",
+	"add mediagroup bridges CFB",
+	"add medialist all bridges",
 	"add deviceprofile desk --lines 4001",
 	"add loginservice url --nodes ccm1",
 	"add directoryserver ldap1",
@@ -53,7 +56,7 @@ static int has_the_defaults(void *seen, const void *record)
 	for (const struct admin_column *c = *kind ? (*kind)->columns : NULL; c && c->name; c++) {
 		int stored;
 
-		if (!is_number(c))
+		if (!is_number(c) || (c->how & ADMIN_NEEDED))
 			continue;
 		stored = c->type == ADMIN_FLAG ? *DB_GET(bool, record, c) : *DB_GET(int, record, c);
 		ck_assert_msg(stored == c->initial, "%s: the schema has %d, the table %d", c->name,

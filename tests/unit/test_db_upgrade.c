@@ -263,6 +263,17 @@ START_TEST(an_srst_reference_that_axl_kept_as_text_becomes_an_object)
 }
 END_TEST
 
+START_TEST(a_media_list_that_axl_kept_as_text_becomes_an_empty_list)
+{
+	take_version_5();
+	db_fixture_edit(path, "INSERT OR REPLACE INTO rehomeaxl SELECT pkid, 'mediaResourceListName', 'L'"
+		" FROM (SELECT pkid FROM devicepool UNION ALL SELECT pkid FROM device)");
+	after_upgrade((const char *[]){ "group_concat(name) = 'L' FROM mediaresourcelist",
+		"min(fkmediaresourcelist NOT NULL) FROM devicepool",
+		"min(fkmediaresourcelist NOT NULL AND mediatype IS NULL) FROM device", NULL });
+}
+END_TEST
+
 START_TEST(devices_get_their_product_without_firing_triggers)
 {
 	db_fixture_edit(path, "UPDATE device SET tkproduct = 7 WHERE ctiid = 1;"
@@ -441,6 +452,7 @@ int main(int argc, char **argv)
 		CASE(each_copy_of_an_old_file_has_its_current_rows),
 		CASE(the_mappings_of_version_6_stay),
 		CASE(an_srst_reference_that_axl_kept_as_text_becomes_an_object),
+		CASE(a_media_list_that_axl_kept_as_text_becomes_an_empty_list),
 		CASE(devices_get_their_product_without_firing_triggers),
 		CASE(a_version_3_group_with_a_new_standard_name_becomes_that_group),
 		CASE(users_columns_keep_their_definitions),

@@ -153,6 +153,7 @@ static int write_pass(struct bat *bat, struct db_error *e)
 		bat_write_trunks,
 		bat_write_patterns,
 		bat_write_hunting,
+		bat_write_media,
 		bat_write_rights,
 		bat_finish_classes,
 		bat_finish_cluster,

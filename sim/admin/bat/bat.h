@@ -60,6 +60,8 @@ void bat_print_headings(FILE *out);
 
 /* Can be called again, for another database. */
 int bat_write(struct bat *bat, struct admin *admin, unsigned flags, struct db_error *e);
+/* Whether the export has media resources, groups or lists, which bat_write may roll back. */
+bool bat_has_media(const struct bat *bat);
 /* Whether the last bat_write added or changed anything. */
 bool bat_modified(const struct bat *bat);
 

@@ -33,7 +33,7 @@ static const struct {
 	{ "voicemailprofile|messagewaiting", "voice mail boxes are not simulated" },
 	{ "remotedestination|intercom|universal|directedcallpark|phonebutton|phoneservice|"
 	  "phonentp|userprofile|usercapf|endusercapf|appusercapf|ccd|callingpartytrans|"
-	  "calledpartytrans|conferencebridge|applicationserver|dhcp",
+	  "calledpartytrans|applicationserver|dhcp",
 	  "not modeled" },
 };
 
@@ -194,8 +194,9 @@ bool bat_is_optional(enum bat_file file)
 	       (IN(PICKUP) | IN(PARK) | IN(LINE_GROUP) | IN(HUNT_LIST) | IN(HUNT_PILOT) |
 		IN(END_USER) | IN(APP_USER) | IN(USER_GROUP) | IN(PARAMETER) | IN(SIP_PROFILE) |
 		IN(TRUNK) | IN(TRUNK_SECURITY) | IN(ROUTE_GROUP) | IN(ROUTE_LIST) | IN(LOCATION) |
-		IN(SRST) | IN(DIRECTORY) | IN(LOCAL_GROUP) | IN(VOICE_MAIL_PORT) |
-		IN(VOICE_MAIL_PILOT) | IN(PROFILE));
+		IN(SRST) | IN(DIRECTORY) | IN(LOCAL_GROUP) | IN(VOICE_MAIL_PORT) | IN(VOICE_MAIL_PILOT) |
+		IN(PROFILE) | IN(BRIDGE) | IN(MTP) | IN(TRANSCODER) | IN(MEDIA_GROUP) |
+		IN(MEDIA_LIST));
 }
 
 void bat_print_headings(FILE *out)

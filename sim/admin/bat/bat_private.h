@@ -288,6 +288,7 @@ int bat_write_devices(struct bat *bat, struct db_error *e);  /* bat_device.c */
 int bat_write_trunks(struct bat *bat, struct db_error *e);   /* bat_trunk.c */
 int bat_write_patterns(struct bat *bat, struct db_error *e); /* bat_plan.c */
 int bat_write_hunting(struct bat *bat, struct db_error *e);  /* bat_hunt.c */
+int bat_write_media(struct bat *bat, struct db_error *e);    /* bat_media.c */
 int bat_write_rights(struct bat *bat, struct db_error *e);   /* bat_user.c */
 int bat_finish_classes(struct bat *bat, struct db_error *e); /* bat_placeholder.c */
 int bat_finish_cluster(struct bat *bat, struct db_error *e); /* bat_cluster.c */

@@ -18,6 +18,8 @@ const char *bat_reason(struct bat *bat, const char *before, const char *name, co
 const char *bat_lost_forward(const struct bat_draft *d);
 /* Counts the rows of a file whose feature, if it has one, Rehome does not simulate. */
 void bat_feature_rows(struct bat *bat, const char *file, size_t rows);
+/* Records that such a feature was left out, or deletes its row. */
+int bat_unchecked_feature(struct bat *bat, const char *name, bool left_out, struct db_error *e);
 /* Whether the database may have objects that an older import blocked or emptied. */
 int bat_is_older(struct bat *bat, bool *older, struct db_error *e);
 int bat_finish_unchecked(struct bat *bat, struct db_error *e);

@@ -16,7 +16,9 @@ static const struct {
 	{ "|deviceprofile|", "extension mobility", "phones keep their own lines" },
 	{ "|remotedestination|", "remote destinations", "calls do not ring mobile phones" },
 	{ "|meetmenumber|conferencenow|", "meet-me conferences", "their numbers cannot be called" },
-	{ "|mediaresourcegrouplist|transcoder|", "media resources",
+	{ "|conferencebridge|mediaterminationpoint|transcoder|mediaresourcegroup|"
+	  "mediaresourcegrouplist|",
+	  "media resources",
 	  "bridges, transcoders and media termination points are assumed to be available" },
 	{ "|devicemobilityinfo|", "device mobility", "phones stay in their own device pools" },
 	{ "|aargroup|", "automated alternate routing", "bandwidth is assumed to suffice" },
@@ -83,6 +85,17 @@ void bat_feature_rows(struct bat *bat, const char *file, size_t rows)
 		if (strstr(features[i].files, stem) &&
 		    (rows || !json_object_get(bat->input, features[i].name)))
 			json_object_set_new(bat->input, features[i].name, json_boolean(rows));
+}
+
+int bat_unchecked_feature(struct bat *bat, const char *name, bool left_out, struct db_error *e)
+{
+	size_t i = 0;
+
+	while (strcmp(features[i].name, name) != 0)
+		i++;
+	if (json_is_false(json_object_get(bat->input, name))) /* an empty file does not undo it */
+		json_object_del(bat->input, name);
+	return record(bat, "feature", name, NULL, left_out ? features[i].reason : NULL, e);
 }
 
 int bat_is_older(struct bat *bat, bool *older, struct db_error *e)

@@ -203,7 +203,7 @@ static int publish(struct db *memory, const char *path, struct db_error *e)
 /* Invalid rows can be skipped only if they can be undone. */
 static int fill(struct bat *bat, struct db *db, unsigned flags, struct db_error *e)
 {
-	int rc = db_load_begin(db, flags & IMPORT_SKIP_INVALID, e);
+	int rc = db_load_begin(db, (flags & IMPORT_SKIP_INVALID) || bat_has_media(bat), e);
 
 	if (!rc)
 		rc = write_to(bat, db, true, e);

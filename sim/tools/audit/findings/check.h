@@ -147,6 +147,11 @@ audit_check_run audit_check_publisher, audit_check_subscribers, audit_check_shar
 	audit_check_srst_capacity, audit_check_monitor, audit_check_unregistered,
 	audit_check_directory, audit_check_login_nodes;
 extern const char audit_unregistered_sql[], audit_directory_sql[], audit_login_nodes_sql[];
+	audit_check_srst_capacity, audit_check_monitor, audit_check_unregistered;
+extern const char audit_unregistered_sql[];
+/* finding_media.c */
+audit_check_run audit_check_media;
+extern const char audit_media_sql[];
 /* unchecked.c */
 audit_check_run audit_check_simulated, audit_check_server_site, audit_check_taken_calls,
 	audit_check_phone_sites, audit_check_webdialer, audit_check_forward_failover,

@@ -26,8 +26,10 @@ const char audit_export_sql[] =
 	"UNION ALL SELECT 'pickup groups', name, 'the audit picks up no calls' FROM pickupgroup "
 	"UNION ALL SELECT 'far ends', name, 'they are assumed to take every call' FROM device "
 	"WHERE tkclass IN (2, 18) "
+	"UNION ALL SELECT 'media resources', name, 'the audit checks only their sites' FROM device "
+	"WHERE mediatype IS NOT NULL "
 	"UNION ALL SELECT 'other services', '', "
-	"'TFTP, media resources, bandwidth and the limit on forward hops are not imported' "
+	"'TFTP, music on hold, bandwidth and the limit on forward hops are not imported' "
 	"WHERE EXISTS (SELECT 1 FROM rehomeunchecked WHERE kind = 'setting')"
 	") SELECT name, what, reason FROM gap ORDER BY 2, 1";
 
