@@ -26,4 +26,15 @@ static inline const struct media_type *media_type(unsigned type, bool software)
 	return &types[type < MEDIA_TYPES ? type : 0][software];
 }
 
+/* The type whose hardware or software has that model, or 0. */
+static inline unsigned media_type_of_model(int model)
+{
+	unsigned type = MEDIA_TYPES - 1;
+
+	while (type && (int)media_type(type, false)->model != model &&
+	       (int)media_type(type, true)->model != model)
+		type--;
+	return type;
+}
+
 #endif

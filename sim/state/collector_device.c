@@ -8,6 +8,7 @@
 
 #include "common/base/cause.h"
 #include "common/base/checked.h"
+#include "common/base/media_type.h"
 #include "common/db/db.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
@@ -167,6 +168,8 @@ void collector_device_set(struct sim_collector *c, struct collector_node *node,
 	STATE_EACH (station, s, NULL, ROLE_STATION)
 		confirm(c, node, station);
 	for (struct sim_registration *r = node->is.devices; r; r = r->hh.next) {
+		/* A server that runs has no process for a media resource, so its last alarm stands. */
+		r->confirmed |= s->host && media_type_of_model(r->model);
 		if (!r->confirmed && r->status == SIM_REGISTERED)
 			set_status(r, SIM_UNREGISTERED, CAUSE_UNREG_UNKNOWN, time_ns);
 		if (!r->confirmed)

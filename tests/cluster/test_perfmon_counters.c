@@ -215,7 +215,7 @@ START_TEST(a_counter_of_an_absent_feature_is_zero_and_says_so)
 {
 	ck_assert_str_eq(values("ccm1", "Cisco Recording", "", "PhoneSessionsActive"), "0");
 	live_soap(LIVE_PERFMON, "perfmonQueryCounterDescription",
-		  "<Counter>\\\\ccm1\\" CM "\\TranscoderResourceTotal</Counter>");
+		  "<Counter>\\\\ccm1\\" CM "\\AnnunciatorResourceTotal</Counter>");
 	LIVE_IS("starts-with(//perfmonQueryCounterDescriptionReturn, 'Always 0')", "true");
 }
 END_TEST
@@ -256,6 +256,26 @@ START_TEST(risport_lists_gateways_and_voice_mail_ports_by_class)
 }
 END_TEST
 
+START_TEST(media_resources_are_counted_where_they_register)
+{
+	managed_admin(live, "add mediaresource CFB bridge --pool p --node ccm2 --capacity 9");
+	managed_admin(live, "add mediaresource MOH music --pool p --node ccm2 --capacity 5");
+	managed_wait(live, 5000);
+	call("SEP1", "1002");
+	press("SEP2", "answer");
+	press("SEP1", "hold");
+	ck_assert_str_eq(values("ccm1", CM, "",
+				"SWConferenceResourceTotal MOHTotalUnicastResources"
+				" MOHUnicastResourceActive MOHUnicastResourceAvailable"),
+			 "9 5 1 4");
+	managed_do(live, "kill", "target", "ccm1:callmanager", NULL);
+	managed_wait(live, 5000);
+	select_class("selectCmDevice", "MediaResources");
+	LIVE_IS("concat(//TotalDevicesFound, " STATUS("ccm1", "CFB") ", " STATUS("ccm2", "CFB") ")",
+		"4UnRegisteredRegistered");
+}
+END_TEST
+
 #define CASE(t) SUITE_CASE_WITH(t, set_up, live_tear_down)
 
 int main(int argc, char **argv)
@@ -268,6 +288,7 @@ int main(int argc, char **argv)
 		CASE(registrations_follow_a_failover),
 		CASE(a_conference_uses_a_resource_for_each_party),
 		CASE(a_counter_of_an_absent_feature_is_zero_and_says_so),
+		CASE(media_resources_are_counted_where_they_register),
 		CASE(risport_lists_gateways_and_voice_mail_ports_by_class),
 	};
 

@@ -97,8 +97,12 @@ static int sample_phones(struct live_request *r, const struct perf_object *objec
 	json_decref(alive);
 	if (!result)
 		return -1;
-	json_array_foreach(json_object_get(result, "rows"), i, row) perf_set(
-		values, sim_json_string(row, "name"), "CallsAttempted", live_number(row, "calls"));
+	json_array_foreach(json_object_get(result, "rows"), i, row)
+	{
+		if (strcmp(sim_json_string(row, "class"), "MediaResources") != 0)
+			perf_set(values, sim_json_string(row, "name"), "CallsAttempted",
+				 live_number(row, "calls"));
+	}
 	json_decref(result);
 	return 0;
 }

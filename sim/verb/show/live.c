@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "common/db/db.h"
+#include "common/db/db_record.h"
 #include "sim/base/json_text.h"
 #include "sim/host/fault/replication.h"
 #include "sim/phone/phone.h"
@@ -169,11 +169,34 @@ static void put(struct live_query *q, struct live_query_node *n, const char *obj
 						 *instance ? sim_json_text(instance) : NULL));
 }
 
+/* CUCM's names for music do not follow those of the other media resources. */
+static const char *counter_of(const char *tally)
+{
+	return !strcmp(tally, "MOHResourceTotal")	? "MOHTotalUnicastResources"
+	       : !strcmp(tally, "MOHResourceActive")	? "MOHUnicastResourceActive"
+	       : !strcmp(tally, "MOHResourceAvailable") ? "MOHUnicastResourceAvailable"
+							: tally;
+}
+
+static bool has_configured_bridge(const struct sim_topology *t)
+{
+	for (size_t i = 0; i < t->media_resources_n; i++)
+		if (t->media_resources[i].type == DB_MEDIA_BRIDGE)
+			return true;
+	return false;
+}
+
 #define KEPT(key) json_integer_value(json_object_get(kept, key "\\"))
 /* Rows of the same counter add up. */
 static void tallies(struct live_query *q, struct live_query_node *n, json_t *kept)
 {
 	const bool media = KEPT("Rehome\\Bridges"); /* the same program runs the MTP */
+	const bool bridge =
+		media && !has_configured_bridge(sim_host_options(q->call->host)->topology);
+	/* The streams of configured MTPs are not the built-in one's. */
+	const json_int_t mtp_calls = KEPT("Cisco CallManager\\MTPResourceActive") -
+				     KEPT("Cisco CallManager\\MTPResourceTotal") +
+				     KEPT("Cisco CallManager\\MTPResourceAvailable");
 	json_t *gateways = json_object(), *value;
 	char object[61], name[61];
 	const char *key;
@@ -182,7 +205,7 @@ static void tallies(struct live_query *q, struct live_query_node *n, json_t *kep
 	json_object_foreach(kept, key, value)
 	{
 		if (sscanf(key, "%60[^\\]\\%60[^\\]\\%n", object, name, &at) == 2)
-			put(q, n, object, key + at, name, json_integer_value(value));
+			put(q, n, object, key + at, counter_of(name), json_integer_value(value));
 	}
 	for (const struct sim_registration *r = sim_collected(q->collector, n->number)->trunks; r;
 	     r = r->hh.next) {
@@ -208,12 +231,12 @@ static void tallies(struct live_query *q, struct live_query_node *n, json_t *kep
 	put(q, n, COUNTER_OF_CALLMANAGER, "", "RegisteredMGCPGateway",
 	    (json_int_t)json_object_size(gateways));
 	put(q, n, COUNTER_OF_CALLMANAGER, "", "SWConferenceResourceTotal",
-	    media ? BRIDGE_PORTS : 0);
+	    bridge ? BRIDGE_PORTS : 0);
 	put(q, n, COUNTER_OF_CALLMANAGER, "", "SWConferenceResourceAvailable",
-	    media * (BRIDGE_PORTS - KEPT("Cisco CallManager\\SWConferenceResourceActive")));
+	    bridge * (BRIDGE_PORTS - KEPT("Cisco CallManager\\SWConferenceResourceActive")));
 	put(q, n, COUNTER_OF_CALLMANAGER, "", "MTPResourceTotal", media ? MTP_CALLS_MAX : 0);
 	put(q, n, COUNTER_OF_CALLMANAGER, "", "MTPResourceAvailable",
-	    media * (MTP_CALLS_MAX - KEPT("Cisco CallManager\\MTPResourceActive")));
+	    media * (MTP_CALLS_MAX - mtp_calls));
 	json_decref(gateways);
 }
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/media_type.h"
 #include "common/db/db.h"
 #include "sim/base/json_text.h"
 #include "sim/base/selection.h"
@@ -35,6 +36,8 @@ static const char *class_of(const struct sim_registration *r)
 		return r->sip ? "SIPTrunk" : r->model == SIM_MODEL_MGCP ? "Gateway" : "H323";
 	if (r->model == DB_MODEL_VOICE_MAIL_PORT)
 		return "VoiceMail";
+	if (media_type_of_model(r->model))
+		return "MediaResources";
 	return is_cti(r) ? "Cti" : "Phone";
 }
 

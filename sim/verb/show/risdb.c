@@ -10,6 +10,7 @@
 #include <strings.h>
 
 #include "common/base/checked.h"
+#include "common/base/media_type.h"
 #include "common/db/db.h"
 #include "sim/host/fault/replication.h"
 
@@ -280,6 +281,20 @@ static void cmnode(struct query *q)
 	}
 }
 
+static void mediadevice(struct query *q)
+{
+	const struct sim_collected *node =
+		sim_collected(sim_collector(q->p->call->host), q->p->number);
+
+	title(q, "MediaDevice", "DeviceName, Type, RegStatus");
+	for (const struct sim_registration *r = node->devices; r; r = r->hh.next)
+		if (r->status == SIM_REGISTERED && media_type_of_model(r->model)) {
+			fprintf(q->p->out, "%s, %s, reg\n", r->name,
+				media_type(media_type_of_model(r->model), false)->noun);
+			q->rows++;
+		}
+}
+
 static const struct {
 	const char *name;
 	void (*show)(struct query *q);
@@ -291,6 +306,7 @@ static const struct {
 	{ "cmgroup", cmgroup, "CallManager groups with their members" },
 	{ "cti", cti, "CTI ports and route points registered here" },
 	{ "ctiextn", ctiextn, "their lines" },
+	{ "mediadevice", mediadevice, "media resources registered here" },
 	{ "ctimlist", ctimlist, "applications and devices at this node's CTIManager" },
 };
 #define TABLES (sizeof(tables) / sizeof(tables[0]))
