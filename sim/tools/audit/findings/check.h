@@ -147,8 +147,6 @@ audit_check_run audit_check_publisher, audit_check_subscribers, audit_check_shar
 	audit_check_srst_capacity, audit_check_monitor, audit_check_unregistered,
 	audit_check_directory, audit_check_login_nodes;
 extern const char audit_unregistered_sql[], audit_directory_sql[], audit_login_nodes_sql[];
-	audit_check_srst_capacity, audit_check_monitor, audit_check_unregistered;
-extern const char audit_unregistered_sql[];
 /* finding_media.c */
 audit_check_run audit_check_media;
 extern const char audit_media_sql[];
