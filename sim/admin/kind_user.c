@@ -6,8 +6,8 @@ static const struct admin_list enduser_groups = {
 	"enduserdirgroupmap", "fkenduser", "fkdirgroup", ADMIN_REF_USERGROUP, NULL, 0, NULL, NULL,
 };
 static const struct admin_list enduser_devices = {
-	"enduserdevicemap",	  "fkenduser", "fkdevice", ADMIN_REF_DEVICE, NULL, 0, "device",
-	"tkuserassociation <> 3",
+	"enduserdevicemap",	 "fkenduser", "fkdevice", ADMIN_REF_DEVICE, NULL, 0, "device",
+	"tkuserassociation = 1",
 };
 static const struct admin_list application_groups = {
 	"applicationuserdirgroupmap",

@@ -32,7 +32,7 @@ function drawIcon(map, key, device) {
 function deviceNotes(map, device, place) {
 	const { film } = map, short = label => map.short(device, label);
 	const legs = callsOf(film, device), own = ownGroup(device), arrival = place.look === 'in' && arrivalOf(film, device);
-	const user = device.users?.findLast(mark => mark.t <= film.time)?.peer;
+	const user = device.users.filter(mark => mark.t <= film.time).at(-1)?.peer;
 	const calls = legs.length > 2 ? [{ look: 'call ' + legs[0].state.toLowerCase(), text: plural(legs.length, 'call') }] :
 		legs.map(leg => ({ look: 'call ' + leg.state.toLowerCase() + (leg.deaf || leg.alone ? ' deaf' : ''), text: callWords(leg, short) }));
 	return [

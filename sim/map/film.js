@@ -61,6 +61,7 @@ class Film {
 			thing.pool = this.things[thing.pool];
 			thing.pool.devices.push(thing);
 			thing.wanted = false;
+			thing.users = []; // the marks of its logins and logouts
 		} else if (kind === 'pool') {
 			thing.devices = [];
 			thing.counts = new Map(); // of its devices at each node, at the film's end
@@ -96,8 +97,8 @@ class Film {
 			this.lasting[value ? 'add' : 'delete'](thing);
 		if (thing.kind === 'mark' && thing !== this.line) {
 			this.marks.push({ t, ...value });
-			if (value?.on === 'user' && this.named.device.has(value.target))
-				(this.named.device.get(value.target).users ??= []).push(this.marks.at(-1));
+			if (value?.on === 'user')
+				this.named.device.get(value.target)?.users.push(this.marks.at(-1));
 			this.writer.mark(this.marks.at(-1));
 		} else {
 			this.writer.notice(t, thing, thing.last, value);

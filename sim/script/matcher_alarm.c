@@ -22,6 +22,7 @@ static const char *const raised[ALARM_IDS] = {
 	[ALARM_CDRAgentSendFileFailed] = "Reason",
 	[ALARM_CDRAgentSendFileFailedContinues] = "Reason",
 	[ALARM_CDRWriteFailed] = "Reason",
+	[ALARM_EMRequestRefused] = "Reason, DeviceName, UserID",
 	[ALARM_CMVersionMismatch] = "RemoteNodeID",
 	[ALARM_CallManagerOnline] = "CCMVersion",
 	[ALARM_CodeYellowEntry] = "ExpectedAverageDelay, EntryLatency, ExitLatency, SampleSize, "
@@ -130,6 +131,7 @@ static const struct parameter {
 	{ "", "Partition", NAME, .kind = NAME_PARTITION },
 	{ "", "LocalNodeId", .form = NODE },
 	{ "", "RemoteNodeID", .form = NODE },
+	{ "EM", "UserID", .form = TEXT },
 	{ "", "callManagerId", .form = NODE },
 	{ "", "LocalApplicationId", CHOICE, .choices = "100, 200" },
 	{ "", "RemoteApplicationId", CHOICE, .choices = "100, 200, 300" },

@@ -12,7 +12,7 @@
 #include "sim/tools/lesson/lesson.h"
 
 enum {
-	LESSONS = 25,
+	LESSONS = 26,
 	RELEASED_LESSONS = 16,
 	CHALLENGES = 4,
 	STEP_WORDS_MAX = 48,

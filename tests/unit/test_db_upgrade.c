@@ -159,6 +159,21 @@ START_TEST(a_gateway_of_version_8_gets_the_default_settings)
 }
 END_TEST
 
+START_TEST(stored_logins_and_hunt_logouts_of_version_9_have_no_effect)
+{
+	take_version(9);
+	db_fixture_edit(
+		path,
+		"INSERT INTO extensionmobilitydynamic (fkdevice, fkdevice_currentloginprofile)"
+		" SELECT pkid, pkid FROM device; REPLACE INTO rehomeaxl SELECT pkid, 'hlogStatus', "
+		"'Off' FROM device");
+	after_upgrade((const char *[]){ "count(*) > 0 FROM extensionmobilitydynamic",
+					"count(*) = 0 FROM rehomelogin",
+					"count(*) = 0 FROM rehomehlogdynamic", NULL });
+	db_close(&db);
+}
+END_TEST
+
 #define LOCAL(name, value)                                                                         \
 	"<localRouteGroup><name>" name "</name><value>" value "</value></localRouteGroup>"
 #define STANDARD "Standard Local Route Group"
@@ -446,6 +461,7 @@ int main(int argc, char **argv)
 		  .teardown = db_fixture_folder_down,
 		  .loop_to = 4 },
 		LOOP(every_row_of_an_unreleased_version_keeps_its_values, 4),
+		CASE(stored_logins_and_hunt_logouts_of_version_9_have_no_effect),
 		CASE(a_gateway_of_version_8_gets_the_default_settings),
 		LOOP(local_route_groups_that_axl_kept_as_text_become_mappings, 2),
 		LOOP(numplandynamic_shows_the_message_waiting_lamp, 2),

@@ -31,7 +31,7 @@ static const struct bench_row rows[] = {
 	{ "sip", "CPU time per SIP call compared with Kamailio, and memory", bench_row_sip },
 	{ "callers", "time for the auto attendant to greet many simultaneous callers",
 	  bench_row_callers },
-	{ "logins", "time for many Extension Mobility logins at once", bench_row_logins },
+	{ "logins", "time for many Extension Mobility logins", bench_row_logins },
 	{ "clicks", "time from a WebDialer request to the first ring", bench_row_clicks },
 	{ "startup", "time to start a cluster", bench_row_startup },
 	{ "idle", "CPU use of an idle cluster, also during an outage", bench_row_idle },

@@ -1,4 +1,4 @@
--- A user logs in at each of N phones, and each phone registers again.
+-- A user logs in at each of N phones, in turn, and waits until that phone has registered again.
 local t = { "return { nodes = { 'ccm1', 'ccm2' }, groups = { g = { 'ccm1', 'ccm2' } }, pools = { p = 'g' },",
 	"login_services = { { 'em', nodes = { 'ccm2' } } },",
 	("phones = { { 'SEP000000000001', count = %d, dn = '10001', extension_mobility = true } },"):format(N) }
@@ -10,6 +10,9 @@ for key, entry in pairs { numbers = "{ '2@' },", users = "u@ = { password = fals
 end
 local c = cluster(table.concat(t, "\n") .. "}")
 local m, last = mark(), nil
-for i = 1, N do c:phone(("SEP%012d"):format(i)):login(("u%04d"):format(i)) end
-for i = 1, N do last = expect(c:phone(("SEP%012d"):format(i)), "StationRegisterAck", within "60s", from(m)) end
+for i = 1, N do
+	local phone = c:phone(("SEP%012d"):format(i))
+	phone:login(("u%04d"):format(i))
+	last = expect(phone, "StationRegisterAck", within "60s", from(m))
+end
 took("all are logged in", m, last)

@@ -69,7 +69,7 @@ static int scale(struct bench *b, const char *text, const char *figure, struct s
 			return -1;
 	for (unsigned i = 0; i < few.n; i++)
 		few.values[i] *= 10;
-	snprintf(name, sizeof(name), "%s.at-once.%zu", figure, all);
+	snprintf(name, sizeof(name), "%s.%zu", figure, all);
 	f = bench_figure(&b->report, name, "ms", BENCH_LOWER, &many);
 	bench_yardstick(f, "ten times a tenth as many", &few);
 	if (text != greetings)
@@ -79,7 +79,7 @@ static int scale(struct bench *b, const char *text, const char *figure, struct s
 
 int bench_row_callers(struct bench *b, struct sim_error *err)
 {
-	return scale(b, greetings, "callers", err);
+	return scale(b, greetings, "callers.at-once", err);
 }
 
 int bench_row_logins(struct bench *b, struct sim_error *err)
@@ -88,7 +88,7 @@ int bench_row_logins(struct bench *b, struct sim_error *err)
 #include "page/verify/bench/logins.lua.inc"
 		;
 
-	return scale(b, logins, "logins", err);
+	return scale(b, logins, "logins.in-turn", err);
 }
 
 /* ---- webdialer --------------------------------------------------------------------------- */
