@@ -186,7 +186,8 @@ static void tell_device(struct sdl_process *self, const struct opener *o, uint16
 {
 	struct device *d = sdl_data(self);
 	const struct member *m = ctim_device_member(d, d->node);
-	DeviceConfig *config = d->mobility && event == SIG_DeviceInService ? ctim_device_unpack_config(d) : NULL;
+	DeviceConfig *config =
+		d->mobility && event == SIG_DeviceInService ? ctim_device_unpack_config(d) : NULL;
 	DeviceEvent e = DEVICE_EVENT__INIT;
 
 	e.line = config ? numbers_of(config) : NULL;
@@ -206,6 +207,13 @@ static void tell_device(struct sdl_process *self, const struct opener *o, uint16
 	device_config__free_unpacked(config, NULL);
 }
 
+/* A line can wait for a login while its phone is in service. */
+static OutOfServiceCause line_cause(const struct device *d, const struct opener *o)
+{
+	return d->mobility && !d->cause ? OUT_OF_SERVICE_CAUSE__DEVICE_UNREGISTERED
+					: cause_for(d, o);
+}
+
 static void tell_line(struct sdl_process *self, const struct opener *o, const struct line_user *u,
 		      uint16_t event, uint32_t reason)
 {
@@ -218,7 +226,7 @@ static void tell_line(struct sdl_process *self, const struct opener *o, const st
 	e.has_node = event == SIG_LineInService;
 	e.node = d->node;
 	e.has_cause = event == SIG_LineOutOfService;
-	e.cause = d->mobility && !d->cause ? OUT_OF_SERVICE_CAUSE__DEVICE_UNREGISTERED : cause_for(d, o);
+	e.cause = line_cause(d, o);
 	e.has_reason = event == SIG_LineClosed;
 	e.reason = reason;
 	send_event(self, o, event, &e);
@@ -341,7 +349,7 @@ static void alarm_line_out_of_service(struct sdl_process *self, const struct ope
 	ctim_alarm(self, ALARM_CtiLineOutOfService, { "LineId", ctim_handle_text(u->handle).text },
 		   { "CTIconnectionId", connection_of(o).text }, { "DirNum", u->line->dn },
 		   { "DeviceName", d->name },
-		   { "Reason", ctim_decimal((int64_t)cause_for(d, o)).text });
+		   { "Reason", ctim_decimal((int64_t)line_cause(d, o)).text });
 }
 
 void ctim_device_tell_line_out_of_service(struct sdl_process *self, const struct opener *o,

@@ -267,8 +267,10 @@ static void check_device(const struct subject *s, const struct app_device *d)
 	if (!best ||
 	    (s->app->extended && d->device->kind == SIM_PORT && (!d->registered || d->uncertain)))
 		return;
+	/* EXM-21: a profile's lines wait for the phone's restart, which waits for its calls. */
 	for (size_t i = 0; i < d->lines_n; i++)
-		serves &= d->lines[i].service == TOLD_IN_SERVICE;
+		serves &= d->lines[i].service == TOLD_IN_SERVICE ||
+			  (d->device->extension_mobility && !is_idle(w, d->device));
 	/* A registration with calls stays where it is, even out of the CTIManager's reach. */
 	if ((!serves || d->node != best) && !phone && w->split && !is_idle(w, d->device))
 		return;
