@@ -70,7 +70,8 @@ static const struct sdl_row rows[] = {
 	{ WAITING, SIG_CtiDeviceRetryTimer, ctim_device_on_retry, SEEKING | ENDED },
 	{ IN_SERVICE, SIG_CtiDeviceRetryTimer, ctim_device_on_retry, TO(AWAIT_REHOME) },
 	{ SDL_ANY, SIG_CtiDeviceRetryTimer, sdl_ignore, 0 },
-	{ SDL_ANY, SIG_CtiDeviceRegisterNotifyWithLineInfo, on_register_notify, SEEKING | ARRIVED | ENDED },
+	{ SDL_ANY, SIG_CtiDeviceRegisterNotifyWithLineInfo, on_register_notify,
+	  SEEKING | ARRIVED | ENDED },
 	{ SDL_ANY, SIG_CtiDeviceUnregisterNotify, on_unregister_notify, SEEKING | ARRIVED | ENDED },
 	/* Of registrations that were given up. */
 	{ SDL_ANY, SIG_CtiDeviceCloseDeviceRes, sdl_ignore, 0 },

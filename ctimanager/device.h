@@ -164,7 +164,8 @@ struct device {
 	OutOfServiceCause cause; /* why it is out of service */
 	uint32_t last_error;	 /* of the last refusal */
 	uint32_t last_id;	 /* of async numbers and openers */
-	uint32_t phone_lines; /* with mobility: the hash of the lines that the phone last registered with */
+	uint32_t
+		phone_lines; /* with mobility: the hash of the lines that the phone last registered with */
 	struct member members[GROUP_MAX];
 	uint8_t members_n;
 	uint8_t kind;	   /* DeviceKind */
@@ -179,8 +180,8 @@ struct device {
 	bool passive;	   /* as its CallManager was told */
 	bool stale;	   /* the configuration may have changed: ask before the next round */
 	bool backlog;	   /* it is one of many that are moving (device_backlog.c) */
-	bool mobility; /* users can log in at it (device_login.c) */
-	bool login_due; /* read the configuration before it enters service */
+	bool mobility;	   /* users can log in at it (device_login.c) */
+	bool login_due;	   /* read the configuration before it enters service */
 };
 
 /* ---- rules ---------------------------------------------------------------------------------- */
@@ -300,7 +301,8 @@ sdl_handler ctim_device_on_line_open_res, ctim_device_on_existing_completed;
 void ctim_device_note_lines(struct device *d, uint32_t hash);
 /* Sends the description in res, if it has one, to an opener's handler or (NULL) to all. Does nothing
  * unless it has the lines that the device will use. */
-void ctim_device_tell_login(struct sdl_process *self, const struct opener *to, const CtiDbDeviceRes *res);
+void ctim_device_tell_login(struct sdl_process *self, const struct opener *to,
+			    const CtiDbDeviceRes *res);
 /* The CallManager lacks the line. Returns true if it is kept, out of service, until a login takes effect. */
 bool ctim_device_keep_line(struct sdl_process *self, struct line *l);
 sdl_handler ctim_device_on_login;

@@ -21,7 +21,7 @@
 #define OWN_ROUND (UINT64_C(1) << 32)
 /* The cookie of a question about an open device. The other bits are its handle. */
 #define RECHECK (UINT64_C(1) << 63)
-#define LOGIN (UINT64_C(1) << 34)
+#define LOGIN	(UINT64_C(1) << 34)
 
 static void ask_list(struct sdl_process *self, const char *after)
 {
@@ -174,7 +174,8 @@ int ctim_handler_on_user_settings(struct sdl_process *self, const struct sdl_sig
 
 /* ---- devices -------------------------------------------------------------------------------- */
 
-static void tell_from(struct sdl_process *self, const struct name_list *list, const char *device, DeviceChange change)
+static void tell_from(struct sdl_process *self, const struct name_list *list, const char *device,
+		      DeviceChange change)
 {
 	struct cti_handler *h = sdl_data(self);
 	const struct handler_control *c = &h->control;
@@ -185,7 +186,8 @@ static void tell_from(struct sdl_process *self, const struct name_list *list, co
 	event.device = (char *)(uintptr_t)device;
 	event.change = change;
 	if (change != DEVICE_CHANGE__REMOVED)
-		event.info = msg_devices_get(name_list_has(&c->acquired, device) ? &c->acquired : list, device);
+		event.info = msg_devices_get(
+			name_list_has(&c->acquired, device) ? &c->acquired : list, device);
 	sdl_send(self, h->app, SIG_ProviderDeviceConfigurationChanged, &event);
 	device_info__free_unpacked(event.info, NULL);
 }
@@ -236,7 +238,8 @@ static struct ctim_provider_device *opened(const struct cti_handler *h, const ch
 static bool withholds(struct cti_handler *h, const struct name_list *list, const DeviceInfo *now)
 {
 	DeviceInfo *known = now && h->extended ? msg_devices_get(list, now->name) : NULL;
-	struct ctim_provider_device *d = known && !same_login(known, now) ? opened(h, now->name) : NULL;
+	struct ctim_provider_device *d =
+		known && !same_login(known, now) ? opened(h, now->name) : NULL;
 
 	device_info__free_unpacked(known, NULL);
 	if (d)
@@ -288,8 +291,10 @@ static int on_login_read(struct sdl_process *self, const CtiDbDeviceRes *res)
 		tell(self, res->name, DEVICE_CHANGE__REMOVED);
 		if (!is_super(h) && opened(h, res->name))
 			take_away(self, opened(h, res->name), CTIERR_ACCESS_TO_DEVICE_DENIED);
-	} else if (!withholds(h, &c->known, res->info) && msg_devices_put(&c->known, res->name, res->info) && (h->extended || !known)) {
-		tell_from(self, &c->known, res->name, known ? DEVICE_CHANGE__CHANGED : DEVICE_CHANGE__CREATED);
+	} else if (!withholds(h, &c->known, res->info) &&
+		   msg_devices_put(&c->known, res->name, res->info) && (h->extended || !known)) {
+		tell_from(self, &c->known, res->name,
+			  known ? DEVICE_CHANGE__CHANGED : DEVICE_CHANGE__CREATED);
 	}
 	return READY;
 }
@@ -471,7 +476,8 @@ static int refresh_acquired(struct sdl_process *self, const CtiDbDeviceRes *res)
 		name_list_remove(&c->known, res->name);
 		tell(self, res->name, DEVICE_CHANGE__REMOVED);
 	} else if (res->info) {
-		if (!withholds(h, &c->acquired, res->info) && msg_devices_put(&c->acquired, res->name, res->info))
+		if (!withholds(h, &c->acquired, res->info) &&
+		    msg_devices_put(&c->acquired, res->name, res->info))
 			tell(self, res->name, DEVICE_CHANGE__CHANGED);
 	} else if (!c->busy) {
 		c->busy = true;

@@ -41,7 +41,7 @@ struct ctim_provider_device {
 	struct ctim_provider_pending *requests; /* not answered yet */
 	bool open;
 	bool login_withheld; /* until the phone restarts */
-	char *spelling; /* of the name in the DeviceOpen, if that differs; or NULL */
+	char *spelling;	     /* of the name in the DeviceOpen, if that differs; or NULL */
 	char name[];
 };
 

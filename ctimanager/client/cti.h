@@ -235,7 +235,7 @@ struct cti_device_info {
 	const struct cti_line_info *const *lines;
 	size_t lines_n;
 	const char *login_user; /* Extension Mobility; "" = nobody is logged in */
-	bool by_login; /* the provider controls the phone only because of that login */
+	bool by_login;		/* the provider controls the phone only because of that login */
 };
 
 enum cti_party_kind {

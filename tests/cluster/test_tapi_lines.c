@@ -127,7 +127,8 @@ END_TEST
 
 START_TEST(exm_20_a_login_creates_the_new_line_before_it_closes_the_old_one)
 {
-	static const uint32_t order[] = { LINE_LINEDEVSTATE, PHONE_STATE, LINE_CREATE, LINE_CLOSE, LINE_REMOVE, PHONE_STATE };
+	static const uint32_t order[] = { LINE_LINEDEVSTATE, PHONE_STATE, LINE_CREATE,
+					  LINE_CLOSE,	     LINE_REMOVE, PHONE_STATE };
 	size_t first;
 
 	tsp_do("admin change phone SEP1001 --allowhotelingflag t");

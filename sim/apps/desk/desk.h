@@ -148,10 +148,10 @@ struct desk_next {
 
 struct sim_desk {
 	bool silent;
-	struct desk_line *lines; /* utlist DL, in the order in which they were opened */
+	struct desk_line *lines;   /* utlist DL, in the order in which they were opened */
 	struct desk_line *removed; /* from their phones; kept because callers hold pointers */
-	struct desk_call *calls; /* by handle, oldest first */
-	struct desk_past *past;	 /* newest first */
+	struct desk_call *calls;   /* by handle, oldest first */
+	struct desk_past *past;	   /* newest first */
 	size_t past_n;
 	struct desk_person found[DESK_FOUND_MAX]; /* by search, by name */
 	size_t found_n;

@@ -540,24 +540,15 @@ static int do_learn(lua_State *L)
 static int do_probe(lua_State *L)
 {
 	static const luaL_Reg steps[] = {
-		{ "starts", do_starts },
-		{ "tries", do_tries },
-		{ "traffic", do_traffic },
-		{ "learn", do_learn },
-		{ "call", do_call },
-		{ "without", do_without },
-		{ "restored", do_without },
-		{ "survives", do_survives },
-		{ "recovers", do_recovers },
-		{ "settles", do_settles },
-		{ "idles", do_idles },
-		{ "handles_call", do_handles_call },
-		{ "works", do_works },
-		{ "hangup", do_hangup },
-		{ "dial", do_dial },
-		{ "ctimanager", do_ctimanager },
-		{ "lines", do_lines },
-		{ NULL, NULL },
+		{ "starts", do_starts },     { "tries", do_tries },
+		{ "traffic", do_traffic },   { "learn", do_learn },
+		{ "call", do_call },	     { "without", do_without },
+		{ "restored", do_without },  { "survives", do_survives },
+		{ "recovers", do_recovers }, { "settles", do_settles },
+		{ "idles", do_idles },	     { "handles_call", do_handles_call },
+		{ "works", do_works },	     { "hangup", do_hangup },
+		{ "dial", do_dial },	     { "ctimanager", do_ctimanager },
+		{ "lines", do_lines },	     { NULL, NULL },
 	};
 	struct engine *e = engine_of(L);
 	const struct actor *app = actor_at(L, 1);

@@ -204,7 +204,8 @@ __attribute__((noreturn)) static void fail_line(struct probe *p, const struct pr
 			   notice(p), allowed, refusal);
 	if (line->by_login && !line->open)
 		probe_fail(p, SIM_FAILED, "old-lines",
-			   "A login or logout gave the phone other lines, but the application did not open %s within %g s.%s It must follow the phone's lines (EXM-20).",
+			   "A login or logout gave the phone other lines, but the application did "
+			   "not open %s within %g s.%s It must follow the phone's lines (EXM-20).",
 			   line->name, allowed, refusal);
 	if (line->closed_reason)
 		probe_fail(p, SIM_UNKNOWN, "cluster",

@@ -49,7 +49,7 @@ struct probe_provider {
 
 struct probe_line {
 	const struct sim_device *device;
-	bool wanted; /* the application must keep it open */
+	bool wanted;   /* the application must keep it open */
 	bool by_login; /* it is wanted since a login or logout */
 	/* Over all its handles, as of the last update: */
 	bool open;
