@@ -7,7 +7,7 @@
 #include "common/base/param_name.h"
 #include "common/db/db_cluster.h"
 
-#define CLASSES	      " IN (1, 2, 7, 8, 10, 18)"
+#define CLASSES	      " IN (1, 2, 7, 8, 10, 18, 254)"
 #define NO_DATA(what) "CUCM may have data for " what "; Rehome has none"
 #define IS(t, words)  sql_listed((t)->text, (t)->length, words)
 
@@ -27,7 +27,7 @@ static const char sometimes_null[] =
 	"prefixdigitsout callingpartyprefixdigits prefixdn clause paramvalue";
 /* Rehome does not fill these tables and columns of device, and an import does not read them. */
 static const char unfilled[] =
-	"extensionmobilitydynamic ucserviceprofile ucservice ucuserprofile remotedestination "
+	"ucserviceprofile ucservice ucuserprofile remotedestination "
 	"remotedestinationdynamic speeddial blfspeeddial personaladdressbook personalphonebook "
 	"telecasterservice telecastersubscribedservice devicexml4k devicexml8k devicexml16k "
 	"recordingprofile enduserlicense "
@@ -43,9 +43,9 @@ static const struct kind {
 	{ "typeclass", "device", "tkclass", "enum" CLASSES },
 	{ "typemodel", "device", "tkmodel", "tkclass" CLASSES },
 	{ "typeproduct", "device", "tkproduct", "tkmodel NOT IN (50, 70, 110)" },
-	{ "typedeviceprofile", "device", "tkdeviceprofile", "enum = 0" },
+	{ "typedeviceprofile", "device", "tkdeviceprofile", "enum IN (0, 1)" },
 	{ "typepatternusage", "numplan", "tkpatternusage", "enum IN (0, 2, 3, 4, 5, 7)" },
-	{ "typeuserassociation", "enduserdevicemap", "tkuserassociation", "enum IN (1, 3)" },
+	{ "typeuserassociation", "enduserdevicemap", "tkuserassociation", "enum IN (1, 2, 3)" },
 };
 static const char unmodeled[] = "SELECT count(*) FROM %s WHERE %s HAVING NOT ifnull(max(%s OR "
 				"enum IN (SELECT %s FROM %s) IS 1), %d)";

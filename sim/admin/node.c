@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "common/db/db_site.h"
+#include "sim/admin/update.h"
 
 int admin_node_add(struct admin *a, struct admin_object *o, struct db_error *err)
 {
@@ -79,4 +80,31 @@ int admin_group_check(struct admin *a, struct admin_object *o, struct db_error *
 		err, DB_EINPUT,
 		"CallManager group '%s' would have no members; specify one to three nodes.",
 		admin_text(o, "name"));
+}
+
+int admin_set_login_url(struct admin *a, const char *service, const char *url, struct db_error *err)
+{
+	/* A host is a node's name, with or without a domain on either side, or its loopback address. */
+	static const char sql[] =
+		"SELECT group_concat(name) FROM (SELECT p.name FROM processnode AS p JOIN "
+		"callmanager AS c ON c.fkprocessnode = p.pkid WHERE ?1 IS NULL OR instr(lower(?1) "
+		"|| '.', lower(p.name) || '.') = 1 OR instr(lower(p.name), lower(?1) || '.') = 1 "
+		"OR ?1 GLOB '127.*.0.' || c.ctiid ORDER BY c.ctiid)";
+	const char *start = strstr(url, "://") ? strstr(url, "://") + 3 : url;
+	char host[256], nodes[DB_NODES_MAX * DB_NAME] = "";
+	struct admin_object o = { .kind = admin_kind("loginservice"), .text = { service, nodes } };
+	const bool logs_in = strcasestr(url, "/emapp/");
+	int rc = 0;
+
+	snprintf(host, sizeof(host), "%.*s", (int)strcspn(start, ":/"), start);
+	if (logs_in)
+		rc = admin_look(a, sql, 1, (const char *[]){ host }, nodes, sizeof(nodes), err);
+	if (!rc && logs_in && !*nodes) {
+		admin_warn(a,
+			   "the host %.100s of the login service '%.100s' is not a node, so it is "
+			   "assumed to balance the load over all nodes",
+			   host, service);
+		rc = admin_look(a, sql, 1, (const char *[]){ NULL }, nodes, sizeof(nodes), err);
+	}
+	return rc ? rc : admin_update(a, &o, err);
 }

@@ -20,4 +20,19 @@ int admin_parameter_remove(struct admin *a, struct admin_object *o, struct db_er
 struct param_def;
 void admin_parameter_range(const struct param_def *d, char *buf, size_t size);
 
+/* Gives a login service the node in a URL. For an unknown host, it warns and takes all nodes; for a URL
+ * of another service, none. Returns an enum admin_update, or a negative code. */
+int admin_set_login_url(struct admin *a, const char *service, const char *url,
+			struct db_error *err);
+/* These subscribe the phone with the pkid ?1 to the login services t in ?2, which has a line break
+ * before and after each name, or unsubscribe it from those or from all others. */
+#define ADMIN_IS_LISTED "instr(lower(?2), char(10) || lower(t.name) || char(10))"
+#define ADMIN_SUBSCRIBE                                                                            \
+	"INSERT INTO rehomeloginphone (fkdevice, fkloginservice) SELECT ?1, t.pkid FROM "          \
+	"rehomeloginservice AS t WHERE " ADMIN_IS_LISTED                                           \
+	" AND t.pkid NOT IN (SELECT fkloginservice FROM rehomeloginphone WHERE fkdevice = ?1)"
+#define ADMIN_UNSUBSCRIBE(negation)                                                                \
+	"DELETE FROM rehomeloginphone WHERE fkdevice = ?1 AND fkloginservice IN (SELECT pkid "     \
+	"FROM rehomeloginservice AS t WHERE " negation " " ADMIN_IS_LISTED ")"
+
 #endif

@@ -4,6 +4,7 @@
 
 #include "sim/host/fault/fault.h"
 #include "sim/host/host.h"
+#include "sim/host/login.h"
 #include "sim/host/fault/network.h"
 #include "sim/host/outside.h"
 #include "sim/host/fault/power_private.h"
@@ -153,8 +154,9 @@ struct sim_host {
 	struct sim_replication *replication;
 	struct sim_cdr *cdr;
 	struct sim_login_result *logins; /* login.c: the latest of each phone */
-	int64_t login_due_ns;		 /* when a login may reach its time limit; 0 = never */
-	struct sim_wiring *wiring;	 /* NULL until it is needed */
+	struct sim_login_counts login_counts[DB_NODES_MAX + 1];
+	int64_t login_due_ns;	   /* when a login may reach its time limit; 0 = never */
+	struct sim_wiring *wiring; /* NULL until it is needed */
 	struct sim_program *broken;
 	bool restart; /* a service is to be started again */
 	bool ending;  /* nothing is, any more */

@@ -219,6 +219,12 @@ const struct sim_login_result *sim_login(struct sim_host *host, const struct sim
 	result->code = find_node(host, r, &result->node);
 	if (!result->code)
 		result->code = serve(host, r, result);
+	if (result->node && result->node <= DB_NODES_MAX && r->action <= SIM_LOG_OUT) {
+		struct sim_login_counts *counts = &host->login_counts[result->node];
+
+		counts->attempts++;
+		*(r->action == SIM_LOG_IN ? &counts->logins : &counts->logouts) += !result->code;
+	}
 	HASH_REPLACE_STR(host->logins, phone, result, old);
 	free(old);
 	sim_login_describe(host, result, text, sizeof(text));
@@ -228,6 +234,11 @@ const struct sim_login_result *sim_login(struct sim_host *host, const struct sim
 	else if (result->node)
 		raise_alarm(host, result);
 	return result;
+}
+
+struct sim_login_counts sim_login_counts(const struct sim_host *host, uint8_t node)
+{
+	return host->login_counts[node];
 }
 
 const struct sim_login_result *sim_login_last(const struct sim_host *host, const char *phone)

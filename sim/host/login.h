@@ -61,6 +61,13 @@ struct sim_login_result {
 	UT_hash_handle hh;
 };
 
+#define SIM_LOGIN_CLASS "Cisco Extension Mobility" /* in PerfMon */
+struct sim_login_counts {
+	int64_t attempts, logins, logouts;
+};
+/* Of the requests that have reached a node since the cluster started. */
+struct sim_login_counts sim_login_counts(const struct sim_host *host, uint8_t node);
+
 /* Takes no time. The result is valid until the next request for that phone. */
 const struct sim_login_result *sim_login(struct sim_host *host, const struct sim_login_request *r);
 /* The latest result of a phone, or NULL. */

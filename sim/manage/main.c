@@ -1,8 +1,9 @@
-/* The program management: a node's HTTPS server on port 8443.
+/* The program management: a node's HTTPS server on port 8443, and the login API on port 8080.
  *
  * Its main thread is a minimal SDL program, so that the harness starts, kills and freezes
  * it like any other. Requests are served by other threads. */
 #include <errno.h>
+#include <poll.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,13 +17,18 @@
 #include "sim/apps/webdialer/server.h"
 #include "sim/host/management.h"
 #include "sim/manage/http.h"
+#include "sim/manage/login_api.h"
 #include "sim/manage/services.h"
 #include "sim/verb/control.h"
+
+#define PLAIN_PORT 8080
 
 struct program {
 	struct sdl_real_options options;
 	struct manage *manage;
-	struct web *web;
+	struct web *web, *plain;
+	pthread_t opener; /* of plain */
+	bool has_opener, warned;
 	struct public_address here;
 	char ip[SDL_ADDRESS_SIZE], address[40], database[256], keys[256], webdialer[256];
 	pthread_mutex_t asking; /* one request to the supervisor at a time */
@@ -89,9 +95,51 @@ static const struct web_route routes[] = {
 	{ "*", "/webdialer*", .handler = on_webdialer, .access = WEB_ANY_ORIGIN },
 	{ "GET", "/*", .handler = on_service, .access = WEB_OPEN },
 	{ "POST", "/ccmadmin*", .handler = on_service, .access = WEB_OPEN, .body = WEB_FORM },
+	{ "POST", LOGIN_API_PATH, .handler = on_service, .access = WEB_OPEN, .body = WEB_FORM },
 	{ "POST", "/*", .handler = on_service, .access = WEB_OPEN, .body = WEB_XML },
 	{ 0 },
 };
+
+static const struct web_route plain_routes[] = {
+	{ "*", LOGIN_API_PATH, .handler = on_service, .access = WEB_OPEN, .body = WEB_FORM },
+	{ 0 },
+};
+
+/* Other programs often use this port, so it stays closed until the cluster has a device profile, and
+ * a conflict is not fatal. In a container, the console takes its port after the cluster has started. */
+static void open_plain(struct program *p)
+{
+	const struct sdl_real_options *o = &p->options;
+	const char *console = getenv("REHOME_CONSOLE_PORT");
+	const struct web_options server = { .address = p->ip,
+					    .port = public_address_of(&o->params.listen, o->cluster,
+								      o->config.node, PLAIN_PORT)
+							    .port,
+					    .listen = &o->params.listen,
+					    .routes = plain_routes,
+					    .arg = p,
+					    .body_max = LOGIN_API_BODY_MAX,
+					    .name = o->config.name,
+					    .threads = true };
+	struct sim_error err;
+
+	if ((console && strtol(console, NULL, 10) == server.port) ||
+	    !manage_has_profiles(p->manage) || web_new(&p->plain, &server, &err) == 0 || p->warned)
+		return;
+	p->warned = true;
+	fprintf(stderr, "%s: %s; the login API needs HTTPS until that port is free\n",
+		o->config.name, err.text);
+}
+
+static void *open_plain_later(void *arg)
+{
+	struct program *p = arg;
+
+	while (!p->plain &&
+	       poll(&(struct pollfd){ .fd = p->closing, .events = POLLIN }, 1, 1000) <= 0)
+		open_plain(p);
+	return NULL;
+}
 
 static int open_server(void *arg, struct sdl_real *real)
 {
@@ -133,6 +181,8 @@ static int open_server(void *arg, struct sdl_real *real)
 				: "");
 		exit(SDL_EXIT_USAGE);
 	}
+	open_plain(p);
+	p->has_opener = pthread_create(&p->opener, NULL, open_plain_later, p) == 0;
 	return -1;
 }
 
@@ -146,7 +196,7 @@ int main(int argc, char **argv)
 	static struct program p = { .asking = PTHREAD_MUTEX_INITIALIZER };
 	const struct argp about = {
 		.doc = "The management service of a node: AXL, RisPort70, PerfMon, "
-		       "ControlCenter and the administration pages."
+		       "ControlCenter, the login API and the administration pages."
 	};
 	struct sdl_real_options *o = &p.options;
 	int status;
@@ -173,6 +223,9 @@ int main(int argc, char **argv)
 	o->beside_arg = &p;
 	status = sdl_real_run(o);
 	eventfd_write(p.closing, 1);
+	if (p.has_opener)
+		pthread_join(p.opener, NULL);
+	web_destroy(&p.plain);
 	web_destroy(&p.web);
 	manage_destroy(&p.manage);
 	return status;

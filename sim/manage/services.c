@@ -2,9 +2,10 @@
 
 #include "sim/manage/axl/axl.h"
 #include "sim/manage/live/services.h"
+#include "sim/manage/login_api.h"
 #include "sim/manage/pages/pages.h"
 
 const struct manage_service *const manage_services[] = {
-	&axl_service,	      &live_risport,  &live_perfmon, &live_perfmon_port,
-	&live_control_center, &pages_service, NULL,
+	&axl_service,	      &live_risport,  &live_perfmon,	  &live_perfmon_port,
+	&live_control_center, &pages_service, &login_api_service, NULL,
 };

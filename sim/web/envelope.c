@@ -25,21 +25,21 @@ static void refuse(xmlParserCtxt *context, const char *why, int limit)
 {
 	struct envelope *e = ((struct parse *)context->_private)->e;
 
-	if (limit)
-		snprintf(e->error, sizeof(e->error), "The request has more than %d %s.", limit,
-			 why);
-	else
-		snprintf(e->error, sizeof(e->error), "%s", why);
+	snprintf(e->error, sizeof(e->error), "The request has more than %d %s.", limit, why);
 	xmlStopParser(context);
 }
 
 static void on_declaration(void *context, const xmlChar *name, const xmlChar *external,
 			   const xmlChar *system)
 {
+	struct envelope *e = ((struct parse *)((xmlParserCtxt *)context)->_private)->e;
+
 	(void)name;
 	(void)external;
 	(void)system;
-	refuse(context, "This is not a SOAP request: remove the document type declaration.", 0);
+	snprintf(e->error, sizeof(e->error),
+		 "This is not a %s request: remove the document type declaration.", e->protocol);
+	xmlStopParser(context);
 }
 
 static void on_element(void *arg, const xmlChar *name, const xmlChar *prefix, const xmlChar *uri,
@@ -66,7 +66,7 @@ static void on_error(void *arg, xmlError *error)
 	if (*e->error || error->level != XML_ERR_FATAL)
 		return;
 	snprintf(e->error, sizeof(e->error),
-		 "This is not a SOAP request: invalid XML at line %d: %.*s", error->line,
+		 "This is not a %s request: invalid XML at line %d: %.*s", e->protocol, error->line,
 		 (int)strcspn(text, "\n"), text);
 	/* It would go on, and could then take for a tag what has_crowded_tag has skipped. */
 	((xmlParserCtxt *)arg)->instate = XML_PARSER_EOF;
@@ -178,7 +178,7 @@ static void read_document(struct envelope *e, const char *body, size_t n)
 	e->doc = xmlCtxtReadMemory(context, body, (int)n, NULL, NULL,
 				   XML_PARSE_NONET | XML_PARSE_NOCDATA | XML_PARSE_IGNORE_ENC);
 	if (!context->wellFormed && !*e->error)
-		snprintf(e->error, sizeof(e->error), "This is not a SOAP request.");
+		snprintf(e->error, sizeof(e->error), "This is not a %s request.", e->protocol);
 	xmlFreeParserCtxt(context);
 }
 
@@ -190,7 +190,7 @@ static void read_utf8(struct envelope *e, const char *body, size_t n)
 	n -= start;
 	/* From any other beginning, libxml2 might guess another encoding. */
 	if (n < 2 || n > INT_MAX || body[0] != '<' || !body[1])
-		snprintf(e->error, sizeof(e->error), "This is not a SOAP request.");
+		snprintf(e->error, sizeof(e->error), "This is not a %s request.", e->protocol);
 	else if (has_crowded_tag(body, n))
 		snprintf(e->error, sizeof(e->error),
 			 "The request has an element with more than %d attributes.",
@@ -208,23 +208,29 @@ static const xmlNode *operation_in(const xmlNode *body)
 	return element;
 }
 
-bool envelope_parse(struct envelope *e, const char *body, size_t n)
+bool envelope_parse_plain(struct envelope *e, const char *protocol, const char *body, size_t n)
 {
 	char name[41], *converted = NULL;
 	const char *encoding = encoding_of(body, n, name);
-	const xmlNode *root;
 
-	*e = (struct envelope){ .name = "", .uri = "" };
+	*e = (struct envelope){ .protocol = protocol, .name = "", .uri = "" };
 	if (!encoding || (converted = web_to_utf8(encoding, "", body, &n)))
 		read_utf8(e, converted ? converted : body, n);
+	else if (errno == EILSEQ)
+		snprintf(e->error, sizeof(e->error), "This is not a %s request: invalid %s.",
+			 protocol, encoding);
 	else
 		snprintf(e->error, sizeof(e->error),
-			 errno == EILSEQ
-				 ? "This is not a SOAP request: invalid %s."
-				 : "The encoding %s is not supported; send the request in UTF-8.",
-			 encoding);
+			 "The encoding %s is not supported; send the request in UTF-8.", encoding);
 	free(converted);
-	if (*e->error)
+	return !*e->error;
+}
+
+bool envelope_parse(struct envelope *e, const char *body, size_t n)
+{
+	const xmlNode *root;
+
+	if (!envelope_parse_plain(e, "SOAP", body, n))
 		return false;
 	root = e->doc ? xmlDocGetRootElement(e->doc) : NULL;
 	if (root && !strcmp((const char *)root->name, "Envelope"))

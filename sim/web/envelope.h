@@ -24,11 +24,14 @@ struct envelope {
 	const xmlNode *operation; /* the first element in the Body that is not a multiRef */
 	const char *name;	  /* its local name */
 	const char *uri;	  /* its namespace; "" if it has none */
+	const char *protocol;	  /* for error messages */
 	char error[240];
 };
 
 /* Returns false with e->error. Call envelope_free in either case. */
 bool envelope_parse(struct envelope *e, const char *body, size_t n);
+/* The same for XML that is not SOAP. It sets only e->doc. */
+bool envelope_parse_plain(struct envelope *e, const char *protocol, const char *body, size_t n);
 void envelope_free(struct envelope *e);
 
 /* These accept a NULL node and then return NULL. A NULL name matches any element. */

@@ -98,9 +98,9 @@ START_TEST(a_type_that_is_not_modeled_has_no_objects)
 						   "listPhones", "updateLdapSystem" };
 
 	ok("listAdvertisedPatterns", "<searchCriteria/>");
-	ok("listDeviceProfile", "<searchCriteria><name>%%</name></searchCriteria>");
+	ok("listPhoneNtp", "<searchCriteria><name>%%</name></searchCriteria>");
 	IS("concat(count(//return), count(//return/*))", "10");
-	warns("does not model DeviceProfile");
+	warns("does not model PhoneNtp");
 	fails("getMeetMe", "<pattern>1</pattern>", "5007");
 	fails("getLdapSystem", "", "5007");
 	warns("does not model LdapSystem");
@@ -304,19 +304,19 @@ END_TEST
 START_TEST(a_value_that_rehome_never_stores_gets_a_warning)
 {
 	static const char *const queries[][2] = {
-		{ "device where tkclass = 254", "254" },
+		{ "device where tkclass = 253", "253" },
 		{ "device d where d.tkclass in (1, '4')", "'4'" },
 		{ "device d where 12 = d.tkclass", "12" },
 		{ "device where tkmodel = 126", "126" },
-		{ "device where tkdeviceprofile = 1", "tkdeviceprofile 1" },
+		{ "device where tkdeviceprofile = 2", "tkdeviceprofile 2" },
 		{ "device where name like 'MTP%'", "'MTP%'" },
 		{ "device, typeclass c where c.enum = tkclass and c.name = \"Device Profile\"",
-		  "Profile" },
+		  NULL },
 		{ "device where tkmodel in (select enum from typemodel where name matches "
 		  "'Music*')",
 		  "Music" },
 		{ "numplan where tkpatternusage = 8", "8" },
-		{ "enduserdevicemap where tkuserassociation = 2", "2" },
+		{ "enduserdevicemap where tkuserassociation = 9", "9" },
 		{ "processconfig where lower(paramname) like lower('%MOH%')", "MOH" },
 		{ "processconfig p where 'MohEnabled' = p.paramname", "MohEnabled" },
 		{ "device where tkclass in (1, 2, 8) and tkmodel = 7 and tkclass <> 254", NULL },
@@ -330,8 +330,8 @@ START_TEST(a_value_that_rehome_never_stores_gets_a_warning)
 		   queries[i][0]);
 		warns(queries[i][1]);
 	}
-	execute("UPDATE device SET tkdeviceprofile = 1 WHERE name = 'SEP000000000001'");
-	selects("select count(*) from device where tkdeviceprofile = 1", "1");
+	execute("UPDATE device SET tkdeviceprofile = 2 WHERE name = 'SEP000000000001'");
+	selects("select count(*) from device where tkdeviceprofile = 2", "1");
 	warns(NULL);
 }
 END_TEST

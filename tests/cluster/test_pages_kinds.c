@@ -181,6 +181,7 @@ static const char *const samples[][3] = {
 	{ "voicemailpilot", "directorynumber", "7000" },
 	{ "directoryserver", "hostname", "ldap1.example.com" },
 	{ "routelist", "name", "Route list" },
+	{ "deviceprofile", "name", "Night desk" },
 	{ "node", "name", "ccm4" },
 	{ "application", "name", "<b>$(b)&" },
 	{ "application", "kind", "autoattendant" },
@@ -232,7 +233,7 @@ static bool alter(const struct admin_column *c)
 		pages_set(name, c->list->reference == ADMIN_REF_NUMBER	     ? "3001\n3000/Internal"
 				: c->list->reference == ADMIN_REF_PARTITION  ? "Internal"
 				: c->list->reference == ADMIN_REF_LINEGROUP  ? "Sales"
-				: c->list->reference == ADMIN_REF_MEDIA ? "CFB"
+				: c->list->reference == ADMIN_REF_MEDIA	     ? "CFB"
 				: c->list->reference == ADMIN_REF_MEDIAGROUP ? "Bridges"
 				: c->list->reference == ADMIN_REF_WAYOUT     ? "Carrier"
 				: c->list->reference == ADMIN_REF_ROUTEGROUP ? "Carriers"

@@ -60,6 +60,7 @@ static void set_up(void)
 		"add dialrules R 9....",
 		"add enduser u1",
 		"add enduser u2",
+		"add deviceprofile Desk",
 		"add number 7003/A",
 		"add siptrunk T --devicepool Default",
 		"add siptrunk U --devicepool Default",

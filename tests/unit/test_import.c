@@ -118,9 +118,35 @@ START_TEST(unsupported_devices_and_forwards_are_named)
 	ck_assert(bat_noted("skipped", "'H.323 Client'", "AN1"));
 	ck_assert(bat_noted("warnings", "voice mail", "1002"));
 	ck_assert(bat_noted("warnings", "mask", "1003"));
-	ck_assert(bat_noted("warnings", "extension mobility", "SEP1"));
+	SELECTS("SELECT name FROM device WHERE allowhotelingflag = 't'", "SEP1");
 }
 END_TEST
+
+START_TEST(profiles_get_their_users_and_phones_their_login_urls)
+{
+	static const char urls[] =
+		"SELECT s.name, count(DISTINCT n.pkid), group_concat(DISTINCT d.name) FROM "
+		"rehomeloginservice s JOIN rehomeloginnode n ON n.fkloginservice = s.pkid LEFT "
+		"JOIN rehomeloginphone p ON p.fkloginservice = s.pkid LEFT JOIN device d ON d.pkid "
+		"= fkdevice GROUP BY 1";
+
+	bat_import(CLUSTER PHONES
+		   "Service Name 1,Service Name 2\nSEP1,P,7960,em,All\nSEP2,P,7960,,\n"
+		   "#ipphoneservices.csv\nSERVICE NAME,SERVICE URL,ENTERPRISE SUBSCRIPTION\n"
+		   "EM,http://10.1.1.1:8080/emapp/EMAppServlet,f\nAll,http://lb/emapp/"
+		   ",t\nUnused,http://b/"
+		   "emapp/,f\nNews,http://a/,t\n"
+		   "#deviceprofile.csv\nDevice Profile Name,Directory Number 1\nAnn "
+		   "Desk,2001\nA/B,2002\n"
+		   "#enduser.csv\nUSER ID,LAST NAME,DEVICE NAME 1,TYPE USER ASSOCIATION 1,DEFAULT "
+		   "PROFILE 1\n"
+		   "ann,A,ann desk,Profile Available,t\n");
+	SELECTS(LINES, "Ann Desk|1|2001");
+	SELECTS(urls, "All|2| EM|1|SEP1");
+	SELECTS("SELECT tkuserassociation, defaultprofile FROM enduserdevicemap", "2|t");
+	bat_import("#enduser.csv\nUSER ID,DEVICE NAME 1,TYPE USER ASSOCIATION 1\nann,,\n");
+	SELECTS("SELECT count(*) FROM enduserdevicemap", "0");
+}
 
 START_TEST(phones_of_unknown_models_get_a_stand_in)
 {
@@ -320,7 +346,7 @@ START_TEST(users_get_their_groups_and_devices_but_no_credentials)
 		"Standard CTI Enabled");
 	SELECTS("SELECT count(*) FROM credential", "0");
 	ck_assert(bat_noted("skipped", "user groups", "Other"));
-	ck_assert(bat_noted("skipped", "extension mobility", "UDP1"));
+	ck_assert(bat_noted("skipped", "device profiles", "UDP1"));
 	ck_assert(bat_noted("skipped", "built-in", "CCMSysUser"));
 	ck_assert(bat_noted("skipped", "owners", "gone"));
 	summary = json_dumps(bat_summary, 0);
@@ -512,6 +538,7 @@ int main(int argc, char **argv)
 		CASE(an_update_follows_changed_models_protocols_and_lines),
 		CASE(a_shared_number_takes_the_first_value_of_each_setting),
 		CASE(unsupported_devices_and_forwards_are_named),
+		CASE(profiles_get_their_users_and_phones_their_login_urls),
 		CASE(voice_mail_flags_follow_the_export),
 		CASE(patterns_route_as_in_cucm_or_are_not_checked),
 		CASE(hunting_pickup_park_and_parameters_are_imported),

@@ -199,27 +199,36 @@ START_TEST(pools_get_their_sites_and_local_route_groups)
 
 START_TEST(media_resources_are_imported_only_if_they_are_complete)
 {
-#define MEDIA(server, member, list) CLUSTER POOL_HEADING "MEDIA RESOURCE GROUP LIST\nP,G," list "\n" \
-	"#conferencebridge.csv\nNAME,DEVICE POOL,SERVER\nCFB_2,P," server "\nHW,P,NULL\n" \
-	"#mediaterminationpoint.csv\nNAME,DEVICE POOL\nMTP_2,P\n" \
-	"#mediaresourcegroup.csv\nNAME,DEVICE 1,DEVICE 2\nM," member ",ANN_2\nN,HW,\n" \
-	"#mediaresourcegrouplist.csv\nNAME,SORT ORDER 1,MEDIA RESOURCE GROUP 1,SORT ORDER 2," \
-	"MEDIA RESOURCE GROUP 2\nL,1,M,0,N\n" \
-	"#trunk.csv\nDEVICE NAME,DEVICE POOL,MEDIA RESOURCE GROUP LIST,MTP REQUIRED\nT,P,L,t\n"
+#define MEDIA(server, member, list)                                                                \
+	CLUSTER POOL_HEADING                                                                       \
+		"MEDIA RESOURCE GROUP LIST\nP,G," list "\n"                                        \
+		"#conferencebridge.csv\nNAME,DEVICE POOL,SERVER\nCFB_2,P," server "\nHW,P,NULL\n"  \
+		"#mediaterminationpoint.csv\nNAME,DEVICE POOL\nMTP_2,P\n"                          \
+		"#mediaresourcegroup.csv\nNAME,DEVICE 1,DEVICE 2\nM," member ",ANN_2\nN,HW,\n"     \
+		"#mediaresourcegrouplist.csv\nNAME,SORT ORDER 1,MEDIA RESOURCE GROUP 1,SORT "      \
+		"ORDER 2,"                                                                         \
+		"MEDIA RESOURCE GROUP 2\nL,1,M,0,N\n"                                              \
+		"#trunk.csv\nDEVICE NAME,DEVICE POOL,MEDIA RESOURCE GROUP LIST,MTP "               \
+		"REQUIRED\nT,P,L,t\n"
 	static const char *const incomplete[] = { MEDIA("", "CFB_2", "L"), MEDIA("x", "CFB_2", "L"),
-		MEDIA("a", "CFB_3", "L"), MEDIA("a", "CFB_2", "K") };
+						  MEDIA("a", "CFB_3", "L"),
+						  MEDIA("a", "CFB_2", "K") };
 
 	for (size_t i = 0; i < sizeof(incomplete) / sizeof(*incomplete); i++) {
 		bat_import(incomplete[i]);
-		SELECTS("SELECT name FROM device UNION ALL SELECT name FROM mediaresourcegroup", "T");
+		SELECTS("SELECT name FROM device UNION ALL SELECT name FROM mediaresourcegroup",
+			"T");
 		SELECTS(UNCHECKED " LIMIT 1", "feature|media resources|");
 	}
 	bat_import(MEDIA("a", "CFB_2", "L"));
-	SELECTS("SELECT d.name, tkmodel, n.name, mediacapacity, mtprequired, fkmediaresourcelist NOT NULL"
+	SELECTS("SELECT d.name, tkmodel, n.name, mediacapacity, mtprequired, fkmediaresourcelist "
+		"NOT NULL"
 		" FROM device d LEFT JOIN processnode n ON n.pkid = fkprocessnode ORDER BY 1",
 		"CFB_2|50|a|48|f|0 HW|52||10000|f|0 MTP_2|110|a|48|f|0 T|131||48|t|1");
-	SELECTS("SELECT g.name FROM devicepool JOIN mediaresourcelistmember USING (fkmediaresourcelist)"
-		" JOIN mediaresourcegroup g ON g.pkid = fkmediaresourcegroup ORDER BY sortorder", "N M");
+	SELECTS("SELECT g.name FROM devicepool JOIN mediaresourcelistmember USING "
+		"(fkmediaresourcelist)"
+		" JOIN mediaresourcegroup g ON g.pkid = fkmediaresourcegroup ORDER BY sortorder",
+		"N M");
 	SELECTS("SELECT count(*) FROM rehomeunchecked WHERE kind GLOB '[fm]*'", "0");
 }
 
@@ -254,7 +263,7 @@ START_TEST(what_is_left_out_is_recorded_until_an_import_has_it)
 		CLUSTER POOL
 		"#partition.csv\nNAME,TIME SCHEDULE\nDay,Office hours\n"
 		"#siproutepattern.csv\nIPV4 PATTERN\n*.example.com\n#aargroup.csv\nNAME\n"
-		"#deviceprofile.csv\nDevice Profile Name,Directory Number "
+		"#rdp.csv\nRemote Destination Profile Name,Directory Number "
 		"1\nAgent,1001\nShared,1002\n"
 		"#phone.csv\nDevice Name,Device Pool,Directory Number 1,Forward All Destination 1\n"
 		"SEP1,P,1002,\nSEP2,P,1003,a@example.com\n"
@@ -274,7 +283,7 @@ START_TEST(what_is_left_out_is_recorded_until_an_import_has_it)
 		"First\n"
 		"5,,,Lacking\n");
 	SELECTS(UNCHECKED,
-		"feature|SIP route patterns| feature|extension mobility| huntpilot|2001| "
+		"feature|SIP route patterns| huntpilot|2001| "
 		"linegroup|Agents| number|1001| number|1003| parknumber|70X| partition|Day| "
 		"routelist|Lacking| routelist|Local| routepattern|1| routepattern|2| "
 		"routepattern|9.@| "

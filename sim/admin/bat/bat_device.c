@@ -322,7 +322,8 @@ static int write_device(struct bat *bat, struct bat_row *row, struct db_error *e
 		row->outcome = d.outcome;
 	bat_marks(bat, row, 0, d.name);
 	note_controllers(bat, row, d.name);
-	if (write_rollover(bat, row, &d, e) || bat_write_lines(bat, row, d.name, e))
+	if (write_rollover(bat, row, &d, e) || bat_subscribe(bat, row, d.name, e) ||
+	    bat_write_lines(bat, row, d.name, e))
 		return e->code;
 	bat_count(bat, d.object.kind, row->outcome);
 	return 0;
@@ -332,8 +333,9 @@ int bat_write_devices(struct bat *bat, struct db_error *e)
 {
 	static const enum bat_file files[] = { BAT_PHONE, BAT_PORT, BAT_ROUTE_POINT,
 					       BAT_VOICE_MAIL_PORT };
-	/* Only the numbers of these are imported. */
-	static const enum bat_file others[] = { BAT_NUMBER, BAT_PROFILE, BAT_GATEWAY };
+	/* These have numbers too. */
+	static const enum bat_file others[] = { BAT_DEVICE_PROFILE, BAT_NUMBER, BAT_PROFILE,
+						BAT_GATEWAY };
 	const size_t n = sizeof(files) / sizeof(files[0]);
 	int rc = 0;
 
@@ -343,7 +345,11 @@ int bat_write_devices(struct bat *bat, struct db_error *e)
 		rc = bat_each(bat, others[i], bat_collect_numbers, e);
 	if (!rc)
 		rc = bat_write_numbers(bat, e);
+	if (!rc)
+		rc = bat_write_services(bat, e);
 	for (size_t i = 0; !rc && i < n; i++)
 		rc = bat_each(bat, files[i], write_device, e);
+	if (!rc)
+		rc = bat_each(bat, BAT_DEVICE_PROFILE, bat_write_profile, e);
 	return rc ? rc : bat_check_numbers(bat, e);
 }

@@ -26,8 +26,8 @@ static const struct {
 static const struct {
 	const char *names, *why;
 } unsupported[] = {
-	{ "defaultdeviceprofile|userdeviceprofile|udp|extensionmobility|emcc",
-	  "extension mobility is not simulated" },
+	{ "defaultdeviceprofile|extensionmobility|emcc",
+	  "default device profiles and Extension Mobility Cross Cluster are not simulated" },
 	{ "gatekeeper|routefilter|siproutepattern",
 	  "gatekeepers, route filters and SIP route patterns are not simulated" },
 	{ "voicemailprofile|messagewaiting", "voice mail boxes are not simulated" },
@@ -194,9 +194,9 @@ bool bat_is_optional(enum bat_file file)
 	       (IN(PICKUP) | IN(PARK) | IN(LINE_GROUP) | IN(HUNT_LIST) | IN(HUNT_PILOT) |
 		IN(END_USER) | IN(APP_USER) | IN(USER_GROUP) | IN(PARAMETER) | IN(SIP_PROFILE) |
 		IN(TRUNK) | IN(TRUNK_SECURITY) | IN(ROUTE_GROUP) | IN(ROUTE_LIST) | IN(LOCATION) |
-		IN(SRST) | IN(DIRECTORY) | IN(LOCAL_GROUP) | IN(VOICE_MAIL_PORT) | IN(VOICE_MAIL_PILOT) |
-		IN(PROFILE) | IN(BRIDGE) | IN(MTP) | IN(TRANSCODER) | IN(MEDIA_GROUP) |
-		IN(MEDIA_LIST));
+		IN(SRST) | IN(DIRECTORY) | IN(LOCAL_GROUP) | IN(VOICE_MAIL_PORT) |
+		IN(VOICE_MAIL_PILOT) | IN(PROFILE) | IN(DEVICE_PROFILE) | IN(SERVICE) | IN(BRIDGE) |
+		IN(MTP) | IN(TRANSCODER) | IN(MEDIA_GROUP) | IN(MEDIA_LIST));
 }
 
 void bat_print_headings(FILE *out)

@@ -294,6 +294,13 @@ int bat_finish_classes(struct bat *bat, struct db_error *e); /* bat_placeholder.
 int bat_finish_cluster(struct bat *bat, struct db_error *e); /* bat_cluster.c */
 int bat_check_plus(struct bat *bat, struct db_error *e);     /* bat_plus.c */
 
+/* bat_login.c. The last two also update the row's outcome. */
+int bat_write_services(struct bat *bat, struct db_error *e);
+int bat_write_profile(struct bat *bat, struct bat_row *row, struct db_error *e);
+int bat_subscribe(struct bat *bat, struct bat_row *row, const char *phone, struct db_error *e);
+int bat_write_user_profiles(struct bat *bat, struct bat_row *row, const char *user,
+			    struct db_error *e);
+
 /* bat_node.c. The stored name of a node, or "". */
 int bat_find_node(struct bat *bat, const char *name, char node[DB_NAME], struct db_error *e);
 /* A CallManager name without CM_. */

@@ -493,7 +493,7 @@ int bat_read(struct bat *bat, FILE *in, const char *name, const struct admin_kin
 		report_file(&r);
 	else if (!rc)
 		ignore_rows(&r, reason);
-	if (file == BAT_PROFILE)
+	if (file == BAT_DEVICE_PROFILE)
 		bat_feature_rows(bat, name, r.number);
 	if (ferror(in))
 		rc = db_error_set(e, DB_EINPUT, "%.100s: %s.", r.name, strerror(errno));

@@ -13,7 +13,8 @@ static const struct {
 	{ "|gateway|gateways|", "gateways", "some rows of gateway.csv could not be imported" },
 	{ "|gatekeeper|", "gatekeepers", "gatekeepers are assumed to accept every call" },
 	{ "|siproutepattern|", "SIP route patterns", "calls to URIs are not simulated" },
-	{ "|deviceprofile|", "extension mobility", "phones keep their own lines" },
+	{ "|deviceprofile|", "extension mobility",
+	  NULL }, /* clears what earlier releases recorded */
 	{ "|remotedestination|", "remote destinations", "calls do not ring mobile phones" },
 	{ "|meetmenumber|conferencenow|", "meet-me conferences", "their numbers cannot be called" },
 	{ "|conferencebridge|mediaterminationpoint|transcoder|mediaresourcegroup|"

@@ -142,13 +142,10 @@ static void add_device(struct bat *bat, json_t *set, const struct bat_row *row,
 	char lower[BAT_NAME_SIZE];
 
 	bat_lower(cell->text, lower);
-	if (association && strcasestr(association, "digest"))
-		return; /* the phone's own row names its digest user */
-	if (association && strcasestr(association, "profile"))
-		bat_skipped(bat,
-			    "users' device profiles, since extension mobility is not simulated",
-			    cell->text);
-	else if (stored)
+	if (association &&
+	    (strcasestr(association, "digest") || strcasestr(association, "profile")))
+		return; /* see the phone's own row, and bat_write_user_profiles() */
+	if (stored)
 		json_object_set_new_nocheck(set, stored, json_true());
 	else if (!json_object_get(bat->not_imported, lower))
 		bat_skipped(bat, "controlled devices that are not in the export or the database",
@@ -185,7 +182,8 @@ static int write_rights(struct bat *bat, struct bat_row *row, struct db_error *e
 		if (bat_get(row, BAT_F_USER_DEVICE, 1))
 			bat_set(&d, "devices", devices_of(bat, row, d.object.text[0]), d.at[0]);
 		d.first_lists = row->outcome == BAT_ADDED;
-		if (bat_save(bat, &d, e))
+		if (bat_save(bat, &d, e) || (row->table->file == BAT_END_USER &&
+					     bat_write_user_profiles(bat, row, d.name, e)))
 			return e->code;
 	}
 	bat_count(bat, d.object.kind, row->outcome == BAT_UNCHANGED ? d.outcome : row->outcome);

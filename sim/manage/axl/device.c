@@ -7,6 +7,7 @@
 
 #include "sim/admin/impact.h"
 #include "sim/base/json_text.h"
+#include "sim/host/login.h"
 
 /* These select what depends on the object ?1, as the name and value of an argument of `reset`. */
 #define DEVICES(condition)                                                                         \
@@ -184,10 +185,51 @@ static void do_device_reset(struct axl_request *request)
 		act(request, ITSELF, pkid, action);
 }
 
+static void do_device_login(struct axl_request *request)
+{
+	const xmlNode *device = envelope_child(request->operation, "deviceName");
+	const xmlNode *profile = envelope_child(request->operation, "profileName");
+	const char *id = envelope_field(request->operation, "userId");
+	const bool in = !strcmp(request->name, "doDeviceLogin");
+	char pkid[2][DB_PKID] = { "", "" }, names[3][DB_NAME], uuid[AXL_UUID_SIZE];
+	const struct sim_login_request r = {
+		.action = in ? SIM_LOG_IN : SIM_LOG_OUT,
+		.phone = names[0],
+		.profile = in ? names[1] : NULL,
+		.user = in ? names[2] : NULL,
+		.duration_s = in ? manage_login_duration(
+					   envelope_field(request->operation, "loginDuration"))
+				 : 0
+	};
+	struct db_error err;
+	int rc;
+
+	if (!device || (in && (!id || r.duration_s < 0))) {
+		axl_fault(request, AXL_INVALID, "%s needs deviceName%s.", request->name,
+			  in ? ", userId, and a loginDuration of 0 to 99999999 seconds" : "");
+		return;
+	}
+	if (identify_device(request, device, pkid[0]) ||
+	    (profile && identify_device(request, profile, pkid[1])))
+		return;
+	rc = manage_end_user(request->call, id, names[2], &err);
+	for (int i = 0; i < 2 && !rc; i++)
+		rc = admin_look(request->call->admin, "SELECT name FROM device WHERE pkid = ?1", 1,
+				(const char *[]){ pkid[i] }, names[i], DB_NAME, &err);
+	if (rc)
+		axl_database_fault(request, &err);
+	else if ((rc = manage_phone_login(request->call, &r, &err)))
+		axl_fault(request, rc == SIM_LOGIN_NO_USER ? AXL_NOT_FOUND : AXL_INVALID,
+			  "%s (Extension Mobility error %d)", err.text, rc);
+	else
+		fputs(axl_uuid(pkid[0], uuid), request->out);
+}
+
 static const struct axl_operation *find(struct axl_request *request)
 {
 	static const struct axl_operation on_object = { .writes = true, .run = act_on_object },
-					  on_device = { .writes = true, .run = do_device_reset };
+					  on_device = { .writes = true, .run = do_device_reset },
+					  on_login = { .writes = true, .run = do_device_login };
 	const char *type = "";
 	const enum action action = action_of(request->name, &type);
 
@@ -197,6 +239,8 @@ static const struct axl_operation *find(struct axl_request *request)
 			return &on_object;
 		}
 	}
+	if (!strcmp(request->name, "doDeviceLogin") || !strcmp(request->name, "doDeviceLogout"))
+		return &on_login;
 	return strcmp(request->name, "doDeviceReset") == 0 ? &on_device : NULL;
 }
 

@@ -19,6 +19,10 @@
 
 #define AXL_TYPES_MAX	   100
 #define AXL_STANDARD_LOCAL "Standard Local Route Group"
+/* Whether the login service t has an enterprise subscription. */
+#define AXL_FOR_ALL_PHONES                                                                         \
+	"NOT EXISTS (SELECT 1 FROM rehomeloginphone WHERE fkloginservice = t.pkid UNION ALL "      \
+	"SELECT 1 FROM rehomeaxl WHERE owner = t.pkid AND element = 'enterpriseSubscription')"
 
 struct axl_edit;
 struct axl_element;
@@ -188,6 +192,13 @@ int axl_store_ipcc(struct axl_edit *edit, const struct axl_element *e, const xml
 int axl_store_pin(struct axl_edit *edit, const struct axl_element *e, const xmlNode *parent);
 int axl_store_dial_parameters(struct axl_edit *edit, const struct axl_element *e,
 			      const xmlNode *parent);
+/* In login.c. */
+int axl_store_profiles(struct axl_edit *edit, const struct axl_element *e, const xmlNode *parent);
+int axl_store_default_profile(struct axl_edit *edit, const struct axl_element *e,
+			      const xmlNode *parent);
+int axl_store_service_url(struct axl_edit *edit, const struct axl_element *e,
+			  const xmlNode *parent);
+int axl_store_services(struct axl_edit *edit, const struct axl_element *e, const xmlNode *parent);
 /* In trunk.c. */
 int axl_store_destinations(struct axl_edit *edit, const struct axl_element *e,
 			   const xmlNode *parent);

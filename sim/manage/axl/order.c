@@ -52,15 +52,16 @@ static int read_item(struct axl_work *w, const struct admin_list *list,
 	return rc;
 }
 
-static int read_stored(struct axl_edit *edit, struct axl_members *members, size_t more)
+static int read_stored(struct axl_edit *edit, struct axl_members *members, size_t more,
+		       const char *only)
 {
 	const struct admin_list *list = members->list;
 	struct axl_work *w = edit->work;
 	const char *owner = edit->pkid;
-	const char *sql =
-		axl_print(w, "SELECT %s, %s, count(*) OVER () FROM %s WHERE %s = ?1 AND %s",
-			  list->column, list->order ? list->order : "0", list->table, list->link,
-			  list->where ? list->where : "1");
+	const char *sql = axl_print(
+		w, "SELECT %s, %s, count(*) OVER () FROM %s AS t WHERE %s = ?1 AND %s AND %s",
+		list->column, list->order ? list->order : "0", list->table, list->link,
+		list->where ? list->where : "1", only);
 	sqlite3_stmt *stmt = admin_sql(w->admin, sql, 1, &owner, &w->err);
 	int rc = axl_step(w, stmt);
 	const size_t n = rc > 0 ? (size_t)sqlite3_column_int64(stmt, 2) : 0;
@@ -182,12 +183,13 @@ int axl_gather_members(struct axl_edit *edit, const struct axl_element *e, const
 		return 0;
 	members = edit->members[column] = axl_allocate(w, sizeof(*members));
 	members->list = edit->to.kind->columns[column].list;
-	if (all) {
-		members->at = axl_allocate(w, more * sizeof(*members->at));
+	/* Members that the element does not show stay, such as a user's controlled profiles. */
+	rc = read_stored(edit, members, more,
+			 !all ? "1"
+			      : axl_print(w, "NOT (%s)",
+					  e->field->rows->where ? e->field->rows->where : "1"));
+	if (!rc)
 		rc = add_items(w, members, e->children, all);
-	} else {
-		rc = read_stored(edit, members, more);
-	}
 	if (!rc)
 		rc = remove_items(w, members, e->children, drop);
 	if (!rc)

@@ -68,6 +68,8 @@ const char *manage_group_for(enum manage_right right)
 		return "Standard CCM Server Monitoring";
 	case MANAGE_PAGES_READ:
 		return "Standard CCM Read Only";
+	case MANAGE_PROXY:
+		return "Standard EM Authentication Proxy Rights";
 	case MANAGE_PAGES_WRITE:
 		break;
 	}
@@ -360,6 +362,17 @@ const char *manage_login(struct manage_call *call, const char *user, const char 
 	struct db_error err = { 0 };
 
 	return log_in(call, user, password, false, &err);
+}
+
+const char *manage_identify(struct manage_call *call, const char *user, const char *password,
+			    struct db_error *err)
+{
+	const char *why = log_in(call, user, password, true, err);
+
+	/* The cookie, which is the only header so far, must not travel without TLS. */
+	free(call->reply->headers[0].value);
+	memset(call->reply->headers, 0, sizeof(call->reply->headers[0]));
+	return why;
 }
 
 /* These failures count against an address of their own, so that they do not lock out the client. */

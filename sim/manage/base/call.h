@@ -27,7 +27,10 @@ enum manage_right {
 	MANAGE_CONTROL = 1 << 3, /* starting, stopping and activating services */
 	MANAGE_PAGES_READ = 1 << 4,
 	MANAGE_PAGES_WRITE = 1 << 5,
+	MANAGE_PROXY = 1 << 6, /* logging other users in to phones */
 };
+
+struct sim_login_request;
 
 struct manage_call {
 	struct manage *manage;
@@ -76,6 +79,9 @@ int manage_read_rights(struct manage_call *call, unsigned *rights, struct db_err
 const char *manage_group_for(enum manage_right right);
 /* Starts a session and sets its cookie. Returns NULL, or an error message for the user. */
 const char *manage_login(struct manage_call *call, const char *user, const char *password);
+/* The same for credentials that come with every request. The response gets no cookie. */
+const char *manage_identify(struct manage_call *call, const char *user, const char *password,
+			    struct db_error *err);
 void manage_logout(struct manage_call *call);
 /* Checks another user's password or PIN, subject to the login throttle. Returns 1 if it is right, 0 if it is
  * wrong, or a negative db_code with *err. */
@@ -91,6 +97,14 @@ int64_t manage_now(const struct manage_call *call);
  * command's output, which the caller frees, or NULL with *err. */
 char *manage_command(struct manage_call *call, const char *verb, json_t *args,
 		     struct sim_error *err);
+/* The stored name of an end user, ignoring case; "" if there is none. */
+int manage_end_user(struct manage_call *call, const char *name, char user[DB_NAME],
+		    struct db_error *err);
+/* The seconds in a text that may be NULL or empty, or -1. */
+int64_t manage_login_duration(const char *text);
+/* Logs a user in or out on this node. Returns an enum sim_login_code, with err->text unless it is 0. */
+int manage_phone_login(struct manage_call *call, const struct sim_login_request *r,
+		       struct db_error *err);
 /* Runs `change` in one transaction, which is committed only if it returns 0, and then waits until the
  * cluster has been notified. As in CUCM, this needs the publisher: if this node cannot reach it, the
  * result is DB_EREADONLY. A stale node writes to the publisher's database, which replaces call->db

@@ -5,12 +5,11 @@
 #include <string.h>
 
 #include "sim/host/fault/replication.h"
+#include "sim/host/login.h"
 
-char *manage_command(struct manage_call *call, const char *verb, json_t *args,
-		     struct sim_error *err)
+/* Consumes the request. */
+static char *exchange(struct manage_call *call, json_t *request, struct sim_error *err)
 {
-	json_t *request = json_pack("{s:s, s:i, s:o}", "verb", verb, "from", call->options->node,
-				    "args", args ? args : json_object());
 	char *line = json_dumps(request, JSON_COMPACT);
 	char *text = line ? call->options->ask(call->options->arg, line) : NULL;
 	json_t *response = text ? json_loads(text, 0, NULL) : NULL;
@@ -30,6 +29,76 @@ char *manage_command(struct manage_call *call, const char *verb, json_t *args,
 	free(text);
 	free(line);
 	return result;
+}
+
+char *manage_command(struct manage_call *call, const char *verb, json_t *args,
+		     struct sim_error *err)
+{
+	return exchange(call,
+			json_pack("{s:s, s:i, s:o}", "verb", verb, "from", call->options->node,
+				  "args", args ? args : json_object()),
+			err);
+}
+
+int manage_end_user(struct manage_call *call, const char *name, char user[DB_NAME],
+		    struct db_error *err)
+{
+	return admin_look(call->admin,
+			  "SELECT userid FROM enduser WHERE userid = ?1 UNION ALL SELECT userid "
+			  "FROM enduser WHERE userid = ?1 COLLATE NOCASE",
+			  1, &name, user, DB_NAME, err);
+}
+
+int64_t manage_login_duration(const char *text)
+{
+	return !text						      ? 0
+	       : strlen(text) > 8 || text[strspn(text, "0123456789")] ? -1
+								      : strtoll(text, NULL, 10);
+}
+
+int manage_phone_login(struct manage_call *call, const struct sim_login_request *r,
+		       struct db_error *err)
+{
+	const bool in = r->action == SIM_LOG_IN;
+	char node[DB_NAME], duration[24], *output;
+	const char *number = duration;
+	struct db_login phone;
+	struct sim_error why;
+	json_t *result;
+	int code = db_login_of(call->db, r->phone, &phone, err);
+
+	snprintf(duration, sizeof(duration), "%d", call->options->node);
+	if ((code && code != DB_ENOTFOUND) ||
+	    admin_look(call->admin,
+		       "SELECT n.name FROM processnode n JOIN callmanager c ON c.fkprocessnode = "
+		       "n.pkid WHERE c.ctiid = ?1",
+		       1, &number, node, sizeof(node), err))
+		return SIM_LOGIN_DATABASE;
+	snprintf(duration, sizeof(duration), "%llds", (long long)r->duration_s);
+	code = code ? SIM_LOGIN_NO_DEVICE : in && !*r->user ? SIM_LOGIN_NO_USER : 0;
+	if (!code) {
+		output =
+			exchange(call,
+				 json_pack("{s:s, s:s, s:s, s:i, s:{s:s, s:b, s:s*, s:s*, s:s*}}",
+					   "verb", in ? "login" : "logout", "subject", "phone",
+					   "name", phone.phone, "from", call->options->node, "args",
+					   "node", node, "json", 1, "user", r->user, "profile",
+					   r->profile && *r->profile ? r->profile : NULL,
+					   "duration", r->duration_s ? duration : NULL),
+				 &why);
+		if (!output) {
+			db_error_set(err, DB_EINPUT, "%.400s", why.text);
+			return SIM_LOGIN_DATABASE;
+		}
+		result = json_loads(output, 0, NULL);
+		code = result ? (int)json_integer_value(json_object_get(result, "code"))
+			      : SIM_LOGIN_DATABASE;
+		json_decref(result);
+		free(output);
+	}
+	db_error_set(err, DB_EINPUT, "Cannot log %s %.60s: %s.", in ? "in at" : "out of", r->phone,
+		     sim_login_text((enum sim_login_code)code));
+	return code;
 }
 
 /* The publisher is the node with the lowest number. One that has no programs cannot fail. */

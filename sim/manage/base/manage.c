@@ -64,6 +64,20 @@ void manage_damage(struct manage *manage, unsigned how)
 	atomic_store(&manage->damage, how);
 }
 
+bool manage_has_profiles(struct manage *manage)
+{
+	struct db_error ignored;
+	struct manage_connection *c = manage_connection_take(manage, &ignored);
+	char found[2] = "";
+
+	if (!c)
+		return false;
+	admin_look(&c->admin, "SELECT 1 FROM device WHERE tkclass = 254", 0, NULL, found,
+		   sizeof(found), &ignored);
+	manage_connection_return(manage, c);
+	return *found;
+}
+
 int64_t manage_now(const struct manage_call *call)
 {
 	return call->options->now(call->options->arg);

@@ -70,6 +70,9 @@ void manage_handle(struct manage *manage, const struct manage_request *request,
 		   struct manage_reply *reply);
 void manage_reply_free(struct manage_reply *reply);
 
+/* Whether the cluster has a device profile; false if the database cannot be read. May block. */
+bool manage_has_profiles(struct manage *manage);
+
 /* Applies the bits of db_break to all connections. */
 void manage_damage(struct manage *manage, unsigned how);
 

@@ -8,6 +8,7 @@
 #include "common/base/e164.h"
 #include "common/log/counter.h"
 #include "sim/base/json_text.h"
+#include "sim/host/login.h"
 #include "sim/manage/live/query.h"
 #include "sim/verb/replication.h"
 
@@ -190,7 +191,8 @@ static const char hunt_sql[] =
 	"WITH c AS MATERIALIZED (SELECT value->>'device' AS dev, value->>'pilot' AS pilot, value"
 	"->>'number' AS dn, value->>'partition' AS pt FROM json_each(?1, '$[0].rows')), l AS NOT "
 	"MATERIALIZED (SELECT m.*, d.name AS dev, " NUMBER " AS dn, ifnull(p.name, '') AS pt FROM "
-	"devicenumplanmap m JOIN device d ON d.pkid = m.fkdevice JOIN numplan n ON n.pkid = "
+	"devicenumplanmap m" LIVE_LINE_DEVICE
+	" AND d.pkid NOT IN rehomehlogdynamic JOIN numplan n ON n.pkid = "
 	"m.fknumplan LEFT JOIN routepartition p ON p.pkid = n.fkroutepartition) SELECT name, "
 	"(SELECT count(*) FROM l, c WHERE l.fkdevice = h.pkid AND pilot = rtrim(l.dn || '/' || "
 	"l.pt, '/')), (SELECT count(DISTINCT fknumplan) FROM routelist r JOIN linegroupnumplanmap "
@@ -239,6 +241,7 @@ const struct perf_object *perf_object_at(size_t i)
 		{ "Cisco Hunt Lists", true, sample_hunt_lists },
 		{ "Cisco MGCP Gateways", true, sample_server },
 		{ "Cisco H323", true, sample_server },
+		{ SIM_LOGIN_CLASS, false, sample_server },
 		{ "Cisco Recording", false, sample_server },
 	};
 	static const struct perf_object *const machine[] = { &perf_memory, &perf_process,

@@ -14,12 +14,11 @@
 #define BYTES_PER_NAME 5
 #define COLUMNS_MAX    4
 
+#define NUMBER E164_SQL_PLAIN("n.dnorpattern")
 #define LINES_SQL                                                                                  \
-	"SELECT d.name, " E164_SQL_PLAIN(                                                          \
-		"n.dnorpattern") ", p.name FROM numplan n "                                        \
-				 "JOIN devicenumplanmap m ON m.fknumplan = n.pkid JOIN device d "  \
-				 "ON d.pkid = m.fkdevice "                                         \
-				 "LEFT JOIN routepartition p ON p.pkid = n.fkroutepartition"
+	"SELECT d.name, " NUMBER                                                                   \
+	", p.name FROM numplan n JOIN devicenumplanmap m ON m.fknumplan = n.pkid" LIVE_LINE_DEVICE \
+	" LEFT JOIN routepartition p ON p.pkid = n.fkroutepartition"
 
 long long live_number(const json_t *object, const char *key)
 {

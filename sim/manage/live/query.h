@@ -6,6 +6,12 @@
 
 #include "sim/base/json_text.h"
 
+/* Joins the device d that has the line m now. During a login, a phone has the lines of the profile. */
+#define LIVE_LINE_DEVICE                                                                           \
+	" LEFT JOIN rehomelogin g ON g.fkprofile = m.fkdevice JOIN device d ON d.pkid = "          \
+	"coalesce(g.pkid, m.fkdevice) AND NOT EXISTS (SELECT 1 FROM rehomelogin WHERE pkid = "     \
+	"m.fkdevice)"
+
 /* Returns {"nodes": [...], "rows": [...]}, or NULL with *err. The filter is consumed. A list of
  * device names may have any length. */
 json_t *live_ask(struct manage_call *call, const char *table, json_t *filter,

@@ -18,8 +18,9 @@ enum { DESCRIPTION, PRODUCT, CTI_ALLOWED, OWNER, NUMBER };
 
 static const char details_sql[] =
 	"SELECT d.description, d.tkproduct, d.allowcticontrolflag, u.userid, n.dnorpattern "
-	"FROM device d LEFT JOIN enduser u ON u.pkid = d.fkenduser "
-	"LEFT JOIN devicenumplanmap m ON m.fkdevice = d.pkid "
+	"FROM device d LEFT JOIN rehomelogin l ON l.pkid = d.pkid LEFT JOIN enduser u ON u.pkid = "
+	"coalesce(l.fkenduser, d.fkenduser) "
+	"LEFT JOIN devicenumplanmap m ON m.fkdevice = coalesce(l.fkprofile, d.pkid) "
 	"LEFT JOIN numplan n ON n.pkid = m.fknumplan WHERE d.name = ?1 ORDER BY m.numplanindex";
 
 /* ---- criteria ---- */

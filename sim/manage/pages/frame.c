@@ -23,7 +23,7 @@ static const struct menu {
 	  { admin_plan_kinds, admin_pattern_kinds, admin_route_kinds, admin_hunt_kinds },
 	  { { 0 } } },
 	{ "Media Resources", { admin_media_kinds }, { { 0 } } },
-	{ "Device", { admin_device_kinds, admin_trunk_kinds }, { { 0 } } },
+	{ "Device", { admin_device_kinds, admin_trunk_kinds, admin_login_kinds }, { { 0 } } },
 	{ "User Management", { admin_user_kinds }, { { 0 } } },
 	{ "Serviceability",
 	  { NULL },

@@ -25,7 +25,8 @@ static const struct resettable {
 static const struct resettable *resettable_of(const struct admin_kind *kind)
 {
 	for (size_t i = 0; i < PAGE_COUNT(resettables); i++)
-		if (kind->depends == (int)resettables[i].kind)
+		if (kind->depends == (int)resettables[i].kind &&
+		    (kind->depends != DB_KIND_DEVICE || status_applies(kind)))
 			return &resettables[i];
 	return NULL;
 }

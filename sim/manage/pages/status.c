@@ -8,7 +8,7 @@
 
 bool status_applies(const struct admin_kind *kind)
 {
-	return kind->depends == DB_KIND_DEVICE;
+	return kind->depends == DB_KIND_DEVICE && kind != db_record_kind(DB_RECORD_DEVICE_PROFILE);
 }
 
 static struct status describe(struct page *p, const struct live_device *d)

@@ -8,6 +8,7 @@
 #include "sim/base/json_text.h"
 #include "sim/host/fault/replication.h"
 #include "sim/phone/phone.h"
+#include "sim/host/login.h"
 #include "sim/state/state.h"
 #include "sim/verb/show/metrics.h"
 #include "sim/verb/show/platform.h"
@@ -272,6 +273,15 @@ static int counters(struct live_query *q)
 		     c++)
 			put(q, n, SIM_REPLICATION_CLASS, SIM_REPLICATION_INSTANCE, c->name,
 			    c->value(q->call->host));
+		if (n->reachable && json_object_get(q->filter, "object")) {
+			const struct sim_login_counts c =
+				sim_login_counts(q->call->host, n->number);
+
+			put(q, n, SIM_LOGIN_CLASS, "", "LoginsSuccessful", c.logins);
+			put(q, n, SIM_LOGIN_CLASS, "", "LogoutsSuccessful", c.logouts);
+			put(q, n, SIM_LOGIN_CLASS, "", "Total Login/LogoutRequestsAttempted",
+			    c.attempts);
+		}
 		if (tallied && server(q, n, SDL_APP_CALLMANAGER))
 			platform_ask(&p, SDL_APP_CALLMANAGER, SIM_DOOR_TALLIES, &door);
 		if (tallied && (n->reachable = door.complete))
