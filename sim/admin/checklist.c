@@ -122,7 +122,10 @@ static int read_devices(struct checklist *c, struct db_error *e)
 		abort();
 	for (size_t i = 0; i < names.n && !rc; i++) {
 		rc = db_device_by_name(c->request->db, names.all[i], &c->devices[c->devices_n], e);
-		c->devices_n += !rc;
+		if (!rc && c->devices[c->devices_n].device_class == DB_CLASS_DEVICE_PROFILE)
+			db_device_free(&c->devices[c->devices_n]);
+		else
+			c->devices_n += !rc;
 	}
 	free(names.all);
 	return rc;
