@@ -495,7 +495,8 @@ static void put_resource(const struct telling *t)
 		PUT(put_nodes(t, n->nodes) ? ", as far as %s knew" : "a node", NODE(t->step->node));
 	} else if (n->kind != NOTED(RESOURCE_USED)) {
 		PUT(" %s, so the %s stopped",
-		    n->kind == NOTED(RESOURCE_OFF) ? n->cause ? "was removed" : "had no power" : "was cut off from a party",
+		    n->kind == NOTED(RESOURCE_OFF) ? n->cause ? "was removed" : "had no power"
+						   : "was cut off from a party",
 		    music ? "music" : "audio");
 	}
 	PUT(".");

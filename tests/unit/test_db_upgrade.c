@@ -281,9 +281,11 @@ END_TEST
 START_TEST(a_media_list_that_axl_kept_as_text_becomes_an_empty_list)
 {
 	take_version_5();
-	db_fixture_edit(path, "INSERT OR REPLACE INTO rehomeaxl SELECT pkid, 'mediaResourceListName', 'L'"
-		" FROM (SELECT pkid FROM devicepool UNION ALL SELECT pkid FROM device)");
-	after_upgrade((const char *[]){ "group_concat(name) = 'L' FROM mediaresourcelist",
+	db_fixture_edit(path,
+			"INSERT OR REPLACE INTO rehomeaxl SELECT pkid, 'mediaResourceListName', 'L'"
+			" FROM (SELECT pkid FROM devicepool UNION ALL SELECT pkid FROM device)");
+	after_upgrade((const char *[]){
+		"group_concat(name) = 'L' FROM mediaresourcelist",
 		"min(fkmediaresourcelist NOT NULL) FROM devicepool",
 		"min(fkmediaresourcelist NOT NULL AND mediatype IS NULL) FROM device", NULL });
 }

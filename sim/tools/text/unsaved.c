@@ -21,11 +21,12 @@ static const char derived[] = " pkid ctiid nodeid tknodeusage versionstamp reset
 			      " configtext tkcountry ismessagewaitingon islocalroutegroup ";
 
 /* Tables, besides those of the types and their lists, that a model covers or that hold no settings. */
-static const char covered[] = " callforwarddynamic callmanager credential dialrulespattern "
-			      "pickupgrouplinemap processnodeservice"
-			      " registrationdynamic rehomechange rehomenodelocation "
-			      "rehomeobjectchange rehomephone rehomesite"
-			      " rehomehlogdynamic sipdevice sipprofile siptrunkdestination sqlite_sequence ";
+static const char covered[] =
+	" callforwarddynamic callmanager credential dialrulespattern "
+	"pickupgrouplinemap processnodeservice"
+	" registrationdynamic rehomechange rehomenodelocation "
+	"rehomeobjectchange rehomephone rehomesite"
+	" rehomehlogdynamic sipdevice sipprofile siptrunkdestination sqlite_sequence ";
 
 /* The rows of those tables that it does not cover. Each query returns names. */
 static const struct {
