@@ -16,6 +16,7 @@
 	" (SELECT name FROM callingsearchspace WHERE pkid = " fk ") END"
 /* SQLite builds a table for an IN list of three or more values each time that a statement runs. */
 #define DB_IS_ENDPOINT "d.tkclass NOT IN (2, 7) AND d.tkclass <> 18 AND d.mediatype IS NULL"
+#define DB_ANY_MEDIA   "EXISTS (SELECT 1 FROM device WHERE mediatype NOT NULL)"
 /* Number ?1 in either spelling. A database upgraded from version 2 may have both. */
 #define DB_IS_NUMBER	  E164_SQL_SAME("n.dnorpattern", "?1")
 #define DB_EXACT_FIRST	  " ORDER BY n.dnorpattern <> ?1"
@@ -509,6 +510,23 @@
 		    " WHERE c.fkcallingsearchspace_cfa = ?1 UNION ALL SELECT 'voice mail pilot',"  \
 		    " directorynumber FROM voicemessagingpilot WHERE fkcallingsearchspace = ?1"    \
 		    " ORDER BY 1, 2")                                                              \
+	X(MEDIA_CONFIGURED,                                                                        \
+	  "SELECT " DB_ANY_MEDIA " OR EXISTS (SELECT 1 FROM device WHERE codecs > 1)")             \
+	/* The columns are the fields of MediaConfig. */                                           \
+	X(MEDIA_CONFIG,                                                                            \
+	  "WITH member AS (SELECT d.name, m.fkmediaresourcegroup AS owner"                         \
+	  " FROM mediaresourcegroupmember AS m JOIN device AS d ON d.pkid = m.fkdevice)"           \
+	  " SELECT DISTINCT 1, '', NULL, mediatype, 'f' FROM device WHERE mediatype NOT NULL"      \
+	  " UNION ALL SELECT DISTINCT 2, name, NULL, 0, 'f' FROM member"                           \
+	  " UNION ALL SELECT 3, member.name, l.name, min(max(m.sortorder, 0), 9999), 'f' FROM "    \
+	  "member"                                                                                 \
+	  " JOIN mediaresourcelistmember AS m ON m.fkmediaresourcegroup = member.owner"            \
+	  " JOIN mediaresourcelist AS l ON l.pkid = m.fkmediaresourcelist"                         \
+	  " UNION ALL SELECT 4, d.name, l.name, d.codecs - 1, d.mtprequired FROM device AS d"      \
+	  " LEFT JOIN devicepool AS p ON p.pkid = d.fkdevicepool LEFT JOIN mediaresourcelist AS l" \
+	  " ON l.pkid = coalesce(d.fkmediaresourcelist, p.fkmediaresourcelist)"                    \
+	  " WHERE d.codecs > 1 OR ((l.name NOT NULL OR d.mtprequired = 't') AND " DB_ANY_MEDIA ")" \
+	  " ORDER BY 1, 2, 3, 4")                                                                  \
 	X(MEDIA_PKID,                                                                              \
 	  "SELECT pkid FROM device WHERE name = ?1 COLLATE NOCASE AND mediatype NOT NULL")         \
 	X(ALL_MEDIA, "SELECT name FROM device WHERE mediatype IS NOT NULL ORDER BY +name")         \

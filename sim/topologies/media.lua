@@ -13,10 +13,10 @@ return {
 
 	media_resources = {
 		{ "CFB_pub", type = "bridge", node = "ccm1", pool = "media" },
-		{ "MTP_pub", type = "mtp", node = "ccm1", pool = "media", capacity = 2 },
 		{ "MOH_pub", type = "music", node = "ccm1", pool = "media" },
-		{ "MTP_sub", type = "mtp", node = "ccm3", pool = "media" },
 		{ "MOH_sub", type = "music", node = "ccm3", pool = "media" },
+		{ "MTP_pub", type = "mtp", node = "ccm1", pool = "media", capacity = 2 },
+		{ "MTP_sub", type = "mtp", node = "ccm3", pool = "media" },
 		{ "XCODE", type = "transcoder", pool = "media" },
 	},
 	media_groups = {

@@ -66,6 +66,12 @@ static void set_up(void)
 		"add siptrunk U --devicepool Default",
 		"add routegroup V T",
 		"add routegroup W U",
+		"add mediaresource CFB bridge --pool Default",
+		"add mediaresource MOH music --pool Default --node ccm1",
+		"add mediaresource MTP mtp --pool Default",
+		"add mediagroup M CFB",
+		"add mediagroup N MTP",
+		"add medialist ML M",
 		"add gateway S0/DS1-0@gw MGCP --pool Default",
 		"add gateway AALN/S0/0@gw MGCP --pool Default",
 	};
@@ -155,7 +161,7 @@ static bool value_for(const struct axl_field *f, int item, char value[100])
 		snprintf(value, 100, "%d", 3 * item + 2 + (int)prng_below(&prng, 3));
 	else if (f->form != AXL_ENUM && (f->column || f->sql) &&
 		 strcmp(f->name, "description") != 0)
-		snprintf(value, 100, "%u", 50000 + ++serial);
+		snprintf(value, 100, "%s%u", strcmp(f->name, "name") ? "" : "N", 50000 + ++serial);
 	else if (f->form != AXL_ENUM)
 		snprintf(value, 100, "%s", texts[prng_below(&prng, N(texts))]);
 	for (size_t i = 0; i < N(required); i++)
