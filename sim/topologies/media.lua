@@ -9,7 +9,7 @@ return {
 		branch = { group = "phones", media_list = "all" },
 		media = "media",
 	},
-	sites = { branch = { pools = { "branch" } } },
+	sites = { branch = { pools = { { "branch", srst = true } } } },
 
 	media_resources = {
 		{ "CFB_pub", type = "bridge", node = "ccm1", pool = "media" },
