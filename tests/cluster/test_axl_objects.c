@@ -610,12 +610,16 @@ END_TEST
 
 START_TEST(media_resources_in_use_cannot_be_removed)
 {
-	ok("addTranscoder", "<transcoder><name>X</name><devicePoolName>devices</devicePoolName></transcoder>");
-	ok("addMediaResourceGroup", "<mediaResourceGroup><name>G</name><members><member><deviceName>X"
-		"</deviceName></member></members></mediaResourceGroup>");
-	ok("updateDevicePool", "<name>devices</name><mediaResourceListName>L</mediaResourceListName>");
-	ok("updateMediaResourceList", "<name>L</name><addMembers><member><mediaResourceGroupName>G"
-		"</mediaResourceGroupName><order>0</order></member></addMembers>");
+	ok("addTranscoder",
+	   "<transcoder><name>X</name><devicePoolName>devices</devicePoolName></transcoder>");
+	ok("addMediaResourceGroup",
+	   "<mediaResourceGroup><name>G</name><members><member><deviceName>X"
+	   "</deviceName></member></members></mediaResourceGroup>");
+	ok("updateDevicePool",
+	   "<name>devices</name><mediaResourceListName>L</mediaResourceListName>");
+	ok("updateMediaResourceList",
+	   "<name>L</name><addMembers><member><mediaResourceGroupName>G"
+	   "</mediaResourceGroupName><order>0</order></member></addMembers>");
 	ok("getMediaResourceList", "<name>L</name>");
 	IS("concat(//clause, ' ', //members)", "G G0");
 	fails("getMtp", "<name>X</name>", "5007", "");

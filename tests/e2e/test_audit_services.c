@@ -29,7 +29,7 @@
 	"sites = { far = { pools = { { 'r', srst = " srst                                          \
 	" } } } }, " PHONE("pool = 'r', css = 'All'")
 #define MEDIA(type, pool) "media_resources = { { 'M', type = '" type "', pool = '" pool "' } }, "
-#define POINT(line) "route_points = { { 'RP', pool = 'p', dn = '5000', " line " } }, "
+#define POINT(line)	  "route_points = { { 'RP', pool = 'p', dn = '5000', " line " } }, "
 #define USER(groups)                                                                               \
 	"users = { ivr = { application = true, password = 'x', groups = { " groups                 \
 	" }, devices = { 'RP' } } }, "
@@ -125,9 +125,12 @@ static const struct row {
 	{ "phones = { { 'SEP1', count = 100, dn = '1001', pool = 'p' } }", "", 0,
 	  "publisher-serves-phones:a", "primary CallManager of 100 phones" },
 	{ "phones = { { 'SEP1', count = 99, dn = '1001', pool = 'p' } }", "", 0, "", NULL },
-	{ BRANCH("true") MEDIA("bridge", "p"), "", 0, "remote-bridge:far", "silences its conferences" },
-	{ BRANCH("true") MEDIA("mtp", "r") TRUNK("pool = 'p', css = 'Local', mtp_required = true"), "", 0, "remote-mtp:main", NULL },
-	{ BRANCH("true") MEDIA("mtp", "p") TRUNK("pool = 'p', css = 'Local', mtp_required = true"), "", 0, "", NULL },
+	{ BRANCH("true") MEDIA("bridge", "p"), "", 0, "remote-bridge:far",
+	  "silences its conferences" },
+	{ BRANCH("true") MEDIA("mtp", "r") TRUNK("pool = 'p', css = 'Local', mtp_required = true"),
+	  "", 0, "remote-mtp:main", NULL },
+	{ BRANCH("true") MEDIA("mtp", "p") TRUNK("pool = 'p', css = 'Local', mtp_required = true"),
+	  "", 0, "", NULL },
 	{ BRANCH("true") "parameters = { ['Connection Monitor Duration'] = 0 }", "", 0,
 	  "no-connection-monitor:r", NULL },
 	{ "sites = { far = { pools = { { 'r', srst = true } } } }, phones = { { 'SEP1', dn = '1', "
