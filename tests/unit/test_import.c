@@ -131,18 +131,18 @@ START_TEST(profiles_get_their_users_and_phones_their_login_urls)
 		"= fkdevice GROUP BY 1";
 
 	bat_import(CLUSTER PHONES
-		   "Service Name 1,Service Name 2\nSEP1,P,7960,em,All\nSEP2,P,7960,,\n"
+		   "Service Name 1,Service Name 2\nSEP1,P,7960,e\u00a0m,All\nSEP2,P,7960,,\n"
 		   "#ipphoneservices.csv\nSERVICE NAME,SERVICE URL,ENTERPRISE SUBSCRIPTION\n"
-		   "EM,http://10.1.1.1:8080/emapp/EMAppServlet,f\nAll,http://lb/emapp/"
+		   "E M,http://10.1.1.1:8080/emapp/EMAppServlet,f\nAll,http://lb/emapp/"
 		   ",t\nUnused,http://b/"
 		   "emapp/,f\nNews,http://a/,t\n"
 		   "#deviceprofile.csv\nDevice Profile Name,Directory Number 1\nAnn "
 		   "Desk,2001\nA/B,2002\n"
 		   "#enduser.csv\nUSER ID,LAST NAME,DEVICE NAME 1,TYPE USER ASSOCIATION 1,DEFAULT "
 		   "PROFILE 1\n"
-		   "ann,A,ann desk,Profile Available,t\n");
+		   "ann,A,ann\u00a0desk,Profile Available,t\n");
 	SELECTS(LINES, "Ann Desk|1|2001");
-	SELECTS(urls, "All|2| EM|1|SEP1");
+	SELECTS(urls, "All|2| E M|1|SEP1");
 	SELECTS("SELECT tkuserassociation, defaultprofile FROM enduserdevicemap", "2|t");
 	bat_import("#enduser.csv\nUSER ID,DEVICE NAME 1,TYPE USER ASSOCIATION 1\nann,,\n");
 	SELECTS("SELECT count(*) FROM enduserdevicemap", "0");

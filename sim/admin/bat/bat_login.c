@@ -8,11 +8,21 @@
 
 #include "sim/admin/node.h"
 #include "sim/admin/update.h"
+#include "sim/base/blank.h"
+
+/* Copies a name into `out`, with plain spaces for Unicode ones. Returns NULL for NULL. */
+static const char *plain(const char *name, char out[BAT_NAME_SIZE])
+{
+	snprintf(out, BAT_NAME_SIZE, "%s", name ? name : "");
+	sim_blank_normalize(out, strlen(out), SIM_SYNTAX_PLAIN);
+	return name ? out : NULL;
+}
 
 int bat_write_profile(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
 	const struct bat_place at = { row, BAT_F_DEVICE_PROFILE, 0 };
-	const char *name = bat_get(row, at.field, 0),
+	char text[BAT_NAME_SIZE];
+	const char *name = plain(bat_get(row, at.field, 0), text),
 		   *stored = bat_find(bat, ADMIN_REF_DEVICE, name);
 	struct bat_draft d;
 
@@ -66,12 +76,14 @@ int bat_write_user_profiles(struct bat *bat, struct bat_row *row, const char *us
 
 	for (const struct bat_cell *c = row->cells; !rc && c < row->cells + row->n; c++) {
 		const uint32_t i = c->slot->index;
+		char text[BAT_NAME_SIZE];
 		const char *name;
 
 		if (c->slot->field != BAT_F_ASSOCIATION || !strcasestr(c->text, "profile") ||
 		    !bat_has(row, BAT_F_USER_DEVICE, i))
 			continue;
-		name = bat_find(bat, ADMIN_REF_DEVICE, bat_get(row, BAT_F_USER_DEVICE, i));
+		name = bat_find(bat, ADMIN_REF_DEVICE,
+				plain(bat_get(row, BAT_F_USER_DEVICE, i), text));
 		if (!name)
 			bat_skipped(bat,
 				    "device profiles that are not in the export or the database",
@@ -93,8 +105,8 @@ int bat_write_user_profiles(struct bat *bat, struct bat_row *row, const char *us
 static int save_service(struct bat *bat, struct bat_place at, const char *url, bool for_all,
 			struct db_error *e)
 {
-	const char *name = bat_get(at.row, at.field, at.index);
-	char node[DB_NAME];
+	char node[DB_NAME], text[BAT_NAME_SIZE];
+	const char *name = plain(bat_get(at.row, at.field, at.index), text);
 	struct bat_draft d;
 	int rc;
 
@@ -123,9 +135,12 @@ static int save_service(struct bat *bat, struct bat_place at, const char *url, b
 static const struct bat_row *naming(const struct bat_row *row, enum bat_field field,
 				    const char *name)
 {
+	char one[BAT_NAME_SIZE], other[BAT_NAME_SIZE];
+
 	for (; row; row = row->next)
 		for (const struct bat_cell *c = row->cells; c < row->cells + row->n; c++)
-			if (c->slot->field == field && !strcasecmp(c->text, name))
+			if (c->slot->field == field &&
+			    !strcasecmp(plain(c->text, one), plain(name, other)))
 				return row;
 	return NULL;
 }
@@ -155,7 +170,7 @@ int bat_write_services(struct bat *bat, struct db_error *e)
 
 int bat_subscribe(struct bat *bat, struct bat_row *row, const char *phone, struct db_error *e)
 {
-	char pkid[DB_PKID], names[4096] = "\n";
+	char pkid[DB_PKID], text[BAT_NAME_SIZE], names[4096] = "\n";
 	const char *const texts[3] = { pkid, names };
 
 	if (!bat_get(row, BAT_F_ITS_SERVICE, 1))
@@ -171,7 +186,7 @@ int bat_subscribe(struct bat *bat, struct bat_row *row, const char *phone, struc
 		service = naming(bat->rows[BAT_SERVICE], BAT_F_SERVICE, c->text);
 		if (!service || !bat_is_set(service, BAT_F_FOR_ALL, 0))
 			snprintf(names + strlen(names), sizeof(names) - strlen(names), "%s\n",
-				 c->text);
+				 plain(c->text, text));
 	}
 	if (admin_look(bat->admin, "SELECT pkid FROM device WHERE name = ?1", 1, &phone, pkid,
 		       sizeof(pkid), e) ||
