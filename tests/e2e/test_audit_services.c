@@ -137,6 +137,14 @@ static const struct row {
 	  "pool = 'p', cfur = '2' }, "
 	  "{ 'SEP2', dn = '2', pool = 'r' } }",
 	  "", 0, "no-unregistered-forward:r", NULL },
+	{ PHONES TRUNK("pool = 'p', css = 'Local', mtp_required = true"), "", 0, "no-mtp:p MTP",
+	  "need an MTP or transcoder" },
+	{ PHONES MEDIA("transcoder", "p") TRUNK("pool = 'p', css = 'Local', mtp_required = true"),
+	  "", 0, "", NULL },
+	{ PHONE("pool = 'p', extension_mobility = true") "login_services = { { 's' } }", "", 0,
+	  "no-login-service:phones", "Nobody can log in" },
+	{ BRANCH("true") "directory_servers = { { 'l', site = 'far' }, { 'm', site = 'far' } }", "",
+	  0, "remote-directory:l", NULL },
 	{ PHONES "directory_servers = { { 'l' } }", "", 0, "single-directory-server:l", NULL },
 	{ PHONES "directory_servers = { { 'l' }, { 'm' } }", "", 0, "", NULL },
 	{ "phones = { { 'SEP1', dn = '1', pool = 'p', extension_mobility = true }, { 'SEP2', dn = "

@@ -145,8 +145,9 @@ extern const char audit_partition_sql[];
 /* finding_design.c */
 audit_check_run audit_check_publisher, audit_check_subscribers, audit_check_shared_backup,
 	audit_check_srst_capacity, audit_check_monitor, audit_check_unregistered,
-	audit_check_directory, audit_check_login_nodes;
+	audit_check_directory, audit_check_login_service, audit_check_login_nodes;
 extern const char audit_unregistered_sql[], audit_directory_sql[], audit_login_nodes_sql[];
+extern const char audit_login_service_sql[];
 /* finding_media.c */
 audit_check_run audit_check_media;
 extern const char audit_media_sql[];

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/host/fault/directory.h"
 #include "sim/tools/audit/simulate/maintenance.h"
 #include "sim/tools/audit/simulate/service.h"
 #include "sim/tools/audit/simulate/sites.h"
@@ -138,12 +139,39 @@ struct audit_outcome audit_check_shared_backup(struct audit *a, const struct aud
 
 const char audit_directory_sql[] = "SELECT hostname, count(*) OVER () FROM ldapauthenticationhost";
 
+static struct audit_outcome check_directory_wan(struct audit *a, const char *server)
+{
+	const struct sim_topology *t = a->topology;
+	struct audit_finding *k;
+	uint32_t cut = 0;
+
+	for (const struct audit_site *site = a->sites; site < a->sites + a->sites_n; site++) {
+		/* The main site (0) has no link of its own, so the servers must share one. */
+		const unsigned own = audit_site_number(a, site);
+		const unsigned link = own ? own : sim_directory_site(t, t->directory_servers);
+		bool across = link != 0;
+
+		for (size_t i = 0; i < t->directory_servers_n; i++)
+			across &= (sim_directory_site(t, &t->directory_servers[i]) == link) == !own;
+		cut |= across ? site->nodes : 0;
+	}
+	if (!cut)
+		return audit_passed();
+	k = audit_finding_add(a, AUDIT_SITE, "remote-directory", server);
+	k->summary = audit_format(a, "One WAN failure cuts %s off from all directory servers.",
+				  audit_node_names(a, cut));
+	k->advice = "Use a server at each site that has nodes, so that end users can log in.";
+	audit_mention_places(a, k, cut);
+	audit_fix_menu(a, k, "directoryserver", NULL, "LDAP Server Information");
+	return audit_failed(k);
+}
+
 struct audit_outcome audit_check_directory(struct audit *a, const struct audit_subject *s)
 {
 	struct audit_finding *finding;
 
 	if (strcmp(s->row[1], "1") != 0)
-		return audit_passed();
+		return s->i ? audit_passed() : check_directory_wan(a, s->name);
 	finding = audit_finding_add(a, AUDIT_SITE, "single-directory-server", s->name);
 	finding->summary = audit_format(
 		a,
@@ -153,6 +181,23 @@ struct audit_outcome audit_check_directory(struct audit *a, const struct audit_s
 	finding->advice = "Add a second server, at another site if nodes are there.";
 	audit_fix_menu(a, finding, "directoryserver", NULL, "Add Another Redundant LDAP Server");
 	return audit_failed(finding);
+}
+
+const char audit_login_service_sql[] =
+	"SELECT 'phones', count(*), min(name) FROM device d WHERE tkclass = 1 AND NOT EXISTS"
+	" (SELECT 1 FROM rehomeloginnode WHERE fkloginservice NOT IN (SELECT fkloginservice FROM"
+	" rehomeloginphone) OR fkloginservice IN (SELECT fkloginservice FROM rehomeloginphone"
+	" WHERE fkdevice = d.pkid)) AND allowhotelingflag = 't' GROUP BY 1";
+
+struct audit_outcome audit_check_login_service(struct audit *a, const struct audit_subject *s)
+{
+	struct audit_finding *k = audit_finding_add(a, AUDIT_SITE, "no-login-service", s->name);
+
+	k->summary = audit_format(a, "Nobody can log in at %s, such as %s.",
+				  audit_count(a, strtoul(s->row[1], NULL, 10), "phone"), s->row[2]);
+	k->advice = "Subscribe them to a login service that has a node, or import their services.";
+	audit_fix_menu(a, k, "loginservice", NULL, "Service URL");
+	return audit_failed(k);
 }
 
 /* For each only node of some phones: their number, and a login service of theirs. Phones that have
