@@ -15,6 +15,7 @@
 #include "sim/base/blank.h"
 #include "sim/base/sheet.h"
 #include "sim/topology/nearest.h"
+#include "sim/topology/site.h"
 
 #define TEXT_MAX 128 /* bytes; what programs read has room for no more */
 
@@ -191,6 +192,8 @@ static bool synonym(enum admin_reference reference, const char *name, char *out,
 
 	if (reference == ADMIN_REF_NUMBER)
 		return e164_other(out, size, name);
+	if (reference == ADMIN_REF_LOCATION && !strcmp(name, SIM_MAIN_SITE))
+		return snprintf(out, size, "Hub_None") > 0;
 	if (reference != ADMIN_REF_DISCARD || !discard_parse(&discard, name))
 		return false;
 	snprintf(out, size, "%s", discard.name);

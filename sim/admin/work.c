@@ -203,6 +203,10 @@ static int set_column(struct work *w, const char *name, size_t n, const char *va
 	if (column < 0 && w->operation->run == work_add &&
 	    admin_series_option(&w->series, w->kind, name, n, value))
 		return 0;
+	/* A column also has the name of its field in a topology. */
+	for (int i = 0; column < 0 && w->kind->columns[i].name; i++)
+		if (w->kind->columns[i].key && admin_same_name(w->kind->columns[i].key, name, n))
+			column = i;
 	if (column < 0)
 		return no_column(w, name, n, e);
 	w->object.text[column] = value;

@@ -12,7 +12,8 @@
 
 static const char cluster[] =
 	"return { nodes = { 'ccm1', 'ccm2' }, sites = { far = { nodes = { 'ccm2' } } },"
-	" directory_servers = { { 'ldap1', site = 'far' } }, users = { anna = { password = 'x1',"
+	" directory_servers = { { 'ldap1', site = 'far' } },"
+	" users = { bob = { password = 'x2' }, anna = { password = 'x1',"
 	" groups = { 'Standard CTI Enabled', 'Standard AXL API Access' } } },"
 	" apps = { desk = { user = 'anna', ctimanagers = { 'ccm2', 'ccm1' } } } }";
 static struct managed *m;
@@ -63,6 +64,9 @@ START_TEST(dir_05_axl_replaces_the_servers_and_keeps_their_sites)
 	managed_do(m, "fail_wan", "site", "far", NULL);
 	post("getLdapSyncStatus", "<name>corp</name>");
 	IS("//return", "Unable to connect to the LDAP server");
+	managed_admin(m, "change directoryserver ldap1 --site main --port 3268");
+	post("getLdapSyncStatus", "<name>corp</name>");
+	IS("//return", "Sync is performed successfully");
 	ck_assert_uint_eq(post(update, USE("false", "")), 200);
 	post("doAuthenticateUser", "<userid>anna</userid><password>x1</password>");
 	IS("//userAuthenticated", "true");
@@ -73,6 +77,8 @@ END_TEST
 START_TEST(why_names_the_directory_as_the_cause)
 {
 	verbs_up_as(cluster);
+	ck_assert_int_eq(verb_typed(SIM_ON_CLUSTER, "why", "", "name", "bob", NULL), 0);
+	verb_explains("Every node reaches the directory");
 	ck_assert_int_eq(verb_do(SIM_ON_CLUSTER, "fail_directory", "", NULL, NULL), 0);
 	ck_assert_int_eq(verb_do(SIM_ON_CLUSTER, "kill", "", "ccm2:ctimanager", NULL), 0);
 	verbs_advance(15);

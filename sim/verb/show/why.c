@@ -436,6 +436,7 @@ static bool why_terse_node(struct sim_why *w)
 int sim_why_name(struct sim_why *w)
 {
 	const struct sim_host_options *o = sim_host_options(w->call->host);
+	const struct sim_user *user;
 
 	if (is_call_name(w->name))
 		return sim_why_call(w);
@@ -446,6 +447,11 @@ int sim_why_name(struct sim_why *w)
 		return -1;
 	if (sim_topology_device(o->topology, w->name) ? why_device(w) : sim_why_routed_number(w))
 		return 0;
+	user = o->topology->directory_servers_n ? sim_topology_user(o->topology, w->name) : NULL;
+	if (user && !user->application) {
+		sim_why_say(w, "%s is an end user. Every node reaches the directory.", w->name);
+		return 0;
+	}
 	return !w->terse && !w->instant && sim_why_is_number(w->name) ? sim_why_number(w)
 								      : unknown_name(w);
 }
