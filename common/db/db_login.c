@@ -130,7 +130,9 @@ int db_login_nodes(struct db *db, const char *phone, uint8_t nodes[DB_NODES_MAX]
 	static const char sql[] =
 		"SELECT c.ctiid FROM rehomeloginservice AS s JOIN rehomeloginnode AS n"
 		" ON n.fkloginservice = s.pkid JOIN callmanager AS c USING (fkprocessnode)"
-		" WHERE NOT EXISTS (SELECT 1 FROM rehomeloginphone WHERE fkloginservice = s.pkid)"
+		" WHERE NOT EXISTS (SELECT 1 FROM rehomeloginphone WHERE fkloginservice = s.pkid"
+		" UNION ALL SELECT 1 FROM rehomeaxl WHERE owner = s.pkid"
+		" AND element = 'enterpriseSubscription')"
 		" OR s.pkid IN (SELECT m.fkloginservice FROM device AS d JOIN rehomeloginphone AS m"
 		" ON m.fkdevice = d.pkid WHERE d.name = ?1) ORDER BY s.name, n.place";
 	sqlite3_stmt *row = db_bind(db, prepared(db, sql), "t", phone);

@@ -1,6 +1,7 @@
 /* Readers: configuration as the programs need it. */
 #include "common/base/discard.h"
 #include "common/base/node_name.h"
+#include "common/base/phone_model.h"
 #include "common/db/db_bulk.h"
 #include "common/db/db_name.h"
 #include "common/db/db_login.h"
@@ -202,6 +203,7 @@ static int query_device(struct db *db, const char *name, bool own, struct db_dev
 			struct db_error *err)
 {
 	sqlite3_stmt *stmt = db_bind(db, DB_S_DEVICE, "t", name);
+	const struct phone_model *model;
 	int rc;
 
 	memset(dev, 0, sizeof(*dev));
@@ -216,6 +218,9 @@ static int query_device(struct db *db, const char *name, bool own, struct db_dev
 	if (!rc)
 		rc = read_lines(db, dev->logged_in && !own ? db_column_text(stmt, 18) : dev->pkid,
 				dev);
+	model = dev->logged_in && !own ? phone_model((uint32_t)dev->model) : NULL;
+	if (model && dev->n_lines > model->max_lines)
+		dev->n_lines = model->max_lines;
 	if (!rc && dev->protocol == DB_PROTOCOL_SIP && sqlite3_column_int(stmt, 15))
 		rc = db_read_dial_rules(db, dev);
 	if (rc) {

@@ -25,6 +25,15 @@ CREATE TABLE rehomeloginphone (
 );
 CREATE INDEX rehome_login_phones ON rehomeloginphone (fkdevice);
 CREATE INDEX rehome_login_service_phones ON rehomeloginphone (fkloginservice);
+-- A service without subscribers belongs to every phone, unless it has this row in rehomeaxl.
+CREATE TRIGGER login_unsubscribe AFTER DELETE ON rehomeloginphone
+WHEN NOT EXISTS (SELECT 1 FROM rehomeloginphone WHERE fkloginservice = OLD.fkloginservice)
+BEGIN REPLACE INTO rehomeaxl SELECT pkid, 'enterpriseSubscription', 'false' FROM rehomeloginservice
+	WHERE pkid = OLD.fkloginservice; END;
+CREATE TRIGGER login_subscribe AFTER INSERT ON rehomeloginphone
+BEGIN DELETE FROM rehomeaxl WHERE owner = NEW.fkloginservice AND element = 'enterpriseSubscription'; END;
+CREATE TRIGGER login_service_delete AFTER DELETE ON rehomeloginservice
+BEGIN DELETE FROM rehomeaxl WHERE owner = OLD.pkid; END;
 
 -- rehomenode is the node that accepted the login. It is NULL after a logout, and in rows that users
 -- have stored, which have no effect. The pkid of a login is that of its phone.

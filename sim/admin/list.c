@@ -37,6 +37,12 @@ static int store(struct admin *a, const struct admin_object *o, const struct adm
 	sentence_begin(&s, "DELETE FROM %s WHERE %s = ?1 AND %s", list->table, list->link,
 		       list->where ? list->where : "1");
 	rc = admin_run(a, o, "Setting the members of", s.text, 1, pkid, err);
+	/* An empty list of subscribers means every phone, so undo the trigger login_unsubscribe. */
+	if (!rc && !strcmp(list->table, "rehomeloginphone"))
+		rc = admin_run(a, o, "Setting the members of",
+			       "DELETE FROM rehomeaxl WHERE owner = ?1 AND element = "
+			       "'enterpriseSubscription'",
+			       1, pkid, err);
 	for (char *save, *name = strtok_r(names, ",", &save); name && !rc;
 	     name = strtok_r(NULL, ",", &save)) {
 		size_t n = strlen(name);

@@ -89,6 +89,15 @@ bool sim_login_reaches(struct sim_host *host, const char *phone, uint8_t node)
 	return !sim_host_is_unplugged(host, phone) && sim_host_nodes_connected(host, node, node);
 }
 
+/* Where the management service is activated, its program stands for the web server. */
+static bool takes_logins(struct sim_host *host, uint8_t node)
+{
+	const struct sim_program *p = sim_host_program_at(host, node, SDL_APP_MANAGEMENT);
+
+	return sim_host_nodes_connected(host, node, node) &&
+	       (!p || p->deactivated || (p->state != SIM_DOWN && p->state != SIM_FROZEN));
+}
+
 static enum sim_login_code find_node(struct sim_host *host, const struct sim_login_request *r,
 				     uint8_t *node)
 {
@@ -101,8 +110,8 @@ static enum sim_login_code find_node(struct sim_host *host, const struct sim_log
 	if (!r->node && !hunt)
 		n = db_login_nodes(host->options.db, r->phone, nodes, NULL);
 	for (int i = 0; i < n && nodes[i] && !*node; i++)
-		if (r->node ? sim_host_nodes_connected(host, r->node, r->node)
-			    : sim_login_reaches(host, r->phone, nodes[i]))
+		if ((hunt || takes_logins(host, nodes[i])) &&
+		    (r->node || sim_login_reaches(host, r->phone, nodes[i])))
 			*node = nodes[i];
 	return *node   ? SIM_LOGIN_OK
 	       : hunt  ? SIM_LOGIN_UNREGISTERED
@@ -282,7 +291,7 @@ void sim_login_advance(struct sim_host *host)
 			const int64_t left_ns =
 				rc ? 0 : (l.since_s + l.duration_s) * SECOND_NS - unix_ns(host);
 
-			if (rc || left_ns > 0 || !sim_host_nodes_connected(host, node, node) ||
+			if (rc || left_ns > 0 || !takes_logins(host, node) ||
 			    sim_login(host, &r)->code) {
 				due(host, left_ns > 0 ? left_ns : RETRY_NS);
 				break;

@@ -40,10 +40,13 @@ void refusals_raise(lua_State *L, uint32_t action, const struct sim_error *err)
 	struct action *a = actions_at(e->actions, action);
 	/* A violated invariant or a broken harness is not a refusal. */
 	bool refused = err->status != SIM_UNKNOWN && a->verb->run != sim_do_rest;
+	/* A refused login ends only a drill, which would otherwise blame the application. */
+	const bool by_cluster =
+		a->verb->run == sim_do_login && err->status == SIM_FAILED && !e->probe;
 
 	if (refused)
 		action_refuse(a, ACTION_NOT_DONE, err->text);
-	if (!refused || !a->block)
+	if (!refused || !(a->block || by_cluster))
 		engine_raise(L, (enum sim_exit)err->status, "%s", err->text);
 }
 

@@ -161,6 +161,34 @@ static void put_party(const struct telling *t)
 		PUT("%s", t->n->number);
 }
 
+/* Whether the phone of a login is without the number. */
+static int lacks_number(void *telling, const struct db_login *l)
+{
+	const struct telling *t = telling;
+	struct db_device d;
+	bool has = false;
+
+	if (db_device_by_name(sim_host_database(t->names->state->host, t->step->node), l->phone, &d,
+			      NULL))
+		return 0;
+	for (size_t i = 0; i < d.n_lines; i++)
+		has |= !strcmp(d.lines[i].dn, t->n->pattern) &&
+		       !strcmp(d.lines[i].partition, t->n->partition);
+	db_device_free(&d);
+	return !has;
+}
+
+/* Whether a login has taken the number from its only phone. */
+static bool is_displaced(struct telling t, struct db_login *l)
+{
+	const struct sim_device *devices[DEVICES_MAX];
+	const struct sim_host *host = t.names->state->host;
+	struct db *db = host ? sim_host_database(host, t.step->node) : NULL;
+
+	return db && devices_of(&t, devices) == 1 && !db_login_of(db, devices[0]->name, l, NULL) &&
+	       *l->user && lacks_number(&t, l);
+}
+
 static void put_unregistered(const struct telling *t)
 {
 	const struct sim_device *devices[DEVICES_MAX];
@@ -171,12 +199,18 @@ static void put_unregistered(const struct telling *t)
 	struct db_login l;
 
 	if (!n && db && !db_profile_with(db, t->n->pattern, t->n->partition, profile, NULL)) {
-		PUT(" is a line of the device profile %s, which %s not logged in at any phone that "
-		    "%s could reach.",
-		    profile, WAS, NODE(t->step->node));
+		if (db_each_login(db, NULL, profile, lacks_number, (void *)(uintptr_t)t, NULL) > 0)
+			PUT(" is a line of the device profile %s, which has more lines than the "
+			    "phone that it is logged in at.",
+			    profile);
+		else
+			PUT(" is a line of the device profile %s, which %s not logged in at any "
+			    "phone that "
+			    "%s could reach.",
+			    profile, WAS, NODE(t->step->node));
 		return;
 	}
-	if (n == 1 && db && !db_login_of(db, devices[0]->name, &l, NULL) && *l.user) {
+	if (is_displaced(*t, &l)) {
 		PUT(" is a line of the phone %s, which does not have it while %s is logged in.",
 		    l.phone, l.user);
 		return;
@@ -706,7 +740,8 @@ void call_step_text(const struct call_names *names, const struct call *c,
 	const struct telling telling = { names, c, step, step->note, text }, *t = &telling;
 	const size_t before = text->wanted;
 	const CallNote *n = step->note;
-	bool blamed = false;
+	struct db_login l;
+	bool blamed = step->fault && n->kind == NOTED(UNREGISTERED) && is_displaced(*t, &l);
 
 	put_step(t);
 	for (const struct call_step *s = c->steps; s != step; s = s->next)

@@ -121,6 +121,8 @@ START_TEST(other_checks_make_it_a_warning_except_in_strict_mode)
 			"a:hold() settle '9s' a:resume() settle '9s' s:hangup()");
 	scenario_passes("strict()" CAST "a:call '9999' s:call '9999#'");
 	scenario_passes(CAST "a:answer() c:rest()");
+	scenario_passes(CAST "a:logout()" CHECK);
+	scenario_ends("strict()" CAST "\na:logout()\n" CHECK, SIM_FAILED, 2, "strict mode");
 	scenario_passes(CAST "a:answer() if seen(c, 'SDLLinkOOS') > 0 then error 'down' end");
 	scenario_passes("-- Recorded in the console.\n" CAST "a:answer()");
 	scenario_passes("strict()" CAST "\n-- Recorded in the console, after that.\na:answer()");

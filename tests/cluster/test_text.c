@@ -360,6 +360,11 @@ START_TEST(what_text_cannot_express_is_named_and_left_alone)
 	has(text, "devices=BARE,SEP002");
 	has(text, "e164mask=555XXXX");
 	free(text);
+	admin(db, "add deviceprofile Desk 1001");
+	sqlite3_exec(db_sqlite(db), "UPDATE devicenumplanmap SET busytrigger = 1", 0, 0, 0);
+	sqlite3_exec(db_sqlite(db), "UPDATE device SET tkmodel = 115 WHERE tkclass = 254", 0, 0, 0);
+	free(save(db));
+	has(unsaved, "its model: Desk\n  device profile, the settings of its lines: Desk");
 	db_close(&copy);
 	db_close(&db);
 }

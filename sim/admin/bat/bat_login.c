@@ -152,7 +152,7 @@ static int write_service(struct bat *bat, struct bat_row *row, struct db_error *
 	const bool for_all = bat_is_set(row, BAT_F_FOR_ALL, 0);
 	const struct bat_row *phones = bat->rows[BAT_PHONE];
 
-	/* Here, a service without subscribers would belong to every phone. */
+	/* Here, a new service without subscribers would belong to every phone. */
 	if (url && strcasestr(url, "/emapp/") &&
 	    (for_all || !phones || !bat_get(phones, BAT_F_ITS_SERVICE, 1) ||
 	     naming(phones, BAT_F_ITS_SERVICE, name)))

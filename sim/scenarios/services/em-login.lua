@@ -24,6 +24,7 @@ caller:hangup()
 
 expect_refused(function() desk:login "bob" end, "already logged in", clause "EXM-02")
 expect_refused(function() caller:login "alice" end, "another phone", clause "EXM-02")
+assert(caller:why():find("alice is logged in at SEP000000000001"))
 expect(c, "EMRequestRefused", { UserID = "alice" }, within "1s")
 expect_refused(function() caller:login "carol" end, "no such end user", clause "EXM-02")
 expect_refused(function() caller:logout() end, "nobody", clause "EXM-02")
@@ -38,3 +39,35 @@ caller:hangup()
 c:talk(caller, "1001"):hangup()
 advance "480m"
 expect_refused(function() sip:logout() end, "nobody", clause "EXM-03")
+
+c:administer "add phone SEP000000000011 --model 7911 --devicepool office --allowhotelingflag t"
+c:administer "add line SEP000000000011 1 1011"
+c:administer "change deviceprofile 'Alice Desk' --lines 2100,2001"
+local small = c:phone "SEP000000000011"
+small:login "alice" -- it has one line
+advance "5s"
+c:talk(caller, "2100", clause "EXM-01"):hangup()
+caller:call "2001"
+reception:wait_for_state("RINGING", clause "EXM-01")
+assert(c:why("2001", { from = caller }):find("more%s+lines"))
+caller:hangup()
+small:logout()
+desk:login "alice"
+advance "5s"
+desk:unplug()
+advance "3m"
+caller:call "1001"
+caller:wait_for_state "REORDER"
+assert(caller:why():find("alice") and not caller:why():find("due%s+to"))
+c:administer "change loginservice 'Extension Mobility' --phones SEP000000000011"
+caller:hangup()
+c:administer "remove line SEP000000000011 1"
+c:administer "remove phone SEP000000000011"
+expect_refused(function() sip:login "bob" end, "not subscribed", clause "EXM-05")
+c:administer "change loginservice 'Extension Mobility' --phones ''"
+sip:login "bob"
+c:activate("ccm2", "management")
+c:freeze "ccm2:management"
+expect_refused(function() sip:logout() end, "host not found", clause "EXM-05")
+c:deactivate("ccm2", "management")
+sip:logout()

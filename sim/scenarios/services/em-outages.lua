@@ -54,3 +54,4 @@ assert(c:why("7000", { from = caller }):find("logged out of hunt groups"))
 rings(desk, "1001", "EXM-08")
 desk:hunt_login()
 rings(desk, "7000", "EXM-08")
+c:rest { prove = true }

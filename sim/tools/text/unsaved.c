@@ -61,6 +61,17 @@ static const struct {
 	  "SELECT d.name FROM enduserdevicemap AS m CROSS JOIN device AS d ON d.pkid = m.fkdevice "
 	  "WHERE tkuserassociation = 3"
 	  " AND d.name NOT IN (SELECT name FROM (" DB_OUTSIDE_PHONES "))" },
+	{ "device profile, its model",
+	  "SELECT name FROM device AS d WHERE tkclass = 254 AND (tkmodel <> 7 OR EXISTS (SELECT 1"
+	  " FROM rehomeaxl WHERE owner = d.pkid AND element = 'product' AND value <> 'Cisco "
+	  "7960'))" },
+	{ "device profile, the settings of its lines",
+	  "SELECT DISTINCT d.name FROM device AS d JOIN devicenumplanmap ON fkdevice = d.pkid WHERE"
+	  " tkclass = 254 AND (display <> '' OR label <> '' OR maxnumcalls <> 4 OR busytrigger <> "
+	  "2)" },
+	{ "login services without subscribers, which will belong to every phone",
+	  "SELECT name FROM rehomeloginservice JOIN rehomeaxl ON owner = pkid"
+	  " WHERE element = 'enterpriseSubscription'" },
 	{ "connection monitor durations of pools without SRST",
 	  "SELECT name FROM devicepool WHERE connectionmonitorduration >= 0"
 	  " AND coalesce((SELECT name FROM srst WHERE pkid = fksrst), 'Disable') = 'Disable'" },

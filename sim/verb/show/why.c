@@ -247,6 +247,12 @@ static void show_processes(struct sim_why *w)
 		sim_why_show(w, "calls", &calls, "tttt");
 }
 
+static int say_login(void *w, const struct db_login *l)
+{
+	sim_why_say(w, "%s is logged in at %s.", l->user, l->phone);
+	return 0;
+}
+
 static void why_login(struct sim_why *w)
 {
 	const struct sim_host *host = w->call->host;
@@ -260,6 +266,9 @@ static void why_login(struct sim_why *w)
 		return;
 	sim_login_describe(host, last, text, sizeof(text));
 	sim_why_say(w, "The last request was %s ago: %s.", SIM_WHY_SINCE(w, last->at_ns), text);
+	if (last->code == SIM_LOGIN_ELSEWHERE)
+		db_each_login(sim_host_database(host, last->node), last->user, NULL, say_login, w,
+			      NULL);
 	if (last->code == SIM_LOGIN_NO_HOST &&
 	    db_login_nodes(sim_host_options(host)->db, w->name, nodes, NULL) == 1)
 		sim_why_say(w,

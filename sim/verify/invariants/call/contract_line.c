@@ -76,6 +76,9 @@ static void incoming(struct line *l, const CcSetup *m)
 	if (l->closed) {
 		f = f.to ? f : contract_forward(&config, l->is->kind, IF_UNREGISTERED);
 		rej.cause = CAUSE_CALL_DESTINATIONOUTOFORDER;
+	} else if (m->has_hunted && !fetched && config.hunt_logout) {
+		f = (struct forward){ 0 };
+		rej.cause = CAUSE_CALL_DESTINATIONOUTOFORDER;
 	} else if (f.to && !fetched && !m->has_hunted) {
 		rej.cause = CAUSE_CALL_NORMALCALLCLEARING;
 		rej.reason = FEATURE_REASON__FORWARDALL;
