@@ -9,6 +9,25 @@ WHERE type = 'table' AND name = 'device';
 PRAGMA writable_schema = RESET;
 CREATE INDEX rehome_profiles ON device (tkclass) WHERE tkclass = 254;
 
+-- AXL kept a user's profiles as XML, or as one name. Each becomes a profile without lines.
+CREATE TABLE rehomekeptprofile AS WITH RECURSIVE kept (owner, element, name, rest) AS (
+	SELECT owner, element, '', '>' || value || '<' FROM rehomeaxl
+		WHERE element IN ('phoneProfiles', 'defaultProfile', 'ctiControlledDeviceProfiles')
+	UNION ALL SELECT owner, element, substr(rest, 2, instr(rest, '<') - 2),
+		substr(substr(rest, instr(rest, '<')), instr(substr(rest, instr(rest, '<')) || '>', '>'))
+	FROM kept WHERE instr(rest, '<'))
+SELECT owner, element, name FROM kept WHERE name <> '';
+INSERT OR IGNORE INTO device (name, tkclass, tkmodel, tkdeviceprofile)
+	SELECT DISTINCT name, 254, 7, 1 FROM rehomekeptprofile;
+INSERT OR IGNORE INTO enduserdevicemap (fkenduser, fkdevice, tkuserassociation, defaultprofile)
+	SELECT owner, d.pkid, iif(element LIKE 'cti%', 1, 2), iif(element = 'defaultProfile', 't', 'f')
+	FROM rehomekeptprofile JOIN device AS d USING (name)
+	WHERE d.tkclass = 254 AND owner IN (SELECT pkid FROM enduser) ORDER BY element;
+INSERT OR IGNORE INTO applicationuserdevicemap (fkapplicationuser, fkdevice)
+	SELECT owner, d.pkid FROM rehomekeptprofile JOIN device AS d USING (name)
+	WHERE d.tkclass = 254 AND owner IN (SELECT pkid FROM applicationuser);
+DROP TABLE rehomekeptprofile;
+
 -- The login URLs of phones.
 CREATE TABLE rehomeloginservice (PKID, name TEXT NOT NULL UNIQUE
 	CONSTRAINT RH_LOGIN_SERVICE_NAME CHECK (length(name) BETWEEN 1 AND 100));

@@ -99,7 +99,7 @@ START_TEST(EXM_06_axl_provisions_a_profile_and_logs_in_without_the_publisher)
 		TAG("name", "Night")
 			TAG("lines", TAG("line", TAG("dirn", TAG("pattern", "3001"))))),
 	    "");
-	axl("updateUser", TAG("userid", "bob") TAG("defaultProfile", "Night"), "5003");
+	axl("updateUser", TAG("userid", "bob") TAG("defaultProfile", "New"), "");
 	axl("updateUser",
 	    TAG("userid", "bob")
 		    TAG("phoneProfiles", TAG("profileName", "Night") TAG("profileName", "Bob Desk"))

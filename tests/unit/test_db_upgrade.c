@@ -278,6 +278,24 @@ START_TEST(an_srst_reference_that_axl_kept_as_text_becomes_an_object)
 }
 END_TEST
 
+START_TEST(profiles_that_axl_kept_as_text_become_empty_profiles)
+{
+	take_version_5();
+	db_fixture_edit(path, "INSERT INTO enduser (pkid, userid, lastname) VALUES"
+			      " ('00000000-0000-4000-8000-00000000e000', 'mobile', 'M')");
+	db_fixture_edit(
+		path, "INSERT INTO rehomeaxl SELECT pkid, column1, column2 FROM enduser, (VALUES"
+		      " ('phoneProfiles', '<phoneProfiles><profileName uuid=\"\">Day</profileName>"
+		      "<profileName>Night shift</profileName></phoneProfiles>'),"
+		      " ('defaultProfile', 'Night shift')) WHERE userid = 'mobile'");
+	after_upgrade((const char *[]){
+		"group_concat(name || defaultprofile) = 'Dayf,Night shiftt' FROM (SELECT * FROM"
+		" device AS d JOIN enduserdevicemap ON fkdevice = d.pkid"
+		" WHERE tkclass = 254 AND tkuserassociation = 2 ORDER BY name)",
+		NULL });
+}
+END_TEST
+
 START_TEST(a_media_list_that_axl_kept_as_text_becomes_an_empty_list)
 {
 	take_version_5();
@@ -470,6 +488,7 @@ int main(int argc, char **argv)
 		CASE(each_copy_of_an_old_file_has_its_current_rows),
 		CASE(the_mappings_of_version_6_stay),
 		CASE(an_srst_reference_that_axl_kept_as_text_becomes_an_object),
+		CASE(profiles_that_axl_kept_as_text_become_empty_profiles),
 		CASE(a_media_list_that_axl_kept_as_text_becomes_an_empty_list),
 		CASE(devices_get_their_product_without_firing_triggers),
 		CASE(a_version_3_group_with_a_new_standard_name_becomes_that_group),

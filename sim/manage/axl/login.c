@@ -39,17 +39,18 @@ int axl_store_default_profile(struct axl_edit *edit, const struct axl_element *e
 {
 	const xmlNode *node = envelope_child(parent, e->field->name);
 	struct axl_work *w = edit->work;
-	const char *profile, *own = "";
+	const char *profile;
+	char pkid[DB_PKID];
 	int rc = axl_resolve(w, e->field, node, &profile);
 
+	db_pkid(w->admin->db, pkid);
 	if (!rc && *profile)
-		rc = axl_look(w, "SELECT 1 FROM enduserdevicemap" PROFILE_LINK " AND fkdevice = ?2",
-			      edit->pkid, profile, &own);
+		rc = axl_run(w,
+			     "INSERT OR IGNORE INTO enduserdevicemap (fkenduser, pkid, fkdevice,"
+			     " tkuserassociation) VALUES (?1, ?2, ?3, 2)",
+			     edit->pkid, pkid, profile);
 	if (rc || !node)
 		return rc;
-	if (!own)
-		return axl_refuse(w, AXL_INVALID,
-				  "defaultProfile must be one of the user's phoneProfiles.");
 	return axl_run(w,
 		       "UPDATE enduserdevicemap SET defaultprofile = iif(fkdevice = ?2, 't', "
 		       "'f')" PROFILE_LINK " AND (defaultprofile = 't') <> (fkdevice IS ?2)",
