@@ -37,21 +37,21 @@ static void tell_resource(struct sdl_process *self, MediaType type, bool ends, b
 static bool allocate(struct sdl_process *self, MediaType type, char *list)
 {
 	struct leg_media *m = &((struct leg *)sdl_data(self))->media;
-	const bool first = !(m->tried >> type & 1);
-	const MediaResource *r =
-		first ? cm_media_choose(self, type, list,
-					type == MEDIA_TYPE__MEDIA_MTP ? MTP_STREAMS : 1)
-		      : NULL;
+	const MediaResource *r;
+	CallNote why_not;
 
+	if (m->tried >> type & 1)
+		return true;
 	m->tried |= (uint8_t)(1 << type);
-	if (r) {
-		m->resources[type] = msg_clone(r);
-		leg_note(self, CM_RESOURCE_NOTE(RESOURCE_USED, r));
-	} else if (first) {
-		leg_note(self, CM_NO_RESOURCE_NOTE(NO_RESOURCE, type, list));
-	}
-	tell_resource(self, type, false, false);
-	return r || !first;
+	r = cm_media_choose(self, type, list, type == MEDIA_TYPE__MEDIA_MTP ? MTP_STREAMS : 1,
+			    &why_not);
+	leg_note(self, r ? CM_RESOURCE_NOTE(RESOURCE_USED, r) : &why_not);
+	if (!r)
+		return false;
+	m->tried |= (uint8_t)(1 << r->type);
+	m->resources[r->type] = msg_clone(r);
+	tell_resource(self, r->type, false, false);
+	return true;
 }
 
 static void report(struct sdl_process *self, struct sdl_pid to, CcResource__Event event,
@@ -92,15 +92,23 @@ void leg_resources_connect(struct sdl_process *self)
 	struct leg *leg = sdl_data(self);
 	const struct leg_media *m = &leg->media;
 	const MediaConfig *own = settings(self);
+	const bool must = param_value(sdl_params(self), PARAM_FAIL_CALL_WITHOUT_MTP);
 
+	tell_resource(self, MEDIA_TYPE__MEDIA_MTP, false, false);
+	tell_resource(self, MEDIA_TYPE__MEDIA_TRANSCODER, false, false);
 	if (m->codecs == CM_ONLY_G729 && m->peer_codecs == CM_ONLY_G711 &&
-	    !allocate(self, MEDIA_TYPE__MEDIA_TRANSCODER, m->peer_list))
+	    !allocate(self, MEDIA_TYPE__MEDIA_TRANSCODER, m->peer_list)) {
 		report(self, sdl_self(self), CC_RESOURCE__EVENT__REQUIRED,
 		       MEDIA_TYPE__MEDIA_TRANSCODER);
-	if (!own->mtp_required || !cm_media_declared(self, MEDIA_TYPE__MEDIA_MTP) ||
+		return;
+	}
+	/* Earlier releases stored MTP Required, and ignored it. */
+	if (!own->mtp_required || m->resources[MEDIA_TYPE__MEDIA_TRANSCODER] ||
+	    !(must || cm_media_declared(self, MEDIA_TYPE__MEDIA_MTP) ||
+	      cm_media_declared(self, MEDIA_TYPE__MEDIA_TRANSCODER)) ||
 	    allocate(self, MEDIA_TYPE__MEDIA_MTP, own->list))
 		return;
-	if (param_value(sdl_params(self), PARAM_FAIL_CALL_WITHOUT_MTP)) {
+	if (must) {
 		report(self, sdl_self(self), CC_RESOURCE__EVENT__REQUIRED, MEDIA_TYPE__MEDIA_MTP);
 		return;
 	}

@@ -135,14 +135,14 @@ static struct sdl_pid make(struct sdl_process *self, const MediaResource *resour
 
 static struct sdl_pid make_on_resource(struct sdl_process *self, const CcConferenceAdd *req)
 {
-	char *list = cm_media_device(self, req->name)->list;
+	CallNote why_not;
 	const MediaResource *r =
-		cm_media_choose(self, MEDIA_TYPE__MEDIA_BRIDGE, list, req->parties);
+		cm_media_choose(self, MEDIA_TYPE__MEDIA_BRIDGE,
+				cm_media_device(self, req->name)->list, req->parties, &why_not);
 
 	if (r)
 		return make(self, r);
-	cm_note(self, (uint64_t)sdl_self(self).node << 32 | req->ci,
-		CM_NO_RESOURCE_NOTE(NO_RESOURCE, MEDIA_TYPE__MEDIA_BRIDGE, list));
+	cm_note(self, (uint64_t)sdl_self(self).node << 32 | req->ci, &why_not);
 	return (struct sdl_pid){ 0 };
 }
 

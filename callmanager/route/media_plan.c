@@ -30,6 +30,7 @@ struct use {
 
 struct cm_media_plan {
 	unsigned declared; /* a bit for each type */
+	bool restricted;   /* a device has a codecs setting */
 	struct row *members, *devices;
 	struct registration *registrations;
 	struct use *uses;
@@ -58,6 +59,7 @@ void cm_media_plan_clear(struct cm_media_plan *plan)
 	}
 	plan->members = NULL;
 	plan->declared = 0;
+	plan->restricted = false;
 }
 
 void cm_media_plan_destroy(struct cm_media_plan **plan)
@@ -89,6 +91,7 @@ void cm_media_plan_load(struct cm_media_plan *plan, const DbNumbersRes *page)
 	}
 	r = checked_calloc(1, sizeof(*r));
 	r->is = msg_clone(page->media);
+	plan->restricted |= r->is->kind == MEDIA_CONFIG__KIND__DEVICE && r->is->value;
 	if (r->is->kind == MEDIA_CONFIG__KIND__DEVICE)
 		HASH_ADD_KEYPTR(hh, plan->devices, r->is->name, strlen(r->is->name), r);
 	else
@@ -97,7 +100,7 @@ void cm_media_plan_load(struct cm_media_plan *plan, const DbNumbersRes *page)
 
 bool cm_media_configured(const struct sdl_process *self)
 {
-	return cm_context(self)->media_plan->declared || cm_context(self)->media_plan->devices;
+	return cm_context(self)->media_plan->declared || cm_context(self)->media_plan->restricted;
 }
 
 bool cm_media_declared(const struct sdl_process *self, MediaType type)
@@ -278,8 +281,8 @@ static uint32_t rank_of(const struct cm_media_plan *plan, const char *list, cons
 	return grouped ? rank : UNGROUPED;
 }
 
-const MediaResource *cm_media_choose(struct sdl_process *self, MediaType type, const char *list,
-				     uint32_t streams)
+const MediaResource *cm_media_choose(struct sdl_process *self, MediaType type, char *list,
+				     uint32_t streams, CallNote *why_not)
 {
 	const struct cm_media_plan *plan = cm_context(self)->media_plan;
 	const struct alarm_param params[] = {
@@ -287,17 +290,24 @@ const MediaResource *cm_media_choose(struct sdl_process *self, MediaType type, c
 		{ "MediaResourceListName", list ? list : "NULL_LIST" },
 	};
 	const MediaResource *best = NULL;
-	uint32_t best_rank = UNAVAILABLE, best_used = 0;
+	uint32_t best_rank = UINT32_MAX, best_used = 0;
 
+	*why_not = *CM_NOTE_OF(NO_RESOURCE, .group = list, .value = type);
 	for (const struct registration *r = plan->registrations; r; r = r->next) {
-		const uint32_t rank =
-			r->is->type == type ? rank_of(plan, list, r->is->name) : UNAVAILABLE;
-		const uint32_t used = rank == UNAVAILABLE ? 0 : used_streams(self, r->is);
+		const bool stands_in = type == MEDIA_TYPE__MEDIA_MTP &&
+				       r->is->type == MEDIA_TYPE__MEDIA_TRANSCODER;
+		uint32_t rank, used;
 
-		if (used + streams > r->is->capacity &&
-		    !sdl_mutant(self, MUTANT_RESOURCE_OVERBOOKED))
+		if (r->is->type != type && !stands_in)
 			continue;
-		if (rank < best_rank || (rank == best_rank && used < best_used)) {
+		rank = 2 * rank_of(plan, list, r->is->name) + stands_in;
+		used = used_streams(self, r->is);
+		if (rank / 2 == UNAVAILABLE) {
+			why_not->to = r->is->name;
+		} else if (used + (stands_in ? 1 : streams) > r->is->capacity &&
+			   !sdl_mutant(self, MUTANT_RESOURCE_OVERBOOKED)) {
+			why_not->pattern = r->is->name;
+		} else if (rank < best_rank || (rank == best_rank && used < best_used)) {
 			best = r->is;
 			best_rank = rank;
 			best_used = used;

@@ -7,7 +7,7 @@
 #ifndef CALLMANAGER_MEDIA_PLAN_H
 #define CALLMANAGER_MEDIA_PLAN_H
 
-#include "callmanager/base/process.h"
+#include "callmanager/base/note.h"
 
 /* Sets of codecs. 0 stands for both. */
 enum { CM_ONLY_G711 = 1, CM_ONLY_G729 = 2 };
@@ -32,18 +32,18 @@ size_t cm_media_registered(const struct cm_media_plan *plan, uint8_t node);
 /* Sends this node's registrations to the MediaResourceManager of another. */
 void cm_media_announce(struct sdl_process *self, uint8_t node);
 
-/* The best resource with that many free streams, or NULL and an alarm. `list` may be NULL. */
-const MediaResource *cm_media_choose(struct sdl_process *self, MediaType type, const char *list,
-				     uint32_t streams);
+/* The best resource with that many free streams; a transcoder can stand in for an MTP. If there is
+ * none, it raises an alarm and returns NULL, and the caller logs why_not. `list` may be NULL. */
+const MediaResource *cm_media_choose(struct sdl_process *self, MediaType type, char *list,
+				     uint32_t streams, CallNote *why_not);
 uint32_t cm_media_free_streams(const struct sdl_process *self, const MediaResource *resource);
 /* Begins, changes or ends the calling process's use. While that lasts, the process gets a
  * CcResourceInd if the resource is unregistered. */
 void cm_media_use(struct sdl_process *self, const MediaResource *resource, MediaUse use);
 
-/* A note about a resource, or about the lack of one of that type. */
+/* A note about a resource. */
 #define CM_RESOURCE_NOTE(what, resource)                                                           \
 	CM_NOTE_OF(what, .group = (resource)->name, .value = (resource)->type,                     \
 		   .node = (resource)->host, .nodes = cm_node_bit((resource)->at))
-#define CM_NO_RESOURCE_NOTE(what, type, list) CM_NOTE_OF(what, .group = (list), .value = (type))
 
 #endif

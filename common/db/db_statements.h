@@ -511,7 +511,8 @@
 		    " directorynumber FROM voicemessagingpilot WHERE fkcallingsearchspace = ?1"    \
 		    " ORDER BY 1, 2")                                                              \
 	X(MEDIA_CONFIGURED,                                                                        \
-	  "SELECT " DB_ANY_MEDIA " OR EXISTS (SELECT 1 FROM device WHERE codecs > 1)")             \
+	  "SELECT " DB_ANY_MEDIA                                                                   \
+	  " OR EXISTS (SELECT 1 FROM device WHERE codecs > 1 OR mtprequired = 't')")               \
 	/* The columns are the fields of MediaConfig. */                                           \
 	X(MEDIA_CONFIG,                                                                            \
 	  "WITH member AS (SELECT d.name, m.fkmediaresourcegroup AS owner"                         \
@@ -525,7 +526,7 @@
 	  " UNION ALL SELECT 4, d.name, l.name, d.codecs - 1, d.mtprequired FROM device AS d"      \
 	  " LEFT JOIN devicepool AS p ON p.pkid = d.fkdevicepool LEFT JOIN mediaresourcelist AS l" \
 	  " ON l.pkid = coalesce(d.fkmediaresourcelist, p.fkmediaresourcelist)"                    \
-	  " WHERE d.codecs > 1 OR ((l.name NOT NULL OR d.mtprequired = 't') AND " DB_ANY_MEDIA ")" \
+	  " WHERE d.codecs > 1 OR d.mtprequired = 't' OR (l.name NOT NULL AND " DB_ANY_MEDIA ")"   \
 	  " ORDER BY 1, 2, 3, 4")                                                                  \
 	X(MEDIA_PKID,                                                                              \
 	  "SELECT pkid FROM device WHERE name = ?1 COLLATE NOCASE AND mediatype NOT NULL")         \

@@ -217,6 +217,17 @@ static CallNote *keep_note(const CallNote *note)
 	return msg_clone(&whole);
 }
 
+/* On one node, the held leg gets its music before the holder's device hears of the hold. */
+static bool is_music_of_hold(const struct call *c, const struct call_step *hold)
+{
+	const struct call_step *last = c->steps ? c->steps->prev : NULL;
+
+	return last && last != c->steps && last->prev->note->kind != NOTED(HELD) &&
+	       (last->note->kind == NOTED(RESOURCE_USED) ||
+		last->note->kind == NOTED(NO_RESOURCE)) &&
+	       last->note->value == MEDIA_TYPE__MEDIA_MUSIC && last->node == hold->node;
+}
+
 void calls_add_step(struct calls *all, struct call *c, uint8_t node, const CallNote *note)
 {
 	struct call_step *step = checked_calloc(1, sizeof(*step)), *middle = c->steps;
@@ -231,7 +242,12 @@ void calls_add_step(struct calls *all, struct call *c, uint8_t node, const CallN
 		c->steps_n--;
 		c->steps_omitted++;
 	}
-	DL_APPEND(c->steps, step);
+	if (note->kind == NOTED(HELD) && is_music_of_hold(c, step)) {
+		middle = c->steps->prev;
+		DL_PREPEND_ELEM(c->steps, middle, step);
+	} else {
+		DL_APPEND(c->steps, step);
+	}
 	c->steps_n++;
 	if (note->kind <= NOTED(AWAITS_DIGITS) && c->steps_n == 1)
 		text_copy(c->dialed, sizeof(c->dialed), note->number);

@@ -503,7 +503,11 @@ static void put_no_resource(const struct telling *t, const char *noun)
 		PUT("in the list %s or outside all groups", n->group);
 	else
 		PUT("outside the groups, and the device has no media resource group list");
-	PUT(n->value == MEDIA_TYPE__MEDIA_MUSIC ? ", so %s heard a tone on hold." : ".", n->number);
+	PUT(n->value == MEDIA_TYPE__MEDIA_MUSIC ? ", so %s heard a tone." : ".", n->number);
+	if (*n->pattern)
+		PUT(" %s was full.", n->pattern);
+	if (*n->to)
+		PUT(" %s was registered, but only in other groups.", n->to);
 }
 
 static void put_resource(const struct telling *t)
@@ -517,7 +521,7 @@ static void put_resource(const struct telling *t)
 		return;
 	}
 	if (n->kind == NOTED(RESOURCE_USED) && music)
-		PUT("On hold, %s heard the %s %s", n->number, noun, n->group);
+		PUT("%s heard the %s %s", n->number, noun, n->group);
 	else
 		PUT(n->kind == NOTED(RESOURCE_USED) ? "The audio went through the %s %s"
 						    : "The %s %s",
@@ -595,8 +599,7 @@ static const struct phrase {
 	  "is overloaded (Code Yellow), and refuses new calls" },
 	{ NOTED(NO_MEDIA), OF_PARTY, "gave no media address in time", NULL },
 	{ NOTED(NO_COMMON_CODEC), OF_PARTY, "had no codec in common with the other party", NULL },
-	{ NOTED(RESOURCE_REQUIRED), OF_PARTY, "could not do without one, so the call failed",
-	  NULL },
+	{ NOTED(RESOURCE_REQUIRED), OF_PARTY, "could not do without one, and lost the call", NULL },
 	{ NOTED(NO_FEATURES), OF_PARTY,
 	  "went on without one, so the call could not be held, transferred or conferenced", NULL },
 	{ NOTED(TOO_LONG), OF_PARTY, "reached the Maximum Call Duration Timer", NULL },

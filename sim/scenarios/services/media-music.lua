@@ -14,7 +14,7 @@ end
 
 c:talk(a, b)
 a:hold()
-tells "1002 heard the music source MOH_pub"
+tells "1001 put the call on hold. 1002 heard the music source MOH_pub"
 c:power_off "ccm1"
 tells "MOH_pub on ccm1 had no power, so the music stopped"
 resume()

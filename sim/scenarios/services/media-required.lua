@@ -18,6 +18,15 @@ c:gateway("gw"):hangup()
 a:hangup()
 b:wait_for_state("IDLE", within "3s")
 
+-- A transcoder stands in for an MTP.
+c:unplug "MTP_pub"
+c:unplug "MTP_sub"
+settle "1s"
+local call = c:talk(a, required, clause "MRS-06")
+assert(tells(a, "through the transcoder XCODE"))
+call:hangup()
+settle "1s"
+
 local m = mark()
 c:unplug "XCODE"
 confer()
@@ -25,11 +34,9 @@ expect(c, "MediaResourceListExhausted", { MediaResourceType = "transcoder" }, wi
 expect(c:gateway "gw", "GatewayCall", { state = "Ended", cause = 47 }, within "1s", from(m), clause "MRS-07")
 a:hangup()
 
-c:unplug "MTP_pub"
-c:unplug "MTP_sub"
 m = mark()
 a:call "1003"
 required:wait_for_state("RINGING", within "3s")
 required:answer()
 required:wait_for_state("IDLE", within "3s", clause "MRS-06")
-assert(tells(a, "could not do without one, so the call failed"))
+assert(tells(a, "could not do without one, and lost the call"))
