@@ -138,7 +138,7 @@ START_TEST(a_check_follows_each_fault_and_the_scenario_passes)
 	post("/save", "{\"name\":\"rec\"}", "rehome run rec.lua");
 	text = sim_data_file("rec.lua", "scenario", &err);
 	next = strchr(strstr(text, "\nc:") + 1, '\n') + 1;
-	if (holds_back || kind == FAULT_FLAP_WAN)
+	if (holds_back || kind == FAULT_FLAP_WAN || kind == FAULT_FAIL_DIRECTORY)
 		ck_assert_msg(!strncmp(next, "never(", 6), "%s", text);
 	else
 		ck_assert_msg(!strncmp(next, "expect(", 7) || !strncmp(next, "c:phone(", 8), "%s",

@@ -69,6 +69,42 @@ local function unreachable(number)
 	hang_up(a)
 end
 
+say "media resources"
+local function uses_mtp(name)
+	local call = c:talk(a, b, within "20s")
+	eventually(function() return (a:why():find "MTP%s+mtp" ~= nil) == (name ~= nil) end, within "20s")
+	m = mark()
+	call:hangup()
+	state(b, "OnHook")
+end
+admin("add mediaresource mtp mtp --pool p", "add mediagroup mg mtp", "add medialist ml mg",
+	"change mediaresource mtp --mediacapacity 2", "change mediagroup mg --name near", "change medialist ml --name all",
+	"change phone SEP000000000002 --mtprequired t --mediaresourcelist all")
+sees(c, "DeviceRegistered", { DeviceName = "mtp" })
+uses_mtp "mtp"
+admin("change phone SEP000000000002 --mtprequired f --mediaresourcelist ''", "remove medialist all",
+	"remove mediagroup near", "remove mediaresource mtp")
+sees(c, "DeviceUnregistered", { DeviceName = "mtp" })
+uses_mtp(nil)
+
+say "logins and the directory"
+admin("add enduser mo --password one", "add number 2900", "add number 2901", "add deviceprofile desk 2900 mo",
+	"add loginservice em ccm1 SEP000000000001", "change phone SEP000000000003 --allowhotelingflag t",
+	"change deviceprofile desk --lines 2901", "change loginservice em --phones SEP000000000003",
+	"add membership mo 'Standard CTI Enabled'", "add directoryserver ldap", "change directoryserver ldap --ldapportnumber 3268")
+m = mark()
+d:login "mo"
+sees(d, "StationRegisterAck")
+rings("2901", d)
+c:fail_directory "ldap"
+c:app("mo", { user = "mo", password = "one", ctimanagers = { "ccm1" } })
+sees(c, "LDAPServerUnreachable")
+c:restore_directory "ldap"
+admin("remove directoryserver ldap", "remove loginservice em", "remove deviceprofile desk", "remove number 2900",
+	"remove number 2901", "remove enduser mo")
+sees(d, "StationRegisterAck")
+rings("1003", d)
+
 say "patterns and numbers"
 admin("add translation 2000 --calledpartytransformationmask 1002", "add routepattern 2001 --calledpartytransformationmask 1002",
 	"add number 2002 --cfadestination 1002")

@@ -148,7 +148,7 @@ START_TEST(chk_02_chk_03_chk_05_chk_06_chk_07_an_application_logs_in_after_a_set
 	browser_shows(FITS);
 
 	/* The status changes without a reload. */
-	browser_click("nav details:nth-child(3) summary");
+	browser_click("nav details:nth-child(4) summary");
 	go("nav a[href$='/port']");
 	browser_shows(FITS " && " TEXT("[data-device]") " === 'Not registered'");
 	ck_assert_msg(rehome_run("app ivr open CTIP_1 --cluster lab") == 0, "%s", rehome_output);
