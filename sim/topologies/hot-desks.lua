@@ -15,5 +15,5 @@ return {
 		{ "Bob Desk", lines = { "2002", "2100" }, users = { "bob" } },
 	},
 	login_services = { { "Extension Mobility", nodes = { "ccm2" } } },
-	users = { alice = { password = "secret" }, bob = { password = "secret" } },
+	users = { alice = { password = "alice" }, bob = { password = "bob" } },
 }

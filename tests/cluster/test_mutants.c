@@ -71,6 +71,9 @@ static const char *const scenarios[MUTANTS] = {
 	[MUTANT_DIALER_NEVER_BUSY] = "applications/webdialer",
 	[MUTANT_HUNT_RINGS_ON] = "hunting/application-fails-to-a-pilot",
 	[MUTANT_HUNT_MEMBER_FORWARDS] = "hunting/application-fails-to-a-pilot",
+	[MUTANT_LOGIN_NOT_APPLIED] = "services/em-login",
+	[MUTANT_DIRECTORY_OUTAGE_IGNORED] = "services/directory-failover",
+	[MUTANT_RESOURCE_OVERBOOKED] = "services/media-exhausted",
 };
 
 START_TEST(each_mutant_breaks_its_clause_in_its_scenario)

@@ -99,6 +99,7 @@ rings("2901", d)
 c:fail_directory "ldap"
 c:app("mo", { user = "mo", password = "one", ctimanagers = { "ccm1" } })
 sees(c, "LDAPServerUnreachable")
+c:kill "app:mo"
 c:restore_directory "ldap"
 admin("remove directoryserver ldap", "remove loginservice em", "remove deviceprofile desk", "remove number 2900",
 	"remove number 2901", "remove enduser mo")

@@ -254,7 +254,7 @@ START_TEST(the_editor_completes_from_the_definitions)
 #define BEGIN "local c = cluster 'three-nodes'\n"
 	static const char *const rows[][2] = {
 		{ BEGIN "expect_f", "expect_failover" },
-		{ BEGIN "c:fail", "fail_wan" },
+		{ BEGIN "c:fail", "fail_directory,fail_wan" },
 		{ BEGIN "local a, b = c:phone '1001', c:phone '1002'\nb:wait",
 		  "wait_for_node,wait_for_state" },
 		{ BEGIN "c:talk('1001', '1002'):", "expect_dropped,expect_preserved,hangup" },

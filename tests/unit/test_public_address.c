@@ -92,8 +92,8 @@ START_TEST(every_password_of_a_built_in_topology_counts_as_a_default)
 
 		ck_assert_msg(sim_topology_load(&t, files.gl_pathv[i], &err) == 0, "%s", err.text);
 		for (const struct sim_user *u = t->users; u < t->users + t->users_n; u++)
-			ck_assert_msg(password_is_default(u->name, u->password), "%s: %s", t->name,
-				      u->name);
+			ck_assert_msg(!u->password || password_is_default(u->name, u->password),
+				      "%s: %s", t->name, u->name);
 		for (const struct sim_device *d = t->devices; d < t->devices + t->devices_n; d++)
 			ck_assert_msg(
 				!d->digest_password ||

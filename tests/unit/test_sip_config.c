@@ -128,7 +128,7 @@ START_TEST(a_topology_reaches_callmanager_and_comes_back_from_its_database)
 	sip_digest_ha1("2002", "ccmsipline", "2002", ha1);
 	ck_assert_str_eq(phone.ha1, ha1);
 	ck_assert_str_eq(listed("siptrunk", "T"),
-			 "T;;p;f;127.c.0.90:5060,cube.example:5070;UDP;T;all;0;5;Hub_None;");
+			 "T;;p;f;127.c.0.90:5060,cube.example:5070;UDP;T;all;0;5;Hub_None;;f;any;");
 	ck_assert_str_eq(listed("sipprofile", "T"), "T;;t;5;120;500;6;");
 	ck_assert_str_eq(listed("huntlist", NULL), "");
 	ck_assert_str_eq(listed("device", "[TUL]*"), "");

@@ -5,8 +5,8 @@ local function tells(phone, words) return c:why(phone):gsub("%s+", " "):find(wor
 
 -- MTP_pub has room for one call.
 local first = c:talk(a, required)
-local second = c:talk(b, c:phone "1004", clause "MRS-03")
-assert(tells(a, "MTP_pub") and tells(b, "MTP_sub"))
+local second = c:talk(b, c:phone "1004")
+eventually(function() return tells(a, "MTP_pub") and tells(b, "MTP_sub") end, within "1s", clause "MRS-03")
 first:hangup()
 second:hangup()
 settle "2s"

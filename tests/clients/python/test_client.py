@@ -206,7 +206,7 @@ def test_ovl_06_a_provider_may_take_longer_to_open_than_the_timeout(tmp_path):
 def test_exm_20_a_login_changes_the_lines_of_an_open_phone(cluster: rehome.Cluster) -> None:
     cluster.run("join-group", "bob", "Standard CTI Enabled")
     cluster.run("associate", "bob", "SEP000000000001")
-    provider = cluster.connect("bob", "secret")
+    provider = cluster.connect("bob", "bob")
     old = provider.open_line("1001")
     cluster.run("phone", "1001", "login", "alice")
     change = provider.wait_for(ev.ProviderDeviceConfigurationChanged, change="changed")
