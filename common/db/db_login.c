@@ -194,7 +194,7 @@ int db_login_copy(struct db *to, struct db *from, const char *key, struct db_err
 {
 	static const char sql[] =
 		LOGINS("device AS d LEFT JOIN rehomelogin AS l") " WHERE d.pkid = ?1";
-	struct db_login l;
+	struct db_login l = { .node = 0 };
 	int rc = first(from, db_bind(from, prepared(from, sql), "t", key + 1), &l, NULL, err);
 
 	if (rc)

@@ -6,10 +6,10 @@
 #include "tests/lib/live.h"
 #include "tests/lib/suite.h"
 
-#define PATH		     "/emservice/EMServiceServlet"
-#define TAG(name, text)	     "<" name ">" text "</" name ">"
-#define DESK(n)		     TAG("deviceName", "SEP00000000000" #n)
-#define LOGIN(n, user, more) TAG("login", DESK(n) TAG("userID", user) more)
+#define PATH		    "/emservice/EMServiceServlet"
+#define TAG(name, text)	    "<" name ">" text "</" name ">"
+#define DESK(n)		    TAG("deviceName", "SEP00000000000" #n)
+#define LOGIN(n, user, ...) TAG("login", DESK(n) TAG("userID", user) __VA_ARGS__)
 
 static void set_up(void)
 {

@@ -1,6 +1,6 @@
 // Starts processes of the simulator. Each is a Worker with its own files and memory, so it can always be stopped.
 /* global $ */
-/* exported contents, loaded, Process, runCommand, transform */
+/* exported contents, fromBase64, loaded, Process, runCommand, transform */
 let contents; // { version, worker, files, notices }; see packaging/web/assemble
 
 // Compresses or decompresses. Throws a RangeError as soon as the result is longer than `most`.
