@@ -88,6 +88,12 @@ static int add_trunk(void *e, const struct db_trunk *trunk)
 	return 0;
 }
 
+static int add_appliance(void *e, const char *name)
+{
+	names_introduce(e, NAME_DEVICE, name);
+	return 0;
+}
+
 static int add_number(void *e, const struct db_number *n)
 {
 	names_introduce(e, NAME_NUMBER, n->dn);
@@ -132,6 +138,8 @@ static void read_database(struct engine *e)
 	}
 	if (n < 0 || db_each_device(e->db, add_device, e, &err) ||
 	    db_each_trunk(e->db, add_trunk, e, &err) ||
+	    db_each_name(e->db, DB_KIND_GATEWAY, add_appliance, e, &err) ||
+	    db_each_name(e->db, DB_KIND_MEDIA_RESOURCE, add_appliance, e, &err) ||
 	    db_each_number(e->db, add_number, e, &err) ||
 	    db_each_name(e->db, DB_KIND_USER, add_user, e, &err) ||
 	    db_each_name(e->db, DB_KIND_PARTITION, add_partition, e, &err) ||
