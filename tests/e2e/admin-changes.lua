@@ -72,7 +72,7 @@ end
 say "media resources"
 local function uses_mtp(name)
 	local call = c:talk(a, b, within "20s")
-	eventually(function() return (a:why():find "MTP%s+mtp" ~= nil) == (name ~= nil) end, within "20s")
+	assert((a:why():find "MTP%s+mtp" ~= nil) == (name ~= nil))
 	m = mark()
 	call:hangup()
 	state(b, "OnHook")
