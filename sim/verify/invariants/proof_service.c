@@ -125,8 +125,12 @@ static void add_gateway(struct survey *s, const struct db_gateway *g)
 {
 	struct party p = { g->name, .gateway = g };
 	const uint8_t best = best_node(s->w, &p, g->pool);
+	const struct state_process *self = state_next(s->w->story, NULL, g->name, ROLE_GATEWAY);
 
-	p.node = db_gateway_is_mgcp(g) ? watch_gateway_node(s->w, g, &p.since_ns) : best;
+	if (db_gateway_is_mgcp(g))
+		p.node = watch_gateway_node(s->w, g, &p.since_ns);
+	else if (self && self->phase == PHASE_STANDBY) /* it has booted */
+		p.node = best;
 	if (!reaches(s->w, &p, g->pool, p.node) || srst_is_router(p.node) != srst_is_router(best))
 		p.node = 0;
 	add(s, p, best);
