@@ -98,6 +98,28 @@ START_TEST(the_services_are_checked_while_the_faults_stay)
 }
 END_TEST
 
+/* Not a scenario file: the check must begin at the instant of the repair, so without --busy. */
+START_TEST(a_gateway_that_boots_is_not_expected_to_carry_calls)
+{
+	const struct sim_run_options o = { .seed = 1, .speed = 20, .quiet = true };
+	char path[] = "/tmp/history-XXXXXX.lua";
+	FILE *f = fdopen(mkstemps(path, 4), "w");
+	static struct sim_run run;
+
+	ck_assert_ptr_nonnull(f);
+	fputs("local c = cluster [[return { nodes = { 'ccm1' }, groups = { g = { 'ccm1' } },\n"
+	      "pools = { p = 'g' }, phones = { { 'SEP000000000001', dn = '1001' } },\n"
+	      "gateways = { { 'gw', protocol = 'H.323' } }, realistic = true }]]\n"
+	      "c:unplug 'gw' c:plug 'gw'\n"
+	      "c:predicted('SERVICE_WORKS', 'faults stay') c:rest { prove = true }\n",
+	      f);
+	fclose(f);
+	sim_scenario_run(&run, path, &o);
+	unlink(path);
+	ck_assert_msg(run.verdict == SIM_PASSED, "%s", run.err.text);
+}
+END_TEST
+
 /* Its first steps are two faults with their repairs, and the first is at a server in use. */
 START_TEST(a_random_drill_begins_with_a_pair)
 {
@@ -135,6 +157,7 @@ int main(int argc, char **argv)
 			   PAIR_SUBJECTS),
 		SUITE_LOOP(the_services_are_checked_while_the_faults_stay, 0,
 			   sizeof(outages) / sizeof(outages[0])),
+		SUITE_CASE(a_gateway_that_boots_is_not_expected_to_carry_calls),
 		SUITE_CASE(a_random_drill_begins_with_a_pair),
 	};
 
