@@ -148,8 +148,8 @@ static int on_link_up(struct sdl_process *self, const struct sdl_signal *sig)
 	return sdl_state(self);
 }
 
-/* Numbers are read anew as a whole, forwards and logins (the dynamic tables) one by one; Da also looks whose line it is that
- * has changed. */
+/* Numbers are reloaded as a whole; forwards and logins (the dynamic tables) are reloaded one at a
+ * time. Da also checks which device owns the changed line. */
 static int on_change(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	const DbChangeNotify *change = sig->msg;
