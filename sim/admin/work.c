@@ -178,8 +178,6 @@ static int no_column(const struct work *w, const char *name, size_t n, struct db
 				    "There is no %s column '%s'; forwards belong to a number, so "
 				    "see 'rehome admin change number --help'.",
 				    w->kind->title, word);
-	if (admin_check_ambiguous(w->kind, name, n, e))
-		return e->code;
 	sim_nearest_begin(&near, strcmp(word, "owner") ? word : "enduser");
 	for (const struct admin_column *c = w->kind->columns; c->name; c++)
 		sim_nearest_try(&near, c->name + 2 * (!strncmp(c->name, "fk", 2) ||
@@ -203,6 +201,8 @@ static int set_column(struct work *w, const char *name, size_t n, const char *va
 	if (column < 0 && w->operation->run == work_add &&
 	    admin_series_option(&w->series, w->kind, name, n, value))
 		return 0;
+	if (column < 0 && admin_check_ambiguous(w->kind, name, n, e))
+		return e->code;
 	/* A column also has the name of its field in a topology. */
 	for (int i = 0; column < 0 && w->kind->columns[i].name; i++)
 		if (w->kind->columns[i].key && admin_same_name(w->kind->columns[i].key, name, n))
