@@ -98,10 +98,12 @@ START_TEST(the_services_are_checked_while_the_faults_stay)
 }
 END_TEST
 
-/* Not a scenario file: the check must begin at the instant of the repair, so without --busy. */
+/* The check begins at the instant of the repair; the second time, with --busy. */
 START_TEST(a_gateway_that_boots_is_not_expected_to_carry_calls)
 {
-	const struct sim_run_options o = { .seed = 1, .speed = 20, .quiet = true };
+	const struct sim_run_options o = {
+		.seed = 1, .speed = 20, .quiet = true, .busy_ms = 100 * _i
+	};
 	char path[] = "/tmp/history-XXXXXX.lua";
 	FILE *f = fdopen(mkstemps(path, 4), "w");
 	static struct sim_run run;
@@ -157,7 +159,7 @@ int main(int argc, char **argv)
 			   PAIR_SUBJECTS),
 		SUITE_LOOP(the_services_are_checked_while_the_faults_stay, 0,
 			   sizeof(outages) / sizeof(outages[0])),
-		SUITE_CASE(a_gateway_that_boots_is_not_expected_to_carry_calls),
+		SUITE_LOOP(a_gateway_that_boots_is_not_expected_to_carry_calls, 0, 2),
 		SUITE_CASE(a_random_drill_begins_with_a_pair),
 	};
 

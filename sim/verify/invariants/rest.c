@@ -425,7 +425,9 @@ int rest_check(struct sim_host *host, bool prove, bool why, struct sim_error *er
 		watch_why(w);
 	if (!b->broken && !prove && watch_suspects_ns(w))
 		sim_host_until(host, look, w, sim_host_now(host) + watch_suspects_ns(w));
-	if (!b->broken && prove && w->faults_stay_ns == sim_host_now(host))
+	/* With --busy, the checker predicts no deadlines, which proof_services() waits for. */
+	if (!b->broken && prove && w->faults_stay_ns == sim_host_now(host) &&
+	    !sim_host_options(host)->busy_ns)
 		proof_services(w);
 	else if (!b->broken && prove)
 		proof_run(host, w);
