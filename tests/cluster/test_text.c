@@ -335,6 +335,7 @@ START_TEST(what_text_cannot_express_is_named_and_left_alone)
 
 	admin(db, "add phone BARE --model 7960 --devicepool p");
 	admin(db, "add controlled u BARE");
+	admin(db, "add directoryserver ldap1 --site main");
 	ck_assert_int_eq(sqlite3_exec(db_sqlite(db),
 				      "UPDATE device SET tkmodel = 90 WHERE name = 'BARE'", NULL,
 				      NULL, NULL),
@@ -354,6 +355,7 @@ START_TEST(what_text_cannot_express_is_named_and_left_alone)
 	changes_nothing(db, text, true);
 	ck_assert_uint_eq(changes.skipped, 2);
 	free(text);
+	admin(db, "remove directoryserver ldap1");
 	apply(db, edited, true);
 	ck_assert_str_eq(printed, "  change end user u: devices gains SEP002, loses SEP001\n");
 	text = listing(db);

@@ -177,6 +177,7 @@ static const struct text_field details[] = {
 	{ OF("device", "encrypted"), .sql = TRANSPORT(3), .write = text_write_protocol },
 	{ OF("device", "cti_restricted"), .how = TEXT_INVERTED },
 	{ OF("device", "owner"), .how = TEXT_LATE },
+	{ OF("directoryserver", "site"), .preset = "Hub_None" },
 	{ OF("deviceprofile", "users"), .how = TEXT_LATE },
 	INTERNAL("cfb"),
 	INTERNAL("cfna"),
