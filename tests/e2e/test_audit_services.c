@@ -331,6 +331,15 @@ START_TEST(what_the_import_could_not_represent_is_not_checked)
 }
 END_TEST
 
+START_TEST(a_need_for_a_transcoder_is_not_checked)
+{
+	lab(PHONES TRUNK("pool = 'p', css = 'Local', codecs = 'g729'"));
+	audit_assert(audit_element(audit_json(0, "lab.lua --no-report"), "not_checked", "what",
+				   "codec limits"),
+		     "names", "['t']");
+}
+END_TEST
+
 START_TEST(an_export_can_mark_emergency_numbers_and_require_codes)
 {
 	rehome_write("routepattern.csv", "ROUTE PATTERN,REQUIRE FORCED AUTHORIZATION CODE,IS AN "
@@ -478,6 +487,7 @@ int main(int argc, char **argv)
 		CASE(the_default_numbers_are_the_emergency_numbers_of_the_dial_plan),
 		CASE(what_the_import_could_not_represent_is_not_checked),
 		CASE(an_export_can_mark_emergency_numbers_and_require_codes),
+		CASE(a_need_for_a_transcoder_is_not_checked),
 		CASE(a_router_at_another_location_and_a_line_without_cti_control_are_found),
 		CASE(the_sizes_of_the_design_guides_are_checked),
 		CASE(a_suggested_backup_does_not_become_a_shared_one),

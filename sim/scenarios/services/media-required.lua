@@ -11,6 +11,8 @@ local function confer()
 	settle "3s"
 end
 
+assert(c:why("95551234", { from = a }):find("Not checked: an MTP or transcoder"))
+
 -- A phone speaks G.729 itself, but a software bridge does not.
 confer()
 assert(tells(a, "through the transcoder XCODE"))

@@ -105,6 +105,22 @@ static int find_line(struct sim_why *w, const char *device, const char *named, s
 	return found ? 0 : sim_fail(w->call->err, SIM_USAGE, "why: --from: %s has no line", device);
 }
 
+/* Whether a call can still fail at its answer, for lack of an MTP or transcoder. */
+static bool may_need_resource(struct sim_host *host, uint8_t node)
+{
+	const struct sim_topology *t = sim_host_options(host)->topology;
+	struct param_set params;
+	bool may;
+
+	sim_host_params(host, node, &params);
+	may = param_value(&params, PARAM_FAIL_CALL_WITHOUT_MTP) || t->media_resources_n;
+	for (size_t i = 0; i < t->sip_trunks_n; i++)
+		may |= t->sip_trunks[i].codecs > DB_CODECS_ANY;
+	for (size_t i = 0; i < t->gateways_n; i++)
+		may |= t->gateways[i].codecs > DB_CODECS_ANY;
+	return may;
+}
+
 bool sim_why_is_number(const char *name)
 {
 	return *name && !name[strspn(name, "0123456789*#+")] && strlen(name) < CALL_NUMBER_SIZE - 1;
@@ -163,6 +179,10 @@ int sim_why_from(struct sim_why *w, const char *from)
 	c = try_call(w, node, &request, from);
 	if (c)
 		sim_why_story(w, c, device);
+	if (c && c->outcome != CALL_FAILED && !srst_is_router(node) &&
+	    may_need_resource(w->call->host, node))
+		sim_why_say(w, "Not checked: an MTP or transcoder, which is chosen only when a "
+			       "call is answered.");
 	return c ? 0 : -1;
 }
 

@@ -28,6 +28,8 @@ const char audit_export_sql[] =
 	"WHERE tkclass IN (2, 18) "
 	"UNION ALL SELECT 'media resources', name, 'the audit checks only their sites' FROM device "
 	"WHERE mediatype IS NOT NULL "
+	"UNION ALL SELECT 'codec limits', name, 'the audit does not check for a transcoder' "
+	"FROM device WHERE codecs <> 1 "
 	"UNION ALL SELECT 'other services', '', "
 	"'TFTP, music on hold, bandwidth and the limit on forward hops are not imported' "
 	"WHERE EXISTS (SELECT 1 FROM rehomeunchecked WHERE kind = 'setting')"
