@@ -147,6 +147,18 @@ START_TEST(EXM_06_axl_provisions_a_profile_and_logs_in_without_the_publisher)
 	axl("doDeviceLogout", DESK(1), "5003");
 }
 
+START_TEST(EXM_01_risport_lists_only_the_lines_that_the_phone_takes)
+{
+	managed_admin(live,
+		      "add phone SEP000000000005 --model 7911 --pool office --allowhotelingflag t");
+	managed_admin(live, "add line SEP000000000005 1 1005");
+	axl("doDeviceLogin", DESK(5) TAG("loginDuration", "0") TAG("userId", "alice"), "");
+	managed_wait(live, 15000);
+	live_soap(LIVE_RISPORT, "selectCmDevice", "<StateInfo/><CmSelectionCriteria/>");
+	LIVE_IS("//item[LoginUserId='alice']/DirNumber", "2001-Registered");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -154,6 +166,8 @@ int main(int argc, char **argv)
 				live_tear_down),
 		SUITE_CASE_WITH(EXM_06_axl_provisions_a_profile_and_logs_in_without_the_publisher,
 				set_up, live_tear_down),
+		SUITE_CASE_WITH(EXM_01_risport_lists_only_the_lines_that_the_phone_takes, set_up,
+				live_tear_down),
 	};
 
 	return suite_main(argc, argv, "cluster/test_login_api", cases,

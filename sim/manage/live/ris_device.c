@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "common/base/e164.h"
+#include "common/base/phone_model.h"
 #include "common/base/xml_text.h"
 #include "sim/base/json_text.h"
 #include "sim/base/selection.h"
@@ -14,10 +15,11 @@
 #define ANY_MODEL 255
 
 enum { BY_NAME, BY_IPV4, BY_IPV6, BY_NUMBER, BY_DESCRIPTION };
-enum { DESCRIPTION, PRODUCT, CTI_ALLOWED, OWNER, NUMBER };
+enum { DESCRIPTION, PRODUCT, CTI_ALLOWED, OWNER, NUMBER, LOGIN_MODEL };
 
 static const char details_sql[] =
-	"SELECT d.description, d.tkproduct, d.allowcticontrolflag, u.userid, n.dnorpattern "
+	"SELECT d.description, d.tkproduct, d.allowcticontrolflag, u.userid, n.dnorpattern, "
+	"iif(l.pkid IS NULL, 0, d.tkmodel) "
 	"FROM device d LEFT JOIN rehomelogin l ON l.pkid = d.pkid LEFT JOIN enduser u ON u.pkid = "
 	"coalesce(l.fkenduser, d.fkenduser) "
 	"LEFT JOIN devicenumplanmap m ON m.fkdevice = coalesce(l.fkprofile, d.pkid) "
@@ -123,20 +125,25 @@ static json_t *column(sqlite3_stmt *details, int i)
 /* A device that has been deleted has no details, and neither has any while the database is locked. */
 static json_t *read_details(sqlite3_stmt *details, const char *name)
 {
-	json_t *device = json_pack("{s:[]}", "lines");
+	json_t *device = json_pack("{s:[]}", "lines"), *lines = json_object_get(device, "lines");
 
 	if (!details)
 		return device;
 	sqlite3_bind_text(details, 1, name, -1, SQLITE_STATIC);
 	while (sqlite3_step(details) == SQLITE_ROW) {
+		const uint32_t number = (uint32_t)sqlite3_column_int(details, LOGIN_MODEL);
+		const struct phone_model *model = number ? phone_model(number) : NULL;
+
+		/* A device profile can have more lines than the phone takes. */
+		if (model && json_array_size(lines) == model->max_lines)
+			break;
 		json_object_update_new(device, json_pack("{s:o, s:i, s:o, s:o}", "description",
 							 column(details, DESCRIPTION), "product",
 							 sqlite3_column_int(details, PRODUCT),
 							 "cti", column(details, CTI_ALLOWED),
 							 "owner", column(details, OWNER)));
 		if (sqlite3_column_type(details, NUMBER) != SQLITE_NULL)
-			json_array_append_new(json_object_get(device, "lines"),
-					      column(details, NUMBER));
+			json_array_append_new(lines, column(details, NUMBER));
 	}
 	sqlite3_reset(details);
 	return device;
