@@ -68,6 +68,19 @@ static void stop(struct sdl_process *self)
 	free(c->resource);
 }
 
+/* change is 1 when the conference begins, and -1 when it ends. */
+static void count_conference(struct sdl_process *self, int change)
+{
+	if (((const struct conference *)sdl_data(self))->hardware) {
+		*sdl_tally(self, COUNTER_OF_CALLMANAGER, "", "HWConferenceActive") += change;
+		*sdl_tally(self, COUNTER_OF_CALLMANAGER, "", "HWConferenceCompleted") += change < 0;
+		return;
+	}
+	sdl_count(self, COUNTER_SW_CONFERENCE_ACTIVE, change);
+	if (change < 0)
+		sdl_count(self, COUNTER_SW_CONFERENCE_COMPLETED, 1);
+}
+
 static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct conference *c = sdl_data(self);
@@ -80,7 +93,8 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 	snprintf(c->name, sizeof c->name, "%s", init->name);
 	sdl_label(self, c->name);
 	sdl_watch(self, c->bridge.node, c->bridge.app);
-	sdl_count(self, COUNTER_SW_CONFERENCE_ACTIVE, 1);
+	c->hardware = c->resource && !c->resource->host;
+	count_conference(self, 1);
 	return READY;
 }
 
@@ -146,7 +160,7 @@ static struct sdl_pid new_party(struct sdl_process *self, bool confers)
 	while (*end)
 		end = &(*end)->next;
 	*end = p;
-	++*sdl_tally(self, COUNTER_OF_CALLMANAGER, "", "SWConferenceResourceActive");
+	*sdl_tally(self, COUNTER_OF_CALLMANAGER, "", "SWConferenceResourceActive") += !c->hardware;
 	p->confers = confers;
 	p->leg = sdl_create(self, &cm_line_cdpc);
 	line.index = 1;
@@ -170,8 +184,7 @@ static int end(struct sdl_process *self)
 	over.ci = c->ci;
 	if (!sdl_pid_none(c->device))
 		sdl_send(self, c->device, SIG_CcConferenceInd, &over);
-	sdl_count(self, COUNTER_SW_CONFERENCE_ACTIVE, -1);
-	sdl_count(self, COUNTER_SW_CONFERENCE_COMPLETED, 1);
+	count_conference(self, -1);
 	gone.conference = sdl_self(self).inst;
 	sdl_send(self, sdl_parent(self), SIG_CcConferenceGoneInd, &gone);
 	return ENDING;
@@ -357,7 +370,7 @@ static void forget(struct sdl_process *self, struct conference_party *gone)
 		at = &(*at)->next;
 	*at = gone->next;
 	free(gone);
-	--*sdl_tally(self, COUNTER_OF_CALLMANAGER, "", "SWConferenceResourceActive");
+	*sdl_tally(self, COUNTER_OF_CALLMANAGER, "", "SWConferenceResourceActive") -= !c->hardware;
 	conference_use_bridge(self, parties(c));
 	tell_members(self);
 }

@@ -19,6 +19,7 @@ struct conference {
 	struct conference_party *parties;
 	struct sdl_pid bridge;
 	MediaResource *resource; /* own copy; NULL: the bridge is built in, or has been lost */
+	bool hardware;		 /* that resource was not on a node */
 	bool noted;		 /* the call's story has that resource */
 	struct sdl_pid device;	 /* of who confers */
 	uint32_t ci;

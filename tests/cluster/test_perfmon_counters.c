@@ -211,6 +211,26 @@ START_TEST(a_conference_uses_a_resource_for_each_party)
 }
 END_TEST
 
+START_TEST(a_conference_on_hardware_has_its_own_counters)
+{
+	static const char counters[] = "HWConferenceActive HWConferenceCompleted "
+				       "HWConferenceResourceActive SWConferenceActive "
+				       "SWConferenceCompleted SWConferenceResourceActive";
+
+	managed_admin(live, "add mediaresource CFB bridge --pool p");
+	managed_wait(live, 5000);
+	call("SEP1", "1002");
+	press("SEP2", "answer");
+	live_do("phone", "SEP1", "conference", "{\"number\":\"1003\"}");
+	press("SEP3", "answer");
+	press("SEP1", "conference");
+	ck_assert_str_eq(values("ccm1", CM, "", counters), "1 0 3 0 0 0");
+	press("SEP3", "hangup");
+	press("SEP2", "hangup");
+	ck_assert_str_eq(values("ccm1", CM, "", counters), "0 1 0 0 0 0");
+}
+END_TEST
+
 START_TEST(a_counter_of_an_absent_feature_is_zero_and_says_so)
 {
 	ck_assert_str_eq(values("ccm1", "Cisco Recording", "", "PhoneSessionsActive"), "0");
@@ -287,6 +307,7 @@ int main(int argc, char **argv)
 		CASE(softphones_and_voice_mail_ports_are_not_hardware_phones),
 		CASE(registrations_follow_a_failover),
 		CASE(a_conference_uses_a_resource_for_each_party),
+		CASE(a_conference_on_hardware_has_its_own_counters),
 		CASE(a_counter_of_an_absent_feature_is_zero_and_says_so),
 		CASE(media_resources_are_counted_where_they_register),
 		CASE(risport_lists_gateways_and_voice_mail_ports_by_class),

@@ -390,6 +390,11 @@ static void by_bridge(struct meeting *m, struct seat *s, const struct turn *t)
 		      .ip = ack->ip, .port = ack->port);
 }
 
+static bool in_software(const struct meeting *m)
+{
+	return !m->is || !m->is->resource || m->is->resource->host;
+}
+
 static void judge_conference(void *contract, const struct turn *t)
 {
 	struct meeting *m = contract;
@@ -397,7 +402,7 @@ static void judge_conference(void *contract, const struct turn *t)
 
 	if (t->signal == SIG_CcConferenceInit) {
 		m->is = t->msg;
-		m->c.node->counters[COUNTER_SW_CONFERENCE_ACTIVE]++;
+		m->c.node->counters[COUNTER_SW_CONFERENCE_ACTIVE] += in_software(m);
 		return;
 	}
 	for (struct seat *s = m->seats; s < m->seats + m->n; s++) {
@@ -422,8 +427,8 @@ static void judge_conference(void *contract, const struct turn *t)
 	if (m->n || m->over || !(sender || t->signal == SIG_CcConferenceAddReq))
 		return;
 	m->over = SENDS(m, NO_PID, CcConferenceGoneInd, CcConference, .conference = m->c.pid.inst);
-	m->c.node->counters[COUNTER_SW_CONFERENCE_ACTIVE]--;
-	m->c.node->counters[COUNTER_SW_CONFERENCE_COMPLETED]++;
+	m->c.node->counters[COUNTER_SW_CONFERENCE_ACTIVE] -= in_software(m);
+	m->c.node->counters[COUNTER_SW_CONFERENCE_COMPLETED] += in_software(m);
 	if (m->controller)
 		SENDS(m, sdl_pid_unpack(m->controller->device), CcConferenceInd, CcConferenceCall,
 		      .ci = m->controller->ci);
@@ -482,7 +487,8 @@ static void inspect_bridges(void *contract, struct sdl_process *process)
 	int64_t seats = 0;
 
 	for (const struct contract *c = b->c.node->contracts; c; c = c->next)
-		seats += c->pid.type == CM_CONFERENCE ? (int64_t)((const struct meeting *)c)->n : 0;
+		if (c->pid.type == CM_CONFERENCE && in_software((const struct meeting *)c))
+			seats += (int64_t)((const struct meeting *)c)->n;
 	if (seats != b->seats)
 		contract_require(b,
 				 seats == *sdl_tally(process, COUNTER_OF_CALLMANAGER, "",
