@@ -37,7 +37,7 @@ const struct sim_global_option sim_global_options[] = {
 };
 
 const char *const sim_conventions[] = {
-	"A target is a node (ccm1), a program (ccm1:callmanager, app:NAME) or phones.",
+	"A target is a node (ccm1), a program (ccm1:callmanager, app:NAME) or 'phones'.",
 	"A device is given by its name or by a directory number that only it has.",
 	"A time needs a unit: 250us, 500ms, 2s, 1m or 1h.",
 	"In command and option names, - and _ are interchangeable.",

@@ -13,7 +13,7 @@
 /* clang-format off */
 #define RELAY \
 	{ "relay", SIM_ARG_FLAG, SIM_OPTION, 0, \
-	  "Open a TCP port for applications on other machines (default: 2750 on the first node's address)." }, \
+	  "Open a TCP port for remote applications (default: 2750 on the first node's address)." }, \
 	{ "relay-at", SIM_ARG_TEXT, SIM_OPTION, 0, \
 	  "Open the relay at [ADDRESS:]PORT. The default address is 127.0.0.1 or that of --listen." }
 #define RELAY_LISTEN \
