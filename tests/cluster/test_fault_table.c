@@ -609,7 +609,7 @@ static void document(FILE *f)
 					       "a node",
 					       "two sides",
 					       "a site",
-					       "a phone",
+					       "a phone, gateway or media resource",
 					       "a directory server",
 					       "the database",
 					       "SIP datagrams" };
