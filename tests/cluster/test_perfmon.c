@@ -55,6 +55,24 @@ static void deploy(const char *node, const char *type, const char *service)
 		  node, type, service);
 }
 
+static void control_ex(const char *type, const char *service)
+{
+	live_soap(LIVE_CONTROL_EX, "soapDoControlServicesEx",
+		  "<ControlServiceRequestEx><ProductId>CallManager</ProductId><DependencyType>None"
+		  "</DependencyType><ControlType>%s</ControlType><ServiceList><item>%s</item>"
+		  "</ServiceList></ControlServiceRequestEx>",
+		  type, service);
+}
+
+static void control_at_older_path(const char *type)
+{
+	managed_soap(live, LIVE_CONTROL_PORT,
+		     "<soapDoControlServices><ControlServiceRequest><ControlType>%s</ControlType>"
+		     "<ServiceList><item>" CALLMANAGER "</item></ServiceList>"
+		     "</ControlServiceRequest></soapDoControlServices>",
+		     type);
+}
+
 static void get_status(const char *service)
 {
 	live_soap(LIVE_CONTROL, "soapGetServiceStatus", "<ServiceStatus>%s</ServiceStatus>",
@@ -340,6 +358,47 @@ START_TEST(management_stops_on_other_nodes_only)
 }
 END_TEST
 
+START_TEST(the_extended_interface_lists_and_controls_services)
+{
+	live_soap(LIVE_CONTROL_EX, "getStaticServiceListExtended", " ");
+	LIVE_IS("concat(//PrimaryNode, //SecondaryNode)", "truefalse");
+	LIVE_IS("//item[ServiceName='" CALLMANAGER "']/ProductID", "CallManager");
+	live->node = 2;
+	live_soap(LIVE_CONTROL_EX, "getStaticServiceListExtended", " ");
+	LIVE_IS("concat(//PrimaryNode, //SecondaryNode)", "falsetrue");
+	control_ex("Stop", CALLMANAGER);
+	LIVE_IS(SERVICE(CALLMANAGER) "/ReasonCode", "-1069");
+	ck_assert_int_ne(state_of("ccm2:callmanager"), SIM_READY);
+	live_soap(LIVE_CONTROL_EX, "soapDoControlServicesEx", " ");
+	LIVE_FAULT("ControlType is ''");
+	live_soap(LIVE_CONTROL_EX, "soapDoServiceDeploymentNoDbUpdate", " ");
+	LIVE_FAULT("use soapDoServiceDeployment");
+	live_soap(LIVE_CONTROL_EX, "getFileDirectoryList", "<DirectoryPath>/etc</DirectoryPath>");
+	ck_assert_uint_eq(live->reply.status, 500);
+}
+END_TEST
+
+/* Centreon's plugin needs the unqualified names, and an attribute on each value. */
+START_TEST(the_older_path_responds_with_soap_encoding)
+{
+	managed_soap(live, LIVE_CONTROL_PORT,
+		     "<soapGetServiceStatus><ServiceStatus/></soapGetServiceStatus>");
+	ck_assert(strstr(live->reply.body, "<soapGetServiceStatusResponse "));
+	ck_assert(strstr(live->reply.body, "<ServiceName xsi:type=\"xsd:string\">" CALLMANAGER));
+	LIVE_IS("//ServiceInformationResponse" SERVICE(CALLMANAGER) "/ServiceStatus", "Started");
+	control_at_older_path("Stop");
+	managed_soap(live, LIVE_CONTROL_PORT,
+		     "<a:soapGetServiceStatus xmlns:a='http://schemas.cisco.com/ast/soap'>"
+		     "<ServiceStatus><item>" CALLMANAGER
+		     "</item><item>a&amp;b</item></ServiceStatus>"
+		     "</a:soapGetServiceStatus>");
+	ck_assert(strstr(live->reply.body, "<ns1:soapGetServiceStatusResponse "));
+	ck_assert(strstr(live->reply.body, "ServiceInformation[2]"));
+	LIVE_IS("concat(" SERVICE(CALLMANAGER) "/ReasonCode, " SERVICE("a&b") "/ReasonCode)",
+		"-1069-1010");
+}
+END_TEST
+
 START_TEST(changes_need_the_control_right)
 {
 	log_in_as_reader();
@@ -348,6 +407,10 @@ START_TEST(changes_need_the_control_right)
 	control("", "Stop", CALLMANAGER);
 	ck_assert_uint_eq(live->reply.status, 403);
 	deploy("", "UnDeploy", CALLMANAGER);
+	ck_assert_uint_eq(live->reply.status, 403);
+	control_ex("Stop", CALLMANAGER);
+	ck_assert_uint_eq(live->reply.status, 403);
+	control_at_older_path("Stop");
 	ck_assert_uint_eq(live->reply.status, 403);
 	ck_assert_int_eq(state_of("ccm1:callmanager"), SIM_READY);
 }
@@ -368,6 +431,8 @@ int main(int argc, char **argv)
 		LIVE_CASE(services_are_stopped_started_and_restarted),
 		LIVE_CASE(services_are_deployed_and_undeployed),
 		LIVE_CASE(management_stops_on_other_nodes_only),
+		LIVE_CASE(the_extended_interface_lists_and_controls_services),
+		LIVE_CASE(the_older_path_responds_with_soap_encoding),
 		LIVE_CASE(changes_need_the_control_right),
 	};
 

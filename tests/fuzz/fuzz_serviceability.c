@@ -17,8 +17,12 @@
 /* Inputs stop services and open sessions, so the cluster is replaced regularly. */
 #define INPUTS_PER_CLUSTER 150
 
-static const struct manage_service *const services[] = { &live_risport, &live_perfmon,
-							 &live_perfmon_port, &live_control_center,
+static const struct manage_service *const services[] = { &live_risport,
+							 &live_perfmon,
+							 &live_perfmon_port,
+							 &live_control_center,
+							 &live_control_center_ex,
+							 &live_control_center_port,
 							 NULL };
 static struct sim_topology *topology;
 static struct db *db;

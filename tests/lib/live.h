@@ -7,10 +7,12 @@
 
 #include "tests/lib/manage.h"
 
-#define LIVE_RISPORT "/realtimeservice2/services/RISService70"
-#define LIVE_PERFMON "/perfmonservice2/services/PerfmonService"
-#define LIVE_CONTROL "/controlcenterservice2/services/ControlCenterServices"
-#define LIVE_PHONE   "SEP000000000001"
+#define LIVE_RISPORT	  "/realtimeservice2/services/RISService70"
+#define LIVE_PERFMON	  "/perfmonservice2/services/PerfmonService"
+#define LIVE_CONTROL	  "/controlcenterservice2/services/ControlCenterServices"
+#define LIVE_CONTROL_EX	  LIVE_CONTROL "Ex"
+#define LIVE_CONTROL_PORT "/controlcenterservice/services/ControlCenterServicesPort"
+#define LIVE_PHONE	  "SEP000000000001"
 
 extern struct managed *live;
 

@@ -5,6 +5,7 @@
 #include <strings.h>
 #include <time.h>
 
+#include "common/base/xml_text.h"
 #include "sim/manage/base/version.h"
 #include "sim/manage/live/query.h"
 #include "sim/manage/live/soap.h"
@@ -14,6 +15,7 @@
 #define UNKNOWN_SERVICE (-1010)
 #define NAMES_MAX	200
 #define PRODUCT_ID	"CallManager"
+#define PORT_TYPES	"http://cisco.com/ccm/serviceability/soap/ControlCenterServices/"
 
 static const struct {
 	const char *status;
@@ -72,7 +74,40 @@ static const struct live_service *service_of(const struct live_node *node, const
 
 /* ---- status ---- */
 
-static void write_service(FILE *out, const char *name, const struct live_service *s)
+/* The older path has unqualified elements, and states the type of each. */
+static void open_element(const struct live_request *r, const char *name, const char *type)
+{
+	if (r->encoded)
+		fprintf(r->out, "<%s xsi:type=\"%s\">", name, type);
+	else
+		live_open(r->out, name);
+}
+
+static void close_element(const struct live_request *r, const char *name)
+{
+	fprintf(r->out, "</%s%s>", r->encoded ? "" : "ns1:", name);
+}
+
+static void put(const struct live_request *r, const char *name, const char *type, const char *text)
+{
+	if (!r->encoded) {
+		live_put(r->out, name, text);
+		return;
+	}
+	open_element(r, name, type);
+	xml_text(r->out, text);
+	close_element(r, name);
+}
+
+static void put_number(const struct live_request *r, const char *name, long long number)
+{
+	open_element(r, name, "xsd:integer");
+	fprintf(r->out, "%lld", number);
+	close_element(r, name);
+}
+
+static void write_service(const struct live_request *r, const char *name,
+			  const struct live_service *s)
 {
 	bool runs = s && (s->state == LIVE_STARTED || s->state == LIVE_STARTING);
 	time_t started = runs ? (time_t)s->started : 0;
@@ -81,42 +116,55 @@ static void write_service(FILE *out, const char *name, const struct live_service
 
 	if (runs && gmtime_r(&started, &tm))
 		strftime(date, sizeof(date), "%a %b %e %H:%M:%S %Y", &tm);
-	live_open(out, "item");
-	live_put(out, "ServiceName", s ? s->name : name);
-	live_put(out, "ServiceStatus", s ? states[s->state].status : "Unknown");
-	live_put_number(out, "ReasonCode", s ? states[s->state].reason : UNKNOWN_SERVICE);
-	live_put(out, "ReasonCodeString",
-		 s ? states[s->state].text
-		   : "Invalid service; soapGetStaticServiceList lists them");
-	live_put(out, "StartTime", date);
-	live_put_number(out, "UpTime", runs ? s->uptime_s : -1);
-	live_close(out, "item");
+	open_element(r, "item", "ns2:ServiceInformation");
+	put(r, "ServiceName", "xsd:string", s ? s->name : name);
+	put(r, "ServiceStatus", "ns2:ServiceStatus", s ? states[s->state].status : "Unknown");
+	put_number(r, "ReasonCode", s ? states[s->state].reason : UNKNOWN_SERVICE);
+	put(r, "ReasonCodeString", "xsd:string",
+	    s ? states[s->state].text : "Invalid service; soapGetStaticServiceList lists them");
+	put(r, "StartTime", "xsd:string", date);
+	put_number(r, "UpTime", runs ? s->uptime_s : -1);
+	close_element(r, "item");
 }
 
-static void write_services(FILE *out, const char *wrapper, const struct live_node *node,
-			   const struct names *names)
+static void write_services(const struct live_request *r, const char *wrapper,
+			   const struct live_node *node, const struct names *names)
 {
-	live_open(out, wrapper);
-	live_put_number(out, "ReturnCode", 0);
-	live_put_number(out, "ReasonCode", NO_REASON);
-	live_put(out, "ReasonString", NULL);
-	live_open(out, "ServiceInfoList");
+	if (r->encoded)
+		fputs("<ServiceInformationResponse xmlns:ns2=\"" PORT_TYPES "\" "
+		      "xsi:type=\"ns2:ServiceInformationResponse\">",
+		      r->out);
+	else
+		live_open(r->out, wrapper);
+	put(r, "ReturnCode", "ns2:ReturnCode", "0");
+	put_number(r, "ReasonCode", NO_REASON);
+	put(r, "ReasonString", "xsd:string", "");
+	if (r->encoded)
+		fprintf(r->out,
+			"<ServiceInfoList xsi:type=\"soapenc:Array\" "
+			"soapenc:arrayType=\"ns2:ServiceInformation[%zu]\">",
+			names->n ? names->n : node->services_n);
+	else
+		live_open(r->out, "ServiceInfoList");
 	for (size_t i = 0; i < names->n; i++)
-		write_service(out, names->name[i], service_of(node, names->name[i]));
+		write_service(r, names->name[i], service_of(node, names->name[i]));
 	for (size_t i = 0; !names->n && i < node->services_n; i++)
-		write_service(out, NULL, &node->services[i]);
-	live_close(out, "ServiceInfoList");
-	live_close(out, wrapper);
+		write_service(r, NULL, &node->services[i]);
+	close_element(r, "ServiceInfoList");
+	close_element(r, r->encoded ? "ServiceInformationResponse" : wrapper);
 }
 
 static int get_status(struct live_request *r)
 {
+	/* In SOAP encoding, ServiceStatus is an array instead of a repeated element. */
+	const xmlNode *array = envelope_child(r->operation, "ServiceStatus");
 	struct live_node node;
 	struct names names;
 
-	if (read_names(r, r->operation, &names) < 0 || read_node(r, NULL, &node) < 0)
+	if (read_names(r, envelope_child(array, NULL) ? array : r->operation, &names) < 0 ||
+	    read_node(r, NULL, &node) < 0)
 		return -1;
-	write_services(r->out, "soapGetServiceStatusReturn", &node, &names);
+	write_services(r, "soapGetServiceStatusReturn", &node, &names);
 	return 0;
 }
 
@@ -154,18 +202,30 @@ static int change(struct live_request *r, const xmlNode *request, enum live_acti
 	}
 	if (read_node(r, node_name, &node) < 0)
 		return -1;
-	write_services(r->out, wrapper, &node, &names);
+	write_services(r, wrapper, &node, &names);
 	return 0;
+}
+
+static int control_as(struct live_request *r, const xmlNode *request, const char *wrapper)
+{
+	static const char *const types[] = { "Start", "Stop", "Restart", NULL };
+	static const enum live_action actions[] = { LIVE_START, LIVE_STOP, LIVE_RESTART };
+	int type = live_choice(r, request, "ControlType", types, -1);
+
+	return type < 0 ? -1 : change(r, request, actions[type], wrapper);
 }
 
 static int control(struct live_request *r)
 {
-	static const char *const types[] = { "Start", "Stop", "Restart", NULL };
-	static const enum live_action actions[] = { LIVE_START, LIVE_STOP, LIVE_RESTART };
-	const xmlNode *request = envelope_child(r->operation, "ControlServiceRequest");
-	int type = live_choice(r, request, "ControlType", types, -1);
+	return control_as(r, envelope_child(r->operation, "ControlServiceRequest"),
+			  "soapDoControlServicesReturn");
+}
 
-	return type < 0 ? -1 : change(r, request, actions[type], "soapDoControlServicesReturn");
+/* Clients differ in the name of the request element. ProductId and DependencyType have no effect,
+ * because there is one product, and no service depends on another. */
+static int control_ex(struct live_request *r)
+{
+	return control_as(r, envelope_child(r->operation, NULL), "soapDoControlServicesExReturn");
 }
 
 static int deploy(struct live_request *r)
@@ -179,9 +239,19 @@ static int deploy(struct live_request *r)
 				 "soapDoServiceDeploymentReturn");
 }
 
+static int refuse_deployment(struct live_request *r)
+{
+	return sim_fail(&r->err, SIM_USAGE,
+			"Rehome activates services only through the database; "
+			"use soapDoServiceDeployment of ControlCenterServices");
+}
+
 /* ---- lists ---- */
 
-static void write_specifications(FILE *out, const struct live_node *node, bool with_product)
+/* Each level includes the previous one. */
+enum detail { BASIC, WITH_PRODUCT, WITH_ENUM };
+
+static void write_specifications(FILE *out, const struct live_node *node, enum detail detail)
 {
 	live_open(out, "Services");
 	for (const struct live_service *s = node->services; s < node->services + node->services_n;
@@ -197,8 +267,10 @@ static void write_specifications(FILE *out, const struct live_node *node, bool w
 			 webdialer    ? "CTI Services"
 			 : management ? "Database and Admin Services"
 				      : "CM Services");
-		if (with_product)
+		if (detail >= WITH_PRODUCT)
 			live_put(out, "ProductID", PRODUCT_ID);
+		if (detail >= WITH_ENUM)
+			live_put_number(out, "ServiceEnum", s->id);
 		live_put_nil(out, "DependentServices");
 		live_close(out, "item");
 	}
@@ -212,24 +284,33 @@ static int list_services(struct live_request *r)
 	if (read_node(r, NULL, &node) < 0)
 		return -1;
 	live_open(r->out, "soapGetStaticServiceListReturn");
-	write_specifications(r->out, &node, false);
+	write_specifications(r->out, &node, BASIC);
 	live_close(r->out, "soapGetStaticServiceListReturn");
+	return 0;
+}
+
+static int read_publisher(struct live_request *r, char name[DB_NAME])
+{
+	json_t *cluster = live_ask(r->call, "services", json_pack("{s:i}", "limit", 0), &r->err);
+
+	if (!cluster)
+		return -1;
+	snprintf(name, DB_NAME, "%s",
+		 sim_json_string(json_array_get(json_object_get(cluster, "nodes"), 0), "name"));
+	json_decref(cluster);
 	return 0;
 }
 
 static int list_products(struct live_request *r)
 {
-	json_t *cluster = live_ask(r->call, "services", json_pack("{s:i}", "limit", 0), &r->err);
+	char publisher[DB_NAME];
 	struct live_node node;
 
-	if (!cluster || read_node(r, NULL, &node) < 0) {
-		json_decref(cluster);
+	if (read_publisher(r, publisher) < 0 || read_node(r, NULL, &node) < 0)
 		return -1;
-	}
 	live_open(r->out, "getProductInformationListReturn");
 	live_put(r->out, "ActiveServerVersion", MANAGE_CUCM_VERSION);
-	live_put(r->out, "PrimaryNode",
-		 sim_json_string(json_array_get(json_object_get(cluster, "nodes"), 0), "name"));
+	live_put(r->out, "PrimaryNode", publisher);
 	live_put(r->out, "SecondaryNode", NULL);
 	live_open(r->out, "Products");
 	live_open(r->out, "item");
@@ -240,27 +321,79 @@ static int list_products(struct live_request *r)
 	live_put(r->out, "ShortName", "CUCM");
 	live_close(r->out, "item");
 	live_close(r->out, "Products");
-	write_specifications(r->out, &node, true);
+	write_specifications(r->out, &node, WITH_PRODUCT);
 	live_close(r->out, "getProductInformationListReturn");
-	json_decref(cluster);
 	return 0;
 }
 
-static const struct live_operation operations[] = {
-	{ "soapGetServiceStatus", get_status, MANAGE_MONITOR, NULL },
-	{ "soapDoControlServices", control, MANAGE_CONTROL, NULL },
-	{ "soapDoServiceDeployment", deploy, MANAGE_CONTROL, NULL },
-	{ "soapGetStaticServiceList", list_services, MANAGE_MONITOR, NULL },
-	{ "getProductInformationList", list_products, MANAGE_MONITOR, NULL },
-	{ 0 },
-};
+static int list_services_ex(struct live_request *r)
+{
+	char publisher[DB_NAME];
+	struct live_node node;
+
+	if (read_publisher(r, publisher) < 0 || read_node(r, NULL, &node) < 0)
+		return -1;
+	live_open(r->out, "getStaticServiceListExtendedReturn");
+	live_put_bool(r->out, "PrimaryNode", strcmp(node.name, publisher) == 0);
+	live_put_bool(r->out, "SecondaryNode", strcmp(node.name, publisher) != 0);
+	write_specifications(r->out, &node, WITH_ENUM);
+	live_close(r->out, "getStaticServiceListExtendedReturn");
+	return 0;
+}
+
+static int list_directory(struct live_request *r)
+{
+	return sim_fail(&r->err, SIM_FAILED,
+			"getFileDirectoryList is not supported: a Rehome node has no directories "
+			"of its own");
+}
+
+/* ---- the services ---- */
 
 static void handle(struct manage_call *call)
 {
+	static const struct live_operation operations[] = {
+		{ "soapGetServiceStatus", get_status, MANAGE_MONITOR, NULL },
+		{ "soapDoControlServices", control, MANAGE_CONTROL, NULL },
+		{ "soapDoServiceDeployment", deploy, MANAGE_CONTROL, NULL },
+		{ "soapGetStaticServiceList", list_services, MANAGE_MONITOR, NULL },
+		{ "getProductInformationList", list_products, MANAGE_MONITOR, NULL },
+		{ 0 },
+	};
 	static const struct live_interface control_center = { .name = "ControlCenter",
 							      .operations = operations };
 
 	live_serve(call, &control_center);
+}
+
+static void handle_ex(struct manage_call *call)
+{
+	static const struct live_operation operations[] = {
+		{ "getStaticServiceListExtended", list_services_ex, MANAGE_MONITOR, NULL },
+		{ "soapDoControlServicesEx", control_ex, MANAGE_CONTROL, NULL },
+		{ "soapDoServiceDeploymentNoDbUpdate", refuse_deployment, MANAGE_CONTROL, NULL },
+		{ "getFileDirectoryList", list_directory, MANAGE_MONITOR, NULL },
+		{ 0 },
+	};
+	static const struct live_interface ex = { .name = "ControlCenterServicesEx",
+						  .operations = operations };
+
+	live_serve(call, &ex);
+}
+
+static void handle_port(struct manage_call *call)
+{
+	static const struct live_operation operations[] = {
+		{ "soapGetServiceStatus", get_status, MANAGE_MONITOR, NULL },
+		{ "soapDoControlServices", control, MANAGE_CONTROL, NULL },
+		{ "soapDoServiceDeployment", deploy, MANAGE_CONTROL, NULL },
+		{ 0 },
+	};
+	static const struct live_interface port = { .name = "ControlCenterServicesPort",
+						    .operations = operations,
+						    .encoded = true };
+
+	live_serve(call, &port);
 }
 
 static const char wsdl[] =
@@ -272,4 +405,21 @@ const struct manage_service live_control_center = {
 	.rights = MANAGE_MONITOR | MANAGE_CONTROL,
 	.wsdl = wsdl,
 	.handle = handle,
+};
+
+static const char wsdl_ex[] =
+#include "page/manage/live/control_center_ex.wsdl.inc"
+	;
+
+const struct manage_service live_control_center_ex = {
+	.path = "/controlcenterservice2/services/ControlCenterServicesEx",
+	.rights = MANAGE_MONITOR | MANAGE_CONTROL,
+	.wsdl = wsdl_ex,
+	.handle = handle_ex,
+};
+
+const struct manage_service live_control_center_port = {
+	.path = "/controlcenterservice/services/ControlCenterServicesPort",
+	.rights = MANAGE_MONITOR | MANAGE_CONTROL,
+	.handle = handle_port,
 };

@@ -206,9 +206,12 @@ static void handle(struct manage_call *call)
 		{ "perfmonCloseSession", perf_close_session, MANAGE_MONITOR, NULL },
 		{ 0 },
 	};
-	static const struct live_interface perfmon = { "PerfMon", operations,
-						       PARAM_PERFORMANCE_QUERIES_PER_MINUTE,
-						       RATE_FAULT };
+	static const struct live_interface perfmon = {
+		.name = "PerfMon",
+		.operations = operations,
+		.rate = PARAM_PERFORMANCE_QUERIES_PER_MINUTE,
+		.rate_fault = RATE_FAULT,
+	};
 
 	live_serve(call, &perfmon);
 }
@@ -220,9 +223,12 @@ static void handle_port(struct manage_call *call)
 		{ "perfmonListCounter", port_list_counters, MANAGE_MONITOR, NULL },
 		{ 0 },
 	};
-	static const struct live_interface port = { "PerfmonPort", operations,
-						    PARAM_PERFORMANCE_QUERIES_PER_MINUTE,
-						    RATE_FAULT };
+	static const struct live_interface port = {
+		.name = "PerfmonPort",
+		.operations = operations,
+		.rate = PARAM_PERFORMANCE_QUERIES_PER_MINUTE,
+		.rate_fault = RATE_FAULT,
+	};
 
 	live_serve(call, &port);
 }

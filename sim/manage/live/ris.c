@@ -241,10 +241,11 @@ static void handle(struct manage_call *call)
 {
 	/* Clients match this text, including its spelling. */
 	static const struct live_interface risport = {
-		"RisPort70", operations, PARAM_DEVICE_QUERIES_PER_MINUTE,
-		"AxisFault: Exceeded allowed rate for Reatime information. Current allowed rate "
-		"for "
-		"realtime information is"
+		.name = "RisPort70",
+		.operations = operations,
+		.rate = PARAM_DEVICE_QUERIES_PER_MINUTE,
+		.rate_fault = "AxisFault: Exceeded allowed rate for Reatime information. "
+			      "Current allowed rate for realtime information is",
 	};
 
 	live_serve(call, &risport);

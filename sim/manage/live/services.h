@@ -5,6 +5,6 @@
 #include "sim/manage/base/call.h"
 
 extern const struct manage_service live_risport, live_perfmon, live_perfmon_port,
-	live_control_center;
+	live_control_center, live_control_center_ex, live_control_center_port;
 
 #endif

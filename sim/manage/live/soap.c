@@ -5,6 +5,11 @@
 
 #include "common/base/shell_text.h"
 
+#define SOAP_ENCODING "\"http://schemas.xmlsoap.org/soap/encoding/\""
+#define ENCODED_ATTRIBUTES                                                                         \
+	" soapenv:encodingStyle=" SOAP_ENCODING " xmlns:soapenc=" SOAP_ENCODING                    \
+	" xmlns:xsd=\"http://www.w3.org/2001/XMLSchema\" " LIVE_XMLNS_XSI
+
 void live_open(FILE *out, const char *name)
 {
 	fprintf(out, "<ns1:%s>", name);
@@ -35,9 +40,7 @@ void live_put_bool(FILE *out, const char *name, bool value)
 
 void live_put_nil(FILE *out, const char *name)
 {
-	fprintf(out,
-		"<ns1:%s xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\" xsi:nil=\"1\"/>",
-		name);
+	fprintf(out, "<ns1:%s " LIVE_XMLNS_XSI " xsi:nil=\"1\"/>", name);
 }
 
 int live_choice(struct live_request *r, const xmlNode *parent, const char *field,
@@ -93,7 +96,7 @@ static int respond(struct live_request *r, const struct live_interface *interfac
 		   const struct envelope *e)
 {
 	const struct live_operation *o = find(r, interface, e->name);
-	const char *name;
+	const char *prefix = interface->encoded && !*e->uri ? "" : "ns1:", *name;
 
 	if (!o)
 		return -1;
@@ -104,17 +107,18 @@ static int respond(struct live_request *r, const struct live_interface *interfac
 	name = o->answers_as ? o->answers_as : o->name;
 	r->operation = e->operation;
 	envelope_begin(r->out);
-	fprintf(r->out, "<ns1:%sResponse xmlns:ns1=\"http://schemas.cisco.com/ast/soap\">", name);
+	fprintf(r->out, "<%s%sResponse xmlns:ns1=\"http://schemas.cisco.com/ast/soap\"%s>", prefix,
+		name, interface->encoded ? ENCODED_ATTRIBUTES : "");
 	if (o->run(r) < 0)
 		return -1;
-	fprintf(r->out, "</ns1:%sResponse>", name);
+	fprintf(r->out, "</%s%sResponse>", prefix, name);
 	envelope_end(r->out);
 	return 0;
 }
 
 void live_serve(struct manage_call *call, const struct live_interface *interface)
 {
-	struct live_request r = { .call = call, .out = call->out };
+	struct live_request r = { .call = call, .out = call->out, .encoded = interface->encoded };
 	struct envelope e;
 
 	if (strcmp(call->request->method, "POST") != 0) {

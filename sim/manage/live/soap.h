@@ -5,10 +5,13 @@
 #include "sim/manage/base/call.h"
 #include "sim/web/envelope.h"
 
+#define LIVE_XMLNS_XSI "xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\""
+
 struct live_request {
 	struct manage_call *call;
 	const xmlNode *operation;
 	FILE *out;
+	bool encoded; /* as in the interface */
 	struct sim_error err;
 };
 
@@ -25,6 +28,9 @@ struct live_interface {
 	const struct live_operation *operations; /* ends with a NULL name */
 	enum param_id rate;
 	const char *rate_fault; /* up to the limit's value; NULL = there is no limit */
+	/* RPC with SOAP encoding: the response element has a namespace only if the request has one,
+	 * and declares the prefixes xsi, xsd and soapenc. */
+	bool encoded;
 };
 
 void live_serve(struct manage_call *call, const struct live_interface *interface);
