@@ -1,7 +1,7 @@
 /*
  * review.h - the notes and reruns for a test that uses a running cluster, as pytest and JUnit do.
  *
- * docs/reference/python.md has the format of `rehome status --review`.
+ * docs/internals/test-libraries.md has the format of `rehome status --review`.
  */
 #ifndef SIM_VERB_SHOW_REVIEW_H
 #define SIM_VERB_SHOW_REVIEW_H

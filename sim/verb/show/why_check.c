@@ -1,4 +1,4 @@
-/* rehome why NAME --check JSON: one look of a check, for test libraries. docs/reference/python.md has the format. */
+/* rehome why NAME --check JSON, for test libraries; see docs/internals/test-libraries.md. */
 #include "sim/verb/show/why_private.h"
 
 #include <stdlib.h>
