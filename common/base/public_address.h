@@ -2,7 +2,7 @@
  * public_address.h - the addresses at which devices outside the cluster reach it.
  *
  * By default, the program with node number n of cluster c uses 127.c.0.n for everything. `--listen`
- * moves SIP, RTP and HTTPS to other addresses of the machine. All other sockets stay on loopback.
+ * moves SIP, RTP, SSH and HTTPS to other addresses of the machine. All other sockets stay on loopback.
  *
  * The n-th address of the list belongs to server node n. A node beyond the end of the list shares the
  * first address, with other ports. Phones and applications also share the first address, and each of
@@ -17,7 +17,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum { PUBLIC_PORT_SIP = 5060, PUBLIC_PORT_HTTPS = 8443 };
+enum { PUBLIC_PORT_SIP = 5060, PUBLIC_PORT_SSH = 8022, PUBLIC_PORT_HTTPS = 8443 };
 enum { PUBLIC_RTP_FIRST = 16384, PUBLIC_RTP_LAST = 32767 };
 
 #define PUBLIC_ADDRESSES_MAX  20
@@ -53,8 +53,8 @@ char *public_addresses_text(const struct public_addresses *list, char text[PUBLI
 /* Whether a socket may be bound to that address. list may be NULL. */
 bool public_addresses_allow(const struct public_addresses *list, uint32_t ip);
 
-/* Where 127.cluster.0.node:port is reached from outside. For a server node, port is PUBLIC_PORT_SIP or
- * PUBLIC_PORT_HTTPS. For any other program, it is the port of a media stream. */
+/* Where 127.cluster.0.node:port is reached from outside. For a server node, port is one of
+ * PUBLIC_PORT_*. For any other program, it is the port of a media stream. */
 struct public_address public_address_of(const struct public_addresses *list, uint8_t cluster,
 					uint8_t node, uint16_t port);
 

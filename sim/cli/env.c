@@ -95,6 +95,12 @@ static int add_management(json_t *variables, const char *dir, const char *name,
 	json_object_set_new(variables, "AXL_PASSWORD", sim_json_text(password));
 	json_object_set_new(variables, "REHOME_CA_FILE",
 			    json_sprintf("%s/" WEB_AUTHORITY_FILE, dir));
+	json_object_set_new(variables, "CUCM_SSH_PORT",
+			    json_sprintf("%u", public_address_of(&listen, (uint8_t)cluster,
+								 (uint8_t)node, PUBLIC_PORT_SSH)
+						       .port));
+	json_object_set_new(variables, "REHOME_SSH_CONFIG",
+			    json_sprintf("%s/" SIM_SSH_CONFIG, dir));
 	if (listen.n) /* otherwise it is the standard port */
 		json_object_set_new(variables, "CUCM_PORT", json_sprintf("%u", https.port));
 	return 0;

@@ -7,8 +7,9 @@
 #include <unistd.h>
 
 #include "sim/base/wrap.h"
+#include "sim/verb/show/platform.h"
 
-static const char words[] = "Press <enter> for 1 line, <space> for one page, or <q> to quit";
+static const char words[] = PLATFORM_PAGER;
 
 /* How many more lines are wanted; 0: no more. */
 static unsigned ask(unsigned page)

@@ -18,8 +18,6 @@
 #include "sim/verb/show/platform.h"
 #include "sim/cli/cli.h"
 
-#define HELP_COLUMN 36
-
 /* ---- the shell's own commands ------------------------------------------------------------ */
 
 typedef int own_run(struct shell *shell, const struct shell_words *words, const char *line,
@@ -57,22 +55,10 @@ static int quit(struct shell *shell, const struct shell_words *words, const char
 	return 0;
 }
 
-static void help_row(FILE *out, const char *name, const char *wants, const char *help)
-{
-	int used = fprintf(out, "  %s %s", name, wants);
-
-	if (used + 2 > HELP_COLUMN) {
-		fputc('\n', out);
-		used = 0;
-	}
-	fprintf(out, "%*s%s\n", HELP_COLUMN - used, "", help);
-}
-
 static int show_help(struct shell *shell, const struct shell_words *words, const char *line,
 		     struct sim_error *err)
 {
-	const struct platform_command *commands;
-	size_t n = platform_commands(&commands), size;
+	size_t size;
 	char *text;
 	FILE *out;
 
@@ -86,10 +72,9 @@ static int show_help(struct shell *shell, const struct shell_words *words, const
 	fputs("Shell commands:\n", out);
 	for (size_t i = 0; i < OWN; i++)
 		if (own[i].help)
-			help_row(out, own[i].name, own[i].wants, own[i].help);
-	fputs("\nPlatform commands (append 'page' to see one screen at a time):\n", out);
-	for (size_t i = 0; i < n; i++)
-		help_row(out, commands[i].phrase, commands[i].wants, commands[i].help);
+			platform_help_row(out, own[i].name, own[i].wants, own[i].help);
+	fputc('\n', out);
+	platform_help(out);
 	fputs("\nRehome commands:\n", out);
 	sim_command_names(out);
 	fclose(out);
@@ -259,7 +244,8 @@ static void drop_own_name(struct shell_words *words)
 
 static bool is_platform(const struct shell_words *words)
 {
-	return !strcasecmp(words->word[0], "utils") || !strcasecmp(words->word[0], "show");
+	return !strcasecmp(words->word[0], "utils") || !strcasecmp(words->word[0], "show") ||
+	       !strcasecmp(words->word[0], "file") || platform_find(words);
 }
 
 static int do_words(struct shell *shell, struct shell_words *words, const char *line,

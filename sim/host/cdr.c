@@ -24,15 +24,6 @@
 #define SEND_NS	 (INT64_C(6000000000) / host->options.speed)
 #define RETRY_NS (10 * SEND_NS)
 
-struct sim_cdr_file {
-	enum cdr_place { CDR_OPEN, CDR_WAITING, CDR_DELIVERED } place;
-	uint8_t node;
-	char name[96];
-	size_t size; /* of its complete lines */
-	char *text;  /* in a simulation */
-	struct sim_cdr_file *next;
-};
-
 static int64_t epoch_ns(const struct sim_host *host)
 {
 	return sim_host_is_virtual(host) ? ALARM_VIRTUAL_START_MS * 1000000 : sim_record_epoch_ns();
@@ -75,6 +66,7 @@ static bool append(struct sim_host *host, struct sim_cdr_file *f, const char *te
 	else if (pwrite(host->cdr->nodes[f->node].fd, text, n, (off_t)f->size) != (ssize_t)n)
 		return false;
 	f->size += n;
+	f->written_ns = sim_host_now(host);
 	return true;
 }
 

@@ -16,6 +16,16 @@
 #define CDR_LINE_MAX   16384		/* every column at full size, with all bytes doubled */
 #define CDR_REPOSITORY "cdr_repository" /* the publisher's folder */
 
+struct sim_cdr_file {
+	enum cdr_place { CDR_OPEN, CDR_WAITING, CDR_DELIVERED } place;
+	uint8_t node;
+	char name[96];
+	size_t size; /* of its complete lines */
+	char *text;  /* in a simulation */
+	int64_t written_ns;
+	struct sim_cdr_file *next;
+};
+
 struct sim_cdr {
 	struct sim_cdr_file *files; /* oldest first */
 	struct sim_cdr_node {

@@ -54,6 +54,8 @@ void host_silence(struct sim_host *host, uint8_t node, bool silent)
 	occupy(kept, SOCK_STREAM, (struct sdl_address){ ip, SDL_PORT_CTI });
 	occupy(kept, SOCK_STREAM, (struct sdl_address){ ip, SDL_PORT_CTI_SECURE });
 	occupy(kept, SOCK_STREAM, sim_host_public_address(host, node, PUBLIC_PORT_HTTPS));
+	if (sim_host_program_at(host, node, SDL_APP_MANAGEMENT))
+		occupy(kept, SOCK_STREAM, sim_host_public_address(host, node, PUBLIC_PORT_SSH));
 	occupy(kept, SOCK_STREAM, sim_host_public_address(host, node, PUBLIC_PORT_SIP));
 	occupy(kept, SOCK_DGRAM, sim_host_public_address(host, node, PUBLIC_PORT_SIP));
 }

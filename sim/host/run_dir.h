@@ -73,6 +73,10 @@ int sim_run_dir_set_listen(const char *path, const struct public_addresses *list
 void sim_run_dir_listen(const char *path, struct public_addresses *listen);
 /* A symbolic link to the URL of the console that serves other machines, if there is one. */
 #define SIM_CONSOLE_LINK "console"
+/* The nodes' host keys, and the files with which OpenSSH finds and trusts the nodes. */
+#define SIM_SSH_FOLDER	    "ssh"
+#define SIM_SSH_CONFIG	    SIM_SSH_FOLDER "/config"
+#define SIM_SSH_KNOWN_HOSTS SIM_SSH_FOLDER "/known_hosts"
 /* The c of its addresses, 127.c.0.n; -1: it cannot be read. */
 int sim_run_dir_cluster(const char *path, struct sim_error *err);
 /* Whether the directory still has that file. Unmap a record that was pruned, to free its space. */

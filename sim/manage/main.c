@@ -1,4 +1,5 @@
-/* The program management: a node's HTTPS server on port 8443, and the login API on port 8080.
+/* The program management: a node's HTTPS server on port 8443, its SSH server on port 8022, and the
+ * login API on port 8080.
  *
  * Its main thread is a minimal SDL program, so that the harness starts, kills and freezes
  * it like any other. Requests are served by other threads. */
@@ -19,6 +20,7 @@
 #include "sim/manage/http.h"
 #include "sim/manage/login_api.h"
 #include "sim/manage/services.h"
+#include "sim/manage/ssh/server.h"
 #include "sim/verb/control.h"
 
 #define PLAIN_PORT 8080
@@ -27,8 +29,9 @@ struct program {
 	struct sdl_real_options options;
 	struct manage *manage;
 	struct web *web, *plain;
-	pthread_t opener; /* of plain */
-	bool has_opener, warned;
+	struct sshd *ssh;
+	pthread_t opener; /* of plain and ssh */
+	bool has_opener, warned, warned_of_ssh;
 	struct public_address here;
 	char ip[SDL_ADDRESS_SIZE], address[40], database[256], keys[256], webdialer[256];
 	pthread_mutex_t asking; /* one request to the supervisor at a time */
@@ -123,7 +126,7 @@ static void open_plain(struct program *p)
 					    .threads = true };
 	struct sim_error err;
 
-	if ((console && strtol(console, NULL, 10) == server.port) ||
+	if (p->plain || (console && strtol(console, NULL, 10) == server.port) ||
 	    !manage_has_profiles(p->manage) || web_new(&p->plain, &server, &err) == 0 || p->warned)
 		return;
 	p->warned = true;
@@ -131,13 +134,36 @@ static void open_plain(struct program *p)
 		o->config.name, err.text);
 }
 
-static void *open_plain_later(void *arg)
+/* A conflict is not fatal either: most users of the management service do not need SSH. */
+static void open_ssh(struct program *p)
+{
+	const struct sdl_real_options *o = &p->options;
+	const struct sshd_options server = {
+		.manage = p->manage,
+		.dir = o->run_dir,
+		.name = o->config.name,
+		.node = o->config.node,
+		.address = public_address_of(&o->params.listen, o->cluster, o->config.node,
+					     PUBLIC_PORT_SSH),
+	};
+	struct sim_error err;
+
+	if (p->ssh || (p->ssh = sshd_new(&server, &err)) || p->warned_of_ssh)
+		return;
+	p->warned_of_ssh = true;
+	fprintf(stderr, "%s: SSH is not available: %s; trying again every second\n", o->config.name,
+		err.text);
+}
+
+static void *open_later(void *arg)
 {
 	struct program *p = arg;
 
-	while (!p->plain &&
-	       poll(&(struct pollfd){ .fd = p->closing, .events = POLLIN }, 1, 1000) <= 0)
+	while ((!p->plain || !p->ssh) &&
+	       poll(&(struct pollfd){ .fd = p->closing, .events = POLLIN }, 1, 1000) <= 0) {
 		open_plain(p);
+		open_ssh(p);
+	}
 	return NULL;
 }
 
@@ -182,7 +208,8 @@ static int open_server(void *arg, struct sdl_real *real)
 		exit(SDL_EXIT_USAGE);
 	}
 	open_plain(p);
-	p->has_opener = pthread_create(&p->opener, NULL, open_plain_later, p) == 0;
+	open_ssh(p);
+	p->has_opener = pthread_create(&p->opener, NULL, open_later, p) == 0;
 	return -1;
 }
 
@@ -196,7 +223,8 @@ int main(int argc, char **argv)
 	static struct program p = { .asking = PTHREAD_MUTEX_INITIALIZER };
 	const struct argp about = {
 		.doc = "The management service of a node: AXL, RisPort70, PerfMon, "
-		       "ControlCenter, the login API and the administration pages."
+		       "ControlCenter, log collection, SSH, the login API and the administration "
+		       "pages."
 	};
 	struct sdl_real_options *o = &p.options;
 	int status;
@@ -225,6 +253,7 @@ int main(int argc, char **argv)
 	eventfd_write(p.closing, 1);
 	if (p.has_opener)
 		pthread_join(p.opener, NULL);
+	sshd_destroy(&p.ssh);
 	web_destroy(&p.plain);
 	web_destroy(&p.web);
 	manage_destroy(&p.manage);

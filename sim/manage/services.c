@@ -1,6 +1,7 @@
 #include "sim/manage/services.h"
 
 #include "sim/manage/axl/axl.h"
+#include "sim/manage/live/log_collection.h"
 #include "sim/manage/live/services.h"
 #include "sim/manage/login_api.h"
 #include "sim/manage/pages/pages.h"
@@ -15,5 +16,8 @@ const struct manage_service *const manage_services[] = {
 	&live_control_center_port,
 	&pages_service,
 	&login_api_service,
+	&live_log_collection,
+	&live_log_collection_port,
+	&live_get_file,
 	NULL,
 };

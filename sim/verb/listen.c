@@ -120,15 +120,16 @@ int sim_listen_read_relay(const struct sim_command *command, struct sim_relay_op
 void sim_listen_print(const struct public_addresses *listen, const struct sim_topology *topology,
 		      FILE *out)
 {
-	char sip[SDL_ADDRESS_SIZE], https[SDL_ADDRESS_SIZE];
+	char sip[SDL_ADDRESS_SIZE], https[SDL_ADDRESS_SIZE], ssh[SDL_ADDRESS_SIZE];
 
 	fputs("other machines can reach these ports when they are in use:\n", out);
 	for (size_t i = 0; i < topology->nodes_n; i++)
 		if (*topology->nodes[i].name)
-			fprintf(out, "  %s: SIP %s, HTTPS %s\n", topology->nodes[i].name,
+			fprintf(out, "  %s: SIP %s, HTTPS %s, SSH %s\n", topology->nodes[i].name,
 				sdl_address_text(address_of(listen, i + 1, PUBLIC_PORT_SIP), sip),
 				sdl_address_text(address_of(listen, i + 1, PUBLIC_PORT_HTTPS),
-						 https));
+						 https),
+				sdl_address_text(address_of(listen, i + 1, PUBLIC_PORT_SSH), ssh));
 	fprintf(out, "  RTP: %s, UDP ports %d to %d\n",
 		sdl_address_text((struct sdl_address){ listen->ip[0], 0 }, sip), PUBLIC_RTP_FIRST,
 		PUBLIC_RTP_LAST);

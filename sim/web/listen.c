@@ -13,8 +13,7 @@
 /* Scripts keep their connections between requests, and a thread waits at little cost. */
 #define THREADS_IDLE_S 60
 
-/* Returns the socket, or -1 with errno. */
-static int open_socket(const void *address, socklen_t size)
+int web_open_socket(const void *address, unsigned size)
 {
 	const int family = ((const struct sockaddr *)address)->sa_family, on = 1;
 	int fd = socket(family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0), error;
@@ -39,7 +38,7 @@ static int open_local(struct web *web, const char *path, struct sim_error *err)
 		return sim_fail(err, SIM_USAGE, "%s: the name is too long for a socket", path);
 	snprintf(here.sun_path, sizeof(here.sun_path), "%s", path);
 	unlink(path); /* left by a server that was killed */
-	fd = open_socket(&here, sizeof(here));
+	fd = web_open_socket(&here, sizeof(here));
 	if (fd < 0)
 		return sim_fail(err, SIM_USAGE, "cannot listen on %s: %s", path, strerror(errno));
 	snprintf(web->socket, sizeof(web->socket), "%s", path);
@@ -49,7 +48,7 @@ static int open_local(struct web *web, const char *path, struct sim_error *err)
 /* Fills in the port if it is 0. */
 static int open_port(struct web *web, struct sockaddr_in *here, struct sim_error *err)
 {
-	int fd = open_socket(here, sizeof(*here));
+	int fd = web_open_socket(here, sizeof(*here));
 	socklen_t size = sizeof(*here);
 
 	if (fd < 0)

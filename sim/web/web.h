@@ -171,6 +171,9 @@ void web_say(const struct web_request *request, unsigned status, const char *for
  * Returns 0, or an errno value if nothing has been answered. */
 int web_relay(const struct web_request *request, const char *path);
 
+/* A listening socket that does not block, or -1 with errno. */
+int web_open_socket(const void *address, unsigned size);
+
 /* ---- server-sent events ---------------------------------------------------------------- */
 /* Only in a handler: the answer is a stream that follows the channel from now on. */
 void web_follow(const struct web_request *request, const char *channel);

@@ -13,6 +13,15 @@ START_TEST(the_server_behaves_as_documented)
 }
 END_TEST
 
+static const char *const ssh_checks[] = { "openssh", "outage", "guards" };
+
+START_TEST(ssh_and_log_collection_work_with_public_clients)
+{
+	ck_assert_msg(rehome_run("up --nodes 2 --management") == 0, "%s", rehome_output);
+	interop_run("investigate.py", ssh_checks[_i]);
+}
+END_TEST
+
 START_TEST(env_says_how_to_activate_the_service)
 {
 	rehome_write("one.lua", "return { nodes = { 'ccm1', { 'ccm2', management = true } } }");
@@ -51,6 +60,11 @@ int main(int argc, char **argv)
 		  .setup = rehome_set_up,
 		  .teardown = rehome_tear_down,
 		  .loop_to = sizeof(checks) / sizeof(checks[0]) },
+		{ .name = "ssh_and_log_collection_work_with_public_clients",
+		  .test = ssh_and_log_collection_work_with_public_clients,
+		  .setup = rehome_set_up,
+		  .teardown = rehome_tear_down,
+		  .loop_to = sizeof(ssh_checks) / sizeof(ssh_checks[0]) },
 		SUITE_CASE_WITH(env_says_how_to_activate_the_service, rehome_set_up,
 				rehome_tear_down),
 		SUITE_CASE_WITH(a_database_keeps_the_activation_but_not_the_password, rehome_set_up,

@@ -68,7 +68,7 @@ void managed_destroy(struct managed **m)
 	*m = NULL;
 }
 
-static struct manage *service_of(struct managed *m)
+struct manage *managed_service(struct managed *m)
 {
 	static char addresses[DB_NODES_MAX + 1][40];
 	struct sim_error err = { 0 };
@@ -80,6 +80,7 @@ static struct manage *service_of(struct managed *m)
 								 .node = m->node,
 								 .address = addresses[m->node],
 								 .db = m->db,
+								 .simulated = m->host,
 								 .ask = ask,
 								 .now = now,
 								 .arg = m },
@@ -105,7 +106,7 @@ static const char *request(struct managed *m, const char *target, const char *bo
 				    .ip = 0x7f000001 };
 	struct manage_reply reply;
 
-	service_of(m);
+	managed_service(m);
 	db_cluster(m->db)->directory_lost = sim_directory_lost(m->host, m->node);
 	if (m->user) {
 		snprintf(credentials, sizeof(credentials), "%s:%s", m->user, m->password);
@@ -113,10 +114,12 @@ static const char *request(struct managed *m, const char *target, const char *bo
 				  (const unsigned char *)credentials, strlen(credentials),
 				  sodium_base64_VARIANT_ORIGINAL);
 	}
-	manage_handle(service_of(m), &r, &reply);
+	manage_handle(managed_service(m), &r, &reply);
 	free(path);
 	manage_reply_free(&m->reply);
 	m->reply = reply;
+	if (*reply.own_type)
+		m->reply.type = m->reply.own_type;
 	return reply.body;
 }
 
@@ -182,11 +185,14 @@ static xmlDoc *parse(const struct manage_reply *reply)
 	static xmlDoc *doc;
 	static xmlChar *body;
 	static size_t body_n;
+	/* Of a MIME message, the first part. */
+	const char *start = *reply->own_type ? strstr(reply->body, "\r\n\r\n") + 4 : reply->body;
+	const char *end = *reply->own_type ? strstr(start, "\r\n--") : start + reply->body_n;
 
 	if (doc && body_n == reply->body_n && !memcmp(body, reply->body, body_n))
 		return doc;
 	xmlFreeDoc(doc);
-	doc = xmlReadMemory(reply->body, (int)reply->body_n, NULL, NULL,
+	doc = xmlReadMemory(start, (int)(end - start), NULL, NULL,
 			    XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_HUGE);
 	ck_assert_msg(doc, "the reply (%u) is not XML: %.1000s", reply->status, reply->body);
 	drop_namespaces(xmlDocGetRootElement(doc));

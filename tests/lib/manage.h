@@ -23,6 +23,9 @@ struct managed {
 struct managed *managed_new(const char *topology);
 void managed_destroy(struct managed **m);
 
+/* The service of the node that m->node names. */
+struct manage *managed_service(struct managed *m);
+
 /* These return the reply's body, valid until the next request. target may have a query. */
 const char *managed_get(struct managed *m, const char *target);
 const char *managed_post(struct managed *m, const char *target, const char *body);

@@ -30,6 +30,7 @@ enum manage_right {
 	MANAGE_PROXY = 1 << 6, /* logging other users in to phones */
 };
 
+struct node_logs;
 struct sim_login_request;
 
 struct manage_call {
@@ -97,6 +98,8 @@ int64_t manage_now(const struct manage_call *call);
  * command's output, which the caller frees, or NULL with *err. */
 char *manage_command(struct manage_call *call, const char *verb, json_t *args,
 		     struct sim_error *err);
+/* Prepares a zeroed list of this node's logs for node_logs_open. Returns 0, or -1 with *err. */
+int manage_logs(struct manage_call *call, struct node_logs *logs, struct sim_error *err);
 /* The stored name of an end user, ignoring case; "" if there is none. */
 int manage_end_user(struct manage_call *call, const char *name, char user[DB_NAME],
 		    struct db_error *err);

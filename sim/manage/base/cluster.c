@@ -6,6 +6,7 @@
 
 #include "sim/host/fault/replication.h"
 #include "sim/host/login.h"
+#include "sim/host/node_logs.h"
 
 /* Consumes the request. */
 static char *exchange(struct manage_call *call, json_t *request, struct sim_error *err)
@@ -38,6 +39,26 @@ char *manage_command(struct manage_call *call, const char *verb, json_t *args,
 			json_pack("{s:s, s:i, s:o}", "verb", verb, "from", call->options->node,
 				  "args", args ? args : json_object()),
 			err);
+}
+
+int manage_logs(struct manage_call *call, struct node_logs *logs, struct sim_error *err)
+{
+	struct db_node nodes[DB_NODES_MAX];
+	struct db_error e = { 0 };
+	const int n = db_nodes(call->db, nodes, &e);
+
+	if (n < 0)
+		return sim_fail_db(err, NULL, &e);
+	for (int i = 0; i < n; i++)
+		if (nodes[i].node_id == call->options->node) {
+			logs->dir = call->options->dir;
+			logs->simulated = call->options->simulated;
+			logs->node = call->options->node;
+			logs->publisher = i == 0;
+			memcpy(logs->name, nodes[i].name, sizeof(logs->name));
+			return 0;
+		}
+	return sim_fail(err, SIM_FAILED, "This node has been removed from the cluster.");
 }
 
 int manage_end_user(struct manage_call *call, const char *name, char user[DB_NAME],

@@ -78,9 +78,14 @@ bool manage_has_profiles(struct manage *manage)
 	return *found;
 }
 
+int64_t manage_clock(const struct manage *manage)
+{
+	return manage->options.now(manage->options.arg);
+}
+
 int64_t manage_now(const struct manage_call *call)
 {
-	return call->options->now(call->options->arg);
+	return manage_clock(call->manage);
 }
 
 /* ---- the response ---- */
@@ -177,6 +182,38 @@ static bool is_below(const char *path, const char *root)
 	return !strncmp(path, root, n) && (!path[n] || path[n] == '/');
 }
 
+static bool take_connection(struct manage_call *call, struct db_error *err)
+{
+	call->connection = manage_connection_take(call->manage, err);
+	if (!call->connection)
+		return false;
+	call->db = call->connection->db;
+	call->admin = &call->connection->admin;
+	call->params = &call->connection->params;
+	return true;
+}
+
+int manage_run(struct manage *manage, const struct manage_credentials *credentials,
+	       int (*run)(struct manage_call *call, void *arg, struct sim_error *err), void *arg,
+	       struct sim_error *err)
+{
+	struct manage_call call = { .manage = manage,
+				    .options = &manage->options,
+				    .request = &(struct manage_request){ .ip = credentials->ip },
+				    .reply = &(struct manage_reply){ 0 } };
+	struct db_error e = { 0 };
+	const char *why;
+	int result;
+
+	if (!take_connection(&call, &e))
+		return sim_fail(err, SIM_UNKNOWN, "%s", e.text);
+	why = manage_identify(&call, credentials->user, credentials->password, &e);
+	result = why ? sim_fail(err, e.code ? SIM_UNKNOWN : SIM_FAILED, "%s", why)
+		     : run(&call, arg, err);
+	manage_connection_return(manage, call.connection);
+	return result;
+}
+
 static void serve(struct manage_call *call, const struct manage_service *service)
 {
 	struct db_error e = { 0 };
@@ -186,14 +223,10 @@ static void serve(struct manage_call *call, const struct manage_service *service
 		envelope_wsdl(call->out, service->wsdl, call->options->address);
 		return;
 	}
-	call->connection = manage_connection_take(call->manage, &e);
-	if (!call->connection) {
+	if (!take_connection(call, &e)) {
 		manage_refuse(call, 503, "%s", e.text);
 		return;
 	}
-	call->db = call->connection->db;
-	call->admin = &call->connection->admin;
-	call->params = &call->connection->params;
 	if (manage_authenticate(call, service->rights != 0) &&
 	    (!service->rights || manage_require(call, service->rights)))
 		service->handle(call);

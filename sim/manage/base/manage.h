@@ -19,16 +19,19 @@
 
 struct db;
 struct manage;
+struct manage_call;
 struct manage_service;
+struct sim_host;
 
 struct manage_options {
 	const struct manage_service *const *services; /* ends with NULL */
 	uint8_t node, cluster;			      /* cluster 0 means 1 */
 	const char *address;			      /* "https://127.1.0.2:8443" */
-	const char *database; /* the file, which is opened once for each concurrent request */
-	struct db *db;	      /* instead of that, for one thread: a borrowed connection */
-	const char *dir;      /* the run directory, or NULL */
-	const char *keys;     /* the directory of keys, or NULL */
+	const char *database;	    /* the file, which is opened once for each concurrent request */
+	struct db *db;		    /* instead of that, for one thread: a borrowed connection */
+	const char *dir;	    /* the run directory, or NULL */
+	struct sim_host *simulated; /* instead of that, for the logs */
+	const char *keys;	    /* the directory of keys, or NULL */
 	int speed;
 	bool realistic; /* parameters that are not set have the values of realistic mode */
 	bool exposed;	/* the cluster runs with --listen, and so refuses default passwords */
@@ -53,6 +56,7 @@ struct manage_request {
 struct manage_reply {
 	unsigned status;
 	const char *type;
+	char own_type[160]; /* room for a type that is not constant */
 	char *body;
 	size_t body_n;
 	struct {
@@ -69,6 +73,20 @@ void manage_destroy(struct manage **manage);
 void manage_handle(struct manage *manage, const struct manage_request *request,
 		   struct manage_reply *reply);
 void manage_reply_free(struct manage_reply *reply);
+
+struct manage_credentials {
+	uint32_t ip; /* of the client */
+	const char *user, *password;
+};
+
+/* For protocols other than HTTP: checks the credentials, subject to the login throttle, and calls `run`
+ * as that user. Returns its result, or -1 with *err, whose status is SIM_UNKNOWN if the credentials
+ * cannot be checked. May block. */
+int manage_run(struct manage *manage, const struct manage_credentials *credentials,
+	       int (*run)(struct manage_call *call, void *arg, struct sim_error *err), void *arg,
+	       struct sim_error *err);
+/* The time of the options' `now`. */
+int64_t manage_clock(const struct manage *manage);
 
 /* Whether the cluster has a device profile; false if the database cannot be read. May block. */
 bool manage_has_profiles(struct manage *manage);

@@ -1,4 +1,5 @@
 /* ControlCenter: the status of services, and their start, stop and activation. */
+#include "sim/manage/live/log_collection.h"
 #include "sim/manage/live/services.h"
 
 #include <string.h>
@@ -341,13 +342,6 @@ static int list_services_ex(struct live_request *r)
 	return 0;
 }
 
-static int list_directory(struct live_request *r)
-{
-	return sim_fail(&r->err, SIM_FAILED,
-			"getFileDirectoryList is not supported: a Rehome node has no directories "
-			"of its own");
-}
-
 /* ---- the services ---- */
 
 static void handle(struct manage_call *call)
@@ -372,7 +366,7 @@ static void handle_ex(struct manage_call *call)
 		{ "getStaticServiceListExtended", list_services_ex, MANAGE_MONITOR, NULL },
 		{ "soapDoControlServicesEx", control_ex, MANAGE_CONTROL, NULL },
 		{ "soapDoServiceDeploymentNoDbUpdate", refuse_deployment, MANAGE_CONTROL, NULL },
-		{ "getFileDirectoryList", list_directory, MANAGE_MONITOR, NULL },
+		{ "getFileDirectoryList", live_list_directory, MANAGE_MONITOR, NULL },
 		{ 0 },
 	};
 	static const struct live_interface ex = { .name = "ControlCenterServicesEx",

@@ -232,7 +232,8 @@ void ris_write(struct live_request *r, const struct ris_layout *layout, const js
 
 static const struct live_operation operations[] = {
 	{ "selectCmDevice", ris_select_devices, MANAGE_MONITOR, NULL },
-	{ "selectCmDeviceExt", ris_select_current_devices, MANAGE_MONITOR, "selectCmDevice" },
+	{ "selectCmDeviceExt", ris_select_current_devices, MANAGE_MONITOR,
+	  "selectCmDeviceResponse" },
 	{ "selectCtiItem", ris_select_cti_items, MANAGE_MONITOR, NULL },
 	{ 0 },
 };

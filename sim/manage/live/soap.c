@@ -96,7 +96,8 @@ static int respond(struct live_request *r, const struct live_interface *interfac
 		   const struct envelope *e)
 {
 	const struct live_operation *o = find(r, interface, e->name);
-	const char *prefix = interface->encoded && !*e->uri ? "" : "ns1:", *name;
+	const char *prefix = interface->encoded && !*e->uri ? "" : "ns1:";
+	char name[80];
 
 	if (!o)
 		return -1;
@@ -104,21 +105,22 @@ static int respond(struct live_request *r, const struct live_interface *interfac
 		return 0;
 	if (check_rate(r, interface) < 0)
 		return -1;
-	name = o->answers_as ? o->answers_as : o->name;
+	snprintf(name, sizeof(name), "%s%s", o->element ? o->element : o->name,
+		 o->element ? "" : "Response");
 	r->operation = e->operation;
 	envelope_begin(r->out);
-	fprintf(r->out, "<%s%sResponse xmlns:ns1=\"http://schemas.cisco.com/ast/soap\"%s>", prefix,
-		name, interface->encoded ? ENCODED_ATTRIBUTES : "");
+	fprintf(r->out, "<%s%s xmlns:ns1=\"http://schemas.cisco.com/ast/soap\"%s>", prefix, name,
+		interface->encoded ? ENCODED_ATTRIBUTES : "");
 	if (o->run(r) < 0)
 		return -1;
-	fprintf(r->out, "</%s%sResponse>", prefix, name);
+	fprintf(r->out, "</%s%s>", prefix, name);
 	envelope_end(r->out);
 	return 0;
 }
 
-void live_serve(struct manage_call *call, const struct live_interface *interface)
+void live_answer(struct live_request *r, const struct live_interface *interface)
 {
-	struct live_request r = { .call = call, .out = call->out, .encoded = interface->encoded };
+	struct manage_call *call = r->call;
 	struct envelope e;
 
 	if (strcmp(call->request->method, "POST") != 0) {
@@ -128,12 +130,19 @@ void live_serve(struct manage_call *call, const struct live_interface *interface
 		return;
 	}
 	if (envelope_parse(&e, call->request->body, call->request->body_n)
-		    ? respond(&r, interface, &e)
-		    : sim_fail(&r.err, SIM_USAGE, "%s", e.error)) {
+		    ? respond(r, interface, &e)
+		    : sim_fail(&r->err, SIM_USAGE, "%s", e.error)) {
 		manage_restart(call);
 		call->reply->status = 500;
-		envelope_fault(call->out, r.err.status == SIM_USAGE ? "Client" : "Server",
-			       r.err.text, NULL);
+		envelope_fault(call->out, r->err.status == SIM_USAGE ? "Client" : "Server",
+			       r->err.text, NULL);
 	}
 	envelope_free(&e);
+}
+
+void live_serve(struct manage_call *call, const struct live_interface *interface)
+{
+	struct live_request r = { .call = call, .out = call->out, .encoded = interface->encoded };
+
+	live_answer(&r, interface);
 }

@@ -13,6 +13,8 @@ struct live_request {
 	FILE *out;
 	bool encoded; /* as in the interface */
 	struct sim_error err;
+	char *attachment; /* a file for the caller of live_answer to send and free, or NULL */
+	size_t attachment_n;
 };
 
 struct live_operation {
@@ -20,7 +22,7 @@ struct live_operation {
 	/* Writes the content of the response element, or returns -1 with r->err for a fault. */
 	int (*run)(struct live_request *r);
 	unsigned rights;
-	const char *answers_as; /* the operation whose response element it uses; NULL = its own */
+	const char *element; /* of the response; NULL = the name followed by Response */
 };
 
 struct live_interface {
@@ -34,6 +36,8 @@ struct live_interface {
 };
 
 void live_serve(struct manage_call *call, const struct live_interface *interface);
+/* The same for a request whose call and out are set. */
+void live_answer(struct live_request *r, const struct live_interface *interface);
 
 void live_open(FILE *out, const char *name);
 void live_close(FILE *out, const char *name);

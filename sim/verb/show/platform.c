@@ -17,33 +17,55 @@
 #include "sim/verb/replication.h"
 
 #define ANSWER_NS   2000000000LL
+#define HELP_COLUMN 36
 #define NO_DATABASE "the cluster's database is not open"
 
+static int set_pagination(struct platform *p)
+{
+	if (p->words->n != p->first + 1 || strcasecmp(p->words->word[p->first], "off") != 0)
+		return sim_fail(p->call->err, SIM_USAGE,
+				"Automatic pagination is always off; append 'page' to a command");
+	fputs("Automatic pagination is turned off\n", p->out);
+	return 0;
+}
+
 static const struct platform_command commands[] = {
+	{ "file list activelog", "PATH [detail] [date|size] [reverse]", NULL,
+	  "List this node's log files.", platform_file_list, PLATFORM_READS_LOGS },
+	{ "file tail activelog", "PATH [LINES] [recent]", NULL, "Show the end of a log file.",
+	  platform_file_tail, PLATFORM_READS_LOGS },
+	{ "file view activelog", "PATH [recent]", NULL, "Show a log file.", platform_file_view,
+	  PLATFORM_READS_LOGS },
+	{ "set cli pagination", "off", NULL, "Accepted for scripts; it is always off.",
+	  set_pagination, PLATFORM_SHOWS },
 	{ "show network cluster", "", NULL, "List the nodes and show which are reachable.",
-	  platform_show_cluster },
-	{ "show perf list classes", "", NULL, "List the counter classes.", platform_perf_classes },
+	  platform_show_cluster, PLATFORM_SHOWS },
+	{ "show perf list classes", "", NULL, "List the counter classes.", platform_perf_classes,
+	  PLATFORM_SHOWS },
 	{ "show perf list counters", "CLASS", platform_perf_choice, "List the counters in a class.",
-	  platform_perf_counters },
+	  platform_perf_counters, PLATFORM_SHOWS },
 	{ "show perf query class", "CLASS", platform_perf_choice,
-	  "Show a class's counter values on this node.", platform_perf_query },
+	  "Show a class's counter values on this node.", platform_perf_query, PLATFORM_SHOWS },
 	{ "show perf query counter", "CLASS COUNTER", platform_perf_choice,
-	  "Show one counter's value on this node.", platform_perf_counter },
-	{ "show risdb list", "", NULL, "List the registration tables.", platform_risdb_list },
+	  "Show one counter's value on this node.", platform_perf_counter, PLATFORM_SHOWS },
+	{ "show risdb list", "", NULL, "List the registration tables.", platform_risdb_list,
+	  PLATFORM_SHOWS },
 	{ "show risdb query", "TABLE ...", platform_risdb_choice,
-	  "Show the registrations on this node.", platform_risdb_query },
+	  "Show the registrations on this node.", platform_risdb_query, PLATFORM_SHOWS },
 	{ "show status", "", NULL, "Show this node's uptime, load and memory.",
-	  platform_show_status },
-	{ "show version active", "", NULL, "Show the version.", platform_show_version },
+	  platform_show_status, PLATFORM_SHOWS },
+	{ "show version active", "", NULL, "Show the version.", platform_show_version,
+	  PLATFORM_SHOWS },
 	{ "utils dbreplication runtimestate", "", NULL, "Show the state of database replication.",
-	  platform_replication_state },
-	{ "utils service list", "", NULL, "List this node's services.", platform_service_list },
+	  platform_replication_state, PLATFORM_SHOWS },
+	{ "utils service list", "", NULL, "List this node's services.", platform_service_list,
+	  PLATFORM_SHOWS },
 	{ "utils service restart", "SERVICE", platform_service_choice,
-	  "Restart a service gracefully.", platform_service_restart },
+	  "Restart a service gracefully.", platform_service_restart, PLATFORM_CONTROLS },
 	{ "utils service start", "SERVICE", platform_service_choice, "Start a service.",
-	  platform_service_start },
+	  platform_service_start, PLATFORM_CONTROLS },
 	{ "utils service stop", "SERVICE", platform_service_choice,
-	  "Shut a service down gracefully.", platform_service_stop },
+	  "Shut a service down gracefully.", platform_service_stop, PLATFORM_CONTROLS },
 };
 #define COMMANDS (sizeof(commands) / sizeof(commands[0]))
 
@@ -62,6 +84,24 @@ const struct platform_command *platform_find(const struct shell_words *words)
 	return NULL;
 }
 
+void platform_help_row(FILE *out, const char *name, const char *wants, const char *help)
+{
+	int used = fprintf(out, "  %s %s", name, wants);
+
+	if (used + 2 > HELP_COLUMN) {
+		fputc('\n', out);
+		used = 0;
+	}
+	fprintf(out, "%*s%s\n", HELP_COLUMN - used, "", help);
+}
+
+void platform_help(FILE *out)
+{
+	fputs("Platform commands (append 'page' to see one screen at a time):\n", out);
+	for (size_t i = 0; i < COMMANDS; i++)
+		platform_help_row(out, commands[i].phrase, commands[i].wants, commands[i].help);
+}
+
 /* The platform's words for what it does not know. */
 static int unknown(struct platform *p, const char *line)
 {
@@ -71,7 +111,7 @@ static int unknown(struct platform *p, const char *line)
 		sim_call_wording(p->call, "\n'rehome shell -c help' lists the commands", ""));
 }
 
-static int run(struct platform *p, const char *line)
+int platform_run(struct platform *p, const char *line)
 {
 	p->command = platform_find(p->words);
 	if (!p->command)
@@ -160,7 +200,7 @@ static int run_line(struct sim_call *call)
 	p.words = &words;
 	result = shell_words_read(&words, call->args[1], &why) < 0
 			 ? sim_fail(call->err, SIM_USAGE, "%s", why)
-			 : run(&p, call->args[1]);
+			 : platform_run(&p, call->args[1]);
 	shell_words_free(&words);
 	return result;
 }

@@ -19,6 +19,10 @@
 #include "sim/verb/verb.h"
 #include "sim/base/words.h"
 
+#define PLATFORM_PAGER "Press <enter> for 1 line, <space> for one page, or <q> to quit"
+
+struct node_logs;
+
 /* One command at work. */
 struct platform {
 	struct sim_call *call;
@@ -28,6 +32,8 @@ struct platform {
 	FILE *out;
 	const struct shell_words *words;
 	size_t first; /* of the words, behind the command's own */
+	/* The node's unopened logs, if a PLATFORM_READS_LOGS command runs without a host. */
+	const struct node_logs *logs;
 };
 
 struct platform_command {
@@ -37,12 +43,19 @@ struct platform_command {
 	const char *(*choice)(size_t i);
 	const char *help;
 	int (*run)(struct platform *p); /* 0, or -1 with the call's error */
+	enum { PLATFORM_SHOWS, PLATFORM_CONTROLS, PLATFORM_READS_LOGS } effect;
 };
 
 /* The table; returns how many there are. */
 size_t platform_commands(const struct platform_command **list);
 /* The one that the line begins with; NULL: none. */
 const struct platform_command *platform_find(const struct shell_words *words);
+
+/* Runs the command that p->words begin with. Needs p->call->host unless p->logs is set. */
+int platform_run(struct platform *p, const char *line);
+/* Print one row of a shell's help, and the rows of all platform commands. */
+void platform_help_row(FILE *out, const char *name, const char *wants, const char *help);
+void platform_help(FILE *out);
 
 /* The statement behind "run sql", "" if there is none; NULL: the line is another. SQL has quotes of its
  * own, which need not be closed as the shell's are. */
@@ -98,6 +111,9 @@ int platform_perf_classes(struct platform *p);
 int platform_perf_counters(struct platform *p);
 int platform_perf_query(struct platform *p);
 int platform_perf_counter(struct platform *p);
+int platform_file_list(struct platform *p); /* file.c */
+int platform_file_view(struct platform *p);
+int platform_file_tail(struct platform *p);
 int platform_show_status(struct platform *p); /* show.c */
 int platform_show_version(struct platform *p);
 int platform_show_cluster(struct platform *p);

@@ -144,6 +144,11 @@ static int stop(struct platform *p, size_t i)
 {
 	const char *name = services[i].name;
 
+	if (p->call->from && p->call->from == platform_program(p, services[i].app))
+		return sim_fail(p->call->err, SIM_FAILED,
+				"%s serves this session, so it cannot be stopped from here; use "
+				"'rehome shell'",
+				name);
 	fprintf(p->out, "Service Manager is running\n");
 	if (platform_program(p, services[i].app)->state != SIM_DOWN) {
 		fprintf(p->out, "%s[STOPPING]\n", name);

@@ -187,8 +187,13 @@ int platform_show_cluster(struct platform *p)
 		if (!*t->nodes[i].name)
 			continue;
 		platform_address(p, (uint8_t)(i + 1), address);
-		fprintf(p->out, "%s %s %s", address, t->nodes[i].name,
-			i ? "Subscriber" : "Publisher");
+		/* SSH clients get all of CUCM's columns; the local shell keeps the released ones. */
+		if (p->call->from)
+			fprintf(p->out, "%s %s %s %s", address, t->nodes[i].name, t->nodes[i].name,
+				i ? "Subscriber callmanager DBSub" : "Publisher callmanager DBPub");
+		else
+			fprintf(p->out, "%s %s %s", address, t->nodes[i].name,
+				i ? "Subscriber" : "Publisher");
 		show_connection(p, (uint8_t)(i + 1));
 		fputc('\n', p->out);
 	}
