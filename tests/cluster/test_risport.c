@@ -280,6 +280,42 @@ START_TEST(state_info_yields_no_change_until_a_node_changes)
 }
 END_TEST
 
+#define NODES                                                                                      \
+	"concat(count(//CmNodes/item), ' ', //CmNodes/item/Name, ' ', //CmNodes/item/ReturnCode)"
+#define TYPED "[@*[local-name()='type']]"
+
+static void select_current_again(void)
+{
+	char *state = strdup(managed_xpath(live, "//StateInfo"));
+
+	live_soap(LIVE_RISPORT, "selectCmDeviceExt",
+		  "<StateInfo>%s</StateInfo>"
+		  "<CmSelectionCriteria>" ITEMS(LIVE_PHONE) "</CmSelectionCriteria>",
+		  state);
+	free(state);
+}
+
+START_TEST(ext_omits_nodes_without_a_match_but_hides_no_change)
+{
+	live->node = 3;
+	select_current(ITEMS("SEP0"));
+	LIVE_IS("concat(count(//CmNodes" TYPED "), count(//CmNodes/item))", "10");
+	select_current(ITEMS(LIVE_PHONE));
+	LIVE_IS(NODES, "1 ccm1 Ok");
+	select_current_again();
+	LIVE_IS("concat(count(//CmNodes/item), //NoChange, count(//CmDevices" TYPED "))", "1true1");
+	strike("kill", "ccm1:callmanager", 5000);
+	select_current_again();
+	LIVE_IS(NODES, "2 ccm1 NotFound");
+	select_current_again();
+	LIVE_IS(NODES, "1 ccm2 Ok");
+	strike("kill", "ccm1", 0);
+	select_current(ITEMS(LIVE_PHONE));
+	LIVE_IS(NODES, "2 ccm1 NodeNotResponding");
+	LIVE_IS("count(" AT("ccm1") "/CmDevices" TYPED ")", "1");
+}
+END_TEST
+
 START_TEST(damaged_state_info_never_hides_a_change)
 {
 	struct prng prng;
@@ -388,6 +424,7 @@ int main(int argc, char **argv)
 		LIVE_CASE(an_unreachable_node_is_not_responding),
 		LIVE_CASE(unplugged_deleted_and_rejected_phones_keep_a_record),
 		LIVE_LOOP(state_info_yields_no_change_until_a_node_changes, 2),
+		LIVE_CASE(ext_omits_nodes_without_a_match_but_hides_no_change),
 		LIVE_CASE(damaged_state_info_never_hides_a_change),
 		LIVE_CASE(cti_items_follow_the_application),
 		LIVE_CASE(a_closed_provider_and_a_failed_login_are_listed),

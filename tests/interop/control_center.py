@@ -1,6 +1,6 @@
 """control_center.py TYPE SERVICE: controls a service with zeep, from the WSDLs that a node serves.
 
-It also calls the other two services, so that each WSDL is known to work.
+It also calls the other services, so that each WSDL is known to work.
 """
 
 import os
@@ -29,6 +29,13 @@ def main(control_type: str, service: str) -> None:
     risport = connect("/realtimeservice2/services/RISService70")
     found = risport.selectCmDevice("", {"SelectItems": {"item": [{"Item": "SEP*"}]}})
     assert found.SelectCmDeviceResult.CmNodes.item[0].CmDevices.item[0].Status == "Registered"
+
+    nothing = risport.selectCmDeviceExt("", {"SelectItems": {"item": [{"Item": "absent"}]}})
+    assert nothing.SelectCmDeviceResult.CmNodes.item == []
+
+    extended = connect("/controlcenterservice2/services/ControlCenterServicesEx")
+    listed = extended.getStaticServiceListExtended("").Services.item
+    assert service in [item.ServiceName for item in listed]
 
     control = connect("/controlcenterservice2/services/ControlCenterServices")
     request = {"ControlType": control_type, "ServiceList": {"item": [service]}}

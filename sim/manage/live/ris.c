@@ -132,13 +132,26 @@ static bool has_attribute(const xmlNode *element, const char *name, const char *
 	return text && !strcmp(text, value);
 }
 
-static bool is_known(const xmlNode *known, const char *name, const char *started, const char *id)
+static const xmlNode *known_node(const xmlNode *known, const char *name)
 {
-	for (const xmlNode *n = envelope_child(known, "Node"); n; n = envelope_next(n, "Node"))
-		if (has_attribute(n, "Name", name))
-			return has_attribute(n, "SubsystemStartTime", started) &&
-			       has_attribute(n, "StateId", id);
-	return false;
+	const xmlNode *n = envelope_child(known, "Node");
+
+	while (n && !has_attribute(n, "Name", name))
+		n = envelope_next(n, "Node");
+	return n;
+}
+
+/* zeep reads a bare empty element as None, but one with a type as an empty list. Clients of
+ * selectCmDeviceExt do not check for None. */
+static void put_list(const struct writer *w, FILE *out, const char *name, const char *items)
+{
+	if (*items)
+		fprintf(out, "<ns1:%s>%s</ns1:%s>", name, items, name);
+	else if (w->layout->matches_only) /* the type has the name in the singular */
+		fprintf(out, "<ns1:%s " LIVE_XMLNS_XSI " xsi:type=\"ns1:ArrayOf%.*s\"/>", name,
+			(int)strlen(name) - 1, name);
+	else
+		live_put(out, name, NULL);
 }
 
 static void put_node(const struct writer *w, const char *code, const char *name, bool unchanged,
@@ -148,10 +161,7 @@ static void put_node(const struct writer *w, const char *code, const char *name,
 	live_put(w->nodes, "ReturnCode", code);
 	live_put(w->nodes, "Name", name);
 	live_put_bool(w->nodes, "NoChange", unchanged);
-	if (*rows)
-		fprintf(w->nodes, "<ns1:%s>%s</ns1:%s>", w->layout->rows, rows, w->layout->rows);
-	else
-		live_put(w->nodes, w->layout->rows, NULL);
+	put_list(w, w->nodes, w->layout->rows, rows);
 	live_close(w->nodes, "item");
 }
 
@@ -159,6 +169,7 @@ static void put_node(const struct writer *w, const char *code, const char *name,
 static void write_node(struct writer *w, const json_t *node)
 {
 	const char *name = sim_json_string(node, "name");
+	const xmlNode *known = known_node(w->known, name);
 	long long found = live_number(node, "found");
 	char started[24], id[24], *rows;
 	size_t size, returned = 0, i;
@@ -178,8 +189,12 @@ static void write_node(struct writer *w, const json_t *node)
 	fclose(f);
 	snprintf(started, sizeof(started), "%lld", live_number(node, "started"));
 	snprintf(id, sizeof(id), "%u", (unsigned)(hash64((uint64_t)found, rows, size) >> 33));
-	unchanged = is_known(w->known, name, started, id);
-	put_node(w, found ? "Ok" : "NotFound", name, unchanged, unchanged ? "" : rows);
+	unchanged = has_attribute(known, "SubsystemStartTime", started) &&
+		    has_attribute(known, "StateId", id);
+	/* A client that sends StateInfo must learn that a node has lost its last match. */
+	if (found || !w->layout->matches_only ||
+	    (known && !has_attribute(known, "TotalItemsFound", "0")))
+		put_node(w, found ? "Ok" : "NotFound", name, unchanged, unchanged ? "" : rows);
 	w->total += unchanged ? 0 : returned;
 	fputs("<Node Name=\"", w->state);
 	xml_text(w->state, name);
@@ -219,7 +234,7 @@ void ris_write(struct live_request *r, const struct ris_layout *layout, const js
 	live_open(r->out, layout->wrapper);
 	live_open(r->out, layout->result);
 	live_put_number(r->out, layout->total, (long long)w.total);
-	fprintf(r->out, "<ns1:%s>%s</ns1:%s>", layout->nodes, nodes_text, layout->nodes);
+	put_list(&w, r->out, layout->nodes, nodes_text);
 	live_close(r->out, layout->result);
 	live_put(r->out, "StateInfo", state);
 	live_close(r->out, layout->wrapper);

@@ -10,6 +10,7 @@
 struct ris_layout {
 	const char *wrapper, *result, *total, *nodes, *rows;
 	void (*write_row)(void *arg, FILE *out, const json_t *row);
+	bool matches_only; /* omits the responding nodes that have no match */
 };
 
 /* Writes a result of live_ask, node by node, and the StateInfo. */

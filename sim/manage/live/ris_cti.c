@@ -87,8 +87,9 @@ int ris_select_cti_items(struct live_request *r)
 						  "TotalItemsFound",
 						  "CtiNodes",
 						  "CtiItems",
-						  write_item };
-	static const char *const tables[] = { "providers", "open-devices", "open-lines" };
+						  write_item,
+						  false };
+	static const char *const tables[] = { "providers", "open-devices", "open-lines", false };
 	const xmlNode *criteria = envelope_child(r->operation, "CtiSelectionCriteria");
 	json_t *filter = ris_filter(r, criteria, "MaxReturnedItems");
 	int class = filter ? read_criteria(r, criteria, filter) : -1;

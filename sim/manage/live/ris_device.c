@@ -235,12 +235,13 @@ static void write_device(void *arg, FILE *out, const json_t *row)
 
 static int select_devices(struct live_request *r, bool current)
 {
-	static const struct ris_layout layout = { "selectCmDeviceReturn",
-						  "SelectCmDeviceResult",
-						  "TotalDevicesFound",
-						  "CmNodes",
-						  "CmDevices",
-						  write_device };
+	const struct ris_layout layout = { "selectCmDeviceReturn",
+					   "SelectCmDeviceResult",
+					   "TotalDevicesFound",
+					   "CmNodes",
+					   "CmDevices",
+					   write_device,
+					   current };
 	const xmlNode *criteria = envelope_child(r->operation, "CmSelectionCriteria");
 	json_t *filter = ris_filter(r, criteria, "MaxReturnedDevices");
 	sqlite3_stmt *details = NULL;
