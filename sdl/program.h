@@ -122,8 +122,10 @@ void sdl_program_unlink(struct sdl_program *p, uint8_t node, uint16_t app);
 void sdl_program_wake(struct sdl_program *p, int64_t now);
 bool sdl_program_step(struct sdl_program *p); /* handles one signal; false = none was waiting */
 void sdl_program_flush(struct sdl_program *p);
-/* When it next wants sdl_program_wake; INT64_MAX = never. */
-int64_t sdl_program_deadline(const struct sdl_program *p);
+/* When it next wants sdl_program_wake; INT64_MAX = never. Waking it much later counts as a stall. */
+int64_t sdl_program_deadline(struct sdl_program *p);
+/* For a host that knows when a stall begins. It lasts until the next sdl_program_wake. */
+void sdl_program_stall(struct sdl_program *p, int64_t now);
 
 /* Events from the host. now must have been set by sdl_program_wake. */
 void sdl_program_line_up(struct sdl_program *p, uint8_t node, uint16_t app);

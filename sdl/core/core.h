@@ -196,6 +196,8 @@ struct sdl_program {
 	struct crash_point crash[CRASH_POINTS_MAX];
 	bool had_points; /* whether `crash` has ever been used */
 	int64_t started;
+	int64_t wake_by; /* the last deadline given to the host, by its own clock */
+	int64_t stalled; /* time that CallManagerHeartBeat does not count */
 	int64_t counters[COUNTER_COUNT];
 	struct tally *tallies;
 	uint64_t alarms[ALARM_IDS]; /* how often each was raised */

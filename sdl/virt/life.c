@@ -346,8 +346,12 @@ void sdl_virt_term(struct sdl_virt *v, int program)
 
 void sdl_virt_freeze(struct sdl_virt *v, int program)
 {
-	if (v->programs[program].running)
-		v->programs[program].frozen = true;
+	struct program *p = &v->programs[program];
+
+	if (p->running) {
+		p->frozen = true;
+		sdl_program_stall(p->running, v->now);
+	}
 	touch(v, program);
 }
 
