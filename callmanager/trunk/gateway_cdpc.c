@@ -228,6 +228,8 @@ static int on_leg(struct sdl_process *self, const struct sdl_signal *sig)
 	if (c->answered)
 		return IN_CALL;
 	c->answered = c->state == CTI_CALL_STATE__CONNECTED;
+	if (c->answered && c->mgcp)
+		++*sdl_tally(self, COUNTER_OF_MGCP_ENDPOINT, c->gateway, "CallsCompleted");
 	if (c->tallies.active)
 		*c->tallies.active += c->answered;
 	if (c->inbound && (c->answered || c->state == CTI_CALL_STATE__RINGBACK))
@@ -306,7 +308,12 @@ static int on_digits(struct sdl_process *self, const struct sdl_signal *sig)
 
 static int on_release(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	return release_leg(self, ((const GatewayRelease *)sig->msg)->cause);
+	const struct gateway_cdpc *c = sdl_data(self);
+	const uint32_t cause = ((const GatewayRelease *)sig->msg)->cause;
+
+	if (c->mgcp && !c->inbound && !c->answered && cause == CAUSE_CALL_NOCIRCAVAIL)
+		++*sdl_tally(self, COUNTER_OF_MGCP_ENDPOINT, c->gateway, "OutboundBusyAttempts");
+	return release_leg(self, cause);
 }
 
 static int on_silence(struct sdl_process *self, const struct sdl_signal *sig)

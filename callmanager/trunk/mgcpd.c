@@ -1,8 +1,6 @@
 /* MGCPD: the registration of one MGCP gateway at this node (GWY-01). Its calls supervise themselves. */
 #include "callmanager/trunk/trunk.h"
 
-#include <string.h>
-
 #include "callmanager/route/trunk_plan.h"
 #include "common/base/gateway_timer.h"
 #include "sdl/view/text.h"
@@ -30,7 +28,6 @@ static const struct sdl_row rows[] = {
 struct mgcpd {
 	const char *name; /* the label */
 	struct sdl_pid gateway;
-	const char *counter; /* that has its connections */
 	uint32_t connections;
 };
 
@@ -46,13 +43,8 @@ static struct cm_trunk *trunk_of(struct sdl_process *self)
 static void count(struct sdl_process *self, int64_t sign)
 {
 	const struct mgcpd *d = sdl_data(self);
-	const char *at = strchr(d->name, '@');
 
-	if (!d->counter)
-		return;
-	*sdl_tally(self, "Cisco MGCP Gateways", at ? at + 1 : d->name, d->counter) +=
-		sign * d->connections;
-	*sdl_tally(self, COUNTER_OF_CALLMANAGER, "", d->counter) += sign * d->connections;
+	*sdl_tally(self, COUNTER_OF_MGCP_ENDPOINT, d->name, "CallsActive") += sign * d->connections;
 }
 
 static void supervise(struct sdl_process *self)
@@ -91,9 +83,6 @@ static int on_audit(struct sdl_process *self, const struct sdl_signal *sig)
 
 	count(self, -1);
 	d->connections = audit->connections;
-	d->counter = strcasestr(d->name, "AALN/")  ? "FXOPortsActive"
-		     : strcasestr(d->name, "BRI/") ? "BRIChannelsActive"
-						   : "PRIChannelsActive";
 	count(self, 1);
 	return REGISTERED;
 }

@@ -22,6 +22,8 @@ enum counter_kind {
 #define COUNTER_OF_SYSTEM      "Cisco CallManager System Performance"
 #define COUNTER_OF_CTIMANAGER  "Cisco CTI Manager"
 #define COUNTER_OF_SIP	       "Cisco SIP Stack"
+/* Not a class of CUCM: tallies by endpoint name, from which the MGCP classes are derived. */
+#define COUNTER_OF_MGCP_ENDPOINT "Rehome MGCP"
 
 struct counter_def {
 	const char *object; /* perfmon object: "Cisco CTI Manager" */

@@ -164,7 +164,7 @@ START_TEST(every_listed_counter_has_a_value_and_a_description)
 		}
 		ck_assert_int_gt(k, 1);
 	}
-	LIVE_IS("count(//perfmonListCounterReturn[MultiInstance='true'])", "9");
+	LIVE_IS("count(//perfmonListCounterReturn[MultiInstance='true'])", "11");
 	on_object("perfmonListInstance", "ccm1", "Cisco Phones");
 	LIVE_IS("concat(count(//Name), //Name)", "8" LIVE_PHONE);
 	on_object("perfmonListInstance", "ccm1", CALLMANAGER);

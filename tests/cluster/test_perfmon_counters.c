@@ -3,6 +3,7 @@
 #include "tests/lib/suite.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define CM  "Cisco CallManager"
@@ -185,6 +186,98 @@ START_TEST(registrations_follow_a_failover)
 }
 END_TEST
 
+#define PRI_DEVICE "Cisco MGCP PRI Device"
+#define CAS_DEVICE "Cisco MGCP T1CAS Device"
+#define SPANS	   "PRISpansInService PRIChannelsActive T1SpansInService T1ChannelsActive"
+#define SPAN_CALLS "CallsActive CallsCompleted OutboundBusyAttempts"
+
+static void set_up_spans(void)
+{
+	live_start("return { nodes = { 'ccm1', 'ccm2' }, pools = { p = 'g' },\n"
+		   "groups = { g = { 'ccm1', 'ccm2' } }, phones = { { 'SEP1', count = 3, dn = "
+		   "'1001' } },\n"
+		   "gateways = { { 'S0/DS1-0@r', protocol = 'MGCP', pool = 'p', channels = 1, "
+		   "answer = true },\n"
+		   " { 'S0/DS1-1@r', protocol = 'MGCP', pool = 'p', circuit = 'cas', answer = true "
+		   "} },\n"
+		   "route_patterns = { { '8X', gateway = 'S0/DS1-0@r' }, { '9X', gateway = "
+		   "'S0/DS1-1@r' } } }");
+	managed_wait(live, 5000);
+}
+
+/* The channels' statuses in the last response, one digit each. */
+static const char *channels(void)
+{
+	static char text[40];
+	char xpath[80];
+
+	for (int i = 1; i <= 32; i++) {
+		snprintf(xpath, sizeof(xpath), "//*[contains(Name, 'Channel %d Status')]/Value", i);
+		text[i - 1] = *managed_xpath(live, xpath);
+	}
+	return text;
+}
+
+START_TEST(pri_and_cas_spans_are_counted_separately_through_a_failover)
+{
+	call("SEP1", "81");
+	call("SEP2", "81");
+	ck_assert_str_eq(values("ccm1", CM, "", SPANS), "1 1 1 0");
+	ck_assert_str_eq(
+		values("ccm1", PRI_DEVICE, "(r::S0_DS1-0)", SPAN_CALLS " DatalinkInService"),
+		"1 1 1 1");
+	ck_assert_str_eq(channels(), "3111111111111111111111140000000");
+	call("SEP3", "91");
+	ck_assert_str_eq(values("ccm1", CAS_DEVICE, "(r::S0_DS1-1)", SPAN_CALLS), "1 1 0");
+	ck_assert_str_eq(channels(), "322222222222222222222222");
+	ck_assert_str_eq(values("ccm2", PRI_DEVICE, "(r::S0_DS1-0)", "DatalinkInService"), "");
+	managed_do(live, "kill", "target", "ccm1:callmanager", NULL);
+	managed_wait(live, 10000);
+	ck_assert_str_eq(values("ccm2", "Cisco MGCP Gateways", "(r)", SPANS), "1 1 1 1");
+	ck_assert_str_eq(
+		values("ccm2", PRI_DEVICE, "(r::S0_DS1-0)", SPAN_CALLS " DatalinkInService"),
+		"1 0 0 1");
+	managed_admin(live, "change gateway S0/DS1-1@r --circuit isdn --channels 30");
+	managed_wait(live, 5000);
+	ck_assert_str_eq(values("ccm2", CM, "", SPANS), "2 2 0 0");
+	managed_admin(live, "change gateway S0/DS1-0@r --circuit cas");
+	managed_wait(live, 5000);
+	values("ccm2", PRI_DEVICE, "", "");
+	ck_assert_str_eq(channels(), "3222222222222224222222222222222");
+}
+END_TEST
+
+static long heartbeat(void)
+{
+	return strtol(values("ccm1", CM, "", "CallManagerHeartBeat"), NULL, 10);
+}
+
+START_TEST(the_heartbeat_stops_during_a_freeze_and_in_code_yellow)
+{
+	long before;
+
+	before = heartbeat();
+	managed_wait(live, 300000);
+	ck_assert_int_eq(heartbeat() - before, 300);
+	managed_do(live, "kill", "target", "ccm2", NULL); /* no link keepalive reveals the stall */
+	managed_do(live, "kill", "target", "phones", NULL);
+	managed_do(live, "kill", "target", "ccm1:ctimanager", NULL);
+	managed_wait(live, 30000);
+	before = heartbeat();
+	managed_do(live, "freeze", "target", "ccm1:callmanager", NULL);
+	managed_wait(live, 11000);
+	managed_do(live, "thaw", "target", "ccm1:callmanager", NULL);
+	ck_assert_int_eq(heartbeat(), before);
+	managed_do(live, "overload", "node", "ccm1", NULL);
+	before = heartbeat();
+	managed_wait(live, 11000);
+	ck_assert_int_eq(heartbeat(), before);
+	managed_do(live, "relieve", "node", "ccm1", NULL);
+	managed_wait(live, 5000);
+	ck_assert_int_ge(heartbeat() - before, 5);
+}
+END_TEST
+
 START_TEST(a_conference_uses_a_resource_for_each_party)
 {
 	call("SEP1", "1002");
@@ -306,6 +399,10 @@ int main(int argc, char **argv)
 		CASE(a_hunt_list_counts_answered_calls_and_available_members),
 		CASE(softphones_and_voice_mail_ports_are_not_hardware_phones),
 		CASE(registrations_follow_a_failover),
+		SUITE_CASE_WITH(pri_and_cas_spans_are_counted_separately_through_a_failover,
+				set_up_spans, live_tear_down),
+		SUITE_CASE_WITH(the_heartbeat_stops_during_a_freeze_and_in_code_yellow,
+				set_up_spans, live_tear_down),
 		CASE(a_conference_uses_a_resource_for_each_party),
 		CASE(a_conference_on_hardware_has_its_own_counters),
 		CASE(a_counter_of_an_absent_feature_is_zero_and_says_so),

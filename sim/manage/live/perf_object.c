@@ -243,6 +243,8 @@ const struct perf_object *perf_object_at(size_t i)
 		{ "Cisco H323", true, sample_server },
 		{ SIM_LOGIN_CLASS, false, sample_server },
 		{ "Cisco Recording", false, sample_server },
+		{ "Cisco MGCP PRI Device", true, sample_server },
+		{ "Cisco MGCP T1CAS Device", true, sample_server },
 	};
 	static const struct perf_object *const machine[] = { &perf_memory, &perf_process,
 							     &perf_processor };

@@ -160,8 +160,8 @@ static struct sim_program *server(const struct live_query *q, const struct live_
 	return reaches(q, p) ? p : NULL;
 }
 
-static void put(struct live_query *q, struct live_query_node *n, const char *object,
-		const char *instance, const char *name, json_int_t value)
+void live_query_put(struct live_query *q, struct live_query_node *n, const char *object,
+		    const char *instance, const char *name, json_int_t value)
 {
 	if (live_query_wants(q, "object", object))
 		json_object_update_new(live_query_row(q, n),
@@ -198,47 +198,41 @@ static void tallies(struct live_query *q, struct live_query_node *n, json_t *kep
 	const json_int_t mtp_calls = KEPT("Cisco CallManager\\MTPResourceActive") -
 				     KEPT("Cisco CallManager\\MTPResourceTotal") +
 				     KEPT("Cisco CallManager\\MTPResourceAvailable");
-	json_t *gateways = json_object(), *value;
+	json_t *value;
 	char object[61], name[61];
 	const char *key;
 	int at;
 
 	json_object_foreach(kept, key, value)
 	{
-		if (sscanf(key, "%60[^\\]\\%60[^\\]\\%n", object, name, &at) == 2)
-			put(q, n, object, key + at, counter_of(name), json_integer_value(value));
+		if (sscanf(key, "%60[^\\]\\%60[^\\]\\%n", object, name, &at) == 2 &&
+		    strcmp(object, COUNTER_OF_MGCP_ENDPOINT) != 0)
+			live_query_put(q, n, object, key + at, counter_of(name),
+				       json_integer_value(value));
 	}
 	for (const struct sim_registration *r = sim_collected(q->collector, n->number)->trunks; r;
 	     r = r->hh.next) {
-		const char *host = strchr(r->name, '@') ? strchr(r->name, '@') + 1 : r->name;
 		const bool up = r->status == SIM_REGISTERED;
 
-		key = strcasestr(r->name, "AALN/")  ? "FXOPortsInService"
-		      : strcasestr(r->name, "BRI/") ? "BRISpansInService"
-						    : "PRISpansInService";
 		if (r->sip) {
-			put(q, n, "Cisco SIP", r->name, "CallsActive", 0);
+			live_query_put(q, n, "Cisco SIP", r->name, "CallsActive", 0);
 		} else if (r->model == SIM_MODEL_H323) {
-			put(q, n, "Cisco H323", r->name, "CallsActive", 0);
+			live_query_put(q, n, "Cisco H323", r->name, "CallsActive", 0);
 		} else if (r->model == SIM_MODEL_HUNT_LIST) {
-			put(q, n, "Cisco Hunt Lists", r->name, "HuntListInService", up);
-			put(q, n, COUNTER_OF_CALLMANAGER, "", "HuntListsInService", up);
-		} else if (up) {
-			put(q, n, "Cisco MGCP Gateways", host, key, 1);
-			put(q, n, COUNTER_OF_CALLMANAGER, "", key, 1);
-			json_object_set_new(gateways, host, json_true());
+			live_query_put(q, n, "Cisco Hunt Lists", r->name, "HuntListInService", up);
+			live_query_put(q, n, COUNTER_OF_CALLMANAGER, "", "HuntListsInService", up);
 		}
 	}
-	put(q, n, COUNTER_OF_CALLMANAGER, "", "RegisteredMGCPGateway",
-	    (json_int_t)json_object_size(gateways));
-	put(q, n, COUNTER_OF_CALLMANAGER, "", "SWConferenceResourceTotal",
-	    bridge ? BRIDGE_PORTS : 0);
-	put(q, n, COUNTER_OF_CALLMANAGER, "", "SWConferenceResourceAvailable",
-	    bridge * (BRIDGE_PORTS - KEPT("Cisco CallManager\\SWConferenceResourceActive")));
-	put(q, n, COUNTER_OF_CALLMANAGER, "", "MTPResourceTotal", media ? MTP_CALLS_MAX : 0);
-	put(q, n, COUNTER_OF_CALLMANAGER, "", "MTPResourceAvailable",
-	    media * (MTP_CALLS_MAX - mtp_calls));
-	json_decref(gateways);
+	live_query_mgcp(q, n, kept);
+	live_query_put(q, n, COUNTER_OF_CALLMANAGER, "", "SWConferenceResourceTotal",
+		       bridge ? BRIDGE_PORTS : 0);
+	live_query_put(
+		q, n, COUNTER_OF_CALLMANAGER, "", "SWConferenceResourceAvailable",
+		bridge * (BRIDGE_PORTS - KEPT("Cisco CallManager\\SWConferenceResourceActive")));
+	live_query_put(q, n, COUNTER_OF_CALLMANAGER, "", "MTPResourceTotal",
+		       media ? MTP_CALLS_MAX : 0);
+	live_query_put(q, n, COUNTER_OF_CALLMANAGER, "", "MTPResourceAvailable",
+		       media * (MTP_CALLS_MAX - mtp_calls));
 }
 
 static int counters(struct live_query *q)
@@ -264,23 +258,23 @@ static int counters(struct live_query *q)
 				asked = app;
 			}
 			if (door.complete)
-				put(q, n, def->object, "", def->name, door.counters[id]);
+				live_query_put(q, n, def->object, "", def->name, door.counters[id]);
 		}
 		sim_door_free(&door);
 		for (const struct sim_replication_counter *c = sim_replication_counters;
 		     c->name && n->reachable &&
 		     live_query_wants(q, "object", SIM_REPLICATION_CLASS);
 		     c++)
-			put(q, n, SIM_REPLICATION_CLASS, SIM_REPLICATION_INSTANCE, c->name,
-			    c->value(q->call->host));
+			live_query_put(q, n, SIM_REPLICATION_CLASS, SIM_REPLICATION_INSTANCE,
+				       c->name, c->value(q->call->host));
 		if (n->reachable && json_object_get(q->filter, "object")) {
 			const struct sim_login_counts c =
 				sim_login_counts(q->call->host, n->number);
 
-			put(q, n, SIM_LOGIN_CLASS, "", "LoginsSuccessful", c.logins);
-			put(q, n, SIM_LOGIN_CLASS, "", "LogoutsSuccessful", c.logouts);
-			put(q, n, SIM_LOGIN_CLASS, "", "Total Login/LogoutRequestsAttempted",
-			    c.attempts);
+			live_query_put(q, n, SIM_LOGIN_CLASS, "", "LoginsSuccessful", c.logins);
+			live_query_put(q, n, SIM_LOGIN_CLASS, "", "LogoutsSuccessful", c.logouts);
+			live_query_put(q, n, SIM_LOGIN_CLASS, "",
+				       "Total Login/LogoutRequestsAttempted", c.attempts);
 		}
 		if (tallied && server(q, n, SDL_APP_CALLMANAGER))
 			platform_ask(&p, SDL_APP_CALLMANAGER, SIM_DOOR_TALLIES, &door);

@@ -35,6 +35,11 @@ struct live_query {
 bool live_query_wants(const struct live_query *q, const char *member, const char *value);
 /* Counts a row of the node. Returns it as a new member of q->rows, or NULL beyond the limit. */
 json_t *live_query_row(struct live_query *q, struct live_query_node *node);
+/* Adds a row of `counters`, if the filter wants the object. The instance may be "". */
+void live_query_put(struct live_query *q, struct live_query_node *n, const char *object,
+		    const char *instance, const char *name, json_int_t value);
+/* Adds the counters of the node's MGCP endpoints, given its CallManager's tallies. */
+void live_query_mgcp(struct live_query *q, struct live_query_node *n, const json_t *tallies);
 
 /* These return -1 with the call's error. */
 int live_query_devices(struct live_query *q);	/* live_devices.c */

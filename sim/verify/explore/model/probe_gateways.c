@@ -64,7 +64,7 @@ static void count(struct model *m, unsigned node, bool has_call)
 {
 	CLUSTER(m, "predicted", "UP|inspect ccm%u:callmanager gw", node);
 	if (has_call)
-		probe_expect(m->p, m->mgcp ? "gw PRIChannelsActive=1"
+		probe_expect(m->p, m->mgcp ? "gw CallsActive=1"
 					   : "gw CallsInProgress=1|gw CallsActive=1|gw CallsAtt*");
 	probe_expect(m->p, "maybe gw CallsAtt*|maybe gw CallsComp*");
 	probe_check(m->p, WATCH_GATEWAY_CALLS, 0);
