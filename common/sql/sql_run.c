@@ -143,6 +143,11 @@ int sql_last_error(struct db *db, struct db_error *err)
 				    (int)strcspn(name, "("), name);
 	if ((name = after(message, "ambiguous column name: ")))
 		return db_error_set(err, DB_ESQL, "Ambiguous column (%s).", name);
+	if (after(message, "cannot modify devicehlogdynamic "))
+		return db_error_set(
+			err, DB_ESQL,
+			"The table (devicehlogdynamic) is read-only. Set the phone's "
+			"hlogStatus through AXL, or use 'rehome phone NAME hunt-logout'.");
 	if ((name = after(message, "cannot modify ")) && strstr(name, "dynamic because"))
 		return db_error_set(err, DB_ESQL,
 				    "The table (%.*s) is read-only, because Rehome does not "
