@@ -5,6 +5,7 @@
 
 #include "common/base/e164.h"
 #include "common/db/db.h"
+#include "common/db/db_login.h"
 #include "common/db/db_name.h"
 #include "sim/base/nearest.h"
 #include "sim/topology/trunk_place.h"
@@ -56,6 +57,22 @@ static int resolve(const struct sim_topology *t, struct db *db, bool phones_only
 	if (s.found)
 		*name = s.found->name;
 	return 0;
+}
+
+const char *sim_device_number(const struct sim_topology *topology, struct db *db,
+			      const struct sim_device *device, char room[DB_NAME])
+{
+	struct db_error ignored;
+	struct db_login login;
+	struct db_device now;
+
+	if (!db || !topology->device_profiles_n ||
+	    db_login_of(db, device->name, &login, &ignored) || !*login.user ||
+	    db_device_by_name(db, device->name, &now, &ignored))
+		return device->lines_n ? device->lines[0].dn : "";
+	snprintf(room, DB_NAME, "%s", now.n_lines ? now.lines[0].dn : "-");
+	db_device_free(&now);
+	return room;
 }
 
 int sim_device_resolve(const struct sim_topology *topology, struct db *db, const char **name,

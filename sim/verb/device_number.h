@@ -2,10 +2,9 @@
 #ifndef SIM_VERB_DEVICE_NUMBER_H
 #define SIM_VERB_DEVICE_NUMBER_H
 
+#include "common/db/db.h"
 #include "sim/base/error.h"
 #include "sim/topology/topology.h"
-
-struct db;
 
 /*
  * If *name is a device's name in another case, or the number of exactly one device, replaces it with
@@ -20,6 +19,9 @@ int sim_device_resolve(const struct sim_topology *topology, struct db *db, const
 /* The same, ignoring CTI ports and route points. */
 int sim_phone_resolve(const struct sim_topology *topology, struct db *db, const char **name,
 		      struct sim_error *err);
+/* The first number of a device, or of the profile that is logged in at it, which is copied to `room`. */
+const char *sim_device_number(const struct sim_topology *topology, struct db *db,
+			      const struct sim_device *device, char room[DB_NAME]);
 /* Reports that name is not a phone, with the valid choices. Returns -1. */
 int sim_phone_unknown(const struct sim_topology *topology, const char *name, struct sim_error *err);
 int sim_gateway_unknown(const struct sim_topology *topology, const char *name,

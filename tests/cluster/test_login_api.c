@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "common/db/db_login.h"
+#include "sim/verb/control.h"
 #include "tests/lib/live.h"
 #include "tests/lib/suite.h"
 
@@ -159,9 +160,29 @@ START_TEST(EXM_01_risport_lists_only_the_lines_that_the_phone_takes)
 }
 END_TEST
 
+START_TEST(status_shows_the_number_of_the_profile)
+{
+	static const char *const requests[][2] = {
+		{ "{\"verb\": \"status\", \"args\": {\"filter\": \"SEP000000000001\"}}", " 2001 " },
+		{ "{\"verb\": \"status\", \"args\": {\"json\": true}}", "\\\"2001\\\"" },
+	};
+
+	ck_assert_str_eq(post(NULL, NULL, LOGIN(1, "alice", "")), "");
+	managed_wait(live, 5000);
+	for (size_t i = 0; i < 2; i++) {
+		char *response = sim_control_answer(requests[i][0], strlen(requests[i][0]),
+						    live->host, &(bool){ false });
+
+		ck_assert_msg(strstr(response, requests[i][1]), "%.2000s", response);
+		free(response);
+	}
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
+		SUITE_CASE_WITH(status_shows_the_number_of_the_profile, set_up, live_tear_down),
 		SUITE_CASE_WITH(EXM_02_the_api_answers_with_the_codes_of_cucm, set_up,
 				live_tear_down),
 		SUITE_CASE_WITH(EXM_06_axl_provisions_a_profile_and_logs_in_without_the_publisher,

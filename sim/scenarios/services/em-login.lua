@@ -11,6 +11,7 @@ caller:hangup()
 expect(desk, "StationRegisterAck", within "5s", clause "EXM-01")
 advance "10s"
 assert(seen(desk, "StationRegisterAck", from(m)) == 1)
+assert(c:why("alice"):find("logged%s+in%s+at"))
 caller:call "2001"
 desk:wait_for_state("RINGING", clause "EXM-01")
 caller:hangup()

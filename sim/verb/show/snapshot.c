@@ -1,3 +1,4 @@
+#include "sim/verb/device_number.h"
 #include "sim/verb/show/snapshot.h"
 
 #include <jansson.h>
@@ -180,6 +181,7 @@ static void put_devices(struct snapshot *s)
 	for (size_t i = 0; i < s->topology->devices_n; i++) {
 		const struct sim_device *d = &s->topology->devices[i];
 		json_t *at = json_array(), *last_known = NULL, *phone = json_null();
+		char number[DB_NAME];
 
 		STATE_EACH (p, s->state, d->name, ROLE_ANY) {
 			const bool answered = p->program->source == SOURCE_ANSWER;
@@ -195,8 +197,11 @@ static void put_devices(struct snapshot *s)
 		put(s, i,
 		    json_pack("{s:o, s:s, s:o, s:o, s:o, s:o*, s:o*}", "name", text(d->name),
 			      "kind", kinds[d->kind], "number",
-			      text(d->lines_n ? d->lines[0].dn : ""), "at", at, "phone", phone,
-			      "bindings", d->outside ? sim_bindings_json(s->state, d->name) : NULL,
+			      text(sim_device_number(s->topology,
+						     sim_host_options(s->state->host)->db, d,
+						     number)),
+			      "at", at, "phone", phone, "bindings",
+			      d->outside ? sim_bindings_json(s->state, d->name) : NULL,
 			      "last_known", last_known));
 	}
 	fputs("]", s->out);

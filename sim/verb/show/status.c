@@ -214,7 +214,9 @@ static void show_devices(const struct cluster_state *s, bool released, bool plac
 	for (size_t i = 0; i < topology->devices_n; i++) {
 		const struct sim_device *d = &topology->devices[i];
 		const bool unplugged = sim_host_is_unplugged(s->host, d->name);
-		char place[2 * DB_NAME + 2] = "";
+		char place[2 * DB_NAME + 2] = "", room[DB_NAME];
+		const char *number =
+			sim_device_number(topology, sim_host_options(s->host)->db, d, room);
 		size_t rows = 0;
 
 		if (places)
@@ -226,14 +228,14 @@ static void show_devices(const struct cluster_state *s, bool released, bool plac
 			STATE_EACH (station, s, d->name, ROLE_STATION)
 				if (station->program->source == from && ++rows)
 					sim_table_row(t, "%s\t%s\t%s\t%s\t%s%s%s%s", d->name,
-						      kinds[d->kind], d->lines[0].dn,
+						      kinds[d->kind], number,
 						      state_node_name(s, station->at).text,
 						      station->state,
 						      from == SOURCE_LOG ? " (last known)" : "",
 						      unplugged ? ", unplugged" : "", place);
 		if (!rows)
-			sim_table_row(t, "%s\t%s\t%s\t%s\t%s%s", d->name, kinds[d->kind],
-				      d->lines[0].dn, "-",
+			sim_table_row(t, "%s\t%s\t%s\t%s\t%s%s", d->name, kinds[d->kind], number,
+				      "-",
 				      unplugged	 ? "unplugged"
 				      : released ? ""
 						 : unregistered_state(s, d),

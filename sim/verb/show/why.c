@@ -456,9 +456,13 @@ int sim_why_name(struct sim_why *w)
 		return -1;
 	if (sim_topology_device(o->topology, w->name) ? why_device(w) : sim_why_routed_number(w))
 		return 0;
-	user = o->topology->directory_servers_n ? sim_topology_user(o->topology, w->name) : NULL;
-	if (user && !user->application) {
-		sim_why_say(w, "%s is an end user. Every node reaches the directory.", w->name);
+	user = sim_topology_user(o->topology, w->name);
+	if (user && !user->application && !sim_why_is_number(w->name)) {
+		sim_why_say(w, "%s is an end user.%s", w->name,
+			    o->topology->directory_servers_n ? " Every node reaches the directory."
+							     : "");
+		if (o->db)
+			db_each_login(o->db, w->name, NULL, say_login, w, NULL);
 		return 0;
 	}
 	return !w->terse && !w->instant && sim_why_is_number(w->name) ? sim_why_number(w)
