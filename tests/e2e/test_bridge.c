@@ -346,11 +346,49 @@ START_TEST(a_socket_serves_one_application_and_goes_with_it)
 }
 END_TEST
 
+START_TEST(texts_are_escaped_and_ids_are_returned_as_given)
+{
+	struct sockaddr_un a = { .sun_family = AF_UNIX };
+	const char *argv[] = { rehome_program, "app-bridge", "--socket", a.sun_path, NULL };
+	const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	struct child c, replies = { .out = fdopen(fd, "r") };
+	FILE *f;
+
+	snprintf(in_path, sizeof(in_path), "%s/texts.lua", rehome_place);
+	f = fopen(in_path, "w");
+	fputs("return { nodes = { 'ccm1', 'ccm2' },\n"
+	      "groups = { g = { 'ccm1' } }, pools = { p = 'g' },\n"
+	      "ports = { { 'P', dn = '1', display = 'Zo\u00eb', label = [[a \"b\" \\]] } },\n"
+	      "users = { ivr = { application = true, password = 'ivr', devices = { 'P' },\n"
+	      "groups = { 'Standard CTI Enabled' } } } }",
+	      f);
+	fclose(f);
+	ck_assert_msg(rehome_run("up %s", in_path) == 0, "%s", rehome_output);
+	snprintf(a.sun_path, sizeof(a.sun_path), "%.80s/s", rehome_place);
+	c = spawn(argv);
+	while (connect(fd, (struct sockaddr *)&a, sizeof(a)) < 0)
+		ck_assert(errno == ENOENT || errno == ECONNREFUSED);
+	dprintf(fd, OPEN);
+	wait_for(&replies, "ProviderInService");
+	dprintf(fd, "{\"request\":\"ProviderGetDeviceInfo\",\"id\":0,\"provider\":1}\n"
+		    "{\"request\":\"ProviderGetDeviceInfo\",\"id\":-7,\"provider\":1}\n");
+	shutdown(fd, SHUT_WR);
+	rehome_output[fread(rehome_output, 1, 4000, replies.out)] = '\0';
+	rehome_says("\"lines\":[{\"dn\":\"1\",\"display\":\"Zo\u00eb\",");
+	rehome_says("\"label\":\"a \\\"b\\\" \\\\\"}]}]");
+	rehome_says("\"id\":0,");
+	rehome_says("\"id\":-7,");
+	fclose(replies.out);
+	end(&c);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, rehome_set_up, rehome_tear_down)
 	const struct suite_case cases[] = {
 		CASE(an_application_in_json_is_answered_and_ends_in_order),
+		CASE(texts_are_escaped_and_ids_are_returned_as_given),
 		CASE(what_is_wrong_with_a_request_is_said_by_its_line_and_the_rest_goes_on),
 		CASE(a_line_without_end_is_refused_and_the_next_one_is_served),
 		CASE(without_a_cluster_it_is_said_how_to_get_one),

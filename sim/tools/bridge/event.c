@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "common/base/quick_text.h"
 #include "sim/base/json_text.h"
 #include "sim/topology/topology.h"
 
@@ -22,50 +23,118 @@ void bridge_put(struct bridge *b, json_t *object)
 	json_decref(object);
 }
 
-static void put_text(json_t *o, const char *key, const char *text)
+/* An event is written as it is read, because building and printing a json_t takes several times as
+ * long. The key of an array's element is NULL. */
+struct writer {
+	FILE *out;
+	const struct sim_topology *topology;
+	bool comma; /* needed before the next value */
+};
+
+static void put_raw(struct writer *o, const char *text)
+{
+	while (*text)
+		putc_unlocked(*text++, o->out);
+}
+
+static void put_key(struct writer *o, const char *key)
+{
+	if (o->comma)
+		putc_unlocked(',', o->out);
+	o->comma = true;
+	if (!key)
+		return;
+	putc_unlocked('"', o->out);
+	put_raw(o, key);
+	put_raw(o, "\":");
+}
+
+static void begin(struct writer *o, const char *key, char bracket)
+{
+	put_key(o, key);
+	putc_unlocked(bracket, o->out);
+	o->comma = false;
+}
+
+static void end(struct writer *o, char bracket)
+{
+	putc_unlocked(bracket, o->out);
+	o->comma = true;
+}
+
+/* Consumes the value. */
+static void put_json(struct writer *o, const char *key, json_t *value)
+{
+	put_key(o, key);
+	json_dumpf(value, o->out, JSON_COMPACT | JSON_ENCODE_ANY);
+	json_decref(value);
+}
+
+static void put_string(struct writer *o, const char *key, const char *text)
+{
+	const char *c = text;
+
+	while (c && *c >= ' ' && *c <= '~' && *c != '"' && *c != '\\')
+		c++;
+	if (!c || *c) {
+		put_json(o, key, sim_json_text(text));
+		return;
+	}
+	begin(o, key, '"');
+	put_raw(o, text);
+	end(o, '"');
+}
+
+static inline void put_text(struct writer *o, const char *key, const char *text)
 {
 	if (text && *text)
-		json_object_set_new_nocheck(o, key, sim_json_text(text));
+		put_string(o, key, text);
 }
 
-static void put_number(json_t *o, const char *key, uint64_t value)
+static void put_number(struct writer *o, const char *key, uint64_t value)
 {
-	if (value)
-		json_object_set_new_nocheck(o, key, json_integer((json_int_t)value));
+	const bool negative = (int64_t)value < 0;
+	char text[TEXT_DECIMAL_MAX + 2] = "-";
+
+	if (!value)
+		return;
+	text_decimal(text + negative, negative ? -value : value);
+	put_key(o, key);
+	put_raw(o, text);
 }
 
-static void put_flag(json_t *o, const char *key, bool flag)
+static void put_flag(struct writer *o, const char *key, bool flag)
 {
-	if (flag)
-		json_object_set_new_nocheck(o, key, json_true());
+	if (!flag)
+		return;
+	put_key(o, key);
+	put_raw(o, "true");
 }
 
-static json_t *handle_name(uint64_t handle)
+static void put_handle(struct writer *o, const char *key, uint64_t handle)
 {
 	char text[BRIDGE_HANDLE_SIZE];
 
+	if (!handle && key)
+		return;
 	bridge_handle_print(handle, text);
-	return json_string_nocheck(text);
+	put_string(o, key, text);
 }
 
-static void put_handle(json_t *o, const char *key, uint64_t handle)
-{
-	if (handle)
-		json_object_set_new_nocheck(o, key, handle_name(handle));
-}
-
-static void put_address(json_t *o, const char *key, uint32_t ip)
+static void put_address(struct writer *o, const char *key, uint32_t ip)
 {
 	char text[16];
 
 	if (!ip)
 		return;
-	snprintf(text, sizeof(text), "%u.%u.%u.%u", ip >> 24, ip >> 16 & 255, ip >> 8 & 255,
-		 ip & 255);
-	put_text(o, key, text);
+	for (size_t i = 0, at = 0; i < 4; i++) {
+		at += text_decimal(text + at, ip >> (24 - 8 * i) & 255);
+		text[at++] = i < 3 ? '.' : '\0';
+	}
+	put_string(o, key, text);
 }
 
-static void put_bytes(json_t *o, const char *key, const uint8_t *bytes, size_t n)
+static void put_bytes(struct writer *o, const char *key, const uint8_t *bytes, size_t n)
 {
 	char hex[2 * CTI_DATA_MAX + 1];
 
@@ -73,92 +142,95 @@ static void put_bytes(json_t *o, const char *key, const uint8_t *bytes, size_t n
 		return;
 	for (size_t i = 0; i < n; i++)
 		snprintf(hex + 2 * i, 3, "%02x", bytes[i]);
-	json_object_set_new_nocheck(o, key, json_stringn(hex, 2 * n));
+	put_json(o, key, json_stringn(hex, 2 * n));
 }
 
 /* A number that is an enum in its message. */
 #define put_code put_number
-/* put_event() replaces the number if the node has a name. */
-#define put_node put_number
 
-static void put_cause(json_t *o, const char *key, int cause)
+static void put_node(struct writer *o, const char *key, uint8_t node)
+{
+	if (node && o->topology && node <= o->topology->nodes_n)
+		put_text(o, key, o->topology->nodes[node - 1].name);
+	else
+		put_number(o, key, node);
+}
+
+static void put_cause(struct writer *o, const char *key, int cause)
 {
 	if (cause)
 		put_text(o, key, cti_out_of_service_cause_name(cause));
 }
 
-static void put_state(json_t *o, const char *key, enum cti_call_state state)
+static void put_state(struct writer *o, const char *key, enum cti_call_state state)
 {
 	if (state != NO_STATE)
 		put_text(o, key, cti_call_state_name(state));
 }
 
-static void put_change(json_t *o, const char *key, enum cti_device_change change)
+static void put_change(struct writer *o, const char *key, enum cti_device_change change)
 {
 	static const char *const names[] = { "", "created", "removed", "changed" };
 
 	put_text(o, key, names[change]);
 }
 
-static void put_park_status(json_t *o, const char *key, enum cti_park_status status)
+static void put_park_status(struct writer *o, const char *key, enum cti_park_status status)
 {
 	static const char *const names[] = { "", "CALLPARK", "CALLUNPARK", "CALLPARKREMINDER" };
 
 	put_text(o, key, names[status]);
 }
 
-/* Returns the new array; an empty one is omitted. */
-static json_t *put_array(json_t *o, const char *key, size_t n)
+static void put_texts(struct writer *o, const char *key, const char *const *texts, size_t n)
 {
-	json_t *array = n ? json_array() : NULL;
-
-	if (array)
-		json_object_set_new_nocheck(o, key, array);
-	return array;
-}
-
-static void put_texts(json_t *o, const char *key, const char *const *texts, size_t n)
-{
-	json_t *array = put_array(o, key, n);
-
+	if (!n)
+		return;
+	begin(o, key, '[');
 	for (size_t i = 0; i < n; i++)
-		json_array_append_new(array, sim_json_text(texts[i]));
+		put_string(o, NULL, texts[i]);
+	end(o, ']');
 }
 
-static void put_calls(json_t *o, const char *key, const uint64_t *calls, size_t n)
+static void put_calls(struct writer *o, const char *key, const uint64_t *calls, size_t n)
 {
-	json_t *array = put_array(o, key, n);
-
+	if (!n)
+		return;
+	begin(o, key, '[');
 	for (size_t i = 0; i < n; i++)
-		json_array_append_new(array, handle_name(calls[i]));
+		put_handle(o, NULL, calls[i]);
+	end(o, ']');
 }
 
-static void put_parties(json_t *o, const char *key, const struct cti_party *const *parties,
+static void put_parties(struct writer *o, const char *key, const struct cti_party *const *parties,
 			size_t n)
 {
-	json_t *array = put_array(o, key, n);
-
+	if (!n)
+		return;
+	begin(o, key, '[');
 	for (size_t i = 0; i < n; i++) {
-		json_t *party = json_object();
-
-		put_text(party, "dn", parties[i]->dn);
-		put_text(party, "partition", parties[i]->partition);
-		put_text(party, "name", parties[i]->name);
-		put_number(party, "kind", parties[i]->kind);
-		put_text(party, "pilot", parties[i]->pilot);
-		json_array_append_new(array, party);
+		begin(o, NULL, '{');
+		put_text(o, "dn", parties[i]->dn);
+		put_text(o, "partition", parties[i]->partition);
+		put_text(o, "name", parties[i]->name);
+		put_number(o, "kind", parties[i]->kind);
+		put_text(o, "pilot", parties[i]->pilot);
+		end(o, '}');
 	}
+	end(o, ']');
 }
 
-static void put_answer(struct bridge *b, json_t *o, const struct cti_event *e)
+static void put_answer(struct bridge *b, struct writer *o, const struct cti_event *e)
 {
 	char seq[24];
 	json_t *id;
 
 	snprintf(seq, sizeof(seq), "%d", e->seq);
 	id = json_object_get(b->asked, seq);
-	if (id && !json_is_null(id))
-		json_object_set(o, "id", id);
+	if (json_integer_value(id))
+		put_number(o, "id", (uint64_t)json_integer_value(id));
+	else if (id && !json_is_null(id))
+		put_json(o, "id", json_incref(id));
 	json_object_del(b->asked, seq);
 	put_text(o, "request", e->request);
 	put_text(o, "result", e->result ? cti_error_name(e->result) : "OK");
@@ -171,10 +243,9 @@ static void put_answer(struct bridge *b, json_t *o, const struct cti_event *e)
 	put_number(o, "heartbeat_s", e->heartbeat_s);
 }
 
-static json_t *describe_device(const struct cti_device_info *device)
+static void put_device(struct writer *o, const struct cti_device_info *device)
 {
-	json_t *o = json_object(), *lines = json_array();
-
+	begin(o, NULL, '{');
 	put_text(o, "name", device->name);
 	put_text(o, "kind",
 		 device->kind == CTI_PORT	   ? "port"
@@ -186,38 +257,41 @@ static json_t *describe_device(const struct cti_device_info *device)
 	put_flag(o, "restricted", device->restricted);
 	put_text(o, "login_user", device->login_user);
 	put_flag(o, "by_login", device->by_login);
+	begin(o, "lines", '[');
 	for (size_t i = 0; i < device->lines_n; i++) {
-		json_t *line = json_object();
-
-		put_text(line, "dn", device->lines[i]->dn);
-		put_text(line, "partition", device->lines[i]->partition);
-		put_text(line, "display", device->lines[i]->display);
-		put_flag(line, "restricted", device->lines[i]->restricted);
-		put_number(line, "max_calls", device->lines[i]->max_calls);
-		put_number(line, "busy_trigger", device->lines[i]->busy_trigger);
-		put_number(line, "auto_answer", device->lines[i]->auto_answer);
-		put_text(line, "label", device->lines[i]->label);
-		put_text(line, "pickup_group", device->lines[i]->pickup_group);
-		put_text(line, "pickup_partition", device->lines[i]->pickup_partition);
-		json_array_append_new(lines, line);
+		begin(o, NULL, '{');
+		put_text(o, "dn", device->lines[i]->dn);
+		put_text(o, "partition", device->lines[i]->partition);
+		put_text(o, "display", device->lines[i]->display);
+		put_flag(o, "restricted", device->lines[i]->restricted);
+		put_number(o, "max_calls", device->lines[i]->max_calls);
+		put_number(o, "busy_trigger", device->lines[i]->busy_trigger);
+		put_number(o, "auto_answer", device->lines[i]->auto_answer);
+		put_text(o, "label", device->lines[i]->label);
+		put_text(o, "pickup_group", device->lines[i]->pickup_group);
+		put_text(o, "pickup_partition", device->lines[i]->pickup_partition);
+		end(o, '}');
 	}
-	json_object_set_new(o, "lines", lines);
-	return o;
+	end(o, ']');
+	end(o, '}');
 }
 
-static void put_devices(json_t *o, const char *key, const struct cti_device_info *const *devices,
-			size_t n)
+static void put_devices(struct writer *o, const char *key,
+			const struct cti_device_info *const *devices, size_t n)
 {
-	json_t *array = put_array(o, key, n);
-
+	if (!n)
+		return;
+	begin(o, key, '[');
 	for (size_t i = 0; i < n; i++)
-		json_array_append_new(array, describe_device(devices[i]));
+		put_device(o, devices[i]);
+	end(o, ']');
 }
 
 static void put_event(struct bridge *b, const struct cti_event *e)
 {
-	json_t *o = json_object();
+	struct writer *o = &(struct writer){ .out = b->out, .topology = b->topology };
 
+	begin(o, NULL, '{');
 	put_text(o, "event", e->name);
 	if (e->kind == CTI_RESPONSE) {
 		put_answer(b, o, e);
@@ -230,9 +304,7 @@ static void put_event(struct bridge *b, const struct cti_event *e)
 #define CTI_FIELD_AS(type, key, member, field) put_##type(o, #key, e->member);
 #define CTI_LIST(type, member, field)	       put_##type(o, #member, e->member, e->member##_n);
 #include "common/msg/cti_event.def"
-	if (e->node && b->topology && e->node <= b->topology->nodes_n)
-		put_text(o, "node", b->topology->nodes[e->node - 1].name);
-	bridge_put(b, o);
+	put_raw(o, "}\n");
 }
 
 /* Clears the fields that the application can derive from a handle. */
