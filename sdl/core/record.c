@@ -9,7 +9,7 @@
 #define ATTEMPTS_MAX 4
 #define CACHE_LINE   64
 #define PREFETCH     1024 /* bytes ahead of the writer */
-#define ALIGN(n)     (((n) + 7) & ~(size_t)7)
+#define BATCH	     512  /* bytes that are prepared in advance, for the next few entries */
 /* More than any entry has: its payload is a signal or a text. */
 #define COPY_MAX (SDL_FRAME_MAX + sizeof(struct sdl_record_entry))
 
@@ -79,14 +79,6 @@ static void make_room(struct record_ring *ring, uint64_t head, size_t len)
 	atomic_thread_fence(memory_order_release);
 }
 
-static uint64_t chain(uint64_t hash, const struct sdl_record_entry *e, const void *payload)
-{
-	const uint64_t fields[4] = { (uint64_t)e->time_ns, sdl_pid_pack(e->from),
-				     sdl_pid_pack(e->to), e->number };
-
-	return hash64(hash64(hash, fields, sizeof fields), payload, e->payload_len);
-}
-
 /* Whether an entry can lie there, and behind it the one that says that the rest is skipped. */
 static bool has_place(struct sdl_record *r, size_t at, size_t len)
 {
@@ -115,36 +107,30 @@ static uint64_t skip_rest(struct sdl_record *r, uint64_t head)
 	return head + pad;
 }
 
-struct sdl_record_entry *record_begin(struct sdl_record *r, const void *payload, size_t payload_len)
+void record_prepare(struct sdl_record *r, size_t len)
 {
 	struct record_ring *ring = r->ring;
-	struct sdl_record_entry *e;
-	const size_t len = ALIGN(sizeof *e + payload_len);
+	const size_t mask = ring->size - 1;
 	uint64_t head = atomic_load_explicit(&ring->head, memory_order_relaxed);
 
-	if (!has_place(r, head & (ring->size - 1), len))
+	if (!has_place(r, head & mask, len))
 		head = skip_rest(r, head);
-	make_room(ring, head, len);
-	e = (void *)(ring->bytes + (head & (ring->size - 1)));
+	if ((head & mask) + len + BATCH + sizeof(struct sdl_record_entry) <= r->reserved)
+		len += BATCH;
 	/* The ring is larger than the CPU's caches. */
-	for (size_t ahead = 0; ahead < len; ahead += CACHE_LINE)
-		__builtin_prefetch(ring->bytes + ((head + PREFETCH + ahead) & (ring->size - 1)), 1);
-	memset((unsigned char *)e + len - 8, 0, 8); /* the padding */
-	e->len = (uint32_t)len;
-	e->payload_len = (uint32_t)payload_len;
-	if (payload_len)
-		memcpy(e->payload, payload, payload_len);
-	return e;
+	for (uint64_t at = head + PREFETCH; at < head + PREFETCH + len; at += CACHE_LINE)
+		__builtin_prefetch(ring->bytes + (at & mask), 1);
+	make_room(ring, head, len);
+	r->prepared = len;
 }
 
-void record_commit(struct sdl_record *r, const struct sdl_record_entry *entry, bool hashed)
+void record_hash(struct sdl_record *r, const struct sdl_record_entry *e)
 {
-	struct record_ring *ring = r->ring;
-	const uint64_t head = atomic_load_explicit(&ring->head, memory_order_relaxed);
+	const uint64_t fields[4] = { (uint64_t)e->time_ns, sdl_pid_pack(e->from),
+				     sdl_pid_pack(e->to), e->number };
 
-	if (hashed && (entry->kind == SDL_REC_SIGNAL || entry->kind == SDL_REC_IN))
-		ring->hash = chain(ring->hash, entry, entry->payload);
-	atomic_store_explicit(&ring->head, head + entry->len, memory_order_release);
+	r->ring->hash =
+		hash64(hash64(r->ring->hash, fields, sizeof fields), e->payload, e->payload_len);
 }
 
 void sdl_record_append(struct sdl_record *r, struct sdl_record_entry *entry, const void *payload,
@@ -185,8 +171,7 @@ static size_t entry_len(const struct record_ring *ring, uint64_t at, uint64_t he
 
 static bool is_whole(const struct sdl_record_entry *e, size_t len)
 {
-	return len >= sizeof *e && e->len == len &&
-	       ALIGN(sizeof *e + (size_t)e->payload_len) == len;
+	return len >= sizeof *e && e->len == len && record_entry_len(e->payload_len) == len;
 }
 
 /* An entry of a ring that another program writes is copied, and counts only if it was not

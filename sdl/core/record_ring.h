@@ -5,6 +5,7 @@
 #define SDL_CORE_RECORD_RING_H
 
 #include <stdatomic.h>
+#include <string.h>
 
 #include "sdl/record.h"
 
@@ -31,17 +32,54 @@ struct sdl_record {
 	 * program. Bytes of the ring that have one, and how to get as many as `upto`; false = no space. */
 	size_t reserved;
 	bool (*reserve)(struct sdl_record *r, size_t upto);
-	int fd; /* for reserve */
+	int fd;		 /* for reserve */
+	size_t prepared; /* bytes at the head that can be written without any check */
 };
 
 size_t record_ring_size(size_t size);
 void record_ring_init(struct record_ring *ring, size_t size);
 struct sdl_record *record_over(struct record_ring *ring, size_t mapped);
 
+/* Prepares at least `len` contiguous bytes at the head, which may move to the start of the ring. */
+void record_prepare(struct sdl_record *r, size_t len);
+/* Adds an entry to the trace hash. */
+void record_hash(struct sdl_record *r, const struct sdl_record_entry *e);
+
+static inline size_t record_entry_len(size_t payload_len)
+{
+	return (sizeof(struct sdl_record_entry) + payload_len + 7) & ~(size_t)7;
+}
+
 /* Starts an entry in the ring with its lengths and payload. The caller sets all other fields and
  * then commits it, which makes it visible to readers. `hashed` includes it in the trace hash. */
-struct sdl_record_entry *record_begin(struct sdl_record *r, const void *payload,
-				      size_t payload_len);
-void record_commit(struct sdl_record *r, const struct sdl_record_entry *entry, bool hashed);
+static inline struct sdl_record_entry *record_begin(struct sdl_record *r, const void *payload,
+						    size_t payload_len)
+{
+	const size_t len = record_entry_len(payload_len);
+	struct record_ring *ring = r->ring;
+	struct sdl_record_entry *e;
+
+	if (len > r->prepared)
+		record_prepare(r, len);
+	r->prepared -= len;
+	e = (void *)(ring->bytes +
+		     (atomic_load_explicit(&ring->head, memory_order_relaxed) & (ring->size - 1)));
+	memset((unsigned char *)e + len - 8, 0, 8); /* the padding */
+	e->len = (uint32_t)len;
+	e->payload_len = (uint32_t)payload_len;
+	if (payload_len)
+		memcpy(e->payload, payload, payload_len);
+	return e;
+}
+
+static inline void record_commit(struct sdl_record *r, const struct sdl_record_entry *e,
+				 bool hashed)
+{
+	const uint64_t head = atomic_load_explicit(&r->ring->head, memory_order_relaxed);
+
+	if (hashed && (e->kind == SDL_REC_SIGNAL || e->kind == SDL_REC_IN))
+		record_hash(r, e);
+	atomic_store_explicit(&r->ring->head, head + e->len, memory_order_release);
+}
 
 #endif

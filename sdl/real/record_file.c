@@ -42,6 +42,10 @@ static bool reserve(struct sdl_record *r, size_t upto)
 
 	if (place(r->fd, r->reserved, more))
 		return false;
+#ifdef MADV_POPULATE_WRITE /* one system call is cheaper than a fault for each page */
+	madvise((char *)r->ring + r->reserved / PAGE * PAGE, more - r->reserved,
+		MADV_POPULATE_WRITE);
+#endif
 	r->reserved = more;
 	return true;
 }

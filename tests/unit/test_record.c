@@ -65,6 +65,28 @@ START_TEST(a_reader_that_falls_behind_learns_how_much_it_lost)
 }
 END_TEST
 
+/* Room is made for several entries at once, but not before the ring is full. */
+START_TEST(the_ring_keeps_nearly_as_many_entries_as_fit)
+{
+	struct sdl_record *r = sdl_record_new(0);
+	const size_t size = sdl_record_size(r);
+	struct sdl_record_cursor at = { 0 };
+	static const char text[300];
+
+	for (uint64_t i = 1; sdl_record_head(r) < 3 * size; i++) {
+		struct sdl_record_entry e = { .kind = SDL_REC_INFO, .seq = i };
+		uint64_t head;
+
+		sdl_record_append(r, &e, text, i * 7 % sizeof text);
+		head = sdl_record_head(r);
+		ck_assert_uint_eq(sdl_record_next(r, &at)->seq, i);
+		ck_assert_uint_le(head - r->ring->tail, size);
+		ck_assert_uint_le(r->ring->tail, head <= size ? 0 : head - size + 1024);
+	}
+	sdl_record_destroy(&r);
+}
+END_TEST
+
 START_TEST(a_file_is_read_while_it_is_written_and_after_its_writer_is_gone)
 {
 	char path[] = "/tmp/test_record.XXXXXX";
@@ -305,6 +327,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_CASE(a_reader_gets_what_was_written_in_order),
 		SUITE_CASE(a_reader_that_falls_behind_learns_how_much_it_lost),
+		SUITE_CASE(the_ring_keeps_nearly_as_many_entries_as_fit),
 		SUITE_CASE(a_file_is_read_while_it_is_written_and_after_its_writer_is_gone),
 		SUITE_CASE(a_saved_ring_is_read_back_the_same),
 		SUITE_CASE(what_is_broken_in_a_file_counts_as_lost_and_ends_the_reading),
