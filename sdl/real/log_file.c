@@ -45,6 +45,8 @@ static void make_older(const char *path)
 		fputs(SDL_LOG_LOST, note);
 		fclose(note);
 	}
+	/* If the rename replaced a file, ext4 would first write the whole log to the disk. */
+	unlink(older);
 	rename(path, older);
 }
 
