@@ -7,6 +7,7 @@
 #include "callmanager/base/party.h"
 #include "callmanager/call/throttle.h"
 #include "callmanager/route/hunt_plan.h"
+#include "common/base/checked.h"
 
 enum { INITIAL = 0, READY = 1, LOCKED = 2, CLOSED = 3 };
 
@@ -67,16 +68,13 @@ static void stop(struct sdl_process *self)
 	free(line->init);
 }
 
-static void configure(struct sdl_process *self, const CcLineInit *msg)
+static void configure(struct sdl_process *self, const uint8_t *packed, size_t len)
 {
 	struct line_control *line = sdl_data(self);
-	size_t len = cc_line_init__get_packed_size(msg);
 
 	free(line->init);
-	line->init = malloc(len);
-	if (!line->init)
-		abort();
-	line->init_len = (uint32_t)cc_line_init__pack(msg, line->init);
+	line->init = memcpy(checked_malloc(len), packed, len);
+	line->init_len = (uint32_t)len;
 }
 
 /* What it is; for this turn. */
@@ -104,7 +102,7 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 	const CcLineInit *init = sig->msg;
 
 	line->device = sig->from;
-	configure(self, init);
+	configure(self, sig->packed, sig->packed_len);
 	sdl_label(self, init->line->dn);
 	return READY;
 }
@@ -112,7 +110,7 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 /* The number's settings have changed; calls that are there keep the old ones. */
 static int on_config(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	configure(self, sig->msg);
+	configure(self, sig->packed, sig->packed_len);
 	return READY;
 }
 
@@ -123,11 +121,14 @@ static int on_forward(struct sdl_process *self, const struct sdl_signal *sig)
 	const CcLineInit *is = what(self);
 	CcLineInit now = *is;
 	LineConfig line = *is->line;
+	uint8_t *packed;
 
 	line.cfa = ind->number;
 	line.cfa_css = ind->css;
 	now.line = &line;
-	configure(self, &now);
+	packed = checked_malloc(cc_line_init__get_packed_size(&now));
+	configure(self, packed, cc_line_init__pack(&now, packed));
+	free(packed);
 	return sdl_state(self);
 }
 

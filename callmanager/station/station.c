@@ -142,8 +142,8 @@ void cm_station_free(struct cm_station *s)
 void cm_station_register(struct sdl_process *self, struct cm_station *s, bool orphan)
 {
 	DaRegistration d = DA_REGISTRATION__INIT;
-	DaLine *lines = must(calloc(s->lines_n + 1, sizeof *lines));
-	DaLine **list = must(calloc(s->lines_n + 1, sizeof *list));
+	DaLine *lines = must(malloc((s->lines_n + 1) * sizeof *lines));
+	DaLine **list = must(malloc((s->lines_n + 1) * sizeof *list));
 	uint32_t group[3];
 
 	for (size_t i = 0; i < s->lines_n; i++) {

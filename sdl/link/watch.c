@@ -60,7 +60,7 @@ void links_watch(struct links *l, struct sdl_process *process, uint8_t node, uin
 	for (w = process->watches; w; w = w->next)
 		if (w->node == node && w->app == app)
 			return;
-	w = calloc(1, sizeof *w);
+	w = malloc(sizeof *w);
 	if (!w)
 		abort();
 	*w = (struct watch){ .next = process->watches,
