@@ -115,7 +115,11 @@ static void tell_change(struct sdl_process *self, size_t place, bool in_service)
 static size_t place_of(const struct cm_link *l, uint32_t inst)
 {
 	size_t low = 0, high = l->watchers_n;
+	/* Devices that were opened together have consecutive numbers. */
+	const size_t likely = high ? inst - l->watchers[0].inst : 0;
 
+	if (likely < high && l->watchers[likely].inst == inst)
+		return likely;
 	while (low < high) {
 		size_t middle = low + (high - low) / 2;
 

@@ -450,11 +450,9 @@ void ctim_device_remove_call(struct device *d, struct call *c)
 
 struct pending *ctim_device_add_pending(struct device *d, enum pending_kind kind, uint8_t node)
 {
-	struct pending *p = checked_calloc(1, sizeof(*p));
+	struct pending *p = checked_malloc(sizeof(*p)); /* calloc bypasses malloc's cache */
 
-	p->async = ++d->last_id;
-	p->kind = kind;
-	p->node = node;
+	*p = (struct pending){ .async = ++d->last_id, .kind = kind, .node = node };
 	DL_APPEND(d->pending, p);
 	return p;
 }

@@ -74,7 +74,7 @@ void ctim_provider_add_call(struct provider *p, struct ctim_provider_line *l, ui
 
 void ctim_provider_forget_ended(struct provider *p, struct ctim_provider_device *d)
 {
-	for (struct ctim_provider_line *l = d->lines; l; l = l->next) {
+	for (struct ctim_provider_line *l = d->lines; l && p->calls.n; l = l->next) {
 		struct ctim_provider_call *c, *next;
 
 		LL_FOREACH_SAFE(l->calls, c, next)
