@@ -20,13 +20,19 @@ static inline void text_copy(char *to, size_t size, const char *from)
 /* Writes the digits and a terminator. Returns the number of digits. */
 static inline size_t text_decimal(char *to, uint64_t value)
 {
-	size_t len = 1;
+	static const char pairs[] = "00010203040506070809101112131415161718192021222324"
+				    "25262728293031323334353637383940414243444546474849"
+				    "50515253545556575859606162636465666768697071727374"
+				    "75767778798081828384858687888990919293949596979899";
+	size_t len = 1, left;
 
-	for (uint64_t rest = value; rest >= 10; rest /= 10)
-		len++;
+	for (uint64_t limit = 10; value >= limit && ++len < TEXT_DECIMAL_MAX;)
+		limit *= 10;
 	to[len] = '\0';
-	for (size_t i = len; i > 0; i--, value /= 10)
-		to[i - 1] = (char)('0' + value % 10);
+	for (left = len; left > 1; left -= 2, value /= 100)
+		memcpy(to + left - 2, pairs + value % 100 * 2, 2);
+	if (left)
+		*to = (char)('0' + value);
 	return len;
 }
 

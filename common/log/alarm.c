@@ -69,10 +69,10 @@ static size_t write_text(char *out, const char *text)
 static bool is_plain(unsigned char c)
 {
 	static const bool special[256] = {
-		['['] = true, ['\\'] = true, [']'] = true, [0x7f] = true
+		[0 ... ' ' - 1] = true, ['['] = true, ['\\'] = true, [']'] = true, [0x7f] = true
 	};
 
-	return c >= ' ' && !special[c];
+	return !special[c];
 }
 
 /* Continues after the first `at` bytes, which needed no escapes. */
@@ -105,8 +105,8 @@ static inline size_t escape(char *restrict out, const char *restrict value)
 {
 	size_t at = 0;
 
-	for (; at + 3 < ALARM_VALUE_MAX && is_plain((unsigned char)value[at]); at++)
-		out[at] = value[at];
+	for (char c; is_plain((unsigned char)(c = value[at])) && at + 3 < ALARM_VALUE_MAX; at++)
+		out[at] = c;
 	return value[at] ? escape_rest(out, value, at) : at;
 }
 
@@ -141,6 +141,16 @@ static size_t place_of(const struct alarm_def *def, const char *name, size_t lik
 	abort();
 }
 
+void alarm_origin_init(struct alarm_origin *origin, const char *app, const char *cluster,
+		       const char *node)
+{
+	size_t at = write_param(origin->text, "AppID", app);
+
+	at += write_param(origin->text + at, "ClusterID", cluster);
+	at += write_param(origin->text + at, "NodeID", node);
+	origin->len = at + write_text(origin->text + at, ": ");
+}
+
 size_t alarm_format(char line[ALARM_LINE_MAX], enum alarm_id id, const struct alarm_origin *origin,
 		    const struct alarm_param *params, size_t n)
 {
@@ -158,10 +168,8 @@ size_t alarm_format(char line[ALARM_LINE_MAX], enum alarm_id id, const struct al
 	for (size_t p = 0; p < ALARM_PARAMS_MAX && def->params[p]; p++)
 		if (values[p])
 			at += write_param(line + at, def->params[p], values[p]);
-	at += write_param(line + at, "AppID", origin->app);
-	at += write_param(line + at, "ClusterID", origin->cluster);
-	at += write_param(line + at, "NodeID", origin->node);
-	at += write_text(line + at, ": ");
+	memcpy(line + at, origin->text, origin->len);
+	at += origin->len;
 	memcpy(line + at, def->text, fixed[id].text_len + 1);
 	return at + fixed[id].text_len;
 }

@@ -47,12 +47,15 @@ struct alarm_param {
 	const char *value;
 };
 
-/* Which program raises: "Cisco CallManager" or "Cisco CTIManager", the cluster, the node. */
+/* The part of the line that names the program. It is formatted once for all of its alarms. */
 struct alarm_origin {
-	const char *app;
-	const char *cluster;
-	const char *node;
+	size_t len;
+	char text[3 * ALARM_VALUE_MAX + sizeof("[AppID=][ClusterID=][NodeID=]: ")];
 };
+
+/* `app` is "Cisco CallManager" or "Cisco CTIManager". */
+void alarm_origin_init(struct alarm_origin *origin, const char *app, const char *cluster,
+		       const char *node);
 
 const struct alarm_def *alarm_def(enum alarm_id id);
 const char *alarm_facility_name(enum alarm_facility facility);

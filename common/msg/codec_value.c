@@ -180,6 +180,12 @@ size_t codec_count(const uint8_t *in, const uint8_t *end, uint32_t tag)
 	uint64_t value;
 	size_t n = 0;
 
+	/* The usual case: the tag and the length have one byte each. */
+	if (wire == CODEC_LENGTH && tag < 0x80)
+		for (; end - in > 1 && in[0] == tag && in[1] < 0x80 && in[1] < end - in - 1; n++)
+			in += 2 + in[1];
+	if (in == end || (tag < 0x80 && *in != tag))
+		return n;
 	for (; (in = get_varint(in, end, &value)) && value == tag; n++) {
 		if (wire == CODEC_VARINT || wire == CODEC_LENGTH)
 			in = get_varint(in, end, &value);

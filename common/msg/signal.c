@@ -4,22 +4,17 @@
 
 #include "common/msg/messages.h"
 
-static const struct signal_def signals[SIGNAL_COUNT] = {
+const struct signal_def signal_defs[SIGNAL_COUNT] = {
 #define SIGNAL(number, name, klass, reach, message)                                                \
 	[SIG_##name] = { #name, SIGNAL_##klass, REACH_##reach, &message##__descriptor },
 #include "common/msg/signal.def"
 #undef SIGNAL
 };
 
-const struct signal_def *signal_def(uint16_t number)
-{
-	return number > SIG_NONE && number < SIGNAL_COUNT ? &signals[number] : NULL;
-}
-
 uint16_t signal_by_name(const char *name)
 {
 	for (uint16_t i = SIG_NONE + 1; i < SIGNAL_COUNT; i++)
-		if (!strcmp(signals[i].name, name))
+		if (!strcmp(signal_defs[i].name, name))
 			return i;
 	return SIG_NONE;
 }
@@ -36,9 +31,9 @@ uint32_t signal_fingerprint(void)
 	uint32_t hash = 2166136261u;
 
 	for (uint16_t i = SIG_NONE + 1; i < SIGNAL_COUNT; i++) {
-		const ProtobufCMessageDescriptor *m = signals[i].message;
+		const ProtobufCMessageDescriptor *m = signal_defs[i].message;
 
-		hash = mix(hash, signals[i].name);
+		hash = mix(hash, signal_defs[i].name);
 		for (unsigned f = 0; f < m->n_fields; f++) {
 			hash = mix(hash, m->fields[f].name);
 			hash = (hash ^ m->fields[f].id) * 16777619u;

@@ -48,8 +48,14 @@ struct signal_def {
 	const ProtobufCMessageDescriptor *message;
 };
 
+extern const struct signal_def signal_defs[SIGNAL_COUNT];
+
 /* NULL for a number that is none. */
-const struct signal_def *signal_def(uint16_t number);
+static inline const struct signal_def *signal_def(uint16_t number)
+{
+	return number > SIG_NONE && number < SIGNAL_COUNT ? &signal_defs[number] : NULL;
+}
+
 /* SIG_NONE when there is no such name. */
 uint16_t signal_by_name(const char *name);
 /* Of the whole table with the fields of its messages: programs with another one do not understand each

@@ -31,7 +31,7 @@ static struct arena_chunk *chunk_new(size_t size)
 	return c;
 }
 
-static struct arena_chunk *chunk_with_room(struct arena *a, size_t size)
+static inline struct arena_chunk *chunk_with_room(struct arena *a, size_t size)
 {
 	struct arena_chunk *c = a->chunks;
 
@@ -92,8 +92,8 @@ void arena_free(struct arena *a)
 	}
 }
 
-static void *unpack(struct arena *a, const struct msg_codec *codec,
-		    const ProtobufCMessageDescriptor *d, const uint8_t *bytes, size_t len)
+static inline void *unpack(struct arena *a, const struct msg_codec *codec,
+			   const ProtobufCMessageDescriptor *d, const uint8_t *bytes, size_t len)
 {
 	struct arena_chunk *c = chunk_with_room(a, len * GROWTH);
 	struct msg_space space = { c->bytes + c->used, c->bytes + c->size };

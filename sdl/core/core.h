@@ -55,8 +55,31 @@ struct queued *queued_new_saved(const struct sdl_envelope *e);
 void queued_free(struct sdl_program *p, struct queued *q);
 /* Frees the program's queues and their memory. */
 void queues_free(struct sdl_program *p);
-void queue_push(struct queue *queue, struct queued *q);
-struct queued *queue_pop(struct queue *queue);
+
+static inline void queue_push(struct queue *queue, struct queued *q)
+{
+	q->next = NULL;
+	if (queue->tail)
+		queue->tail->next = q;
+	else
+		queue->head = q;
+	queue->tail = q;
+	queue->length++;
+}
+
+static inline struct queued *queue_pop(struct queue *queue)
+{
+	struct queued *q = queue->head;
+
+	if (!q)
+		return NULL;
+	queue->head = q->next;
+	if (!queue->head)
+		queue->tail = NULL;
+	queue->length--;
+	return q;
+}
+
 /* In front of all others. */
 void queue_push_back(struct queue *queue, struct queued *q);
 /* Frees every signal for which drop says so. */
@@ -144,10 +167,16 @@ struct type_index {
 };
 void type_index_init(struct type_index *t, struct sdl_program *p, const struct sdl_type *def);
 void type_index_free(struct type_index *t);
-const struct sdl_row *type_row(const struct type_index *t, uint8_t state, uint16_t signal);
+
+static inline const struct sdl_row *type_row(const struct type_index *t, uint8_t state,
+					     uint16_t signal)
+{
+	uint16_t row = t->row[state * t->columns + t->column[signal]];
+
+	return row ? &t->def->rows[row - 1] : NULL;
+}
 
 struct sdl_process *process_new(struct sdl_program *p, struct type_index *t, struct sdl_pid parent);
-struct sdl_process *process_find(const struct sdl_program *p, struct sdl_pid pid);
 /* Enters the first state: start() and the state's timer. */
 void process_start(struct sdl_process *process);
 void process_enter(struct sdl_process *process, int next);
@@ -205,8 +234,19 @@ struct sdl_program {
 	bool halting;
 	bool crashed; /* by a crash point: nothing of it is recorded any more */
 	bool held;    /* stands at a point, and the host could not wait there */
+	struct alarm_origin origin;
 	uint8_t scratch[SDL_FRAME_MAX];
 };
+
+static inline struct sdl_process *process_find(const struct sdl_program *p, struct sdl_pid pid)
+{
+	const struct type_index *t = p->types[pid.type];
+	const uint32_t page = pid.inst / PROCESSES_PER_PAGE;
+
+	if (!t || page >= t->pages_n || !t->pages[page])
+		return NULL;
+	return t->pages[page]->process[pid.inst % PROCESSES_PER_PAGE];
+}
 
 bool program_mutant(const struct sdl_program *p, enum mutant_id id);
 

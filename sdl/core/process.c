@@ -49,22 +49,6 @@ void type_index_free(struct type_index *t)
 	free(t->taken);
 }
 
-const struct sdl_row *type_row(const struct type_index *t, uint8_t state, uint16_t signal)
-{
-	uint16_t row = t->row[state * t->columns + t->column[signal]];
-
-	return row ? &t->def->rows[row - 1] : NULL;
-}
-
-static struct sdl_process **slot(const struct type_index *t, uint32_t inst)
-{
-	uint32_t page = inst / PROCESSES_PER_PAGE;
-
-	if (page >= t->pages_n || !t->pages[page])
-		return NULL;
-	return &t->pages[page]->process[inst % PROCESSES_PER_PAGE];
-}
-
 static void slot_set(struct type_index *t, struct sdl_process *process)
 {
 	uint32_t inst = process->pid.inst;
@@ -121,14 +105,6 @@ struct sdl_process *process_new(struct sdl_program *p, struct type_index *t, str
 	process->born = process->since = p->now;
 	slot_set(t, process);
 	return process;
-}
-
-struct sdl_process *process_find(const struct sdl_program *p, struct sdl_pid pid)
-{
-	const struct type_index *t = p->types[pid.type];
-	struct sdl_process **at = t ? slot(t, pid.inst) : NULL;
-
-	return at ? *at : NULL;
 }
 
 void process_start(struct sdl_process *process)

@@ -101,6 +101,11 @@ struct sdl_program *sdl_program_new(const struct sdl_config *config, int64_t now
 	p->config.cluster_id = p->cluster_id;
 	p->config.token = p->token;
 	p->now = p->true_now = p->started = now;
+	alarm_origin_init(&p->origin,
+			  config->app == SDL_APP_CTIMANAGER    ? "Cisco CTIManager"
+			  : config->app == SDL_APP_CALLMANAGER ? "Cisco CallManager"
+							       : p->name,
+			  p->cluster_id, p->name);
 	arena_init(&p->arena);
 	note_beginning(p);
 	p->links = links_new(p);
@@ -149,17 +154,10 @@ void program_alarm(struct sdl_program *p, enum alarm_id id, const struct alarm_p
 		   size_t n)
 {
 	char line[ALARM_LINE_MAX];
-	const struct alarm_origin origin = {
-		.app = p->config.app == SDL_APP_CTIMANAGER    ? "Cisco CTIManager"
-		       : p->config.app == SDL_APP_CALLMANAGER ? "Cisco CallManager"
-							      : p->name,
-		.cluster = p->cluster_id,
-		.node = p->name,
-	};
+	const size_t len = alarm_format(line, id, &p->origin, params, n);
 
 	p->alarms[id]++;
-	alarm_format(line, id, &origin, params, n);
-	program_note_text(p, SDL_REC_ALARM, program_self(p), line);
+	program_note(p, SDL_REC_ALARM, program_self(p), program_self(p), 0, 0, line, len);
 	p->config.world->alarm(p->config.world_data, line);
 }
 
@@ -230,8 +228,11 @@ void program_enqueue(struct sdl_program *p, const struct sdl_envelope *e, uint64
 	if (p->config.repeated && program_is_unrecorded(p, e->to))
 		return;
 	/* One that has waited for a while has left the cache, and loads while the signal is queued. */
-	for (size_t at = 0; receiver && at < PREFETCHED; at += 64)
-		__builtin_prefetch(receiver + at);
+	if (receiver) {
+#pragma GCC unroll 6
+		for (size_t at = 0; at < PREFETCHED; at += 64)
+			__builtin_prefetch(receiver + at);
+	}
 	q = queued_new(p, e);
 	q->session = session;
 	queue_push(&p->queues[signal_def(e->number)->klass], q);
@@ -284,7 +285,8 @@ static bool run(struct sdl_process *process, const struct sdl_row *row,
 	if ((next & 0xff) >= process->type->def->states_n ||
 	    ((next & 0xff) != process->state && !(row->next & TO((unsigned)next & 0xff))))
 		illegal(process, row, next & 0xff);
-	process_enter(process, next);
+	if (next != process->state)
+		process_enter(process, next);
 	return true;
 }
 
@@ -395,7 +397,7 @@ bool sdl_program_step(struct sdl_program *p)
 
 	if (p->halting || p->held)
 		return false;
-	if (step_timer(p))
+	if (p->timers.length && p->timers.heap[0].at <= p->now && step_timer(p))
 		return true;
 	while (k < SIGNAL_CLASSES && !(q = queue_pop(&p->queues[k])))
 		k++;

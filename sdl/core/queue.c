@@ -24,7 +24,7 @@ static void *must_malloc(size_t size)
 	return block;
 }
 
-static struct queued *fill(struct queued *q, struct slab *slab, const struct sdl_envelope *e)
+static inline struct queued *fill(struct queued *q, struct slab *slab, const struct sdl_envelope *e)
 {
 	q->next = NULL;
 	q->slab = slab;
@@ -91,17 +91,6 @@ void queues_free(struct sdl_program *p)
 	free(p->spare);
 }
 
-void queue_push(struct queue *queue, struct queued *q)
-{
-	q->next = NULL;
-	if (queue->tail)
-		queue->tail->next = q;
-	else
-		queue->head = q;
-	queue->tail = q;
-	queue->length++;
-}
-
 void queue_push_back(struct queue *queue, struct queued *q)
 {
 	q->next = queue->head;
@@ -109,19 +98,6 @@ void queue_push_back(struct queue *queue, struct queued *q)
 	if (!queue->tail)
 		queue->tail = q;
 	queue->length++;
-}
-
-struct queued *queue_pop(struct queue *queue)
-{
-	struct queued *q = queue->head;
-
-	if (!q)
-		return NULL;
-	queue->head = q->next;
-	if (!queue->head)
-		queue->tail = NULL;
-	queue->length--;
-	return q;
 }
 
 void queue_purge(struct sdl_program *p, struct queue *queue,

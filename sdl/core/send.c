@@ -102,7 +102,7 @@ bool sdl_link_cut(const struct sdl_process *self, uint16_t app)
 }
 
 /* ---- sends --------------------------------------------------------------------------------- */
-int64_t sdl_pack(uint16_t number, const void *msg, uint8_t *buffer, size_t size)
+inline int64_t sdl_pack(uint16_t number, const void *msg, uint8_t *buffer, size_t size)
 {
 	const uint8_t *end;
 
@@ -116,18 +116,15 @@ int64_t sdl_pack(uint16_t number, const void *msg, uint8_t *buffer, size_t size)
 	return (int64_t)protobuf_c_message_pack(msg, buffer);
 }
 
-static struct sdl_tag tag_of(const struct sdl_process *self)
+static inline void set_tag(struct sdl_tag *tag, const struct sdl_process *self)
 {
-	struct sdl_tag tag = self->type->program->tag;
-	const char *label = sdl_process_label(self);
-
-	if (!tag.device[0] && label[0])
-		text_copy(tag.device, sizeof tag.device, label);
-	return tag;
+	*tag = self->type->program->tag;
+	if (!tag->device[0] && sdl_process_label(self)[0])
+		text_copy(tag->device, sizeof tag->device, sdl_process_label(self));
 }
 
 /* The program's served types run on its host; the record shows the request as handled here. */
-static void route_within(struct sdl_program *p, const struct sdl_envelope *e)
+static inline void route_within(struct sdl_program *p, const struct sdl_envelope *e)
 {
 	const struct type_index *t = p->types[e->to.type];
 
@@ -140,7 +137,7 @@ static void route_within(struct sdl_program *p, const struct sdl_envelope *e)
 	p->config.world->serve(p->config.world_data, t->def, e);
 }
 
-void program_route(struct sdl_program *p, const struct sdl_envelope *e)
+inline void program_route(struct sdl_program *p, const struct sdl_envelope *e)
 {
 	program_crash_check(p, e->number, 0);
 	if (e->to.app == SDL_APP_HARNESS) {
@@ -160,13 +157,11 @@ static void send_packed(struct sdl_process *self, struct sdl_pid from, struct sd
 			uint16_t number, const uint8_t *bytes, uint32_t len)
 {
 	struct sdl_program *p = self->type->program;
-	const struct sdl_envelope e = { .to = to,
-					.from = from,
-					.tag = tag_of(self),
-					.number = number,
-					.len = len,
-					.bytes = bytes };
+	struct sdl_envelope e = {
+		.to = to, .from = from, .number = number, .len = len, .bytes = bytes
+	};
 
+	set_tag(&e.tag, self);
 	if (sdl_pid_none(to))
 		program_note_text(p, SDL_REC_MALFORMED, self->pid, "signal to nobody: not sent");
 	else
@@ -200,9 +195,7 @@ void sdl_relay(struct sdl_process *self, struct sdl_pid to, const struct sdl_sig
 void sdl_datagram(struct sdl_process *self, struct sdl_pid to, uint16_t number, const void *msg)
 {
 	struct sdl_program *p = self->type->program;
-	struct sdl_envelope e = {
-		.to = to, .from = self->pid, .tag = tag_of(self), .number = number
-	};
+	struct sdl_envelope e = { .to = to, .from = self->pid, .number = number };
 	int64_t len = sdl_pack(number, msg, p->scratch, SDL_SIGNAL_MAX);
 
 	if (len < 0) {
@@ -210,6 +203,7 @@ void sdl_datagram(struct sdl_process *self, struct sdl_pid to, uint16_t number, 
 				  "datagram longer than a frame: not sent");
 		return;
 	}
+	set_tag(&e.tag, self);
 	e.len = (uint32_t)len;
 	e.bytes = p->scratch;
 	program_note_envelope(p, SDL_REC_OUT, &e, 0);

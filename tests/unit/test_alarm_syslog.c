@@ -9,14 +9,20 @@
 
 #define LEAP_DAY_MS INT64_C(1709251199007)
 
-static const struct alarm_origin origin = { "Cisco CallManager", "Lab", "ccm1" };
+static const struct alarm_origin *origin(void)
+{
+	static struct alarm_origin o;
+
+	alarm_origin_init(&o, "Cisco CallManager", "Lab", "ccm1");
+	return &o;
+}
 static char stamped[ALARM_STAMPED_MAX], out[ALARM_SYSLOG_MAX];
 
 static const char *convert(enum alarm_id id, const struct alarm_param *params, size_t n)
 {
 	char line[ALARM_LINE_MAX];
 
-	alarm_format(line, id, &origin, params, n);
+	alarm_format(line, id, origin(), params, n);
 	alarm_stamp(stamped, LEAP_DAY_MS, 17, line);
 	ck_assert_int_eq(alarm_syslog(out, stamped), 0);
 	return out;
