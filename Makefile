@@ -48,6 +48,11 @@ LAZY_PKGS := sofia-sip-ua sndfile samplerate libmicrohttpd gnutls libcrypto liba
 XMLLIBS  := $(call pkg,--libs libxml-2.0)
 CURSESLIBS := $(call pkg,--libs ncursesw)
 TESTLIBS := $(XMLLIBS) $(CURSESLIBS) $(call pkg,--libs check)
+# Other versions of a library's headers can expand to symbols that common/library does not list. A user's
+# build then links that library in the ordinary way. With WERROR=1 it fails, so that the list gets fixed.
+ifneq ($(WERROR),1)
+LIBS += -Wl,--push-state,--as-needed $(call pkg,--libs $(LAZY_PKGS)) -Wl,--pop-state
+endif
 export VERSION
 
 # Generated from the messages in common/proto.

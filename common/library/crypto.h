@@ -12,6 +12,7 @@
 #define OPENSSL_sk_free LIBRARY_SYMBOL(crypto, OPENSSL_sk_free)
 #define OPENSSL_sk_new_null LIBRARY_SYMBOL(crypto, OPENSSL_sk_new_null)
 #define OPENSSL_sk_push LIBRARY_SYMBOL(crypto, OPENSSL_sk_push)
+#define OPENSSL_sk_set_thunks LIBRARY_SYMBOL(crypto, OPENSSL_sk_set_thunks)
 #define PKCS12_create LIBRARY_SYMBOL(crypto, PKCS12_create)
 #define PKCS12_free LIBRARY_SYMBOL(crypto, PKCS12_free)
 #define PKCS12_set_mac LIBRARY_SYMBOL(crypto, PKCS12_set_mac)

@@ -3,7 +3,8 @@
  * Most commands need neither sound, archives, HTTP, TLS nor SIP, and loading those libraries with
  * their dependencies takes most of a short command's time. Programs are not linked with them.
  * Instead, a header in this folder includes the library's own header and redefines each symbol
- * that Rehome uses with LIBRARY_SYMBOL. If the linker misses a symbol, add it there.
+ * that Rehome uses with LIBRARY_SYMBOL. If the linker misses a symbol, add it there. Without WERROR=1,
+ * the Makefile links a program with the library instead.
  */
 #ifndef COMMON_LIBRARY_LIBRARY_H
 #define COMMON_LIBRARY_LIBRARY_H
