@@ -1,5 +1,6 @@
 #include "sim/phone/xsi.h"
 
+#include <ctype.h>
 #include <libxml/parser.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -7,6 +8,7 @@
 
 #define DECLARATION "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n"
 #define PREFIX	    "CiscoIPPhone"
+#define FIELD	    "XML="
 #define ITEMS_MAX   3
 
 enum { ERROR_PARSING = 1, ERROR_FRAMING = 2 };
@@ -56,14 +58,43 @@ static xmlDoc *parse_as(const uint8_t *data, size_t n, const char *encoding)
 	return doc;
 }
 
+/* Copies the value of a form field, and returns its length. XML always has a '<', which URL encoding
+ * would have replaced, so a value that has one is taken as it is. */
+static size_t field_value(const uint8_t *value, size_t n, uint8_t *out)
+{
+	const bool encoded = !memchr(value, '<', n);
+	size_t length = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		uint8_t c = value[i];
+
+		if (encoded && c == '+') {
+			c = ' ';
+		} else if (encoded && c == '%' && i + 2 < n && isxdigit(value[i + 1]) &&
+			   isxdigit(value[i + 2])) {
+			c = (uint8_t)strtoul((char[]){ (char)value[i + 1], (char)value[i + 2], 0 },
+					     NULL, 16);
+			i += 2;
+		}
+		out[length++] = c;
+	}
+	return length;
+}
+
 static xmlDoc *parse(const uint8_t *data, size_t n)
 {
+	uint8_t value[SIM_XSI_MAX];
 	xmlDoc *doc;
 
 	while (n && !data[n - 1]) /* the terminator of a C string */
 		n--;
 	if (!n || n > SIM_XSI_MAX)
 		return NULL;
+	/* Some applications send what they would post to the phone's web server. */
+	if (n > strlen(FIELD) && !memcmp(data, FIELD, strlen(FIELD))) {
+		n = field_value(data + strlen(FIELD), n - strlen(FIELD), value);
+		data = value;
+	}
 	doc = parse_as(data, n, "UTF-8");
 	return doc ? doc : parse_as(data, n, "ISO-8859-1");
 }

@@ -31,6 +31,15 @@ static const char *const examples[][2] = {
 	{ "<CiscoIPPhoneText>A & B</CiscoIPPhoneText>", REFUSED },
 	{ "<CiscoIPPhoneToast/>", REFUSED },
 	{ "hello", REFUSED },
+	{ "XML=" EXECUTE(ITEM("Dial:+1%41&amp;")), "URL=\"Dial:+1%41&amp;\" Data=\"Success\"" },
+	{ "XML=<?xml version='1.0'?><CiscoIPPhoneText/>\n", SHOWN },
+	{ "XML=%3CCiscoIPPhoneExecute%3e%3CExecuteItem+URL%3D%22Dial:%2B1%22/%3E%3C/"
+	  "CiscoIPPhoneExecute%3E",
+	  "URL=\"Dial:+1\" Data=\"Success\"" },
+	{ "XML=%3CCiscoIPPhoneText/%3", REFUSED },
+	{ "%3CCiscoIPPhoneText/%3E", REFUSED },
+	{ "xml=<CiscoIPPhoneText/>", REFUSED },
+	{ "XML=", REFUSED },
 };
 
 #define EXAMPLES (sizeof(examples) / sizeof(examples[0]))
