@@ -17,7 +17,8 @@ static unsigned required_groups(const char *model, bool rolls_over)
 	} series[] = {
 		{ "Cisco 69", DB_GROUP_ROLLOVER },	 { "Cisco 78", DB_GROUP_CONNECTED_XFER },
 		{ "Cisco 88", DB_GROUP_CONNECTED_XFER }, { "Cisco 89", DB_GROUP_CONNECTED_XFER },
-		{ "Cisco 99", DB_GROUP_CONNECTED_XFER }, { "Cisco DX", DB_GROUP_CONNECTED_XFER },
+		{ "Cisco 98", DB_GROUP_CONNECTED_XFER }, { "Cisco 99", DB_GROUP_CONNECTED_XFER },
+		{ "Cisco DX", DB_GROUP_CONNECTED_XFER },
 	};
 	unsigned groups = rolls_over ? DB_GROUP_ROLLOVER : 0;
 

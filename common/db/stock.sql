@@ -29,7 +29,7 @@ WITH profiles (model, protocol, name) AS (
 	UNION ALL VALUES (NULL, 11, 'Universal Device Template - Model-independent Security Profile'))
 INSERT OR IGNORE INTO securityprofile (pkid, name, tkmodel, tkdeviceprotocol, tktransport)
 	SELECT printf('52656800-0002-4000-8000-%010d%02d', model, protocol), name,
-		CASE WHEN model NOT IN (36336, 36337) THEN model END, protocol, 1
+		CASE WHEN model < 36336 THEN model END, protocol, 1
 	FROM profiles WHERE lower(name) NOT IN (SELECT lower(name) FROM securityprofile);
 
 WITH names (id, name) AS (VALUES (1, 'Standard Feature'), (2, 'Standard Assistant'),

@@ -222,7 +222,7 @@ END_TEST
 START_TEST(placeholders_of_a_partial_import_are_pointed_out)
 {
 	rehome_write("phone.csv", "Device Name,Device Pool,Device Type,Directory Number 1\n"
-				  "SEP1,East,Cisco 9851,1001\nSEP2,West,Cisco 8845,1002\n");
+				  "SEP1,East,Cisco 9999,1001\nSEP2,West,Cisco 8845,1002\n");
 	runs(0, "import phone.csv --database part.db", "created");
 	audit_assert(json_array_get(json_object_get(audit_json(1, "part.db"), "findings"), 0),
 		     "devices", "['SEP1','SEP2']");

@@ -122,7 +122,7 @@ START_TEST(every_row_of_version_9_keeps_its_values)
 }
 END_TEST
 
-/* No release wrote versions 3, 4, 6 and 8, so they are made from an earlier release. */
+/* No release wrote versions 3, 4, 6, 8 and 10, so they are made from an earlier release. */
 static void take_version(int version)
 {
 	if (version >= 5)
@@ -136,10 +136,21 @@ static void take_version(int version)
 
 START_TEST(every_row_of_an_unreleased_version_keeps_its_values)
 {
-	const int version = (int[]){ 3, 4, 6, 8 }[_i];
+	const int version = (int[]){ 3, 4, 6, 8, 10 }[_i];
 
 	take_version(version);
 	keeps_every_row(version);
+}
+END_TEST
+
+START_TEST(an_older_database_gets_the_9800_series)
+{
+	take_version(10);
+	after_upgrade((const char *[]){
+		"count(*) = 6 FROM typemodel AS m JOIN typeproduct AS p ON p.tkmodel = m.enum"
+		" WHERE m.tkclass = 1 AND m.name LIKE 'Cisco 98%'",
+		NULL });
+	db_close(&db);
 }
 END_TEST
 
@@ -480,7 +491,8 @@ int main(int argc, char **argv)
 		  .setup = set_up,
 		  .teardown = db_fixture_folder_down,
 		  .loop_to = 4 },
-		LOOP(every_row_of_an_unreleased_version_keeps_its_values, 4),
+		LOOP(every_row_of_an_unreleased_version_keeps_its_values, 5),
+		CASE(an_older_database_gets_the_9800_series),
 		CASE(stored_logins_and_hunt_logouts_of_version_9_have_no_effect),
 		CASE(a_gateway_of_version_8_gets_the_default_settings),
 		LOOP(local_route_groups_that_axl_kept_as_text_become_mappings, 2),

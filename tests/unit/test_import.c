@@ -154,12 +154,12 @@ START_TEST(phones_of_unknown_models_get_a_stand_in)
 	"SELECT m.name, tkdeviceprotocol FROM device d JOIN typemodel m ON enum = tkmodel ORDER "  \
 	"BY d.name"
 	bat_import(CLUSTER PHONES "Device Protocol\nSEP1,P,Cisco 7965,SCCP\n");
-	bat_import(PHONES "Device Protocol\nSEP1,P,Cisco 9851,SIP\nSEP2,P,Cisco 8841,SCCP\n"
+	bat_import(PHONES "Device Protocol\nSEP1,P,Cisco 9999,SIP\nSEP2,P,Cisco 8841,SCCP\n"
 			  "SEP3,P,Cisco 7962G,SCCP\nSEP4,P,CP-8841-K9=,\nSEP5,P,Cisco 9999,\n"
 			  "SEP6,P,Cisco 7965,SPI\nT,P,Universal Device Template,SIP\n");
 	SELECTS(MODELS, "Cisco 8865|11 Cisco 7975|0 Cisco 7962|0 Cisco 8841|11 Cisco 8865|11 "
 			"Cisco 7965|0");
-	ck_assert(bat_noted("warnings", "'Cisco 9851' over SIP", "SEP1"));
+	ck_assert(bat_noted("warnings", "'Cisco 9999' over SIP", "SEP1"));
 	ck_assert(bat_noted("warnings", "'Cisco 8841' over SCCP", "SEP2"));
 	ck_assert(bat_noted("warnings", "is ignored", "SEP6"));
 	ck_assert(bat_noted("skipped", "Template", "T"));
