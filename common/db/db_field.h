@@ -41,7 +41,7 @@ enum {			 /* struct admin_column.how */
        ADMIN_NEEDED = 4, /* nothing is added without it */
        ADMIN_BRIEF = 8,	 /* in lists */
        ADMIN_FIXED = 16, /* set when added, not changed */
-       ADMIN_MAY_BE_EMPTY = 32, /* a needed key for which "" is a value */
+       ADMIN_MAY_BE_EMPTY = 32, /* a needed column for which "" is a value */
        ADMIN_LATER = 64,	/* absent from older exports; it makes no abbreviation ambiguous */
        ADMIN_UNSIMULATED = 128, /* it has no effect on the cluster; setting it gives a warning */
 };

@@ -309,6 +309,11 @@ static int take_row(struct import *im, struct db_error *e)
 		return rc < 0 ? rc : 0;
 	if (!adds)
 		return e->code;
+	for (size_t i = 0; i < im->n; i++) /* such as a parameter that is an empty list */
+		if (im->columns[i] >= 0 && !o->text[im->columns[i]] &&
+		    (w->kind->columns[im->columns[i]].how & (ADMIN_MAY_BE_EMPTY | ADMIN_KEY)) ==
+			    ADMIN_MAY_BE_EMPTY)
+			o->text[im->columns[i]] = "";
 	im->added++;
 	return admin_add(&w->admin, o, e);
 }
