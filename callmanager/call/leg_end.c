@@ -13,11 +13,16 @@ void leg_note(struct sdl_process *self, CallNote *note)
 	cm_note(self, leg->gci, note);
 }
 
+static int end_with_note(struct sdl_process *self, CallNote *note)
+{
+	leg_note(self, note);
+	leg_record_end(self, true, note->cause);
+	return leg_clear(self, note->cause);
+}
+
 int leg_end(struct sdl_process *self, NoteKind why, uint32_t cause)
 {
-	leg_note(self, &(CallNote){ .kind = why, .cause = cause });
-	leg_record_end(self, true, cause);
-	return leg_clear(self, cause);
+	return end_with_note(self, &(CallNote){ .kind = why, .cause = cause });
 }
 
 int leg_clear(struct sdl_process *self, uint32_t cause)
@@ -147,7 +152,8 @@ int leg_on_device_release(struct sdl_process *self, const struct sdl_signal *sig
 					       .scope = cm_scope(line->css, line->n_css),
 					       .kind = FORWARD(BY_DEVICE) };
 	else if (!leg_is_phone(leg))
-		return leg_end(self, NOTED(RELEASED), req->cause);
+		return end_with_note(self, CM_NOTE_OF(RELEASED, .cause = req->cause,
+						      .value = !!req->stops_routing));
 	else if (req->cause == CAUSE_CALL_USERBUSY)
 		forward = cm_forward_busy(line);
 	else if (req->cause == CAUSE_CALL_NOUSERRESPONDING ||

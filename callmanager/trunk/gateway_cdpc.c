@@ -94,14 +94,6 @@ static void release_channel(struct sdl_process *self, uint32_t cause)
 	sdl_send(self, c->channel, SIG_GatewayRelease, &m);
 }
 
-static int release_leg(struct sdl_process *self, uint32_t cause)
-{
-	const struct gateway_cdpc *c = sdl_data(self);
-
-	cm_trunk_release(self, c->leg, cause, cm_trunk_reroutes(self, cause) ? c->route : NULL);
-	return RELEASED;
-}
-
 static int ask_leg(struct sdl_process *self, uint16_t number)
 {
 	const struct gateway_cdpc *c = sdl_data(self);
@@ -313,7 +305,8 @@ static int on_release(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (c->mgcp && !c->inbound && !c->answered && cause == CAUSE_CALL_NOCIRCAVAIL)
 		++*sdl_tally(self, COUNTER_OF_MGCP_ENDPOINT, c->gateway, "OutboundBusyAttempts");
-	return release_leg(self, cause);
+	cm_trunk_refused(self, c->leg, cause, cm_trunk_reroutes(self, cause) ? c->route : NULL);
+	return RELEASED;
 }
 
 static int on_silence(struct sdl_process *self, const struct sdl_signal *sig)
@@ -334,8 +327,9 @@ static int on_closed(struct sdl_process *self, const struct sdl_signal *sig)
 
 	(void)sig;
 	if (!c->answered || !preserves(self))
-		return release_leg(self, CAUSE_CALL_TEMPORARYFAILURE);
-	sdl_send(self, c->leg, SIG_CcDeviceLostInd, NULL);
+		cm_trunk_release(self, c->leg, CAUSE_CALL_TEMPORARYFAILURE, c->route);
+	else
+		sdl_send(self, c->leg, SIG_CcDeviceLostInd, NULL);
 	return RELEASED;
 }
 

@@ -242,13 +242,19 @@ static bool try_destination(struct sdl_process *self)
 	return true;
 }
 
-/* With reroute, the caller goes on to the next trunk of the route. */
-static void give_up(struct sdl_process *self, uint32_t cause, bool reroute)
+/* Whether the caller goes on to the next trunk of the route. */
+enum reroute { REROUTE_NEVER, REROUTE_ALWAYS, REROUTE_UNLESS_LISTED };
+
+static void give_up(struct sdl_process *self, uint32_t cause, enum reroute reroute)
 {
 	struct sip_cdpc *c = sdl_data(self);
 
 	sip_call_close(self, &c->call);
-	cm_trunk_release(self, c->call.leg, cause, reroute ? c->setup->route : NULL);
+	if (reroute == REROUTE_UNLESS_LISTED)
+		cm_trunk_refused(self, c->call.leg, cause, c->setup->route);
+	else
+		cm_trunk_release(self, c->call.leg, cause,
+				 reroute == REROUTE_ALWAYS ? c->setup->route : NULL);
 	forget_setup(self);
 }
 
@@ -273,10 +279,11 @@ static bool refused(struct sdl_process *self, struct sip_call *call, const SipRe
 	sdl_info(self, "destination %zu failed with %u, cause %u", c->next, res->status, cause);
 	note_failure(self, res->status, cause);
 	if (c->negotiating || !cm_trunk_reroutes(self, cause))
-		give_up(self, cause, false);
+		give_up(self, cause, REROUTE_NEVER);
 	else if (cause == CAUSE_CALL_UNALLOCATEDNUMBER || cause == CAUSE_CALL_USERBUSY ||
 		 (res->status != 408 && res->status / 100 != 5) || !try_destination(self))
-		give_up(self, cause, true);
+		/* Only a failure that this node generates, such as a timeout, has a text. */
+		give_up(self, cause, res->text ? REROUTE_ALWAYS : REROUTE_UNLESS_LISTED);
 	return true;
 }
 
@@ -399,7 +406,7 @@ static int on_leg_created(struct sdl_process *self, const struct sdl_signal *sig
 		free(c->incoming);
 		c->incoming = NULL;
 	} else if (!try_destination(self)) {
-		give_up(self, CAUSE_CALL_TEMPORARYFAILURE, true);
+		give_up(self, CAUSE_CALL_TEMPORARYFAILURE, REROUTE_ALWAYS);
 	}
 	list_as(self, c->call.id);
 	return IN_CALL;
@@ -463,7 +470,7 @@ static int on_expired(struct sdl_process *self, const struct sdl_signal *sig)
 	sdl_send(self, c->call.pid, SIG_SipBye, &bye);
 	note_failure(self, 0, bye.cause);
 	if (!try_destination(self))
-		give_up(self, bye.cause, true);
+		give_up(self, bye.cause, REROUTE_ALWAYS);
 	return IN_CALL;
 }
 

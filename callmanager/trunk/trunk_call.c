@@ -65,6 +65,20 @@ void cm_trunk_release(struct sdl_process *self, struct sdl_pid leg, uint32_t cau
 	sdl_send(self, leg, SIG_CcDeviceReleaseReq, &req);
 }
 
+void cm_trunk_refused(struct sdl_process *self, struct sdl_pid leg, uint32_t cause,
+		      const CcRoute *route)
+{
+	CcDeviceRelease req = CC_DEVICE_RELEASE__INIT;
+
+	if (!route || !param_stops_routing(sdl_params(self), cause)) {
+		cm_trunk_release(self, leg, cause, route);
+		return;
+	}
+	req.cause = cause;
+	req.has_stops_routing = req.stops_routing = route->n_step > 1;
+	sdl_send(self, leg, SIG_CcDeviceReleaseReq, &req);
+}
+
 struct cm_trunk_tallies cm_trunk_count_call(struct sdl_process *self, const char *object,
 					    const char *trunk)
 {

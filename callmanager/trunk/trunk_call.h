@@ -17,6 +17,9 @@ bool cm_trunk_reroutes(const struct sdl_process *self, uint32_t cause);
 /* Ends the leg. With a route, its caller goes on to the second step. */
 void cm_trunk_release(struct sdl_process *self, struct sdl_pid leg, uint32_t cause,
 		      const CcRoute *route);
+/* The same for a cause that the far end has sent, which a parameter can list to stop the route. */
+void cm_trunk_refused(struct sdl_process *self, struct sdl_pid leg, uint32_t cause,
+		      const CcRoute *route);
 
 /* Counts a new call in that PerfMon object, and returns the counters. */
 struct cm_trunk_tallies cm_trunk_count_call(struct sdl_process *self, const char *object,

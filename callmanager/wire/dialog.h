@@ -176,10 +176,10 @@ void dialog_sdp_note_address(struct dialog *d, const WireSdp *theirs);
 WireSdp *dialog_sdp_write(struct sdl_process *self, const SipSdp *sdp, struct dialog_sdp_out *out);
 /* Notes what the peer's INVITE or UPDATE, or its 2xx to ours, says about session timers. */
 void dialog_session_read(struct sdl_process *self, const WireMessage *m);
-/* The SIP Session Expires Timer. */
+/* The SIP Session Expires Timer, or the SIP Min-SE Value if that is longer. */
 uint32_t dialog_session_limit_s(const struct sdl_process *self);
 /* Adds the session headers to a request, or to the 2xx for the peer's request. */
-void dialog_session_write(const struct dialog *d, WireMessage *m, const WireMessage *request);
+void dialog_session_write(struct sdl_process *self, WireMessage *m, const WireMessage *request);
 void dialog_session_restart(struct sdl_process *self);
 
 #endif

@@ -35,7 +35,7 @@ void dialog_send_offer(struct sdl_process *self, WireMessage *m)
 {
 	struct dialog *d = sdl_data(self);
 
-	dialog_session_write(d, m, NULL);
+	dialog_session_write(self, m, NULL);
 	d->ours = wire_exchange_add(&d->link, WIRE_CALLING, m->method);
 	if (m->method == METHOD(INVITE))
 		offer_step(self, &d->offer, m->sdp ? OFFER_SEND_INVITE : OFFER_SEND_EMPTY_INVITE);

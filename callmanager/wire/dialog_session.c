@@ -113,7 +113,9 @@ static bool has_timer(const WireMessage *m)
 
 uint32_t dialog_session_limit_s(const struct sdl_process *self)
 {
-	return (uint32_t)param_value(sdl_params(self), PARAM_SIP_SESSION_EXPIRES_TIMER);
+	const int64_t timer_s = param_value(sdl_params(self), PARAM_SIP_SESSION_EXPIRES_TIMER);
+
+	return MAX((uint32_t)timer_s, wire_min_se_s(self));
 }
 
 /* Every call has a timer, so that one whose peer has vanished ends. If the peer does not take part,
@@ -139,13 +141,16 @@ void dialog_session_read(struct sdl_process *self, const WireMessage *m)
 		d->we_refresh = m->refresher != peer;
 }
 
-void dialog_session_write(const struct dialog *d, WireMessage *m, const WireMessage *request)
+void dialog_session_write(struct sdl_process *self, WireMessage *m, const WireMessage *request)
 {
 	static char *const timer[] = { "timer" };
+	const struct dialog *d = sdl_data(self);
+	/* A peer that has ignored the minimum keeps its shorter interval. */
+	const uint32_t least_s = MAX(d->min_se_s, MIN(wire_min_se_s(self), d->session_s));
 
 	if (d->ignores_refresh || (request && !request->session_expires_s && !has_timer(request)))
 		return;
-	m->min_se_s = request || !d->min_se_s ? 0 : MAX(d->min_se_s, WIRE_MIN_SE_S);
+	m->min_se_s = !request && (d->min_se_s || least_s > WIRE_MIN_SE_S) ? least_s : 0;
 	m->session_expires_s = MAX(d->session_s, m->min_se_s);
 	if (request || dialog_established(d))
 		m->refresher = d->we_refresh == !request ? WIRE_REFRESHER__WIRE_UAC

@@ -221,7 +221,7 @@ static void progress(struct sdl_process *self, struct wire_exchange *x, const Wi
 	if (m.status >= 200 && (dialog_established(d) || !update)) {
 		wire_advertise(&m);
 		dialog_session_read(self, request);
-		dialog_session_write(d, &m, request);
+		dialog_session_write(self, &m, request);
 		dialog_session_restart(self);
 	}
 	wire_server_respond(self, &d->link, x, request, &m);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 #include <utlist.h>
 
 #include "common/base/hash.h"
@@ -47,6 +48,17 @@ void *wire_recall(struct sdl_process *self, const struct wire_kept *kept,
 }
 
 /* ---- links ---------------------------------------------------------------------------------- */
+
+uint32_t wire_min_se_s(const struct sdl_process *self)
+{
+	int64_t least_s = param_value(sdl_params(self), PARAM_SIP_MIN_SE);
+
+	/* A shorter Session Expires Timer must work without this parameter, as it did in 0.3.0. */
+	if (least_s == param_def(PARAM_SIP_MIN_SE)->value)
+		least_s = MIN(least_s,
+			      param_value(sdl_params(self), PARAM_SIP_SESSION_EXPIRES_TIMER));
+	return (uint32_t)MAX(least_s, WIRE_MIN_SE_S);
+}
 
 void wire_link_init(struct wire_link *link, struct sdl_pid handler, const SocketEvent *flow,
 		    const char *key)

@@ -23,7 +23,7 @@
 #define WIRE_KEY_SIZE 17
 #define WIRE_COOKIE   "z9hG4bK"
 #define WIRE_PORT     5060
-#define WIRE_MIN_SE_S 90
+#define WIRE_MIN_SE_S 90 /* the lowest that RFC 4028 allows */
 
 /* Shorter names for the generated ones. */
 #define METHOD(name) WIRE_METHOD__WIRE_##name
@@ -79,6 +79,9 @@ struct wire_link {
 	int64_t timer_at;
 	struct wire_exchange *exchanges; /* oldest first */
 };
+
+/* The shortest session interval that a peer can request. */
+uint32_t wire_min_se_s(const struct sdl_process *self);
 
 void wire_link_init(struct wire_link *link, struct sdl_pid handler, const SocketEvent *flow,
 		    const char *key);

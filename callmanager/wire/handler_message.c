@@ -110,10 +110,10 @@ static bool screen(struct sdl_process *self, const struct sdl_flow *flow, const 
 		response.phrase = (char *)"Replaces Outside INVITE";
 	} else if (needs_unknown_body(m)) {
 		response.status = 415;
-	} else if (session && m->session_expires_s && m->session_expires_s < WIRE_MIN_SE_S &&
+	} else if (session && m->session_expires_s && m->session_expires_s < wire_min_se_s(self) &&
 		   sip_has_token(m->supported, m->n_supported, "timer")) {
 		response.status = 422;
-		response.min_se_s = WIRE_MIN_SE_S;
+		response.min_se_s = wire_min_se_s(self);
 	} else {
 		return true;
 	}

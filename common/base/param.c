@@ -130,9 +130,27 @@ void param_set_realistic(struct param_set *set)
 		set->value[table[i].id] = table[i].value;
 }
 
+#define CAUSE_MAX 127
+
+/* Returns the first word of a list that is not a cause, or NULL. */
+static const char *wrong_cause(const char *list)
+{
+	for (list += strspn(list, " "); *list; list += strspn(list, " ")) {
+		const size_t digits = strspn(list, "0123456789");
+		const unsigned long cause = strtoul(list, NULL, 10);
+
+		if (digits != strcspn(list, " ") || !cause || cause > CAUSE_MAX)
+			return list;
+		list += digits;
+	}
+	return NULL;
+}
+
 static int parse_text(struct param_set *set, enum param_id id, const char *text, char *why,
 		      size_t why_size)
 {
+	const char *wrong = id == PARAM_STOP_ROUTING_ON_CAUSES ? wrong_cause(text) : NULL;
+
 	if (strlen(text) > PARAM_TEXT_MAX) {
 		snprintf(why, why_size, "%s is longer than %d characters", defs[id].name,
 			 PARAM_TEXT_MAX);
@@ -148,6 +166,12 @@ static int parse_text(struct param_set *set, enum param_id id, const char *text,
 			snprintf(why, why_size, "%s contains a control character", defs[id].name);
 			return -1;
 		}
+	}
+	if (wrong) {
+		snprintf(why, why_size,
+			 "%s must be causes from 1 to %d, separated by spaces, not '%.*s'",
+			 defs[id].name, CAUSE_MAX, (int)strcspn(wrong, " "), wrong);
+		return -1;
 	}
 	memset(set->text[id - PARAM_TEXTS_FIRST], 0, PARAM_TEXT_MAX + 1);
 	memcpy(set->text[id - PARAM_TEXTS_FIRST], text, strlen(text));
@@ -350,4 +374,15 @@ const char *param_text(const struct param_set *set, enum param_id id)
 	if (param_def(id)->unit != PARAM_STRING)
 		abort();
 	return set->text[id - PARAM_TEXTS_FIRST];
+}
+
+bool param_stops_routing(const struct param_set *set, uint32_t cause)
+{
+	char *rest = (char *)param_text(set, PARAM_STOP_ROUTING_ON_CAUSES);
+	unsigned long listed;
+
+	while ((listed = strtoul(rest, &rest, 10)))
+		if (listed == cause)
+			return true;
+	return false;
 }

@@ -120,4 +120,7 @@ int64_t param_ns(const struct param_set *set, enum param_id id);
 /* The value of a text; valid as long as the set is. */
 const char *param_text(const struct param_set *set, enum param_id id);
 
+/* Whether Stop Routing on Q.931 Disconnect Cause Code lists the cause. */
+bool param_stops_routing(const struct param_set *set, uint32_t cause);
+
 #endif

@@ -14,6 +14,8 @@ static const char *const names[][2] = {
 	{ "DigitAnalysisTimer", "Digit Analysis Timer" },
 	{ "StopRoutingOnUnallocatedNumberFlag", "Stop Routing on Unallocated Number Flag" },
 	{ "StopRoutingOnUserBusyFlag", "Stop Routing on User Busy Flag" },
+	{ "StopRoutingOnQ931DisconnectCauseCode", "Stop Routing on Q.931 Disconnect Cause Code" },
+	{ "SIPMinSEValue", "SIP Min-SE Value" },
 	{ "RetryCountSIPInvite", "Retry Count for SIP Invite" },
 	{ "TimerSIPTrying_msec", "SIP Trying Timer" },
 	{ "TimerSIPExpires", "SIP Expires Timer" },

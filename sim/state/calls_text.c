@@ -710,6 +710,10 @@ static void put_step(const struct telling *t)
 		PUT(" released the call with ");
 		put_cause(t, n->cause);
 		PUT(".");
+		if (n->value)
+			PUT(" The parameter %s lists that cause, so the route list tried no other "
+			    "member.",
+			    param_def(PARAM_STOP_ROUTING_ON_CAUSES)->name);
 		break;
 	case NOTED(PRESERVED):
 		put_party(t);

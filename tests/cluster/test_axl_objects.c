@@ -335,6 +335,16 @@ START_TEST(parameters_and_services_are_read_and_set)
 		ok("getServiceParameter", flag, "");
 		IS("//value", on ? "T" : "F");
 	}
+	for (int clear = 0; clear < 2; clear++) {
+		static const char causes[] =
+			"<processNodeName>EnterpriseWideData</processNodeName>"
+			"<name>StopRoutingOnQ931DisconnectCauseCode</name>"
+			"<service>Cisco CallManager</service><value>%s</value>";
+
+		ok("updateServiceParameter", causes, clear ? "" : "3 21");
+		ok("getServiceParameter", causes, "");
+		IS("//value", clear ? "" : "3 21");
+	}
 	ok("updateProcessNodeService", service, "<isActive>false</isActive>");
 	ok("updateProcessNodeService", service, "<traceLevel>3</traceLevel>");
 	ok("getProcessNodeService", service, "");

@@ -79,6 +79,23 @@ START_TEST(rte_05_each_stop_routing_flag_decides_its_own_cause)
 }
 END_TEST
 
+#define LISTED WITH("parameters = { ['Stop Routing on Q.931 Disconnect Cause Code'] = '21 41' }")
+
+START_TEST(rte_05_a_listed_cause_stops_the_route_and_why_names_the_parameter)
+{
+	scenario_passes(LISTED "a:call '95550001' mgcp:wait_for_state 'RINGING' mgcp:reject(21)\n"
+			       "never(h323, 'GatewayCall', within '1s')\n"
+			       "assert(c:why('1001'):find 'Q.931 Disconnect', c:why '1001')\n"
+			       "a:hangup() advance '1s'\n"
+			       "a:call '95550001' mgcp:wait_for_state 'RINGING' mgcp:reject(34)\n"
+			       "h323:wait_for_state 'RINGING' h323:reject(21) advance '1s'\n"
+			       "assert(not c:why('1001'):find 'Q.931', c:why '1001')\n"
+			       "a:hangup() advance '1s'\n"
+			       "a:call '95550001' mgcp:wait_for_state 'RINGING' mgcp:unplug()\n"
+			       "h323:wait_for_state 'RINGING'\n");
+}
+END_TEST
+
 START_TEST(gwy_05_gwy_09_a_call_waits_for_an_unplugged_gateway_only_in_realistic_mode)
 {
 	scenario_passes(GATEWAYS "h323:unplug() c:phone('2001'):call '95550001'\n"
@@ -276,6 +293,7 @@ int main(int argc, char **argv)
 		CASE(gwy_08_an_application_sees_an_external_party_and_can_redirect_it),
 		CASE(gwy_08_a_full_gateway_overflows_and_refuses_inbound_calls),
 		CASE(rte_05_each_stop_routing_flag_decides_its_own_cause),
+		CASE(rte_05_a_listed_cause_stops_the_route_and_why_names_the_parameter),
 		CASE(gwy_05_gwy_09_a_call_waits_for_an_unplugged_gateway_only_in_realistic_mode),
 		CASE(gwy_01_gwy_05_a_node_that_wakes_up_has_no_stale_registration_or_call),
 		CASE(gwy_05_ovl_02_an_h323_call_skips_a_node_in_code_yellow),

@@ -260,6 +260,70 @@ START_TEST(rte_05_each_stop_routing_flag_lets_its_own_cause_go_on)
 }
 END_TEST
 
+START_TEST(rte_05_a_listed_cause_stops_the_route_after_the_trunks_own_destinations)
+{
+	struct db_trunk first = trunk_to("t0", "01"), closed = trunk_to("closed", "0");
+	uint32_t ci;
+
+	closed.udp = false; /* it fails with cause 41 too, but receives nothing */
+	closed.destinations[0].port = 5099;
+	trunk_add(closed);
+	trunk_add(first);
+	trunk_add(trunk_to("t2", "2"));
+	trunk_add_group("g", DB_TOP_DOWN, "closed t0 t2");
+	trunk_add_list("l", "g");
+	trunk_route("l");
+	trunk_parameter(PARAM_STOP_ROUTING_ON_CAUSES, "21 41");
+	trunk_start();
+	ci = trunk_dial_watched();
+	refuse(0, 503, NULL);
+	refuse(1, 503, NULL);
+	ck_assert_uint_eq(trunk_failure(ci, SECONDS(1)), 41);
+	ci = trunk_dial_watched();
+	refuse(0, 480, "Reason: Q.850;cause=21\n");
+	ck_assert_uint_eq(trunk_failure(ci, SECONDS(1)), 21);
+	no_invite_at(2);
+	ck_assert_uint_eq(trunk_alarms("ccm1", ALARM_RouteListExhausted), 0);
+	cm_press(k, PHONE_A, "call", "95555");
+	refuse(0, 480, NULL);
+	complete(2, PHONE_A);
+}
+END_TEST
+
+START_TEST(rfc4028_the_min_se_value_limits_calls_in_both_directions)
+{
+	static const struct {
+		const char *min_se, *timer;
+		uint32_t least_s, session_s;
+	} cases[] = { { "1800", "1800", 1800, 1800 },
+		      { "600", "1800", 600, 1800 },
+		      { "3600", "1800", 3600, 3600 },
+		      { "1800", "300", 300, 300 },
+		      { "60", "1800", 90, 1800 } };
+	const uint32_t least_s = cases[_i].least_s;
+	const WireMessage *m;
+	struct sip_call call;
+	char headers[80];
+
+	trunk_set_up();
+	trunk_add_three();
+	trunk_parameter(PARAM_SIP_MIN_SE, cases[_i].min_se);
+	trunk_parameter(PARAM_SIP_SESSION_EXPIRES_TIMER, cases[_i].timer);
+	trunk_start();
+	snprintf(headers, sizeof(headers), "Supported: timer\nSession-Expires: %u\n", least_s - 1);
+	sip_call_invite(&call, peer[0], "7", "4999", headers, NULL);
+	m = SIP_RESPONSE(peer[0], 422, "INVITE");
+	ck_assert_uint_eq(m->min_se_s, least_s);
+	sip_call_ack(&call, m, NULL);
+	snprintf(headers, sizeof(headers), "Supported: timer\nSession-Expires: %u\n", least_s);
+	ck_assert_uint_eq(trunk_refusal(peer[0], "4999", headers), 404);
+	m = call_through(0, PHONE_A);
+	ck_assert_uint_eq(m->min_se_s, least_s > 90 ? least_s : 0);
+	ck_assert_uint_eq(m->session_expires_s, cases[_i].session_s);
+	trunk_tear_down();
+}
+END_TEST
+
 START_TEST(rte_06_an_exhausted_list_raises_one_alarm_and_reports_the_last_cause)
 {
 	uint32_t ci;
@@ -516,6 +580,8 @@ int main(int argc, char **argv)
 		CASE(rte_05_the_cause_of_a_refusal_decides_whether_the_next_member_is_tried),
 		CASE(rte_05_a_call_is_not_rerouted_once_media_negotiation_has_begun),
 		SUITE_LOOP(rte_05_each_stop_routing_flag_lets_its_own_cause_go_on, 0, 2),
+		CASE(rte_05_a_listed_cause_stops_the_route_after_the_trunks_own_destinations),
+		SUITE_LOOP(rfc4028_the_min_se_value_limits_calls_in_both_directions, 0, 5),
 		CASE(rte_06_an_exhausted_list_raises_one_alarm_and_reports_the_last_cause),
 		CASE(rte_02_a_circular_group_takes_turns_across_nodes),
 		CASE(rte_07_a_list_is_out_of_service_without_a_node_of_its_group_or_when_disabled),

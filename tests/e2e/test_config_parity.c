@@ -30,7 +30,10 @@ static const char *value_of(enum param_id id, enum source source)
 	const struct param_def *d = param_def(id);
 
 	if (d->unit == PARAM_STRING) {
-		snprintf(text, sizeof(text), id == PARAM_TLS_MIN_VERSION ? "1.%d" : "a=b/c %d",
+		snprintf(text, sizeof(text),
+			 id == PARAM_TLS_MIN_VERSION	      ? "1.%d"
+			 : id == PARAM_STOP_ROUTING_ON_CAUSES ? "3 2%d"
+							      : "a=b/c %d",
 			 (int)source);
 		return source == DEFAULT ? d->text : text;
 	}

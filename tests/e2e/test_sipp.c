@@ -70,6 +70,21 @@ START_TEST(sipp_cancels_a_call_and_makes_one_with_a_delayed_offer)
 }
 END_TEST
 
+START_TEST(sipp_repeats_a_call_after_422_on_a_trunk_and_on_a_line)
+{
+	ck_assert_msg(registers(PHONE, "2001", "2001", "u1"), "%s", rehome_output);
+	for (int line = 0; line < 2; line++) {
+		sipp_start(&sipp, "min-se", line ? PHONE : TRUNK,
+			   "-sf $SIPP/min-se.xml -m 1 -p 5060 -key from %s -s 1001 " CCM1,
+			   line ? "2001" : "5550100");
+		sip_client_finish(&sipp);
+	}
+	check_capture();
+	tshark("sip.pcap", "sip.Status-Code == 422", "ip.dst sip.Min-SE");
+	ck_assert_str_eq(rehome_output, TRUNK "\t1800\n" PHONE "\t1800\n");
+}
+END_TEST
+
 START_TEST(a_simulated_phone_calls_sipp_over_the_trunk)
 {
 	sipp_start(&sipp, "uas", TRUNK, "-sn uas -p 5060 -rtp_echo");
@@ -111,6 +126,7 @@ int main(int argc, char **argv)
 #define CASE(t) SUITE_CASE_WITH(t, set_up, rehome_tear_down)
 		CASE(sipp_registers_with_digest_over_udp_and_tcp),
 		CASE(sipp_cancels_a_call_and_makes_one_with_a_delayed_offer),
+		CASE(sipp_repeats_a_call_after_422_on_a_trunk_and_on_a_line),
 		CASE(a_simulated_phone_calls_sipp_over_the_trunk),
 		CASE(trunk_calls_reach_an_application_before_and_after_a_failover),
 	};

@@ -74,6 +74,7 @@ void wire_bed_up(struct wire_bed *b, enum sip_peer_transport transport, const Si
 	SipWireOpen open = SIP_WIRE_OPEN__INIT;
 
 	*b = (struct wire_bed){ .c = cluster_new(1), .tcp = transport == SIP_PEER_TCP };
+	cluster_params(b->c)->value[PARAM_SIP_MIN_SE] = 90; /* so that sessions can be short */
 	cluster_add(b->c, &(struct sdl_virt_program){ .make = make,
 						      .arg = b,
 						      .name = NAME,

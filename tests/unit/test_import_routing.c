@@ -62,14 +62,17 @@ START_TEST(hunt_options_may_have_unquoted_commas)
 
 START_TEST(parameters_that_decide_an_outage_are_imported)
 {
-	bat_import("#serviceparameter.csv\nSERVER,PARAM NAME,PARAM VALUE,SERVICE TYPE\n"
-		   "EnterpriseWideData,Station2ndKeepaliveInterval,45,Cisco CallManager\n"
-		   "EnterpriseWideData,StopRoutingOnUserBusyFlag,F,Cisco CallManager\n"
-		   "#enterpriseparameter.csv\nPARAM NAME,PARAM VALUE\n"
-		   "ClusterSecurityMode,1\nConnectionMonitorDuration,300\n");
+	bat_import(
+		"#serviceparameter.csv\nSERVER,PARAM NAME,PARAM VALUE,SERVICE TYPE\n"
+		"EnterpriseWideData,Station2ndKeepaliveInterval,45,Cisco CallManager\n"
+		"EnterpriseWideData,StopRoutingOnUserBusyFlag,F,Cisco CallManager\n"
+		"EnterpriseWideData,StopRoutingOnQ931DisconnectCauseCode,3 21,Cisco CallManager\n"
+		"#enterpriseparameter.csv\nPARAM NAME,PARAM VALUE\n"
+		"ClusterSecurityMode,1\nConnectionMonitorDuration,300\n");
 	SELECTS("SELECT paramname, paramvalue FROM processconfig ORDER BY 1",
 		"Connection Monitor Duration|300 Station Standby KeepAlive Interval|45 "
-		"Stop Routing on User Busy Flag|False");
+		"Stop Routing on Q.931 Disconnect Cause Code|3 21 Stop Routing on User Busy "
+		"Flag|False");
 }
 
 #define GATEWAYS                                                                                   \

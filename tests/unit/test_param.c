@@ -1,6 +1,8 @@
 #include "common/base/param.h"
+#include "common/base/prng.h"
 #include "tests/lib/suite.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define NS_PER_S INT64_C(1000000000)
@@ -142,6 +144,43 @@ START_TEST(texts_are_bounded_and_hold_no_control_characters)
 }
 END_TEST
 
+START_TEST(a_list_of_causes_has_exactly_its_causes_or_is_refused)
+{
+	static const char *const wrong[] = {
+		"0",   "128", "3,21", "-3",	    "+3",
+		"0x3", "3.5", "busy", "4294967299", "99999999999999999999"
+	};
+	struct param_set set;
+	struct prng dice;
+	char why[200];
+
+	prng_key(&dice, 1, "test", "causes");
+	for (int round = 0; round < 300; round++) {
+		const bool damaged = round % 3 == 2;
+		bool listed[130] = { false };
+		char text[PARAM_TEXT_MAX + 1] = "";
+		int n = 0;
+
+		for (uint64_t i = prng_below(&dice, 12); i > 0; i--) {
+			const unsigned cause = 1 + (unsigned)prng_below(&dice, 127);
+
+			n += sprintf(text + n, "%*u ", (int)prng_below(&dice, 5), cause);
+			listed[cause] = !damaged;
+		}
+		if (damaged)
+			strcpy(text + n,
+			       wrong[prng_below(&dice, sizeof(wrong) / sizeof(wrong[0]))]);
+		param_set_defaults(&set);
+		ck_assert_int_eq(
+			param_set_parse(&set, PARAM_STOP_ROUTING_ON_CAUSES, text, why, sizeof(why)),
+			-damaged);
+		for (uint32_t cause = 0; cause < sizeof(listed); cause++)
+			if (param_stops_routing(&set, cause) != listed[cause])
+				ck_abort_msg("cause %u in '%s'", cause, text);
+	}
+}
+END_TEST
+
 START_TEST(what_differs_from_the_defaults_is_written_and_read_again)
 {
 	struct param_set set, again;
@@ -261,6 +300,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(what_is_no_number_is_refused_by_name),
 		SUITE_CASE(truth_values_are_taken_as_the_pages_and_the_database_write_them),
 		SUITE_CASE(texts_are_bounded_and_hold_no_control_characters),
+		SUITE_CASE(a_list_of_causes_has_exactly_its_causes_or_is_refused),
 		SUITE_CASE(what_differs_from_the_defaults_is_written_and_read_again),
 		SUITE_CASE(
 			realistic_values_are_in_range_and_an_override_survives_even_if_it_is_the_default),

@@ -85,11 +85,15 @@ static int read_objects(struct text_model *m, struct admin *a, enum text_id id, 
 static int read_parameter(void *arg, const struct db_parameter *p)
 {
 	struct text_model *m = arg;
-	struct text_object *o = text_new(m, TEXT_PARAMETER, NULL);
 	const enum param_id id = param_by_name(NULL, p->name);
+	struct text_object *o;
 	struct param_set set;
 	char why[300];
 
+	/* A list that has been cleared has its default again. */
+	if (id == PARAM_STOP_ROUTING_ON_CAUSES && !p->node_id && (!p->value || !*p->value))
+		return 0;
+	o = text_new(m, TEXT_PARAMETER, NULL);
 	param_set_defaults(&set);
 	text_put(m, o, 0, id == PARAM_IDS ? p->name : param_def(id)->name);
 	text_put(m, o, 1, p->value);
