@@ -425,7 +425,7 @@ int64_t sdl_skewed(const struct sdl_skew *skew, int64_t true_ns)
 {
 	int64_t passed = true_ns - skew->true_base;
 
-	return skew->base + passed + part(passed, skew->ppm);
+	return skew->base + passed + (skew->ppm ? part(passed, skew->ppm) : 0);
 }
 
 /* The first moment at which the program's own clock has come so far. */
@@ -436,6 +436,8 @@ static int64_t by_true_clock(const struct sdl_program *p, int64_t own_ns)
 
 	if (own_ns == INT64_MAX)
 		return INT64_MAX;
+	if (!p->skew.ppm) /* the divisions below would dominate an idle simulation */
+		return p->skew.true_base + passed;
 	at = p->skew.true_base + passed / (1000000 + p->skew.ppm) * 1000000;
 	at += passed % (1000000 + p->skew.ppm) * 1000000 / (1000000 + p->skew.ppm);
 	while (sdl_skewed(&p->skew, at) < own_ns)

@@ -80,21 +80,27 @@ static int64_t wake_of(const struct program *p)
 	return p->running && !p->frozen ? sdl_program_deadline(p->running) : INT64_MAX;
 }
 
-/* The program that wants to be woken first; -1 = none. */
-static int first_waker(struct sdl_virt *v, int64_t *at)
+/* The order of the times is unpredictable, so this is written to compile to conditional moves. */
+static void find_first(struct sdl_virt *v)
 {
-	if (v->first_at == WAKE_UNKNOWN) {
-		v->first = -1;
-		v->first_at = INT64_MAX;
-		for (int i = 0; i < v->programs_n; i++) {
-			if (v->wakes[i] == WAKE_UNKNOWN)
-				v->wakes[i] = wake_of(&v->programs[i]);
-			if (v->wakes[i] < v->first_at) {
-				v->first_at = v->wakes[i];
-				v->first = i;
-			}
-		}
+	int64_t first_at = INT64_MAX;
+	int first = -1;
+
+	for (int i = 0; i < v->programs_n; i++) {
+		if (v->wakes[i] == WAKE_UNKNOWN)
+			v->wakes[i] = wake_of(&v->programs[i]);
+		first = v->wakes[i] < first_at ? i : first;
+		first_at = v->wakes[i] < first_at ? v->wakes[i] : first_at;
 	}
+	v->first = first;
+	v->first_at = first_at;
+}
+
+/* The program that wants to be woken first; -1 = none. */
+static inline int first_waker(struct sdl_virt *v, int64_t *at)
+{
+	if (v->first_at == WAKE_UNKNOWN)
+		find_first(v);
 	*at = v->first_at;
 	return v->first;
 }
