@@ -190,8 +190,15 @@ static const struct sdl_record_entry *taken(const struct sdl_record *r, uint64_t
 	return (const void *)r->copy;
 }
 
-const struct sdl_record_entry *sdl_record_next(const struct sdl_record *r,
-					       struct sdl_record_cursor *cursor)
+__attribute__((always_inline)) static inline void prefetch(const struct record_ring *ring,
+							   uint64_t at)
+{
+	for (size_t ahead = PREFETCH; ahead <= PREFETCH + CACHE_LINE; ahead += CACHE_LINE)
+		__builtin_prefetch(ring->bytes + ((at + ahead) & (ring->size - 1)));
+}
+
+__attribute__((noinline)) static const struct sdl_record_entry *
+next_checked(const struct sdl_record *r, struct sdl_record_cursor *cursor)
 {
 	struct record_ring *ring = r->ring;
 	uint64_t head;
@@ -208,8 +215,7 @@ const struct sdl_record_entry *sdl_record_next(const struct sdl_record *r,
 		head = sdl_record_head(r);
 		if (cursor->at >= head)
 			return NULL;
-		for (size_t ahead = PREFETCH; ahead <= PREFETCH + CACHE_LINE; ahead += CACHE_LINE)
-			__builtin_prefetch(ring->bytes + ((cursor->at + ahead) & (ring->size - 1)));
+		prefetch(ring, cursor->at);
 		len = entry_len(ring, cursor->at, head);
 		e = len ? taken(r, cursor->at, len) : NULL;
 		atomic_thread_fence(memory_order_acquire);
@@ -227,4 +233,23 @@ const struct sdl_record_entry *sdl_record_next(const struct sdl_record *r,
 	cursor->lost += head - cursor->at;
 	cursor->at = head;
 	return NULL;
+}
+
+const struct sdl_record_entry *sdl_record_next(const struct sdl_record *r,
+					       struct sdl_record_cursor *cursor)
+{
+	const struct record_ring *ring = r->ring;
+	const struct sdl_record_entry *e =
+		(const void *)(ring->bytes + (cursor->at & (ring->size - 1)));
+
+	/* A ring in memory cannot be damaged, or overwritten during this call. */
+	if (r->mapped || cursor->at < atomic_load_explicit(&ring->tail, memory_order_relaxed))
+		return next_checked(r, cursor);
+	if (cursor->at >= sdl_record_head(r))
+		return NULL;
+	if (!e->kind)
+		return next_checked(r, cursor);
+	prefetch(ring, cursor->at);
+	cursor->at += e->len;
+	return e;
 }

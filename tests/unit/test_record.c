@@ -42,6 +42,30 @@ START_TEST(a_reader_gets_what_was_written_in_order)
 }
 END_TEST
 
+/* The lengths vary, so that the skipped end of the ring does too. */
+START_TEST(a_reader_that_keeps_up_loses_nothing_when_the_ring_wraps)
+{
+	struct sdl_record *r = sdl_record_new(0);
+	struct sdl_record_cursor at = { 0 };
+	char text[200];
+	size_t wrong = 0;
+
+	memset(text, 'x', sizeof text);
+	text[sizeof text - 1] = 0;
+	for (uint64_t i = 1; i <= 50000; i++) {
+		const size_t len = i * i % 199;
+		const struct sdl_record_entry *e;
+
+		append(r, i, text + sizeof text - 1 - len);
+		e = sdl_record_next(r, &at);
+		wrong += !e || e->seq != i || e->payload_len != len || sdl_record_next(r, &at);
+	}
+	ck_assert_uint_eq(wrong, 0);
+	ck_assert_uint_eq(at.lost, 0);
+	sdl_record_destroy(&r);
+}
+END_TEST
+
 START_TEST(a_reader_that_falls_behind_learns_how_much_it_lost)
 {
 	struct sdl_record *r = sdl_record_new(0);
@@ -326,6 +350,7 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_CASE(a_reader_gets_what_was_written_in_order),
+		SUITE_CASE(a_reader_that_keeps_up_loses_nothing_when_the_ring_wraps),
 		SUITE_CASE(a_reader_that_falls_behind_learns_how_much_it_lost),
 		SUITE_CASE(the_ring_keeps_nearly_as_many_entries_as_fit),
 		SUITE_CASE(a_file_is_read_while_it_is_written_and_after_its_writer_is_gone),
