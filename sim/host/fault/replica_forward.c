@@ -51,10 +51,13 @@ int sim_forwards_collect(struct sim_host *host, uint8_t store)
 bool sim_forwards_pending(const struct sim_host *host)
 {
 	const struct sim_replication *r = host->replication;
+	unsigned left = r->replicas;
 
-	for (uint8_t i = 0; !(host->damage & DB_LOCKED) && i < STORES; i++) {
+	for (uint8_t i = 0; !(host->damage & DB_LOCKED) && i < STORES && (i == SHARED || left);
+	     i++) {
 		struct db *db = i == SHARED ? host->options.db : r->stores[i].db;
 
+		left -= i != SHARED && db;
 		if (db && (sim_host_is_virtual(host) ? db_rows_written(db) != r->stores[i].written
 						     : db_last_change(db) != r->stores[i].cursor))
 			return true;
