@@ -1,7 +1,6 @@
 /* What a worker does with a seed. */
 #include "sim/verify/explore/explore_private.h"
 
-#include <malloc.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -173,12 +172,8 @@ void explore_worker(struct explore *x, unsigned number)
 	struct explore_shared *s = x->shared;
 	struct explore_job *job = &s->job[number];
 
-	/* Keep freed memory, above all the event log, or each seed faults its pages in again. */
-	mallopt(M_MMAP_THRESHOLD, TRIAL_RECORD_SIZE * 3 / 2);
-	mallopt(M_TRIM_THRESHOLD, TRIAL_RECORD_SIZE * 4);
-	if (!getenv("NOKEEP"))
-		if (atomic_load(&job->doing) == EXPLORE_INHERITS)
-			work(x, job, inherit);
+	if (atomic_load(&job->doing) == EXPLORE_INHERITS)
+		work(x, job, inherit);
 	while (!atomic_load(&s->stop) && !*sim_job_signal) {
 		uint64_t i = atomic_fetch_add(&s->next, 1);
 		uint64_t seed = x->first + i;

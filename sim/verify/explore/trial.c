@@ -1,6 +1,7 @@
 #include "sim/verify/explore/trial.h"
 
 #include <fcntl.h>
+#include <malloc.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -233,6 +234,9 @@ void trial_run(struct trial *trial)
 	struct sim_error err = { 0 };
 	bool begun;
 
+	/* Keep freed memory, above all the event log, or each seed faults its pages in again. */
+	mallopt(M_MMAP_THRESHOLD, TRIAL_RECORD_SIZE * 3 / 2);
+	mallopt(M_TRIM_THRESHOLD, TRIAL_RECORD_SIZE * 4);
 	setitimer(ITIMER_PROF, &(struct itimerval){ .it_value.tv_sec = TRIAL_S }, NULL);
 	trial->rare_after = 0;
 	trial->waited_ns = -1;
