@@ -398,6 +398,7 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 {
 	struct watch *w = arg;
 
+	w->phones_seen_ns = 0;
 	watch_story_entry(w, e);
 	if (e->kind == SDL_REC_CALL || calls_is_trial(e)) /* the checkers keep their own model */
 		return;

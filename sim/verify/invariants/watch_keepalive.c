@@ -280,9 +280,14 @@ static void look_at_station(struct watch *w, const struct watch_station *s)
 void watch_keepalive_look(struct watch *w)
 {
 	const struct sdl_pid phones = { .node = SIM_NODE_PHONES, .app = SDL_APP_PHONES };
-	const struct sim_program *program = sim_host_program_at(w->host, phones.node, phones.app);
+	const struct sim_program *program;
 	int64_t now_ns, since_ns;
 
+	/* Most turns only pass a heartbeat, which is not logged and changes nothing below. */
+	if (w->phones_seen_ns == w->now_ns)
+		return;
+	w->phones_seen_ns = w->now_ns;
+	program = sim_host_program_at(w->host, phones.node, phones.app);
 	/* Only exploration gives all nodes the same parameters. */
 	if (!w->strict || !w->phone_params.speed || !program || program->state != SIM_READY)
 		return;

@@ -93,7 +93,8 @@ struct watch {
 	uint64_t reached[WATCH_RULES]; /* added to the coverage at the end: workers share that */
 	unsigned rare;
 	struct watch_breach breach;
-	int64_t now_ns; /* of the entry being looked at */
+	int64_t now_ns;		/* of the entry being looked at */
+	int64_t phones_seen_ns; /* now_ns when their keepalives were checked; 0 after a new entry */
 	struct watch_program programs[SIM_PROGRAMS_MAX];
 	size_t programs_n;
 	struct watch_station *stations;
