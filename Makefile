@@ -241,12 +241,17 @@ SRC_commands := $(filter-out $(call below,sim/apps/framework sim/tools/bridge si
 SRC_harness := $(call below,common/db common/sql $(addprefix sim/,apps/framework base host outside phone state))
 # These run for every signal.
 SRC_hot := $(call below,common/base common/msg sdl/core sdl/link sdl/virt)
+# Exceptions: these run for every step of a simulation, SQLite allocation or cell of an import.
+SRC_loops := common/sql/sql_budget.c $(patsubst %,sim/%.c,host/host host/host_virtual host/reader state/log \
+             state/role base/csv base/blank $(addprefix admin/,bat/bat_cell bat/bat_object bat/bat_table \
+             bat/bat_setting kind statement unsimulated value))
 ifeq ($(origin OPT),file)
 $(call obj,$(SRC_commands)) $B/obj/prefix/commands.h.gch: private OPT := -Og -g1
 # The servers do not link the objects that contain mutants, and the codecs are straight-line code.
 $(call obj,$(SRC_harness) $(filter-out $(SRC_hot) $(SRC_sim),$(MUTATED))) $(call plain_obj,$(SRC_harness)) \
 	$B/gen/codec.o: private OPT := -O1 -g1
 $(GEN_O): private OPT := -Og -g1
+$(call obj,$(SRC_loops)): private OPT := -O2 -g1
 endif
 ifdef HOT_OPT
 $(call obj,$(SRC_hot)): private override OPT := $(HOT_OPT)
@@ -267,7 +272,8 @@ SRC_engine := $(SRC_cti) $(filter-out $(SRC_commands) $(if $(HOT_OPT),$(SRC_hot)
               $(call below,sdl callmanager ctimanager $(addprefix sim/,apps host media outside phone state tools verify)))
 $(eval $(call precompile,$B/obj/prefix/engine,sdl/prefix.h,$(call obj,$(SRC_engine))))
 $(eval $(call precompile,$B/plain/obj/prefix,sdl/prefix.h,$(call plain_obj,$(MUTATED))))
-$(eval $(call precompile,$B/obj/prefix/commands,sim/verb/prefix.h,$(call obj,$(SRC_commands))))
+# GCC 12 crashes at -O2 with a header that was precompiled at -Og.
+$(eval $(call precompile,$B/obj/prefix/commands,sim/verb/prefix.h,$(call obj,$(filter-out $(SRC_loops),$(SRC_commands)))))
 $(eval $(call precompile,$B/obj/tests/prefix,sdl/prefix.h,$(call obj,$(wildcard $(patsubst %,tests/%/*.c,cluster lib proc unit)))))
 endif
 
