@@ -46,10 +46,12 @@ static int find_node(const char *dir, int cluster, const char *name, struct sim_
 		return sim_fail(err, SIM_USAGE,
 				"env: there is no node '%s'; 'rehome admin list node' lists them",
 				name);
-	return sim_fail(err, SIM_USAGE,
-			"env: management is not activated; run 'rehome activate %s management', or "
-			"start the cluster with 'rehome up --management'",
-			SHELL_WORD(n ? nodes[0].name : "NODE"));
+	return sim_fail(
+		err, SIM_USAGE,
+		"env: management is not activated; run 'rehome activate %s management', and "
+		"the same for each other node that you need, or start the cluster with 'rehome up "
+		"--management'",
+		SHELL_WORD(n ? nodes[0].name : "NODE"));
 }
 
 static int read_password(const char *dir, char *password, int size, struct sim_error *err)

@@ -295,6 +295,7 @@ START_TEST(a_session_has_platform_commands_and_the_rights_of_its_user)
 
 	for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++)
 		has(run(others[i]), "No valid command entered");
+	has(run("file get activelog syslog"), "file view activelog PATH >FILE");
 	has(run("run sql select name from processnode where name = 'ccm2'"), "ccm2");
 	has(run("show network cluster"), " ccm2 ccm2 Subscriber callmanager DBSub authenticated");
 	has(run("utils service restart Cisco AXL Web Service"), "serves this session");
@@ -321,6 +322,7 @@ START_TEST(a_terminal_edits_lines_and_pages_output)
 	has(type("show v\t\r\n"), "show version active\r\nActive");
 	ck_assert_ptr_null(strstr(shown, "admin:\r\n"));
 	has(type("\033[A\033[1;5D\r"), "show version active\r\nActive");
+	has(type("file l\tsyslog\r"), "file list activelog syslog\r\nCiscoSyslog");
 	ck_assert_str_eq(type("kill\003"), "kill\r\nadmin:");
 	has(type("utils service list page\r"), "Service Manager is running\r\nPress <enter>");
 	has(type("\r"), "\r\nGetting list of all services\r\nPress <enter>");

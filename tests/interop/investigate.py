@@ -83,7 +83,7 @@ def openssh():
         def run(program, *words, typed="", password=PASSWORD):
             variables = {"SSH_ASKPASS": str(askpass), "SSH_ASKPASS_REQUIRE": "force",
                          "AXL_PASSWORD": password}
-            return subprocess.run([program, "-F", str(FOLDER / "config"), "-o", f"User={USER}", "-o",
+            return subprocess.run([program, "-F", str(FOLDER / "config"), "-o",
                                    "StrictHostKeyChecking=yes", *words], input=typed, text=True,
                                   capture_output=True, env={**os.environ, **variables})
 

@@ -73,9 +73,11 @@ static int run_words(struct manage_call *call, struct job *job, const struct she
 	} else if (!command) {
 		return sim_fail(
 			err, SIM_USAGE,
-			"Executed command unsuccessfully\nNo valid command entered: %.200s\n"
-			"'help' lists the commands",
-			job->line);
+			"Executed command unsuccessfully\nNo valid command entered: %.200s\n%s",
+			job->line,
+			is(words, "file") || is(words, "scp")
+				? "To save a log, run: ssh NODE file view activelog PATH >FILE"
+				: "'help' lists the commands");
 	} else if (command->effect == PLATFORM_READS_LOGS) {
 		/* Here, so that a long trace does not occupy the supervisor. */
 		return platform_run(&(struct platform){ .call = &(struct sim_call){ .err = err },

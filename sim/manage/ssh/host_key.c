@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "sdl/sdl.h"
+#include "sim/host/host.h"
 #include "sim/host/run_dir.h"
 
 #define NAME_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._-"
@@ -44,7 +45,9 @@ static bool publish(const struct sshd_options *o, ssh_key key)
 	    !(config = fmemopen(text, sizeof(text), "w")))
 		return false;
 	/* A name from somebody else's database must not add an option. */
-	fprintf(config, "Host %s %s\n\tHostName %s\n\tPort %u\n\tUserKnownHostsFile \"",
+	fprintf(config,
+		"Host %s %s\n\tHostName %s\n\tPort %u\n\tUser " SIM_ADMINISTRATOR
+		"\n\tUserKnownHostsFile \"",
 		o->name[strspn(o->name, NAME_CHARACTERS)] ? "" : o->name, ip, ip, o->address.port);
 	for (const char *c = o->dir; *c; c++)
 		fprintf(config, "%s%c", *c == '%' ? "%" : strchr("\"\\", *c) ? "\\" : "", *c);

@@ -154,20 +154,24 @@ static void complete(struct terminal *t)
 {
 	const struct platform_command *commands;
 	const char *rest = NULL;
-	size_t common = 0;
+	size_t common = 0, matches = 0;
+	bool wants = false;
 
 	for (size_t i = platform_commands(&commands); i--;) {
 		const char *phrase = commands[i].phrase;
 
 		if (strncasecmp(phrase, t->line, t->length) != 0)
 			continue;
-		if (!rest)
+		wants = *commands[i].wants;
+		if (!matches++)
 			common = strlen(rest = phrase + t->length);
 		while (strncmp(rest, phrase + t->length, common) != 0)
 			common--;
 	}
 	if (common)
 		type(t, rest, common);
+	if (matches == 1 && wants)
+		type(t, " ", 1);
 }
 
 static void enter(struct terminal *t)
