@@ -10,6 +10,7 @@
 
 #include "sdl/log_file.h"
 #include "sdl/real.h"
+#include "sim/host/reader.h"
 #include "sim/host/record_dir.h"
 
 /* Of a program's earlier starts: at most this many records, in the space of this many full ones. */
@@ -127,6 +128,19 @@ static void grow(struct sim_reader *r)
 	r->cursors = must(realloc(r->cursors, n * sizeof(*r->cursors)));
 	memset(r->cursors + r->cursors_n, 0, (n - r->cursors_n) * sizeof(*r->cursors));
 	r->cursors_n = n;
+}
+
+struct sim_reader *sim_reader_from_now(struct sim_host *host)
+{
+	struct sim_reader *r = sim_reader_new(host);
+
+	grow(r);
+	for (size_t i = 0; i < r->cursors_n; i++) {
+		attach(&host->logs[i]);
+		if (host->logs[i].record)
+			r->cursors[i].at = sdl_record_head(host->logs[i].record);
+	}
+	return r;
 }
 
 static void drain(struct sim_reader *r, size_t i)

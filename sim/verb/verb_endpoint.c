@@ -14,11 +14,13 @@
 #include "sdl/view/text.h"
 #include "sim/base/places.h"
 #include "sim/host/login.h"
+#include "sim/host/reader.h"
 #include "sim/host/task.h"
 #include "sim/state/history.h"
 #include "sim/state/state.h"
 #include "sim/topology/nearest.h"
 #include "sim/topology/trunk_place.h"
+#include "sim/verb/key_note.h"
 #include "sim/verb/outside.h"
 
 #define READY_NS    20000000000LL
@@ -154,6 +156,20 @@ static int read_audio(const struct sim_call *call, PhoneCommand *m, char path[PA
 	return 0;
 }
 
+/* Only the command line waits for the CallManager, so that scenarios and transcripts keep their timing. */
+static int press(struct sim_call *call, const PhoneCommand *m)
+{
+	const bool notes = call->patient && call->verb->subject == SIM_ON_PHONE &&
+			   strcmp(m->verb, "show") != 0 && strcmp(m->verb, "audio") != 0;
+	struct sim_reader *reader = notes ? sim_reader_from_now(call->host) : NULL;
+	const int result = command(call, PHONES_PHONE_INIT, SIG_PhoneCommand, m);
+
+	if (reader && result == 0)
+		sim_key_note(call, reader);
+	sim_reader_destroy(&reader);
+	return result;
+}
+
 int sim_do_phone(struct sim_call *call)
 {
 	PhoneCommand m = PHONE_COMMAND__INIT;
@@ -178,7 +194,7 @@ int sim_do_phone(struct sim_call *call)
 	if (call->verb == sim_verb(SIM_ON_PHONE, "show") && call->interactive && !call->compared)
 		for (m.node_names = names; m.n_node_names < t->nodes_n; m.n_node_names++)
 			names[m.n_node_names] = (char *)(uintptr_t)t->nodes[m.n_node_names].name;
-	if (command(call, PHONES_PHONE_INIT, SIG_PhoneCommand, &m) < 0)
+	if (press(call, &m) < 0)
 		return -1;
 	if (call->verb == sim_verb(SIM_ON_PHONE, "show") &&
 	    sim_login_state(call->host, call->subject, path, sizeof(path)))

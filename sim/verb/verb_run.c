@@ -166,6 +166,8 @@ static void add_hint(const struct sim_call *call)
 		sim_error_append(err, "; 'rehome applications' lists the applications");
 	else if (strstr(err->text, ": UNDEFINED_LINE: "))
 		sim_error_append(err, "; 'rehome admin list line' lists the lines");
+	else if (!call->compared && strstr(err->text, ": a call is active: "))
+		sim_error_append(err, "; a failed call also stays active until 'hangup'");
 	else if (!strcmp(call->verb->name, "auto") && strstr(err->text, ": INVALID_PARAMETER: "))
 		sim_error_append(err, "; 'rehome help app auto' lists the actions");
 }

@@ -15,6 +15,7 @@
 #include "sim/base/blank.h"
 #include "sim/base/input.h"
 #include "sim/verb/control.h"
+#include "sim/verb/key_note.h"
 #include "sim/host/run_dir.h"
 #include "sim/base/spelling.h"
 #include "sim/base/table.h"
@@ -206,6 +207,21 @@ static bool resolve(struct prompt *p, const struct sim_verb *verb, char **words,
 	return true;
 }
 
+/* The prompt shows a failed call by itself, so it omits the note about one. */
+static int press(const struct prompt *p, const struct sim_command *c, struct sim_error *err)
+{
+	char *text;
+	size_t size;
+	FILE *out = checked_memstream(&text, &size);
+	const int status = sim_control_ask(p->dir, c->verb, c->subject, c->args, out, err);
+
+	fclose(out);
+	if (strstr(text, SIM_KEY_NOTE_FAILED) != text)
+		fputs(text, stdout);
+	free(text);
+	return status;
+}
+
 static void run(struct prompt *p, char **words, size_t n)
 {
 	struct sim_error err = { 0 };
@@ -223,8 +239,10 @@ static void run(struct prompt *p, char **words, size_t n)
 		sim_wrap_stdout(command.verb->task != SIM_TASK_INSPECT &&
 				!sim_command_value(&command, "json") &&
 				!sim_command_value(&command, "programs"));
-		status = sim_control_ask(p->dir, command.verb, command.subject, command.args,
-					 stdout, &err);
+		status = command.verb->subject == SIM_ON_PHONE
+				 ? press(p, &command, &err)
+				 : sim_control_ask(p->dir, command.verb, command.subject,
+						   command.args, stdout, &err);
 		sim_wrap_stdout(false);
 		complain(p, status, err.text);
 	}
