@@ -137,7 +137,7 @@ static int keep_in(const char *folder, const char *cluster, const struct save_im
 	remove_oldest(folder, path);
 	fprintf(out,
 		"%s. To start it again:\n    rehome up %s\n"
-		"Only the last %d unchanged copies are kept; move the file to keep it for good.\n",
+		"Only the newest %d copies are kept; move the file to keep it for good.\n",
 		reason, SHELL_WORD(path), SIM_KEPT_COPIES);
 	save_check_applications(image, path, out);
 	return 0;
@@ -180,7 +180,8 @@ static bool rescue(void *arg, const char *dir)
 
 	if (r->cluster && strcmp(name, r->cluster) != 0)
 		return false;
-	snprintf(reason, sizeof(reason), "Cluster %.40s was killed, and had unsaved changes", name);
+	snprintf(reason, sizeof(reason),
+		 "Cluster %.40s was killed; kept a copy of its changed database", name);
 	if (r->discard || sim_keep(dir, r->folder, reason, stderr, &err) == 0)
 		return ++r->found;
 	fprintf(stderr, "warning: %s; the changes remain in %s\n", err.text, dir);

@@ -248,7 +248,7 @@ static int keep_changes(const char *folder, FILE *out, struct sim_error *err)
 {
 	const struct supervisor *s = serving;
 	const int lost = s->document ? sim_document_update(s->document, err) : 0;
-	char reason[PATH_MAX + 80] = "The cluster had unsaved changes";
+	char reason[PATH_MAX + 80] = "Kept a copy of the cluster's changed database";
 
 	if (s->document ? !lost : s->up->owner || db_commits(s->db) == s->commits)
 		return 0;
@@ -264,9 +264,10 @@ static int before_down(struct sim_call *call)
 {
 	if (call->args[0] || keep_changes(call->args[1], call->out, call->err) == 0)
 		return 0;
-	sim_error_append(call->err,
-			 "\nThe cluster is still running, because it has unsaved changes. "
-			 "Use 'rehome save FILE' first, or 'rehome down --discard'.");
+	sim_error_append(
+		call->err,
+		"\nThe cluster is still running, because its changed database has no copy. "
+		"Use 'rehome save FILE.db' first, or 'rehome down --discard'.");
 	return -1;
 }
 
@@ -302,7 +303,7 @@ static void serve(struct supervisor *s)
 	}
 	sim_tasks_end(s->host);
 	if (!down && keep_changes(NULL, stdout, &err) < 0)
-		fprintf(stderr, "rehome: the unsaved changes are lost: %s\n", err.text);
+		fprintf(stderr, "rehome: the changed database is lost: %s\n", err.text);
 	fflush(stdout);
 	serving = NULL;
 	sim_control_before_down = NULL;
