@@ -261,7 +261,9 @@ static void print_result(const struct applying *a)
 		puts("Most parameters take effect only when a program next starts ('rehome restart "
 		     "NODE'), and realistic when the cluster does.");
 	if (has(a, "reset") && !a->impact.note)
-		puts("These changes need no reset; for earlier ones, use 'rehome reset'.");
+		puts("Nothing was reset, because --reset covers only the changes that this command "
+		     "makes. "
+		     "For earlier ones, run 'rehome reset --group GROUP'.");
 	if (a->impact.note && a->dry_run)
 		printf("%zu %s a reset.\n", a->impact.waiting,
 		       a->impact.waiting == 1 ? "device would need" : "devices would need");
