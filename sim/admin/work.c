@@ -178,6 +178,13 @@ static int no_column(const struct work *w, const char *name, size_t n, struct db
 				    "There is no %s column '%s'; forwards belong to a number, so "
 				    "see 'rehome admin change number --help'.",
 				    w->kind->title, word);
+	if (strstr(word, "partition") && admin_series_applies(w->kind))
+		return db_error_set(
+			e, DB_EINPUT,
+			"There is no %s column '%s'; a partition belongs to a number, so %s.",
+			w->kind->title, word,
+			w->operation->run == work_add ? "use --dn NUMBER/PARTITION"
+						      : "see 'rehome admin change number --help'");
 	sim_nearest_begin(&near, strcmp(word, "owner") ? word : "enduser");
 	for (const struct admin_column *c = w->kind->columns; c->name; c++)
 		sim_nearest_try(&near, c->name + 2 * (!strncmp(c->name, "fk", 2) ||
@@ -207,6 +214,8 @@ static int set_column(struct work *w, const char *name, size_t n, const char *va
 	for (int i = 0; column < 0 && w->kind->columns[i].name; i++)
 		if (w->kind->columns[i].key && admin_same_name(w->kind->columns[i].key, name, n))
 			column = i;
+	if (column < 0 && admin_same_name("css", name, n))
+		return set_column(w, "callingsearchspace", strlen("callingsearchspace"), value, e);
 	if (column < 0)
 		return no_column(w, name, n, e);
 	w->object.text[column] = value;

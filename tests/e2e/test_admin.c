@@ -242,6 +242,8 @@ static const char *const misspelt[][2] = {
 	{ "add phone x --model 73",
 	  "a CTI Route Point is not a phone; use the object type routepoint" },
 	{ "change phone SEP000000000001 --model 72", "use the object type port" },
+	{ "add phone x --dn 2001 --partition Sales", "use --dn NUMBER/PARTITION" },
+	{ "change number 1001 --css Sales", "'callingsearchspace' is ambiguous" },
 	{ "add phone x --colour red", "There is no phone column 'colour'" },
 	{ "add translation 77 --mask 1001",
 	  "'mask' is ambiguous; use one of calledpartytransformationmask, callingparty" },
