@@ -581,6 +581,15 @@ void effects_end(struct sim_host *host)
 	host->command = 0;
 }
 
+int64_t effects_configured_ns(const struct effects *all)
+{
+	int64_t at_ns = all->configured_ns;
+
+	for (const struct order *o = all->orders; o; o = o->next)
+		at_ns = o->kind == EFFECT_CONFIGURES ? o->at_ns : at_ns;
+	return at_ns;
+}
+
 size_t effects_count(const struct effects *all)
 {
 	return all->n;

@@ -54,6 +54,9 @@ json_t *effects_json(struct effects *all, size_t from);
  * failure, whose state is that of sim_wan_link(). */
 bool effects_is_active(const struct effects *all, size_t index);
 
+/* When the last configuration command began; 0 = never. */
+int64_t effects_configured_ns(const struct effects *all);
+
 /* Grows with each fault. */
 uint64_t effects_seq(const struct sim_host *host);
 

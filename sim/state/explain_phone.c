@@ -193,6 +193,9 @@ static void say_unregistered(struct state_explanation *x, const struct state_pro
 	if (usable == phone->group_n) {
 		say_router(x, phone, site);
 		say_reboot(x, phone);
+		if (!removed && phone->group_n > 1)
+			FACT("Its CallManager group has only %s.",
+			     explain_nodes(x, phone->group, phone->group_n).text);
 		if (!removed)
 			NEXT(SERVER, -1,
 			     "The phone registers with the cluster when %s is available again.",

@@ -3,6 +3,7 @@
 #include "tests/lib/verbs.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 static void done(enum sim_subject subject, const char *verb, const char *who, const char *first)
@@ -216,6 +217,89 @@ static void administer(const char *command)
 	done(SIM_ON_CLUSTER, "administer", "", command);
 	verbs_advance(3);
 }
+
+/* As the command line does it. */
+static int press(const char *phone, const char *key, const char *number)
+{
+	struct sim_call call = { .host = verbs.host,
+				 .verb = sim_verb(SIM_ON_PHONE, key),
+				 .subject = phone,
+				 .args = { number },
+				 .watch = true,
+				 .patient = true,
+				 .interactive = true,
+				 .err = &verbs.err };
+	size_t size;
+	int result;
+
+	free(verbs.text);
+	call.out = open_memstream(&verbs.text, &size);
+	result = sim_verb_run(&call);
+	fclose(call.out);
+	return result;
+}
+
+START_TEST(a_phone_command_notes_a_refused_key_and_a_failed_call)
+{
+	verbs_up();
+	administer("add phone SEP000000000020 --model 8845 --pool devices --dn 1020");
+	verbs_advance(5);
+	for (int sip = 0; sip <= 1; sip++) {
+		const char *phone = sip ? "1020" : "1003";
+
+		ck_assert_int_eq(press(phone, "forward", "9999"), 0);
+		verb_says("note: the key was refused: calls cannot be forwarded to that number");
+		ck_assert_int_eq(press(phone, "forward", "1004"), 0);
+		ck_assert_str_eq(verbs.text, "");
+		ck_assert_int_eq(press(phone, "call", "4444"), 0);
+		verb_says("note: the call failed with reorder tone");
+	}
+	ck_assert_int_eq(press("1003", "call", "1005"), -1);
+	ck_assert_ptr_nonnull(strstr(verbs.err.text, "a failed call also stays active"));
+	ck_assert_int_eq(press("1001", "call", "1002"), 0);
+	ck_assert_str_eq(verbs.text, "");
+}
+END_TEST
+
+START_TEST(why_gives_no_fix_for_a_call_from_before_a_change)
+{
+	verbs_up();
+	administer("add partition Sales");
+	administer("add phone SEP000000002001 --pool devices --dn 2001/Sales");
+	press("1001", "call", "2001");
+	verb_typed(SIM_ON_CLUSTER, "why", "", "name", "1001", NULL);
+	verb_says("add searchspace Sales-only");
+	administer("add css SalesCSS Sales");
+	administer("change phone 1001 --css SalesCSS");
+	verb_typed(SIM_ON_CLUSTER, "why", "", "name", "1001", NULL);
+	verb_says_not("To allow it");
+	verb_says("rehome why 2001 --from 1001");
+}
+END_TEST
+
+START_TEST(a_trial_first_says_that_nothing_would_ring)
+{
+	verbs_up();
+	verbs_advance(1);
+	verb_typed(SIM_ON_CLUSTER, "why", "", "name", "1005", "from", "1006", NULL);
+	verb_says_not("Nothing would ring");
+	done(SIM_ON_PHONE, "unplug", "1005", NULL);
+	verbs_advance(1);
+	verb_typed(SIM_ON_CLUSTER, "why", "", "name", "1005", "from", "1006", NULL);
+	ck_assert_msg(strstr(verbs.text, "Nothing would ring") == verbs.text, "%s", verbs.text);
+}
+END_TEST
+
+START_TEST(why_names_the_members_of_a_group_that_has_failed)
+{
+	verbs_up();
+	done(SIM_ON_CLUSTER, "kill", "", "ccm1");
+	done(SIM_ON_CLUSTER, "kill", "", "ccm2");
+	verbs_advance(5);
+	done(SIM_ON_CLUSTER, "why", "", "1001");
+	verb_explains("Its CallManager group has only ccm1 and ccm2.");
+}
+END_TEST
 
 START_TEST(why_names_the_empty_group_of_a_new_phone)
 {
@@ -435,6 +519,11 @@ int main(int argc, char **argv)
 				NULL, verbs_down),
 		SUITE_CASE_WITH(hnt_06_why_shows_the_hunt_list_and_the_ringing_member_of_a_call,
 				NULL, verbs_down),
+		SUITE_CASE_WITH(a_phone_command_notes_a_refused_key_and_a_failed_call, NULL,
+				verbs_down),
+		SUITE_CASE_WITH(why_gives_no_fix_for_a_call_from_before_a_change, NULL, verbs_down),
+		SUITE_CASE_WITH(a_trial_first_says_that_nothing_would_ring, NULL, verbs_down),
+		SUITE_CASE_WITH(why_names_the_members_of_a_group_that_has_failed, NULL, verbs_down),
 		SUITE_CASE_WITH(why_names_the_empty_group_of_a_new_phone, NULL, verbs_down),
 		SUITE_CASE_WITH(why_names_what_keeps_an_application_from_a_registered_device,
 				up_with_ivr, verbs_down),

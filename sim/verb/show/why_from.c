@@ -17,6 +17,7 @@
 
 /* A trial takes a few signals, unless a node that it needs is silent. */
 #define VIRTUAL_WAIT_NS INT64_C(250000000)
+#define OFFERS_MAX	4
 
 struct trial {
 	struct effects *effects;
@@ -36,6 +37,44 @@ static bool is_over(void *arg)
 	return c && c->over;
 }
 
+/* The node at which a call from the device or gateway arrives, or 0. */
+static uint8_t node_of(struct sim_host *host, const char *name, bool gateway)
+{
+	struct state_explanation x = { .state = state_read(host, name) };
+	uint8_t node;
+
+	(gateway ? state_explain_gateway : state_explain_device)(&x, name);
+	node = x.server && x.standing != STANDING_OUT ? x.server->node : 0;
+	state_explanation_free(&x);
+	state_destroy(&x.state);
+	return node;
+}
+
+/* A CallManager still offers calls to a device whose loss it has not noticed. If that holds for all
+ * devices of the trial, it is the result, and so comes before the story. Time may pass. */
+static void say_if_none_rings(struct sim_why *w, const struct call *c)
+{
+	const struct sim_topology *t = sim_host_options(w->call->host)->topology;
+	char names[OFFERS_MAX][DB_NAME];
+	size_t n = 0;
+
+	for (const struct call_step *s = c->steps; s; s = s->next) {
+		if (s->note->kind != NOTED(OFFERED))
+			continue;
+		if (n == OFFERS_MAX || !sim_topology_device(t, s->note->device))
+			return;
+		text_copy(names[n++], DB_NAME, s->note->device);
+	}
+	for (size_t i = 0; i < n; i++)
+		if (node_of(w->call->host, names[i], false))
+			return;
+	if (n)
+		sim_why_say(w,
+			    "Nothing would ring, because %s %s out of service. The CallManager has "
+			    "not noticed that yet:",
+			    names[0], n > 1 ? "and the other devices are" : "is");
+}
+
 /* NULL with an error. */
 static struct call *try_call(struct sim_why *w, uint8_t node, CcTestCall *request,
 			     const char *calling)
@@ -52,6 +91,11 @@ static struct call *try_call(struct sim_why *w, uint8_t node, CcTestCall *reques
 		       sim_host_now(host) + sim_host_slack(host, NULL) +
 			       (sim_host_is_virtual(host) ? VIRTUAL_WAIT_NS : STATE_ANSWER_NS));
 	c = call_of(&t);
+	if (c && c->over && c->outcome == CALL_OFFERED && w->call->interactive &&
+	    !w->call->compared) {
+		say_if_none_rings(w, c);
+		c = call_of(&t);
+	}
 	if (!c) {
 		sim_fail(w->call->err, SIM_UNKNOWN, "why: the CallManager on %s does not answer",
 			 state_node_name(w->state, node).text);
@@ -71,19 +115,6 @@ static uint8_t first_ready(struct sim_host *host, uint32_t nodes)
 			return node;
 	}
 	return 0;
-}
-
-/* The node at which a call from the device or gateway arrives, or 0. */
-static uint8_t node_of(struct sim_host *host, const char *name, bool gateway)
-{
-	struct state_explanation x = { .state = state_read(host, name) };
-	uint8_t node;
-
-	(gateway ? state_explain_gateway : state_explain_device)(&x, name);
-	node = x.server && x.standing != STANDING_OUT ? x.server->node : 0;
-	state_explanation_free(&x);
-	state_destroy(&x.state);
-	return node;
 }
 
 /* The caller's line is the one that was named, or else its first. */

@@ -174,6 +174,24 @@ static void fix(struct sim_why *w, const struct call *c, const struct call_step 
 			   "--cfadestination", "");
 }
 
+/* A fix for an earlier configuration could undo the user's own. */
+static void advise(struct sim_why *w, const struct call *c, const char *caller)
+{
+	struct sim_host *host = w->call->host;
+	const bool has_line = caller && *c->calling &&
+			      sim_topology_device(sim_host_options(host)->topology, caller);
+
+	if (c->trial || !w->call->interactive ||
+	    effects_configured_ns(effects_known(host)) <= c->began_ns)
+		for (const struct call_step *s = c->steps; s; s = s->next)
+			fix(w, c, s, caller);
+	else if (caller && *c->dialed)
+		sim_why_say(w,
+			    "The configuration may have changed since this call. To check it, "
+			    "run:\n  rehome why %s --from %s",
+			    SHELL_WORD(c->dialed), SHELL_WORD(has_line ? c->calling : caller));
+}
+
 /* ---- the present state of what stood in its way ---- */
 
 static void add_fact(struct state_explanation *x, const char *gateway, const char *fact)
@@ -355,8 +373,8 @@ void sim_why_story(struct sim_why *w, const struct call *c, const char *caller)
 		say_audio(w, c);
 	if (!caller && c->parties)
 		caller = c->parties->device->name;
-	for (const struct call_step *s = c->steps; s && c->outcome == CALL_FAILED; s = s->next)
-		fix(w, c, s, caller);
+	if (c->outcome == CALL_FAILED)
+		advise(w, c, caller);
 	for (const struct call_step *s = c->steps; s; s = s->next)
 		lacks |= call_step_has_resource(s) && call_step_is_obstacle(s);
 	if (lacks || c->lost || (c->outcome != CALL_ENDED && c->outcome != CALL_ANSWERED))
