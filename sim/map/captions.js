@@ -208,13 +208,21 @@ function detection(marks, beat) {
 	return is('kills') && beat.start - marks[0].t < AT_ONCE_MS ? ', because a crash closes its connections' : '';
 }
 
+// Leads a caption about lost links or registrations, if devices have been without service since its cause.
+function outageSentences(film, beat, marks, events) {
+	const missing = b => b?.counts ? [...b.counts.values()].reduce((n, served) => n - served, b.wanted) : 0, n = missing(beat);
+	const lost = !beat.fault && marks.length && events.some(event => ['leaves', 'unlisted', 'linkLost'].includes(event.type));
+	return lost && n > missing(film.beats[film.beats.lastIndexOf(marks[0].beat) - 1]) ? [plural(n, 'device has', 'devices have') + ' no service'] : [];
+}
+
 // Names keep their case.
 const asSentences = texts => texts.map(text => (/^(a|the|no|pool|phone|gateway|media|audio|each|calls) /.test(text) ? capital(text) : text).replace(/\.?$/, '.')).join(' ');
 
 // Returns { cause, repair, delay, effect }, all of which but `repair` are text. A cause before `from` is left out.
 function caption(film, beat, from) {
 	const marks = beat.fault ? beat.marks : causeOfBeat(film, beat).filter(mark => mark.t >= from);
-	const effects = toldEvents(film, beat).slice(0, SENTENCES_MAX - !!marks.length).map(event => effectSentence(film, event, beat.end));
+	const events = toldEvents(film, beat).slice(0, SENTENCES_MAX - !!marks.length);
+	const effects = [...outageSentences(film, beat, marks, events), ...events.map(event => effectSentence(film, event, beat.end))];
 	return {
 		cause: asSentences(faultSentences(film, marks)),
 		repair: marks.every(mark => mark.role !== 'begins'),

@@ -65,6 +65,14 @@ function callSentences(film, device) {
 	];
 }
 
+// For a group of which no member works.
+function groupSentence(film, site, group, client) {
+	const works = program => !obstacle(viewOf(film), site, program, client), names = nodes => listOf(nodes.map(node => nodeTitle(film, node)));
+	const others = film.present('program').filter(program => program.role === 'callmanager' && works(program)).map(program => program.node);
+	return group.length && others.length && !others.some(node => group.includes(node)) &&
+		`Its CallManager group has only ${names(group)}, so it cannot use ${names(others)}.`;
+}
+
 function explainDevice(film, device) {
 	const { listed, seen, twice, media } = device.value, pool = device.pool.value, place = placeOf(film, device);
 	const group = device.value.group || pool.group, rank = group.indexOf(place.node), title = node => serverTitle(film, node);
@@ -73,6 +81,7 @@ function explainDevice(film, device) {
 		capital(device.type) + ' ' + deviceLabel(device) + (device.number ? ` (${device.name})` : ''),
 		placeSentence(film, device, place),
 		...group.slice(0, rank < 0 ? group.length : rank + 1).map(node => whyBlocked(film, pool.site, film.program(node), device.type === 'phone' && 'phones')),
+		device.type !== 'trunk' && groupSentence(film, pool.site, group, device.type === 'phone' && 'phones'),
 		...stale.map(node => `${title(node)} still lists it as registered.`),
 		waitSentence(film, waitOf(film, device.name, place.look === 'unaware' || place.look === 'out')),
 		...callSentences(film, device),
@@ -124,6 +133,7 @@ function explainPool(film, pool) {
 		`It has ${plural(size, 'device')}: ${listOf(places.map(place => place.n.toLocaleString('en') + ' ' + place.word))}.`,
 		`Each registers with the first of these that works: ${members.filter(m => m.rank).map(m => serverTitle(film, m.node)).join(', then ')}.`,
 		...members.map(member => whyBlocked(film, pool.value.site, film.program(member.node), 'phones')),
+		groupSentence(film, pool.value.site, pool.value.group, 'phones'),
 	];
 }
 

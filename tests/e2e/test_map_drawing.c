@@ -208,6 +208,16 @@ START_TEST(a_caption_begins_with_the_fault_that_caused_the_change)
 }
 END_TEST
 
+START_TEST(lost_service_leads_the_caption_and_a_phone_names_its_group)
+{
+	open_report("local c = cluster 'three-nodes' advance '2s' c:kill 'ccm1:callmanager' "
+		    "advance '5s' c:freeze 'ccm2:callmanager' advance '20s' assert(c:why '1001')");
+	has(CAPTION, "timeout: 8 devices have no service.");
+	has("explainDevice(film, film.of.device[0]).join()",
+	    "has only ccm1 and ccm2, so it cannot use ccm3");
+}
+END_TEST
+
 /* Real programs can react to the first kill of a node before the second is logged. */
 START_TEST(the_marks_of_one_command_are_one_event)
 {
@@ -269,6 +279,7 @@ int main(int argc, char **argv)
 		CASE(among_many_sites_each_fault_stays_in_view),
 		CASE(a_call_shows_its_path_its_hold_and_its_audio),
 		CASE(a_caption_begins_with_the_fault_that_caused_the_change),
+		CASE(lost_service_leads_the_caption_and_a_phone_names_its_group),
 		CASE(the_marks_of_one_command_are_one_event),
 		CASE(a_stale_registration_has_its_own_countdown),
 		CASE(only_those_who_lose_a_call_are_said_to),
