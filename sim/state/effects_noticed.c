@@ -177,9 +177,7 @@ static bool explain_unnoticed(struct effects *all, const struct effect *e, struc
 	}
 	if (servers && !shown)
 		return false;
-	sdl_text_put(text,
-		     "no checked %s noticed '%s': ", servers ? "phone or application" : "actor",
-		     e->text);
+	sdl_text_put(text, "no checked phone or application noticed '%s': ", e->text);
 	if (!shown)
 		sdl_text_put(text, "no check follows it");
 	else if (!exposed)

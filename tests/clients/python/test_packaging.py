@@ -107,7 +107,7 @@ def test_the_junit_example_passes_and_reports_a_failure(root, build, tmp_path):
     output = run("java", *QUICK_JVM, "-Drehome.challenge=true", "-cp", path,
                  "org.junit.platform.console.ConsoleLauncher", "--select-class=example.Slip",
                  "--include-classname=.*", cwd=tmp_path)
-    assert "note: no checked actor noticed 'kill ccm1:ctimanager'" in output, output
+    assert "note: no checked phone or application noticed 'kill ccm1:ctimanager'" in output, output
     assert "note: this test also passes without 'lock_database' (fault 1)" in output, output
     assert "depends on 1 of 2 faults" in output and " 1 tests successful" in output, output
 
