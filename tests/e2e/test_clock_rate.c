@@ -69,6 +69,7 @@ START_TEST(invalid_rates_and_combinations_are_input_errors)
 	runs(2, DRILL "--rows power-loss -- x", "'power-loss' without --realistic");
 	rehome_write("t.lua", "return { nodes = { 'a' }, realistic = true }\n");
 	runs(0, "drill t.lua --list", "rolling-restart");
+	rehome_says("(Only if the cluster has device profiles.)");
 #ifdef REHOME_SANITIZED
 	runs(2, RUN, "not supported by a build with sanitizers");
 #endif

@@ -173,7 +173,12 @@ static void list(const struct drill *d)
 			json_array_append_new(rows, json_pack("{s:s, s:s}", "name", row->name,
 							      "title", row->title));
 		else
-			printf("%-33s  %s\n", row->name, row->title);
+			printf("%-33s  %s%s\n", row->name, row->title,
+			       row->kind == DRILL_LOGIN
+				       ? " (Only if the cluster has device profiles.)"
+			       : row->kind == DRILL_DIRECTORY
+				       ? " (Only for an end user, with directory servers.)"
+				       : "");
 	if (rows)
 		sim_json_print(stdout, rows);
 }
