@@ -33,6 +33,12 @@
 #define ssh_handle_key_exchange LIBRARY_SYMBOL(ssh, ssh_handle_key_exchange)
 #define ssh_is_connected LIBRARY_SYMBOL(ssh, ssh_is_connected)
 #define ssh_key_free LIBRARY_SYMBOL(ssh, ssh_key_free)
+#define ssh_message_auth_interactive_request LIBRARY_SYMBOL(ssh, ssh_message_auth_interactive_request)
+#define ssh_message_auth_kbdint_is_response LIBRARY_SYMBOL(ssh, ssh_message_auth_kbdint_is_response)
+#define ssh_message_auth_reply_success LIBRARY_SYMBOL(ssh, ssh_message_auth_reply_success)
+#define ssh_message_auth_user LIBRARY_SYMBOL(ssh, ssh_message_auth_user)
+#define ssh_message_subtype LIBRARY_SYMBOL(ssh, ssh_message_subtype)
+#define ssh_message_type LIBRARY_SYMBOL(ssh, ssh_message_type)
 #define ssh_new LIBRARY_SYMBOL(ssh, ssh_new)
 #define ssh_pki_export_privkey_file LIBRARY_SYMBOL(ssh, ssh_pki_export_privkey_file)
 #define ssh_pki_export_pubkey_base64 LIBRARY_SYMBOL(ssh, ssh_pki_export_pubkey_base64)
@@ -44,10 +50,13 @@
 #define ssh_set_blocking LIBRARY_SYMBOL(ssh, ssh_set_blocking)
 #define ssh_set_channel_callbacks LIBRARY_SYMBOL(ssh, ssh_set_channel_callbacks)
 #define ssh_set_counters LIBRARY_SYMBOL(ssh, ssh_set_counters)
+#define ssh_set_message_callback LIBRARY_SYMBOL(ssh, ssh_set_message_callback)
 #define ssh_set_server_callbacks LIBRARY_SYMBOL(ssh, ssh_set_server_callbacks)
 #define ssh_string_free LIBRARY_SYMBOL(ssh, ssh_string_free)
 #define ssh_string_free_char LIBRARY_SYMBOL(ssh, ssh_string_free_char)
 #define ssh_string_from_char LIBRARY_SYMBOL(ssh, ssh_string_from_char)
+#define ssh_userauth_kbdint_getanswer LIBRARY_SYMBOL(ssh, ssh_userauth_kbdint_getanswer)
+#define ssh_userauth_kbdint_getnanswers LIBRARY_SYMBOL(ssh, ssh_userauth_kbdint_getnanswers)
 /* clang-format on */
 
 #endif

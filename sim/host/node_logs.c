@@ -8,7 +8,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "common/log/alarm_stamp.h"
+#include "common/log/alarm_syslog.h"
 #include "sdl/log_file.h"
 #include "sdl/view/trace.h"
 #include "sim/base/grow.h"
@@ -135,16 +135,24 @@ static int add_alarms(struct node_logs *l, struct sim_error *err)
 	if (!strncmp(all, SDL_LOG_LOST, strlen(SDL_LOG_LOST)))
 		fputs(SDL_LOG_LOST, out);
 	for (const char *line, *node; (line = strsep(&rest, "\n"));) {
+		char sent[ALARM_SYSLOG_MAX], date[32], *text;
 		struct alarm_stamp stamp;
 		struct alarm_line a;
 		struct tm tm = { 0 };
+		long priority;
 
 		if (alarm_parse(&a, alarm_unstamp(line, &stamp)) < 0 ||
 		    !(node = alarm_value(&a, "NodeID")) || strcmp(node, l->name) != 0)
 			continue;
-		sim_alarm_log_write(out, line, SIM_ALARM_SYSLOG);
-		if (strptime(stamp.time, "%Y-%m-%dT%H:%M:%S", &tm))
-			log->last = timegm(&tm);
+		if (alarm_syslog(sent, line) < 0 || !strptime(stamp.time, "%Y-%m-%dT%T", &tm)) {
+			fprintf(out, "%s\n", line);
+			continue;
+		}
+		/* The file has a prefix in place of the <priority> that a syslog server gets. */
+		priority = strtol(sent + 1, &text, 10);
+		strftime(date, sizeof(date), "%b %e %T", &tm);
+		fprintf(out, "%s %s local7 %ld : %s\n", date, l->name, priority % 8, text + 1);
+		log->last = timegm(&tm);
 		if (!log->first)
 			log->first = log->last;
 	}

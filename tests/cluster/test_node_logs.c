@@ -253,6 +253,7 @@ START_TEST(files_are_listed_viewed_and_tailed)
 	response = sim_control_answer(line, strlen(line), m->host, &(bool){ false });
 	has(response, "%UC_CALLMANAGER-1-SDLLinkOOS");
 	has(response, "[NodeID=ccm2]");
+	has(response, "\\nJan  1 10:00:01 ccm2 local7 1 : ");
 	ck_assert_ptr_null(strstr(response, "[NodeID=ccm1]"));
 	free(response);
 	free(last);
@@ -296,7 +297,9 @@ START_TEST(a_session_has_platform_commands_and_the_rights_of_its_user)
 	for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++)
 		has(run(others[i]), "No valid command entered");
 	has(run("file get activelog syslog"), "file view activelog PATH >FILE");
-	has(run("run sql select name from processnode where name = 'ccm2'"), "ccm2");
+	ck_assert_str_eq(
+		run("run sql select name, nodeid as number from processnode where name = 'ccm2'"),
+		"name number \n==== ====== \nccm2 3      \n");
 	has(run("show network cluster"), " ccm2 ccm2 Subscriber callmanager DBSub authenticated");
 	has(run("utils service restart Cisco AXL Web Service"), "serves this session");
 	ck_assert_str_eq(run("set cli pagination off"), "Automatic pagination is turned off\n");

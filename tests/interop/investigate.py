@@ -87,11 +87,13 @@ def openssh():
                                    "StrictHostKeyChecking=yes", *words], input=typed, text=True,
                                   capture_output=True, env={**os.environ, **variables})
 
-        done = run("ssh", "ccm2", f"file view activelog {TRACES} recent")
+        done = run("ssh", "-o", "PreferredAuthentications=keyboard-interactive", "ccm2",
+                   f"file view activelog {TRACES} recent")
         assert done.returncode == 0 and "HostName: ccm2" in done.stdout, done
         done = run("ssh", "-tt", "ccm1", typed="show network cluster\nkill ccm1\nexit\n")
         assert done.returncode == 0 and CCM2 in done.stdout and "No valid command" in done.stdout, done
-        done = run("ssh", "-T", CCM1, typed="id\nshow version active")
+        done = run("ssh", "-T", "-o", "PreferredAuthentications=password", "-o",
+                   "HostKeyAlgorithms=rsa-sha2-256", CCM1, typed="id\nshow version active")
         assert done.returncode == 2 and "Version" in done.stdout and "No valid" in done.stderr, done
 
         for refused, why in [(["ssh", "-W", f"{CCM1}:8443", "ccm1"], "open failed"),

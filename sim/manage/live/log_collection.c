@@ -60,6 +60,8 @@ static int read_kinds(struct live_request *r, const xmlNode *criteria)
 		for (const xmlNode *item = envelope_child(list, "item"); item;
 		     item = envelope_next(item, "item")) {
 			named = named || *envelope_token(item);
+			kinds |= !strcasecmp(envelope_token(item), "CiscoSyslog")
+				 << NODE_LOG_ALARMS;
 			for (int kind = 0; kind < NODE_LOG_KINDS; kind++)
 				kinds |= !strcasecmp(envelope_token(item), names[kind]) << kind;
 		}

@@ -39,6 +39,20 @@ int terminal_admit(struct manage *manage, const struct manage_credentials *crede
 	return manage_run(manage, credentials, admit, NULL, err);
 }
 
+/* CUCM pads the last column of a result too, and scripts find its end by the ruler's last space. */
+static void put_padded(const char *text, FILE *out)
+{
+	const char *ruler = strchr(text, '\n');
+	const size_t width = ruler ? strspn(ruler + 1, "= ") : 0;
+
+	for (size_t column = 0; *text; text++) {
+		if (*text == '\n' && width && column <= width)
+			fprintf(out, "%*s", (int)(width + 1 - column), "");
+		column = *text == '\n' ? 0 : column + ((*text & 0xc0) != 0x80);
+		fputc(*text, out);
+	}
+}
+
 static int send_to_cluster(struct manage_call *call, const struct job *job, const char *node,
 			   struct sim_error *err)
 {
@@ -48,7 +62,10 @@ static int send_to_cluster(struct manage_call *call, const struct job *job, cons
 
 	if (!output)
 		return -1;
-	fputs(output, job->out);
+	if (platform_sql(job->line))
+		put_padded(output, job->out);
+	else
+		fputs(output, job->out);
 	free(output);
 	return 0;
 }

@@ -1,9 +1,10 @@
 /* One SSH connection: the login and its channels.
  *
- * libssh refuses every request that has no callback here, such as forwarding and subsystems. Callbacks
+ * Every request that no callback here accepts is refused, such as forwarding and subsystems. Callbacks
  * only take notes, because writing to a channel runs them too. */
 #include "sim/manage/ssh/private.h"
 
+#include <poll.h>
 #include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,7 +15,8 @@
 
 #define CHANNELS_MAX 10
 #define ATTEMPTS_MAX 3
-#define ROWS	     24 /* of a terminal that does not say */
+#define ROWS	     24	 /* of a terminal that does not say */
+#define GREETING_MS  250 /* some scripts miss a prompt that arrives before they wait for it */
 #define WRITE_MAX    32768
 
 struct channel {
@@ -31,6 +33,7 @@ struct client {
 	struct ssh_counter_struct received;
 	struct manage_credentials credentials;
 	char *user, *password;
+	char *asked; /* the user whom keyboard-interactive has asked for the password */
 	unsigned attempts;
 	struct channel *channels[CHANNELS_MAX];
 };
@@ -69,6 +72,30 @@ static int on_password(ssh_session session, const char *user, const char *passwo
 	keep_open(c);
 	c->connection->logged_in = true;
 	return SSH_AUTH_SUCCESS;
+}
+
+/* Some clients know only keyboard-interactive, which has no callback of its own. Returns 1 to refuse. */
+static int on_message(ssh_session session, ssh_message message, void *arg)
+{
+	struct client *c = arg;
+	const char *text;
+
+	if (ssh_message_type(message) != SSH_REQUEST_AUTH ||
+	    ssh_message_subtype(message) != SSH_AUTH_METHOD_INTERACTIVE || c->user)
+		return 1;
+	if (!ssh_message_auth_kbdint_is_response(message)) {
+		text = ssh_message_auth_user(message);
+		free(c->asked);
+		c->asked = checked_strdup(text ? text : "");
+		return ssh_message_auth_interactive_request(message, "", "", 1,
+							    (const char *[]){ "Password: " },
+							    (char[]){ 0 }) != SSH_OK;
+	}
+	text = c->asked && ssh_userauth_kbdint_getnanswers(session) == 1
+		       ? ssh_userauth_kbdint_getanswer(session, 0)
+		       : NULL;
+	return !text || on_password(session, c->asked, text, c) != SSH_AUTH_SUCCESS ||
+	       ssh_message_auth_reply_success(message, 0) != SSH_OK;
 }
 
 static int on_resize(ssh_session session, ssh_channel channel, int width, int height, int x, int y,
@@ -182,10 +209,12 @@ static bool advance(struct channel **slot)
 		return false;
 	} else if (ch->state == REQUESTED) {
 		ch->state = RUNNING;
-		if (ch->command)
+		if (ch->command) {
 			terminal_execute(&ch->terminal, ch->command);
-		else
+		} else {
+			poll(NULL, 0, GREETING_MS);
 			terminal_start(&ch->terminal);
+		}
 	} else if ((n = ssh_channel_read_nonblocking(ch->channel, bytes, sizeof(bytes), 0)) > 0) {
 		terminal_input(&ch->terminal, bytes, (size_t)n);
 	} else if (n < 0 || ssh_channel_is_eof(ch->channel)) {
@@ -246,7 +275,8 @@ void *sshd_serve(void *connection)
 		.channel_open_request_session_function = on_channel,
 	};
 	ssh_set_server_callbacks(session, &c.callbacks);
-	ssh_set_auth_methods(session, SSH_AUTH_METHOD_PASSWORD);
+	ssh_set_message_callback(session, on_message, &c);
+	ssh_set_auth_methods(session, SSH_AUTH_METHOD_PASSWORD | SSH_AUTH_METHOD_INTERACTIVE);
 	ssh_set_counters(session, &c.received, NULL);
 	if (event)
 		converse(&c, event);
@@ -261,6 +291,7 @@ void *sshd_serve(void *connection)
 		sodium_memzero(c.password, strlen(c.password));
 	free(c.password);
 	free(c.user);
+	free(c.asked);
 	c.connection->finished = true;
 	return NULL;
 }

@@ -30,7 +30,7 @@ static bool append(const char *dir, const char *name, const char *text)
 	return written;
 }
 
-static bool publish(const struct sshd_options *o, ssh_key key)
+static bool publish(const struct sshd_options *o, ssh_key key, bool rsa)
 {
 	char ip[SDL_ADDRESS_SIZE], text[2 * PATH_MAX], *public = NULL;
 	FILE *config;
@@ -38,11 +38,14 @@ static bool publish(const struct sshd_options *o, ssh_key key)
 	if (ssh_pki_export_pubkey_base64(key, &public) != SSH_OK)
 		return false;
 	sdl_address_text((struct sdl_address){ o->address.ip, 0 }, ip);
-	snprintf(text, sizeof(text), "[%s]:%u ecdsa-sha2-nistp256 %s\n", ip, o->address.port,
-		 public);
+	snprintf(text, sizeof(text), "[%s]:%u %s %s\n", ip, o->address.port,
+		 rsa ? "ssh-rsa" : "ecdsa-sha2-nistp256", public);
 	ssh_string_free_char(public);
-	if (!append(o->dir, SIM_SSH_KNOWN_HOSTS, text) ||
-	    !(config = fmemopen(text, sizeof(text), "w")))
+	if (!append(o->dir, SIM_SSH_KNOWN_HOSTS, text))
+		return false;
+	if (rsa)
+		return true;
+	if (!(config = fmemopen(text, sizeof(text), "w")))
 		return false;
 	/* A name from somebody else's database must not add an option. */
 	fprintf(config,
@@ -56,8 +59,7 @@ static bool publish(const struct sshd_options *o, ssh_key key)
 	return append(o->dir, SIM_SSH_CONFIG, text);
 }
 
-/* ECDSA, because older Java and Python clients lack Ed25519, and an RSA key is slow to create. */
-ssh_key sshd_host_key(const struct sshd_options *o, struct sim_error *err)
+ssh_key sshd_host_key(const struct sshd_options *o, bool rsa, struct sim_error *err)
 {
 	char path[PATH_MAX];
 	ssh_key key = NULL;
@@ -65,12 +67,15 @@ ssh_key sshd_host_key(const struct sshd_options *o, struct sim_error *err)
 
 	snprintf(path, sizeof(path), "%s/" SIM_SSH_FOLDER, o->dir);
 	mkdir(path, 0700);
-	snprintf(path, sizeof(path), "%s/" SIM_SSH_FOLDER "/%s.%u.key", o->dir, o->name, o->node);
+	snprintf(path, sizeof(path), "%s/" SIM_SSH_FOLDER "/%s.%u.%s", o->dir, o->name, o->node,
+		 rsa ? "rsa" : "ecdsa");
 	if (ssh_pki_import_privkey_file(path, NULL, NULL, NULL, &key) == SSH_OK)
 		return key;
 	fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
 	if (fd >= 0 && close(fd) == 0 &&
-	    ssh_pki_generate(SSH_KEYTYPE_ECDSA_P256, 0, &key) == SSH_OK && publish(o, key) &&
+	    ssh_pki_generate(rsa ? SSH_KEYTYPE_RSA : SSH_KEYTYPE_ECDSA_P256, rsa ? 2048 : 0,
+			     &key) == SSH_OK &&
+	    publish(o, key, rsa) &&
 	    ssh_pki_export_privkey_file(key, NULL, NULL, NULL, path) == SSH_OK)
 		return key;
 	sim_fail(err, SIM_FAILED, "cannot create the SSH host key %s: %s", path, strerror(errno));

@@ -23,8 +23,8 @@ struct sshd_connection {
 
 /* connection.c: the thread of a connection. Frees the session. */
 void *sshd_serve(void *connection);
-/* host_key.c. The first call for a node creates its key, and adds the node to the files that OpenSSH
+/* host_key.c. The first call for a node creates its ECDSA or RSA key, and adds it to the files that OpenSSH
  * clients use. Returns NULL with *err. */
-ssh_key sshd_host_key(const struct sshd_options *options, struct sim_error *err);
+ssh_key sshd_host_key(const struct sshd_options *options, bool rsa, struct sim_error *err);
 
 #endif

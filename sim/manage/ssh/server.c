@@ -16,8 +16,9 @@
 #include "sim/web/web.h"
 
 struct sshd {
-	struct manage *manage;
+	struct sshd_options options;
 	ssh_bind bind;
+	bool has_rsa;
 	int fd, closing;
 	pthread_t thread;
 	struct sshd_connection *connections; /* oldest first */
@@ -53,14 +54,26 @@ static bool make_room(struct sshd *s)
 	return threads < SSHD_CONNECTIONS_MAX;
 }
 
+/* A few clients need an RSA key. It is slow to create, so that waits for the first connection. */
+static void add_rsa_key(struct sshd *s)
+{
+	struct sim_error ignored;
+	ssh_key key = s->has_rsa ? NULL : sshd_host_key(&s->options, true, &ignored);
+
+	s->has_rsa = true;
+	if (key && ssh_bind_options_set(s->bind, SSH_BIND_OPTIONS_IMPORT_KEY, key))
+		ssh_key_free(key);
+}
+
 static void admit(struct sshd *s, int fd, uint32_t ip)
 {
 	struct sshd_connection *c = checked_calloc(1, sizeof(*c));
 	const int own = fcntl(fd, F_DUPFD_CLOEXEC, 0);
 
-	*c = (struct sshd_connection){ .manage = s->manage, .fd = fd, .ip = ip };
-	c->deadline_ns = manage_clock(s->manage) + SSHD_LOGIN_S * INT64_C(1000000000);
+	*c = (struct sshd_connection){ .manage = s->options.manage, .fd = fd, .ip = ip };
+	c->deadline_ns = manage_clock(s->options.manage) + SSHD_LOGIN_S * INT64_C(1000000000);
 	c->session = ssh_new();
+	add_rsa_key(s);
 	setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &(int){ 1 }, sizeof(int));
 	if (own >= 0 && c->session && ssh_bind_accept_fd(s->bind, c->session, own) == SSH_OK &&
 	    pthread_create(&c->thread, NULL, sshd_serve, c) == 0) {
@@ -91,7 +104,7 @@ static void *listen_for_clients(void *arg)
 			next = c->next;
 			if (c->finished)
 				forget(s, c);
-			else if (c->deadline_ns <= manage_clock(s->manage))
+			else if (c->deadline_ns <= manage_clock(s->options.manage))
 				drop(c);
 		}
 		if (fd >= 0 && make_room(s))
@@ -116,15 +129,14 @@ struct sshd *sshd_new(const struct sshd_options *o, struct sim_error *err)
 			 strerror(errno));
 		return NULL;
 	}
-	if (!(key = sshd_host_key(o, err))) {
+	if (!(key = sshd_host_key(o, false, err))) {
 		close(fd);
 		return NULL;
 	}
 	s = checked_calloc(1, sizeof(*s));
-	*s = (struct sshd){ .manage = o->manage,
-			    .bind = ssh_bind_new(),
-			    .fd = fd,
-			    .closing = eventfd(0, EFD_CLOEXEC) };
+	*s = (struct sshd){
+		.options = *o, .bind = ssh_bind_new(), .fd = fd, .closing = eventfd(0, EFD_CLOEXEC)
+	};
 	/* The machine's own server configuration does not apply. */
 	if (!s->bind || s->closing < 0 ||
 	    ssh_bind_options_set(s->bind, SSH_BIND_OPTIONS_PROCESS_CONFIG, &(bool){ false }) ||

@@ -25,7 +25,7 @@ struct sshd_options {
 
 struct sshd;
 
-/* Returns NULL with *err, whose status is SIM_USAGE if the port is not free. */
+/* Borrows the strings. Returns NULL with *err, whose status is SIM_USAGE if the port is not free. */
 struct sshd *sshd_new(const struct sshd_options *options, struct sim_error *err);
 /* Closes all connections, and waits for their threads. */
 void sshd_destroy(struct sshd **server);

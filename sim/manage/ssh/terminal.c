@@ -228,8 +228,7 @@ static void on_key(struct terminal *t, char key)
 
 void terminal_start(struct terminal *t)
 {
-	static const char greeting[] = "Command Line Interface is starting up, please wait ...\n\n"
-				       "Rehome administration shell. Type 'help' for commands or "
+	static const char greeting[] = "Rehome administration shell. Type 'help' for commands or "
 				       "'quit' to exit.\n\n" PROMPT;
 
 	put_lines(t, greeting, strlen(greeting), false);
