@@ -168,8 +168,6 @@ START_TEST(a_request_that_cannot_be_served_gets_a_fault)
 		  "is after ToDate" },
 		{ CALLMANAGER "<ToDate>1/1/25</ToDate><TimeZone>CET</TimeZone>", "have an offset" },
 		{ CALLMANAGER "<RelText>Days</RelText><RelTime>-1</RelTime>", "RelTime is '-1'" },
-		{ "<ServiceLogs><item>Cisco Tomcat</item></ServiceLogs>",
-		  "They are Cisco CallManager" },
 	};
 
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {

@@ -48,9 +48,9 @@ static int list_services(struct live_request *r)
 	return 0;
 }
 
-/* Programs ask for many services at once, so an unknown name is an error only if all are unknown.
- * No name selects everything; that is what zeep sends for a plain list of names. */
-static int read_kinds(struct live_request *r, const xmlNode *criteria)
+/* Other services have no files; a fault would stop the programs that ask for one after the other. No
+ * name selects everything, because that is what zeep sends for a plain list of names. */
+static int read_kinds(const xmlNode *criteria)
 {
 	bool named = false;
 	int kinds = 0;
@@ -65,15 +65,7 @@ static int read_kinds(struct live_request *r, const xmlNode *criteria)
 			for (int kind = 0; kind < NODE_LOG_KINDS; kind++)
 				kinds |= !strcasecmp(envelope_token(item), names[kind]) << kind;
 		}
-	if (kinds || !named)
-		return named ? kinds : (1 << NODE_LOG_KINDS) - 1;
-	sim_fail(&r->err, SIM_USAGE,
-		 "No item of ServiceLogs or SystemLogs names a log that Rehome has. They are");
-	for (int kind = 0; kind < NODE_LOG_KINDS; kind++) {
-		sim_error_append(&r->err, kind ? ", " : " ");
-		sim_error_append(&r->err, names[kind]);
-	}
-	return -1;
+	return named ? kinds : (1 << NODE_LOG_KINDS) - 1;
 }
 
 static int check_job(struct live_request *r, const xmlNode *criteria)
@@ -117,16 +109,16 @@ static int put_selection(struct live_request *r, const struct node_logs *logs)
 {
 	const xmlNode *criteria = envelope_child(r->operation, "FileSelectionCriteria");
 	const char *search = envelope_field(criteria, "SearchStr");
-	const int kinds = check_job(r, criteria) < 0 ? -1 : read_kinds(r, criteria);
+	const int kinds = read_kinds(criteria);
 	struct log_period period;
 	size_t found = 0;
 
-	if (kinds < 0 || log_period_read(r, criteria, logs->now, &period) < 0)
+	if (check_job(r, criteria) < 0 || log_period_read(r, criteria, logs->now, &period) < 0)
 		return -1;
 	fputs("<ns1:ResultSet><ns1:SchemaFileSelectionResult><ns1:Node>", r->out);
 	live_put(r->out, "name", logs->name);
 	fputs("<ns1:ServiceList><ns1:ServiceLogs>", r->out);
-	live_put(r->out, "name", kinds & (kinds - 1) ? NULL : names[ffs(kinds) - 1]);
+	live_put(r->out, "name", !kinds || kinds & (kinds - 1) ? NULL : names[ffs(kinds) - 1]);
 	for (const struct node_log *log = logs->logs; log < logs->logs + logs->n; log++) {
 		if (!(kinds & 1 << log->kind) || log->last < period.from ||
 		    log->first > period.to || (search && *search && !contains(logs, log, search)))
