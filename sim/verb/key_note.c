@@ -8,6 +8,7 @@
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/host/task.h"
+#include "sim/state/state.h"
 
 #define QUIET_NS 20000000LL  /* most keys have no response */
 #define LIMIT_NS 300000000LL /* a server may be frozen or cut off */
@@ -63,7 +64,7 @@ static void look_at(void *arg, const struct sdl_record_entry *e)
 	const bool handled = e->kind == SDL_REC_SIGNAL || e->kind == SDL_REC_IN;
 
 	if (sdl_pid_none(k->phone)) {
-		if (handled && e->number == SIG_PhoneCommand && e->to.type != PHONES_PHONE_INIT)
+		if (handled && e->number == SIG_PhoneCommand && state_role_of(e->to) != ROLE_ANY)
 			find_command(k, e);
 		return;
 	}
