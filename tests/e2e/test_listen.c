@@ -69,14 +69,16 @@ static const struct {
 	const char *listen, *sip, *https, *sockets;
 } layouts[] = {
 	{ FIRST, FIRST ":5062", FIRST ":8444",
-	  "tcp " FIRST ":5060\ntcp " FIRST ":5062\ntcp " FIRST ":8443\ntcp " FIRST ":8444\n"
+	  "tcp " FIRST ":5060\ntcp " FIRST ":5062\ntcp " FIRST ":8022\ntcp " FIRST ":8023\n"
+	  "tcp " FIRST ":8443\ntcp " FIRST ":8444\n"
 	  "udp " FIRST ":5060\nudp " FIRST ":5062\n" },
 	{ FIRST "," SECOND, SECOND ":5060", SECOND ":8443",
-	  "tcp " FIRST ":5060\ntcp " FIRST ":8443\ntcp " SECOND ":5060\ntcp " SECOND ":8443\n"
+	  "tcp " FIRST ":5060\ntcp " FIRST ":8022\ntcp " FIRST ":8443\n"
+	  "tcp " SECOND ":5060\ntcp " SECOND ":8022\ntcp " SECOND ":8443\n"
 	  "udp " FIRST ":5060\nudp " SECOND ":5060\n" },
 };
 
-START_TEST(another_machine_reaches_sip_rtp_and_https_and_nothing_else)
+START_TEST(another_machine_reaches_sip_rtp_https_and_ssh_and_nothing_else)
 {
 	char password[64], credentials[100] = "RehomeAdmin:";
 	int sink;
@@ -193,7 +195,7 @@ int main(int argc, char **argv)
 {
 	struct suite_case cases[] = {
 #define CASE(t) SUITE_CASE_WITH(t, set_up, rehome_tear_down)
-		CASE(another_machine_reaches_sip_rtp_and_https_and_nothing_else),
+		CASE(another_machine_reaches_sip_rtp_https_and_ssh_and_nothing_else),
 		CASE(default_passwords_are_refused_at_the_start_and_later),
 		CASE(without_listen_nothing_leaves_loopback),
 		CASE(a_wrong_address_is_explained),

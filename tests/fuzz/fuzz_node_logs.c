@@ -10,6 +10,7 @@
 #include "sim/host/host.h"
 #include "sim/manage/live/log_collection.h"
 #include "sim/manage/ssh/terminal.h"
+#include "sim/state/mesh.h"
 #include "sim/topology/topology.h"
 #include "tests/fuzz/input.h"
 
