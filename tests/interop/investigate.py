@@ -91,7 +91,7 @@ def openssh():
                    f"file view activelog {TRACES} recent")
         assert done.returncode == 0 and "HostName: ccm2" in done.stdout, done
         done = run("ssh", "-tt", "ccm1", typed="show network cluster\nkill ccm1\nexit\n")
-        assert done.returncode == 0 and CCM2 in done.stdout and "No valid command" in done.stdout, done
+        assert done.returncode == 0 and CCM2 in done.stdout and "No valid" in done.stdout, done
         done = run("ssh", "-T", "-o", "PreferredAuthentications=password", "-o",
                    "HostKeyAlgorithms=rsa-sha2-256", CCM1, typed="id\nshow version active")
         assert done.returncode == 2 and "Version" in done.stdout and "No valid" in done.stderr, done
@@ -127,7 +127,8 @@ def outage():
     rehome("start", "ccm1")
     client = connect(CCM1)
     listed, status = execute(client, f"file list activelog {TRACES} detail")
-    sizes = {name: int(size.replace(",", "")) for size, name in re.findall(r"(\S+)  (SDL\S+)", listed)}
+    sizes = {name: int(size.replace(",", ""))
+             for size, name in re.findall(r"(\S+)  (SDL\S+)", listed)}
     assert status == 0 and list(sizes) == ["SDL001_100_000001.txt", "SDL001_100_000002.txt"], listed
     trace, _ = execute(client, f"file view activelog {TRACES}/SDL001_100_000001.txt")
     assert len(trace.encode()) == sizes["SDL001_100_000001.txt"] and "StationRegister" in trace
@@ -144,7 +145,8 @@ def outage():
     criteria = {"ServiceLogs": {"item": ["Cisco CallManager"]}, "RelText": "Hours", "RelTime": 1}
     first = logs.selectLogFiles(criteria).Node.ServiceList.ServiceLogs[0].SetOfFiles.File[0]
     assert int(first.filesize) == len(trace.encode())
-    assert len(logs.GetOneFile(first.absolutepath)) == int(first.filesize) - 1  # zeep strips the newline
+    # zeep strips the last newline.
+    assert len(logs.GetOneFile(first.absolutepath)) == int(first.filesize) - 1
     download = service("/logcollectionservice/services/DimeGetFileService")
     fault = raises(zeep.exceptions.Fault, download.GetOneFile, "/var/log/active/../cluster.db")
     assert "File not found" in fault.message

@@ -205,9 +205,11 @@ static bool advance(struct channel **slot)
 
 	if (ch->terminal.over || !ssh_channel_is_open(ch->channel)) {
 		close_channel(slot);
-	} else if (ch->state == OPEN) {
+		return true;
+	}
+	if (ch->state == OPEN)
 		return false;
-	} else if (ch->state == REQUESTED) {
+	if (ch->state == REQUESTED) {
 		ch->state = RUNNING;
 		if (ch->command) {
 			terminal_execute(&ch->terminal, ch->command);

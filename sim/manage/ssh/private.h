@@ -10,7 +10,7 @@
 
 /* The listener owns it, and enforces the deadline by shutting the socket down. */
 struct sshd_connection {
-	struct sshd_connection *prev, *next;
+	struct sshd_connection *next;
 	struct manage *manage;
 	ssh_session session;
 	int fd; /* the session has a duplicate */

@@ -30,11 +30,13 @@ static void drop(struct sshd_connection *c)
 	shutdown(c->fd, SHUT_RDWR);
 }
 
-static void forget(struct sshd *s, struct sshd_connection *c)
+static void forget(struct sshd_connection **link)
 {
+	struct sshd_connection *c = *link;
+
 	pthread_join(c->thread, NULL);
 	close(c->fd);
-	DL_DELETE(s->connections, c);
+	*link = c->next;
 	free(c);
 }
 
@@ -77,7 +79,7 @@ static void admit(struct sshd *s, int fd, uint32_t ip)
 	setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &(int){ 1 }, sizeof(int));
 	if (own >= 0 && c->session && ssh_bind_accept_fd(s->bind, c->session, own) == SSH_OK &&
 	    pthread_create(&c->thread, NULL, sshd_serve, c) == 0) {
-		DL_APPEND(s->connections, c);
+		LL_APPEND(s->connections, c);
 		return;
 	}
 	if (own >= 0 && (!c->session || ssh_get_fd(c->session) != own))
@@ -100,12 +102,13 @@ static void *listen_for_clients(void *arg)
 
 		if (fd < 0 && (errno == EMFILE || errno == ENFILE))
 			poll(&fds[1], 1, 100);
-		for (struct sshd_connection *c = s->connections, *next; c; c = next) {
-			next = c->next;
-			if (c->finished)
-				forget(s, c);
-			else if (c->deadline_ns <= manage_clock(s->options.manage))
-				drop(c);
+		for (struct sshd_connection **link = &s->connections; *link;) {
+			if ((*link)->deadline_ns <= manage_clock(s->options.manage))
+				drop(*link);
+			if ((*link)->finished)
+				forget(link);
+			else
+				link = &(*link)->next;
 		}
 		if (fd >= 0 && make_room(s))
 			admit(s, fd, ntohl(from.sin_addr.s_addr));
@@ -158,7 +161,7 @@ void sshd_destroy(struct sshd **server)
 	for (struct sshd_connection *c = s->connections; c; c = c->next)
 		drop(c);
 	while (s->connections)
-		forget(s, s->connections);
+		forget(&s->connections);
 	ssh_bind_free(s->bind);
 	close(s->closing);
 	free(s);

@@ -103,7 +103,7 @@ static int resolve(struct request *r, const char *spec)
 	pattern[n] = '\0';
 	find(r, n ? pattern : "*");
 	if (n && pattern[n - 1] != '*' && r->n == 1 && is_folder(r->matches)) {
-		strcpy(pattern + n, "/*");
+		memcpy(pattern + n, "/*", sizeof("/*"));
 		find(r, pattern);
 	}
 	if (r->n)
