@@ -9,8 +9,8 @@
  * OPENS_OUTSTANDING_MAX of them in its queue; a device keeps its turn until device and lines are
  * answered. A turn ends with the link too.
  *
- * The loss of the link is reported to that many devices at a time, so that the first ones are being
- * reopened elsewhere while the others are still being told. Devices beyond the first window are told
+ * The loss of the link is reported to one batch of devices at a time, so that the first ones are being
+ * reopened elsewhere while the others are still being told. Devices beyond the first batch are told
  * that they are in a backlog, and then use fewer signals (device_backlog.c).
  */
 #include "ctimanager/process.h"
@@ -21,6 +21,10 @@
 
 #include "common/base/checked.h"
 #include "common/msg/messages.h"
+
+/* Several batches fit in the default window, so that the CallManager need not wait for the next one. */
+#define BATCH_MAX	256
+#define RELEASED_WINDOW 256 /* the default that transcripts were recorded with */
 
 enum { OUT_OF_SERVICE = 0, LINK_UP = 1, IN_SERVICE = 2 };
 
@@ -79,6 +83,21 @@ struct cm_link {
 	uint32_t untold; /* the first instance that has not been told of the loss; 0 = none */
 };
 
+static int64_t window(const struct sdl_process *self)
+{
+	const int64_t value = param_value(sdl_params(self), PARAM_OPENS_OUTSTANDING_MAX);
+	const bool by_default = value == param_def(PARAM_OPENS_OUTSTANDING_MAX)->value;
+
+	return by_default && sdl_released_timing(self) ? RELEASED_WINDOW : value;
+}
+
+static int64_t batch(const struct sdl_process *self)
+{
+	const int64_t most = window(self);
+
+	return most < BATCH_MAX || sdl_released_timing(self) ? most : BATCH_MAX;
+}
+
 static void tell(struct sdl_process *self, struct sdl_pid to, bool in_service, bool backlog)
 {
 	struct cm_link *l = sdl_data(self);
@@ -102,11 +121,10 @@ static struct sdl_pid device_pid(const struct sdl_process *self, const struct wa
 static void tell_change(struct sdl_process *self, size_t place, bool in_service)
 {
 	struct cm_link *l = sdl_data(self);
-	int64_t window = param_value(sdl_params(self), PARAM_OPENS_OUTSTANDING_MAX);
 
 	if (l->watchers[place].turn != TURN_GONE)
 		tell(self, device_pid(self, &l->watchers[place]), in_service,
-		     l->told++ >= window && !sdl_released_timing(self));
+		     l->told++ >= batch(self) && !sdl_released_timing(self));
 }
 
 /* ---- who watches ---------------------------------------------------------------------------- */
@@ -216,7 +234,7 @@ static struct watcher *next_waiting(struct cm_link *l)
 static void grant(struct sdl_process *self)
 {
 	struct cm_link *l = sdl_data(self);
-	int64_t max = param_value(sdl_params(self), PARAM_OPENS_OUTSTANDING_MAX);
+	const int64_t max = window(self);
 
 	while (l->held < max) {
 		struct watcher *w = next_waiting(l);
@@ -286,7 +304,7 @@ static void tell_loss(struct sdl_process *self, int64_t most)
 static int on_tell_more(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	(void)sig;
-	tell_loss(self, param_value(sdl_params(self), PARAM_OPENS_OUTSTANDING_MAX));
+	tell_loss(self, batch(self));
 	return sdl_state(self);
 }
 

@@ -9,9 +9,11 @@
 
 /* ---- many devices --------------------------------------------------------------------------- */
 
+#define MANY 1200
+
 static void up_with_ports(void)
 {
-	cti_fixture_new(1000);
+	cti_fixture_new(MANY);
 	for (int n = 1; n <= 3; n++)
 		fx->ccm[n].slow = true;
 	cti_fixture_start();
@@ -20,7 +22,7 @@ static void up_with_ports(void)
 
 static void open_many(void)
 {
-	for (uint32_t i = 0; i < 1000; i++) {
+	for (uint32_t i = 0; i < MANY; i++) {
 		DeviceOpen open = DEVICE_OPEN__INIT;
 		char name[24];
 
@@ -35,20 +37,35 @@ static bool all_in_service(struct cluster *c, void *arg)
 {
 	(void)c;
 	(void)arg;
-	return app_count(0, "DeviceInService") == 1000;
+	return app_count(0, "DeviceInService") == MANY;
 }
 
-START_TEST(a_thousand_ports_move_with_at_most_256_opens_outstanding)
+static unsigned most_opens_in_a_failover(void)
 {
 	open_many();
 	ck_assert(cluster_until(fx->c, all_in_service, NULL, SECONDS(10)));
 	app_forget(0);
 	cluster_kill(fx->c, "ccm1");
 	ck_assert(cluster_until(fx->c, all_in_service, NULL, SECONDS(10)));
-	ck_assert_uint_eq(app_count(0, "DeviceOutOfService"), 1000);
-	ck_assert_uint_eq(fx->ccm[2].opens_max, 256);
+	ck_assert_uint_eq(app_count(0, "DeviceOutOfService"), MANY);
 	ck_assert_int_eq(sdl_program_counter(cluster_program(fx->c, "cti1"), COUNTER_DEVICES_OPEN),
-			 1000);
+			 MANY);
+	return fx->ccm[2].opens_max;
+}
+
+START_TEST(many_ports_move_with_at_most_1024_opens_outstanding)
+{
+	ck_assert_uint_eq(most_opens_in_a_failover(), 1024);
+}
+END_TEST
+
+START_TEST(released_timing_keeps_the_window_of_256_opens)
+{
+	CrashPoint selects_released_timing = CRASH_POINT__INIT;
+
+	selects_released_timing.signal = SIG_CcCtiInit;
+	sdl_program_point(cluster_program(fx->c, "cti1"), &selects_released_timing);
+	ck_assert_uint_eq(most_opens_in_a_failover(), 256);
 }
 END_TEST
 
@@ -204,8 +221,10 @@ int main(int argc, char **argv)
 {
 #define WITH(t) SUITE_CASE_WITH(t, cti_fixture_up, cti_fixture_down)
 	const struct suite_case cases[] = {
-		SUITE_CASE_WITH(a_thousand_ports_move_with_at_most_256_opens_outstanding,
-				up_with_ports, cti_fixture_down),
+		SUITE_CASE_WITH(many_ports_move_with_at_most_1024_opens_outstanding, up_with_ports,
+				cti_fixture_down),
+		SUITE_CASE_WITH(released_timing_keeps_the_window_of_256_opens, up_with_ports,
+				cti_fixture_down),
 		SUITE_CASE_WITH(mgr_07_mgr_09_each_crossing_of_the_providers_limit_is_one_alarm,
 				up_with_limits, cti_fixture_down),
 		SUITE_CASE_WITH(mgr_08_mgr_09_the_nodes_limit_counts_devices_of_all_providers,

@@ -15,7 +15,7 @@ struct watch_watcher {
 
 static void check_turn(struct watch *w, struct watch_watcher *granted)
 {
-	const unsigned most = watch_parameter(w, "Maximum Outstanding Opens Per CallManager", 256);
+	const unsigned most = watch_parameter(w, "Maximum Outstanding Opens Per CallManager", 1024);
 	unsigned held = 0, overtaken = 0;
 
 	granted->held = true;
