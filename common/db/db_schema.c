@@ -58,7 +58,7 @@ static const char version_10[] = ""
 	;
 
 static const char version_11[] = ""
-#include "version_11_models.sql.inc"
+#include "version_11.sql.inc"
 	;
 
 static const struct db_version versions[] = {

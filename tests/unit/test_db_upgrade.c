@@ -154,6 +154,31 @@ START_TEST(an_older_database_gets_the_9800_series)
 }
 END_TEST
 
+START_TEST(an_older_cluster_keeps_its_limit_of_outstanding_opens)
+{
+	static const char *const kept[] = {
+		"group_concat(paramvalue) = '256' FROM processconfig WHERE tkservice = 2",
+		"group_concat(paramvalue) = '7' FROM processconfig WHERE tkservice = 2",
+	};
+
+	take_version(10);
+	if (_i) {
+		sqlite3 *file;
+
+		ck_assert_int_eq(sqlite3_open(path, &file), SQLITE_OK);
+		ck_assert_int_eq(sqlite3_exec(file,
+					      "INSERT INTO processconfig (tkservice, paramname,"
+					      " paramvalue) VALUES (2,"
+					      " 'maximum outstanding opens per callmanager', '7')",
+					      NULL, NULL, NULL),
+				 SQLITE_OK);
+		sqlite3_close(file);
+	}
+	after_upgrade((const char *[]){ kept[_i], NULL });
+	db_close(&db);
+}
+END_TEST
+
 START_TEST(a_gateway_of_version_8_gets_the_default_settings)
 {
 	take_version(8);
@@ -493,6 +518,7 @@ int main(int argc, char **argv)
 		  .loop_to = 4 },
 		LOOP(every_row_of_an_unreleased_version_keeps_its_values, 5),
 		CASE(an_older_database_gets_the_9800_series),
+		LOOP(an_older_cluster_keeps_its_limit_of_outstanding_opens, 2),
 		CASE(stored_logins_and_hunt_logouts_of_version_9_have_no_effect),
 		CASE(a_gateway_of_version_8_gets_the_default_settings),
 		LOOP(local_route_groups_that_axl_kept_as_text_become_mappings, 2),

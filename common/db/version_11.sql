@@ -8,3 +8,11 @@ INSERT OR IGNORE INTO typeproduct (enum, name, moniker, tkmodel)
 	SELECT 100000 + enum, name, replace(moniker, 'MODEL_', 'PRODUCT_'), enum FROM typemodel
 	WHERE enum IN (36345, 36347, 36348, 36350, 36353, 36354)
 		AND NOT EXISTS (SELECT 1 FROM typeproduct WHERE tkmodel = typemodel.enum);
+
+-- An existing cluster keeps the earlier default of this parameter. A new database has no nodes yet.
+INSERT INTO processconfig (pkid, tkservice, paramname, paramvalue)
+	SELECT '00000000-1111-0000-0011-000000000001', 2,
+		'Maximum Outstanding Opens Per CallManager', '256'
+	WHERE EXISTS (SELECT 1 FROM callmanager) AND NOT EXISTS (SELECT 1 FROM processconfig
+		WHERE paramname = 'Maximum Outstanding Opens Per CallManager' COLLATE NOCASE
+			AND fkprocessnode = '00000000-1111-0000-0000-000000000000');
