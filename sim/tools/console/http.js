@@ -20,7 +20,7 @@ function listen() {
 	const events = new EventSource('events?token=' + encodeURIComponent(token));
 	events.onerror = () => {
 		live('not connected', false);
-		notice('Connection lost: the console or its cluster has shut down. Run "rehome console" and open the new address.');
+		notice('Connection lost; trying again. If the console or its cluster has shut down, run "rehome console" and open the new address.');
 	};
 	if (studentSecret)
 		startStudent(events);
