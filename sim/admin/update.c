@@ -1,13 +1,23 @@
 #include "sim/admin/update.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "sim/admin/placeholder.h"
 
-/* Enumerated values are the same in either case. */
+static bool is_whole(const char *text)
+{
+	const char *digits = text + (*text == '-');
+
+	return *digits && !digits[strspn(digits, "0123456789")];
+}
+
+/* Numbers are compared by value, and enumerated values are the same in either case. */
 static bool is_same(const struct admin_column *c, const char *text, const char *stored)
 {
+	if (c->type == ADMIN_WHOLE && is_whole(text) && is_whole(stored))
+		return strtoll(text, NULL, 10) == strtoll(stored, NULL, 10);
 	if (c->type == ADMIN_FLAG || !strncmp(c->name, "tk", 2) || !strcmp(c->name, "transport") ||
 	    c->reference == ADMIN_REF_DISCARD)
 		return strcasecmp(text, stored) == 0;
