@@ -27,18 +27,20 @@ struct attempt {
 static int attempt_run(void *arg)
 {
 	const struct attempt *a = arg;
-	struct sim_run *run = checked_calloc(1, sizeof(*run));
 	const int null = open("/dev/null", O_WRONLY);
+	enum outcome outcome = UNCLEAR;
+	struct sim_run run = { 0 };
 
 	if (null < 0 || dup2(null, STDOUT_FILENO) < 0 || dup2(null, STDERR_FILENO) < 0)
 		return UNCLEAR;
 	alarm(a->limit_s);
-	sim_scenario_run(run, a->path, &a->options);
-	if (run->verdict == SIM_PASSED)
-		return PASSES;
-	return (run->verdict == SIM_FAILED && !run->action_failed) || *sim_job_signal == SIGALRM
-		       ? FAILS
-		       : UNCLEAR;
+	sim_scenario_run(&run, a->path, &a->options);
+	if (run.verdict == SIM_PASSED)
+		outcome = PASSES;
+	else if ((run.verdict == SIM_FAILED && !run.action_failed) || *sim_job_signal == SIGALRM)
+		outcome = FAILS;
+	sim_run_free(&run);
+	return (int)outcome;
 }
 
 /* A rerun has its own process, so that nothing in it can change the verdict. */
