@@ -98,27 +98,53 @@ START_TEST(the_services_are_checked_while_the_faults_stay)
 }
 END_TEST
 
+static void assert_services_work(const char *steps, const struct sim_run_options *o)
+{
+	char path[] = "/tmp/history-XXXXXX.lua";
+	FILE *f = fdopen(mkstemps(path, 4), "w");
+	static struct sim_run run;
+
+	ck_assert_ptr_nonnull(f);
+	fprintf(f, "%s\nc:predicted('SERVICE_WORKS', 'faults stay') c:rest { prove = true }\n",
+		steps);
+	fclose(f);
+	sim_scenario_run(&run, path, o);
+	unlink(path);
+	ck_assert_msg(run.verdict == SIM_PASSED, "%s", run.err.text);
+	sim_run_free(&run);
+}
+
 /* The check begins at the instant of the repair; the second time, with --busy. */
 START_TEST(a_gateway_that_boots_is_not_expected_to_carry_calls)
 {
 	const struct sim_run_options o = {
 		.seed = 1, .speed = 20, .quiet = true, .busy_ms = 100 * _i
 	};
-	char path[] = "/tmp/history-XXXXXX.lua";
-	FILE *f = fdopen(mkstemps(path, 4), "w");
-	static struct sim_run run;
 
-	ck_assert_ptr_nonnull(f);
-	fputs("local c = cluster [[return { nodes = { 'ccm1' }, groups = { g = { 'ccm1' } },\n"
-	      "pools = { p = 'g' }, phones = { { 'SEP000000000001', dn = '1001' } },\n"
-	      "gateways = { { 'gw', protocol = 'H.323' } }, realistic = true }]]\n"
-	      "c:unplug 'gw' c:plug 'gw'\n"
-	      "c:predicted('SERVICE_WORKS', 'faults stay') c:rest { prove = true }\n",
-	      f);
-	fclose(f);
-	sim_scenario_run(&run, path, &o);
-	unlink(path);
-	ck_assert_msg(run.verdict == SIM_PASSED, "%s", run.err.text);
+	assert_services_work(
+		"local c = cluster [[return { nodes = { 'ccm1' }, groups = { g = { 'ccm1' } },\n"
+		"pools = { p = 'g' }, phones = { { 'SEP000000000001', dn = '1001' } },\n"
+		"gateways = { { 'gw', protocol = 'H.323' } }, realistic = true }]]\n"
+		"c:unplug 'gw' c:plug 'gw'",
+		&o);
+}
+END_TEST
+
+/* The repair restarts the node's timer but not the gateway's, so the gateway leaves first. */
+START_TEST(a_gateway_is_not_expected_to_carry_calls_while_two_nodes_have_it)
+{
+	const struct sim_run_options o = { .seed = 29796, .speed = 20, .quiet = true };
+
+	assert_services_work(
+		"local c = cluster [[return { nodes = { 'ccm1', 'ccm2' },\n"
+		"groups = { g = { 'ccm2', 'ccm1' } }, pools = { p = 'g' },\n"
+		"sites = { branch = { pools = { { 'p' } } } },\n"
+		"phones = { { 'SEP000000000001', dn = '1001', pool = 'p' } },\n"
+		"gateways = { { 'gw', pool = 'p', protocol = 'MGCP' } },\n"
+		"route_patterns = { { '911', gateway = 'gw' } }, realistic = true }]]\n"
+		"c:fail_wan 'branch' advance '500ms' c:restore_wan 'branch'\n"
+		"c:cut('gw', 'ccm2:callmanager')",
+		&o);
 }
 END_TEST
 
@@ -160,6 +186,7 @@ int main(int argc, char **argv)
 		SUITE_LOOP(the_services_are_checked_while_the_faults_stay, 0,
 			   sizeof(outages) / sizeof(outages[0])),
 		SUITE_LOOP(a_gateway_that_boots_is_not_expected_to_carry_calls, 0, 2),
+		SUITE_CASE(a_gateway_is_not_expected_to_carry_calls_while_two_nodes_have_it),
 		SUITE_CASE(a_random_drill_begins_with_a_pair),
 	};
 

@@ -121,6 +121,19 @@ static void add_device(struct survey *s, const struct sim_device *d)
 	add(s, p, d->kind != SIM_PHONE || best_node(w, &p, d->pool));
 }
 
+/* A node that an MGCP gateway has left sends it calls until the node's own timer expires. */
+static bool has_stale_registration(const struct watch *w, const struct party *p)
+{
+	struct cluster_state *state = state_read(w->host, p->name);
+	bool stale = false;
+
+	STATE_EACH (r, state, p->name, ROLE_TRUNK)
+		stale |= r->program->node != p->node && r->born_ns < p->since_ns &&
+			 progress_running(w, r->program->node, SDL_APP_CALLMANAGER);
+	state_destroy(&state);
+	return stale;
+}
+
 static void add_gateway(struct survey *s, const struct db_gateway *g)
 {
 	struct party p = { g->name, .gateway = g };
@@ -134,6 +147,8 @@ static void add_gateway(struct survey *s, const struct db_gateway *g)
 	if (!reaches(s->w, &p, g->pool, p.node) || srst_is_router(p.node) != srst_is_router(best))
 		p.node = 0;
 	add(s, p, best);
+	if (p.node && db_gateway_is_mgcp(g) && has_stale_registration(s->w, &p))
+		s->missing = p.name;
 }
 
 /* Whether the application's view has caught up with the faults and with its devices. */
