@@ -90,6 +90,7 @@ bool cm_station_configure(struct sdl_process *self, struct cm_station *s,
 		struct cm_station_line *line =
 			cm_station_line_of(s, config->line[i]->dn, config->line[i]->partition);
 		CcLineInit init = CC_LINE_INIT__INIT;
+		LineConfig kept = *config->line[i];
 
 		same = same && line && line->index == config->line[i]->index;
 		if (!line)
@@ -99,7 +100,8 @@ bool cm_station_configure(struct sdl_process *self, struct cm_station *s,
 		cm_station_set_lamp(self, s, line, config->line[i]->message_waiting);
 		init.device = s->name;
 		init.kind = s->kind;
-		init.line = config->line[i];
+		kept.index = line->index; /* and so does a new position */
+		init.line = &kept;
 		init.has_outside = init.outside = s->outside;
 		sdl_send(self, line->control, SIG_CcLineInit, &init);
 	}
