@@ -248,6 +248,18 @@ static bool is_idle(const struct watch *w, const struct sim_device *d)
 	return true;
 }
 
+/* EXM-21: a profile's lines are refused until the phone restarts. A call delays that, and so can a
+ * tone or a broken path that the CallManager does not know of. REST_LOGINS requires the restart. */
+static bool awaits_restart(const struct watch *w, const struct sim_device *d)
+{
+	if (!d->extension_mobility)
+		return false;
+	for (size_t i = 0; i < w->stations_n; i++)
+		if (w->stations[i].device == d && w->stations[i].refused_ns)
+			return true;
+	return !is_idle(w, d);
+}
+
 /* CMF-07: a CallManager releases a device only to a member that it has a link to. */
 static bool may_move(const struct watch *w, const struct app_device *d, uint8_t to)
 {
@@ -267,10 +279,8 @@ static void check_device(const struct subject *s, const struct app_device *d)
 	if (!best ||
 	    (s->app->extended && d->device->kind == SIM_PORT && (!d->registered || d->uncertain)))
 		return;
-	/* EXM-21: a profile's lines wait for the phone's restart, which waits for its calls. */
 	for (size_t i = 0; i < d->lines_n; i++)
-		serves &= d->lines[i].service == TOLD_IN_SERVICE ||
-			  (d->device->extension_mobility && !is_idle(w, d->device));
+		serves &= d->lines[i].service == TOLD_IN_SERVICE || awaits_restart(w, d->device);
 	/* A registration with calls stays where it is, even out of the CTIManager's reach. */
 	if ((!serves || d->node != best) && !phone && w->split && !is_idle(w, d->device))
 		return;

@@ -123,7 +123,7 @@ static void one_place(struct watch *w, const struct watch_station *s)
 			continue;
 		/* CMF-11: the close at a member that refuses a line and the open at the next are sent
 		 * together. */
-		if (is_recent(w, o->refused_ns))
+		if (o->pid.type == CM_CTI_STATION_D && is_recent(w, o->refused_ns))
 			continue;
 		/* Two CTIManagers may ask two members before these have heard of each other's: one that
 		 * has just registered it, or a member that has just begun. */
@@ -245,7 +245,7 @@ void watch_station_entry(struct watch *w, const struct sdl_record_entry *e)
 			station_displaced(w, e);
 		break;
 	case SDL_REC_OUT:
-		if (e->number == SIG_CtiLineOpenLineRes && e->from.type == CM_CTI_STATION_D)
+		if (e->number == SIG_CtiLineOpenLineRes)
 			station_answered_line(w, e);
 		break;
 	case SDL_REC_LABEL:
