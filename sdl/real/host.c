@@ -28,7 +28,7 @@
 #include "sdl/real/host.h"
 
 #define STEPS_PER_TURN	       2000
-#define STEPS_PER_FLUSH	       400 /* lets peers begin their work during a long turn */
+#define STEPS_PER_FLUSH	       1000 /* lets peers begin their work during a long turn */
 #define RECORD_SIZE_OF_LIBRARY ((size_t)1024 * 1024)
 
 int64_t sdl_real_now(void)
