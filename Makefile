@@ -37,10 +37,13 @@ PKGS := libzmq libprotobuf-c sqlite3 $(LUA_PKG) jansson libsodium libedit
 PKGCFLAGS := $(call pkg,--cflags $(PKGS) libxml-2.0 libarchive zlib sndfile samplerate) \
              $(call pkg,--cflags-only-I libmicrohttpd gnutls libcrypto libssh ncursesw) $(call pkg,--cflags-only-I check) \
              $(patsubst -I%,-isystem%,$(call pkg,--cflags-only-I sofia-sip-ua))
+# For GCC on x86, whose `rep stos` clears a message or an event more slowly than a direct call of memset.
+TUNING := -mstringop-strategy=libcall -fno-plt
+TUNING := $(shell $(CC) -Werror $(TUNING) -E -x c /dev/null >/dev/null 2>&1 && echo $(TUNING))
 # CPPFLAGS, CFLAGS, LDFLAGS and LDLIBS belong to the user. They follow the project's flags and so override
 # them, except for -fPIC, which the shared libraries need.
 ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -pthread -fno-semantic-interposition $(OPT) $(WARN) $(SAN) -I. -I$B/gen \
-             $(VERSION_FLAG) $(NO_MUTANTS) $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO) $(NO_FORTIFY)
+             $(TUNING) $(VERSION_FLAG) $(NO_MUTANTS) $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO) $(NO_FORTIFY)
 LINK = $(CC) -pthread $(OPT) $(WARN) $(SAN) $(CFLAGS) -fPIC $(LDFLAGS)
 LIBS := -Wl,--push-state,--as-needed $(call pkg,--libs $(PKGS)) -ldl -Wl,--pop-state -pthread -lm $(LDLIBS)
 # Loaded on first use; see common/library/library.h.
@@ -285,7 +288,7 @@ $B/plain/obj/%.o: %.c | $(GENERATED)
 	@$(if $(wildcard $(@D)),,mkdir -p $(@D))
 	$(CC) $(PRECOMPILED) $(ALL_CFLAGS) -pipe -MMD -MP -c -o $@ $<
 $B/gen/%.pb-c.o: $B/gen/%.pb-c.c
-	$(CC) -std=c11 $(OPT) $(SAN) -I$B/gen $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO) -c -o $@ $<
+	$(CC) -std=c11 $(OPT) $(TUNING) $(SAN) -I$B/gen $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO) -c -o $@ $<
 $B/gen/%.pb-c.c $B/gen/%.pb-c.h: common/proto/%.proto | $B/requirements
 	@mkdir -p $(@D)
 	$(PROTOC) --proto_path=common/proto --c_out=$B/gen $<
@@ -361,7 +364,7 @@ valgrind:
 	scripts/valgrind
 # For scripts/lint: generates the headers and prints the compiler's options, one per line.
 lint-flags: $(GENERATED)
-	@printf '%s\n' $(filter-out -W%,$(ALL_CFLAGS)) -Ictimanager/client
+	@printf '%s\n' $(filter-out -W% $(TUNING),$(ALL_CFLAGS)) -Ictimanager/client
 
 # The support tables are read from the jar and the DLL, so they need a JDK and mingw-w64.
 docs: $B/rehome $B/tests/cluster/test_fault_table $B/tests/cluster/test_failure_table \
