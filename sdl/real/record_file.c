@@ -8,12 +8,14 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* So much more gets its place on the disk at a time. */
-#define PIECE 65536
-#define PAGE  4096
+/* A file grows by half at a time, within these limits: each step has a high fixed cost. */
+#define PIECE_MIN ((size_t)64 << 10)
+#define PIECE_MAX ((size_t)2 << 20)
+#define PAGE	  4096
 
 static struct record_ring *map(int fd, size_t len, int protection)
 {
@@ -35,10 +37,9 @@ static int place(int fd, size_t from, size_t upto)
 	return error;
 }
 
-static bool reserve(struct sdl_record *r, size_t upto)
+static bool grow(struct sdl_record *r, size_t upto)
 {
-	size_t size = r->ring->size;
-	size_t more = upto + PIECE < size ? upto + PIECE : size;
+	const size_t more = MIN(upto, r->ring->size);
 
 	if (place(r->fd, r->reserved, more))
 		return false;
@@ -48,6 +49,14 @@ static bool reserve(struct sdl_record *r, size_t upto)
 #endif
 	r->reserved = more;
 	return true;
+}
+
+/* A disk that is nearly full may still have room for the smallest piece. */
+static bool reserve(struct sdl_record *r, size_t upto)
+{
+	const size_t piece = MIN(upto / 2, PIECE_MAX);
+
+	return (piece > PIECE_MIN && grow(r, upto + piece)) || grow(r, upto + PIECE_MIN);
 }
 
 struct sdl_record *sdl_record_create(const char *path, size_t size)

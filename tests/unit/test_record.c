@@ -248,6 +248,34 @@ START_TEST(a_reader_never_gets_what_its_writer_was_overwriting)
 }
 END_TEST
 
+START_TEST(a_file_grows_in_few_steps_and_stays_close_to_what_is_written)
+{
+	char path[] = "/tmp/test_record.XXXXXX";
+	const size_t size = 16 << 20;
+	struct sdl_record *r;
+	unsigned steps = 0;
+
+	close(mkstemp(path));
+	unlink(path);
+	r = sdl_record_create(path, size);
+	ck_assert_ptr_nonnull(r);
+	unlink(path);
+	while (sdl_record_head(r) < size) {
+		const size_t before = r->reserved;
+
+		append(r, 1, "text");
+		if (r->reserved == before)
+			continue;
+		steps++;
+		ck_assert_uint_le(r->reserved, before * 3 / 2 + 4096);
+		ck_assert_uint_le(r->reserved, before + (2 << 20) + 4096);
+	}
+	ck_assert_uint_eq(r->reserved, size);
+	ck_assert_uint_le(steps, 16);
+	sdl_record_destroy(&r);
+}
+END_TEST
+
 /* A disk of 256 KiB, which only this process sees; false where the machine allows none. */
 static bool small_disk(const char *dir)
 {
@@ -357,6 +385,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(a_saved_ring_is_read_back_the_same),
 		SUITE_CASE(what_is_broken_in_a_file_counts_as_lost_and_ends_the_reading),
 		SUITE_CASE(a_reader_never_gets_what_its_writer_was_overwriting),
+		SUITE_CASE(a_file_grows_in_few_steps_and_stays_close_to_what_is_written),
 		SUITE_CASE(on_a_full_disk_the_newest_entries_are_kept_in_the_place_that_there_is),
 		SUITE_CASE(a_file_that_is_no_record_is_refused),
 		SUITE_CASE(the_hash_covers_handled_signals_and_nothing_else),
