@@ -79,7 +79,7 @@ static int measure_calls(struct bench_java *java, unsigned rounds, unsigned each
 
 static int calls(struct bench *b, struct bench_java *java, struct sim_error *err)
 {
-	/* Only the heap needs all rounds. A median of four ignores a JVM that is still compiling. */
+	/* A JVM gets faster for several rounds, so all JVMs need the same number. */
 	unsigned rounds = b->quick ? 1 : 10, few = b->quick ? 1 : 4, each = b->quick ? 400 : 10000;
 	struct calls jtapi = { 0 }, libcti = { 0 };
 	struct bench_figure *f;
@@ -99,7 +99,7 @@ static int calls(struct bench *b, struct bench_java *java, struct sim_error *err
 		struct calls remote = { 0 };
 
 		java->scheme = tls ? "tls://" : "tcp://";
-		if (measure_calls(java, few, each, &remote, err) < 0)
+		if (measure_calls(java, rounds, each, &remote, err) < 0)
 			return -1;
 		f = bench_figure(&b->report, tls ? "jtapi.calls.relay.tls" : "jtapi.calls.relay",
 				 "calls/s", BENCH_HIGHER, &remote.rate);
