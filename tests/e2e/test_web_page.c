@@ -4,13 +4,13 @@
 #include "tests/lib/rehome.h"
 #include "tests/lib/series.h"
 #include "tests/lib/suite.h"
+#include "tests/lib/web_page.h"
 
 #include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "sim/base/data.h"
 #include "sim/base/json_text.h"
@@ -22,84 +22,11 @@
 	"audit export.db --json --no-report --maintenance hq-sub1.example.com,hq-sub2.example.com"
 #define EXPORT "docs/examples/three-sites"
 
-static char page[PATH_MAX + 32];
-
-/* Downloads go to `saved`, by name. */
-static void prepare_page(void)
-{
-	browser_run("sim/verify/bench/web.js");
-	browser_ask("window.saved = {}, saveAs = (name, data) => { saved[name] = data }, 0");
-	browser_shows("mode !== ''");
-}
-
-static void open_page(const char *fragment)
-{
-	char *address;
-
-	ck_assert_int_ge(asprintf(&address, "file://%s%s", page, fragment), 0);
-	browser_open("about:blank");
-	browser_open(address);
-	free(address);
-	prepare_page();
-}
-
-static void set_up(void)
-{
-	rehome_set_up();
-	snprintf(page, sizeof(page), "%.*sweb/index.html",
-		 (int)(basename(rehome_program) - rehome_program), rehome_program);
-	if (access(page, R_OK) < 0)
-		suite_skip("the web page has not been built; run make web");
-	setenv("REHOME_SPEECH", "", 1); /* the page has none */
-	browser_begin();
-	browser_size(1366, 650);
-	open_page("");
-	browser_ask("localStorage.clear()");
-}
-
-static void tear_down(void)
-{
-	if (access(page, R_OK) == 0) {
-		ck_assert_str_eq(browser_ask("performance.getEntriesByType('resource').filter(r => "
-					     "!/^(blob|data):/.test(r.name)).length"),
-				 "0");
-		browser_ask("localStorage.clear()");
-		browser_end();
-	}
-	rehome_tear_down();
-}
-
-/* Sets a variable of the page. Takes the value. */
-static void define(const char *name, json_t *value)
-{
-	char *text = json_dumps(value, JSON_ENCODE_ANY);
-
-	browser_askf("window.%s = %s, 0", name, text);
-	free(text);
-	json_decref(value);
-}
-
-static void says(const char *script, const char *text)
-{
-	define("wanted", json_string(text));
-	browser_showsf("%s.includes(wanted)", script);
-}
-
-/* Writes a download to the test's directory. */
-static void keep_download(const char *name)
-{
-	char path[PATH_MAX];
-	FILE *f;
-
-	browser_showsf("'%s' in saved", name);
-	snprintf(path, sizeof(path), "base64 -d >%s/%s", rehome_place, name);
-	f = popen(path, "w");
-	fputs(browser_askf("btoa(Array.from(new Uint8Array(await new Blob([saved['%s']])"
-			   ".arrayBuffer()), b => String.fromCharCode(b)).join(''))",
-			   name),
-	      f);
-	ck_assert_int_eq(pclose(f), 0);
-}
+#define open_page	    web_page_open
+#define set_up		    web_page_set_up
+#define tear_down	    web_page_tear_down
+#define define(name, value) web_page_define(name, value)
+#define says		    web_page_says
 
 /* Chooses a file of the test's directory. */
 static void choose_file(const char *name)
@@ -147,7 +74,7 @@ START_TEST(play_opens_with_a_call_and_its_failover_can_be_shared)
 	struct stat file;
 	char *link;
 
-	ck_assert(stat(page, &file) == 0 && file.st_size < 4000000);
+	ck_assert(stat(web_page_path, &file) == 0 && file.st_size < 4000000);
 	says("document.querySelector('meta[http-equiv]').content", "default-src 'none';");
 	says(CAPTION, "1001 and 1002 are in a call");
 	says("$('map').textContent", "hotline");
@@ -232,10 +159,10 @@ START_TEST(a_written_test_survives_a_reload_and_runs_natively)
 		      "'ccm1'\nc:phone('1001'):wait_for_node 'ccm2'\n");
 	says(RESULT, "Passed: 1 check.");
 	browser_reload();
-	prepare_page();
+	web_page_prepare();
 	says(RESULT, "Passed: 1 check.");
 	browser_click("#download-text");
-	keep_download("first-test.lua");
+	web_page_keep_download("first-test.lua");
 	ck_assert_int_eq(rehome_run("run --no-report %s/first-test.lua", rehome_place), 0);
 	browser_click_button("Download the report");
 	says("decodeText(saved['first-test-report.html'])", "wait_for_node");
@@ -409,7 +336,7 @@ START_TEST(a_dropped_topology_is_shown_and_a_damaged_file_is_explained)
 	says(BROUGHT, "nothing to import");
 	browser_shows("mapIsLive() && !!$('audit')");
 	browser_click("#download-database");
-	keep_download("lab.db");
+	web_page_keep_download("lab.db");
 	ck_assert_int_eq(rehome_run("admin --database %s/lab.db list srst", rehome_place), 0);
 }
 END_TEST
@@ -439,7 +366,7 @@ START_TEST(a_link_stays_text_and_replaces_nothing)
 	says(RESULT, "no expectations");
 	write_and_run("cluster('lab.lua'):fail_wan 'branch'\n");
 	browser_reload();
-	prepare_page();
+	web_page_prepare();
 	says(RESULT, "Passed");
 
 	/* The first format of links. */
