@@ -28,10 +28,10 @@ scenarios:
     # The real-time step runs even if the virtual-time step fails.
     - |
       rehome run --strict --challenge "$SCENARIOS" --host=virtual --shard "$shard" -j "$(nproc)" --timeout 10m \
-        --junit junit-virtual.xml --summary summary.md || status=$?
+        --small-bundles --junit junit-virtual.xml --summary summary.md || status=$?
     - |
       rehome run --strict --challenge "$SCENARIOS" --host=real --speed 5 --shard "$shard" -j 4 --timeout 15m \
-        --retry-unknown 2 --junit junit-real.xml --summary summary.md || status=$?
+        --retry-unknown 2 --small-bundles --junit junit-real.xml --summary summary.md || status=$?
     - exit "${status:-0}"
   artifacts:
     when: always

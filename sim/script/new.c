@@ -104,7 +104,8 @@ static void write_scenario(FILE *f, const struct sim_topology *t, const struct c
 		      "--\n"
 		      "-- Run it with `rehome run FILE --challenge`, which also checks that it "
 		      "fails without\n"
-		      "-- each of its faults. See scenarios.md and verbs.md in the manual.\n\n"
+		      "-- each of its faults. In CI, add --small-bundles. See scenarios.md in the "
+		      "manual.\n\n"
 		      "strict() -- a refused action or a warning fails the scenario\n\n"
 		      "local c = cluster \"$\"\n",
 		      c->topology);

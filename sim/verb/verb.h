@@ -89,7 +89,7 @@ struct sim_arg {
 	const char *help;    /* one sentence */
 };
 
-#define SIM_ARGS_MAX 40
+#define SIM_ARGS_MAX 42
 
 enum { /* where a verb is known */
        SIM_REAL = 1,

@@ -20,7 +20,7 @@ static void echo_in(const char *mode)
 	rehome_write("echo.lua", text);
 	free(text);
 	free(body);
-	ck_assert_msg(rehome_run("run %s/echo.lua --host=real --full-bundles --allow-spawn "
+	ck_assert_msg(rehome_run("run %s/echo.lua --host=real --allow-spawn "
 				 "--retry-unknown 3 "
 				 "--report %s/r",
 				 rehome_place, rehome_place) == 0,

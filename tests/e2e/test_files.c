@@ -94,13 +94,12 @@ END_TEST
 START_TEST(a_bundle_with_users_data_is_not_replaced)
 {
 	script("printf '> cluster three-nodes\\n> settle\\n' >s.lua; b=rehome-report/s-virtual-1\n"
-	       "rehome run s.lua --full-bundles; rehome admin --database $b/cluster.db list phone\n"
-	       "rehome run s.lua --full-bundles | grep $b/\n"
+	       "rehome run s.lua; rehome admin --database $b/cluster.db list phone\n"
+	       "rehome run s.lua | grep $b/\n"
 	       "refused input rehome compare $b $b --html $b/run.json\n"
-	       "rehome run s.lua --full-bundles --trace $b/t; test -s $b/t\n"
-	       "rehome admin create $b/mine.db; rehome run s.lua --full-bundles; rm $b/mine.db\n"
-	       "rehome admin --database $b/cluster.db add partition P; rehome run s.lua "
-	       "--full-bundles\n"
+	       "rehome run s.lua --trace $b/t; test -s $b/t\n"
+	       "rehome admin create $b/mine.db; rehome run s.lua; rm $b/mine.db\n"
+	       "rehome admin --database $b/cluster.db add partition P; rehome run s.lua\n"
 	       "rehome admin --database $b/cluster.db show partition 'P '\n");
 }
 END_TEST

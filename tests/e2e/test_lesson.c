@@ -482,7 +482,8 @@ START_TEST(lessons_are_true)
 	ck_assert_int_eq(glob("sim/lessons/*.lua", 0, NULL, &files), 0);
 	snprintf(all, sizeof(all), "%zu passed, 0 failed", files.gl_pathc);
 	globfree(&files);
-	ck_assert_int_eq(rehome_run("run sim/lessons --host=virtual --report %s/r", rehome_place),
+	ck_assert_int_eq(rehome_run("run sim/lessons --host=virtual --small-bundles --report %s/r",
+				    rehome_place),
 			 0);
 	rehome_says(all);
 }

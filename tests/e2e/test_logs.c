@@ -108,7 +108,7 @@ START_TEST(in_a_burst_an_alarm_precedes_those_that_it_causes)
 		"expect(ivr, 'LineInService', { dn = '1600', node = 'ccm1' }, within '60s')\n"
 		"c:kill('ccm1', 'callmanager')\n"
 		"expect(ivr, 'LineInService', { dn = '1600', node = 'ccm2' }, within '60s')\n");
-	rehome_script("", "\"$program\" run burst.lua --host=real --full-bundles --report r >log\n"
+	rehome_script("", "\"$program\" run burst.lua --host=real --report r >log\n"
 			  "awk -F '[][]' '/-DeviceRegistered:/ { registered[$2]++ }\n"
 			  "  /-CtiDeviceInService:/ { n++; if (--registered[$6] < 0) early++ }\n"
 			  "  END { exit !(n >= 600 && !early) }' r/*/alarms.log\n");

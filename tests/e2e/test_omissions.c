@@ -53,7 +53,7 @@ START_TEST(a_bundle_has_all_alarms_and_reports_deleted_event_logs)
 		"  m = all_at('ccm2', m)\n"
 		"  c:start 'ccm1:callmanager'\n"
 		"end\n");
-	rehome_script("", "\"$program\" run s.lua --host=real --full-bundles --report r >out\n"
+	rehome_script("", "\"$program\" run s.lua --host=real --report r >out\n"
 			  "cd r/s-*\n"
 			  "test \"$(wc -c <alarms.log)\" -gt 8388608\n"
 			  "head -n 1 alarms.log | grep -q '^%UC_'\n"
@@ -92,7 +92,7 @@ START_TEST(the_report_of_a_large_run_is_small_and_has_all_faults)
 	ck_assert(f && fread(text + strlen(text), 1, sizeof(text) - 20, f) > 0);
 	fclose(f);
 	rehome_write("s.lua", text);
-	rehome_script("", "\"$program\" run s.lua --record-size 32 --full-bundles --report r >out\n"
+	rehome_script("", "\"$program\" run s.lua --record-size 32 --report r >out\n"
 			  "cd r/s-*\n"
 			  "test \"$(wc -c <report.html)\" -lt 3000000\n"
 			  "grep -q '\"lost\":[1-9]' report.html\n"
@@ -112,7 +112,7 @@ START_TEST(events_txt_and_the_ladder_report_a_wrapped_event_log)
 		     "  pools = { p = 'g' }, phones = { { 'SEP10000', count = 1000, dn = '10000' } "
 		     "} } ]]\n"
 		     "advance '1s'\n");
-	rehome_script("", "\"$program\" run s.lua --record-size 1 --full-bundles --report r >out\n"
+	rehome_script("", "\"$program\" run s.lua --record-size 1 --report r >out\n"
 			  "grep -q 'some events are missing' r/*/events.txt\n"
 			  "\"$program\" ladder r/s-* --svg l.svg 2>note >out\n"
 			  "grep -q 'omits some signals' note\n");

@@ -9,7 +9,7 @@ START_TEST(applications_are_told_the_same_on_both_hosts)
 	ck_assert_msg(rehome_run("run sim/scenarios/first.lua "
 				 "sim/scenarios/ctimanager-dies.lua sim/scenarios/language "
 				 "--parity --retry-unknown 3 "
-				 "--speed 5 -j 3 --report %s/r",
+				 "--speed 5 -j 3 --small-bundles --report %s/r",
 				 rehome_place) == 0,
 		      "%.4000s", rehome_output);
 	/* The transcript of that folder is for the virtual host. */

@@ -60,7 +60,7 @@ static void set_up(void)
 	ck_assert_ptr_nonnull(mkdtemp(place));
 	ck_assert_int_eq(chdir(place), 0);
 	ck_assert_int_eq(shell("REHOME_VERDICTS=v \"$R\" run "
-			       "\"$ROOT\"/sim/scenarios/kill-callmanager.lua --full-bundles "
+			       "\"$ROOT\"/sim/scenarios/kill-callmanager.lua "
 			       "--report r 2>&1"),
 			 0);
 }

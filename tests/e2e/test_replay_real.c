@@ -89,7 +89,7 @@ static void set_up(void)
 		if (shell("sed 's/^return {/&parameters={[\"Station KeepAlive Interval\"]=2},/' "
 			  "sim/topologies/three-nodes.lua >\"$P/often.lua\" && cd \"$P\" && "
 			  "REHOME_VERDICTS=v XDG_RUNTIME_DIR=\"$P\" \"$R\" run story.lua "
-			  "--host=real --full-bundles --retry-unknown 5 --report r 2>&1") != 0) {
+			  "--host=real --retry-unknown 5 --report r 2>&1") != 0) {
 			unlink(path);
 			ck_abort_msg("%s",
 				     output + (strlen(output) > 2000 ? strlen(output) - 2000 : 0));

@@ -73,16 +73,28 @@ static const char two_scenarios[] =
 	"talk() { echo \"$cluster c:kill '$1' advance '9s' c:talk('1001', '1002')\"; }\n"
 	"talk ccm1 >s/a.lua; talk ccm3 >s/b.lua\n";
 
-START_TEST(a_challenge_adds_notes_and_a_passed_run_leaves_little)
+START_TEST(a_challenge_adds_notes)
 {
-	rehome_script(
-		two_scenarios,
-		"\"$program\" run s --challenge --strict --junit j.xml >said\n"
-		"grep 'a.lua.*depends on 1 of 1 fault' said\n"
-		"grep \"b.lua:1: note: this test also passes without 'kill ccm3'\" said\n"
-		"grep -q 'also passes without' j.xml\n"
-		"cd rehome-report; test $(cat a-virtual-1/* | wc -c) -lt 1000000\n"
-		"grep -q database a-virtual-1/omitted.log; \"$program\" replay a-virtual-1\n");
+	rehome_script(two_scenarios,
+		      "\"$program\" run s --challenge --strict --junit j.xml >said\n"
+		      "grep 'a.lua.*depends on 1 of 1 fault' said\n"
+		      "grep \"b.lua:1: note: this test also passes without 'kill ccm3'\" said\n"
+		      "grep -q 'also passes without' j.xml\n");
+}
+END_TEST
+
+START_TEST(a_passed_run_keeps_all_files_unless_small_bundles_are_requested)
+{
+	rehome_script(two_scenarios,
+		      "b=rehome-report/a-virtual-1\n"
+		      "whole() { for f in cluster.db virtual.rec events.txt alarms.log; do\n"
+		      "  test -s $b/$f; done; grep -q StationRegister $b/virtual.txt\n"
+		      "  test ! -e $b/omitted.log; test $(cat $b/* | wc -c) -gt 1000000; }\n"
+		      "\"$program\" run s/a.lua; whole\n"
+		      "\"$program\" run s/a.lua --small-bundles; test ! -e $b/cluster.db\n"
+		      "test $(cat $b/* | wc -c) -lt 1000000\n"
+		      "grep -q database $b/omitted.log; \"$program\" replay $b\n"
+		      "\"$program\" run s/a.lua --small-bundles --full-bundles; whole\n");
 }
 END_TEST
 
@@ -338,7 +350,7 @@ START_TEST(a_run_leaves_its_bundle_and_junit)
 					     "cluster.db",   "alarms.log",   "report.html" };
 	char path[200];
 
-	ck_assert_msg(rehome_run("run sim/scenarios/basic-call.lua --full-bundles --report %s/r "
+	ck_assert_msg(rehome_run("run sim/scenarios/basic-call.lua --report %s/r "
 				 "--junit %s/j.xml",
 				 rehome_place, rehome_place) == 0,
 		      "%s", rehome_output);
@@ -375,7 +387,8 @@ int main(int argc, char **argv)
 		  .setup = rehome_set_up,
 		  .teardown = rehome_tear_down,
 		  .loop_to = sizeof(wrong_scenarios) / sizeof(wrong_scenarios[0]) },
-		CASE(a_challenge_adds_notes_and_a_passed_run_leaves_little),
+		CASE(a_challenge_adds_notes),
+		CASE(a_passed_run_keeps_all_files_unless_small_bundles_are_requested),
 		CASE(watch_reruns_the_file_that_was_saved_and_outlasts_an_error),
 		CASE(a_mistake_that_only_the_run_finds_is_told_without_records_of_programs),
 		CASE(a_scenario_that_expects_nothing_passes_and_it_is_said),

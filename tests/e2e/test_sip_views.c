@@ -39,8 +39,8 @@ START_TEST(a_bundle_with_sip_is_replayed_drawn_and_exported)
 	snprintf(bundle, sizeof(bundle), "%s/call-%s-1", rehome_place, host);
 	rehome_write("lab.lua", topology);
 	rehome_write("call.lua", text);
-	ck_assert_msg(rehome_run("run %s/call.lua --host=%s --full-bundles --report %s",
-				 rehome_place, host, rehome_place) == 0,
+	ck_assert_msg(rehome_run("run %s/call.lua --host=%s --report %s", rehome_place, host,
+				 rehome_place) == 0,
 		      "%s", rehome_output);
 
 	ck_assert_msg(rehome_run("replay %s", bundle) == 0, "%s", rehome_output);
@@ -66,11 +66,9 @@ END_TEST
 
 START_TEST(a_built_in_application_does_not_spoil_the_replay)
 {
-	ck_assert_msg(
-		rehome_run(
-			"run sim/scenarios/outside/cut.lua --host=real --full-bundles --report %s",
-			rehome_place) == 0,
-		"%s", rehome_output);
+	ck_assert_msg(rehome_run("run sim/scenarios/outside/cut.lua --host=real --report %s",
+				 rehome_place) == 0,
+		      "%s", rehome_output);
 	ck_assert_msg(rehome_run("replay %s/cut-real-1", rehome_place) == 0, "%s", rehome_output);
 	rehome_says("not replayed: built-in application");
 }

@@ -27,7 +27,7 @@ static void write_scenario(const char *name, const char *spawn, const char *then
 START_TEST(ctf_01_an_application_in_python_is_struck_and_its_events_are_expected)
 {
 	ck_assert_msg(rehome_run("run docs/examples/spawn-python.lua --host=real --allow-spawn "
-				 "--full-bundles --retry-unknown 3 --report %s/r",
+				 "--retry-unknown 3 --report %s/r",
 				 rehome_place) == 0,
 		      "%.4000s", rehome_output);
 	ck_assert(rehome_wrote("r/spawn-python-real-1/logs/app-answer.log", "1001 CONNECTED"));

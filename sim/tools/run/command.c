@@ -184,7 +184,9 @@ static int read_series(const struct sim_command *c, struct series *s, struct sim
 	const char *limit = sim_command_value(c, "timeout");
 
 	s->until_fail = flag(c, "until-fail");
-	s->full_bundles = flag(c, "full-bundles");
+	s->bundles = flag(c, "full-bundles")	? BUNDLES_FULL
+		     : flag(c, "small-bundles") ? BUNDLES_SMALL
+						: BUNDLES_DEFAULT;
 	s->keep = flag(c, "keep");
 	s->parity = flag(c, "parity");
 	s->list = flag(c, "list");

@@ -9,8 +9,8 @@
 
 #include "sim/host/run_dir.h"
 
-#define FULL_RUNS_MAX	 10	/* a series of at most this many runs keeps what fits */
-#define PASSED_BYTES_MAX 920000 /* and with its folders and partly used blocks, under 1 MB */
+#define FULL_RUNS_MAX	 10	/* a series of at most this many runs keeps everything */
+#define PASSED_BYTES_MAX 920000 /* of a small bundle, which then takes under 1 MB of disk */
 #define BRIEF_RUNS_MAX	 250	/* repeats beyond this many runs keep nothing */
 
 /* What `ladder`, `compare` and a virtual replay read, and the programs' own output. */
@@ -28,10 +28,10 @@ static bool is_brief(const char *name)
 
 enum series_retention series_retention(const struct series *s, size_t number)
 {
-	if (s->full_bundles)
+	if (s->bundles == BUNDLES_FULL)
 		return RETAIN_ALL;
 	if (s->rounds && s->items_n * s->rounds <= FULL_RUNS_MAX)
-		return RETAIN_SMALL;
+		return s->bundles == BUNDLES_SMALL ? RETAIN_SMALL : RETAIN_ALL;
 	return number <= s->items_n || number <= BRIEF_RUNS_MAX ? RETAIN_BRIEF : RETAIN_NOTHING;
 }
 

@@ -49,6 +49,9 @@ enum series_form {
 	SERIES_OBSERVED, /* nothing is printed; the observer is called */
 };
 
+/* What passed runs keep. By default, that depends on the length of the series. */
+enum series_bundles { BUNDLES_DEFAULT, BUNDLES_SMALL, BUNDLES_FULL };
+
 struct series;
 struct series_job;
 
@@ -69,13 +72,13 @@ struct series {
 	struct series_item *items;
 	size_t items_n;
 	unsigned jobs, rounds, retries;
-	bool until_fail;   /* no round after one with a failure; rounds 0: no end */
-	bool parity;	   /* on both hosts, and compared */
-	bool full_bundles; /* passed runs keep their whole bundles */
-	bool keep;	   /* the first failed cluster stays */
-	int64_t limit_ns;  /* of all together; 0 = none */
-	bool list;	   /* only say what would run */
+	bool until_fail;  /* no round after one with a failure; rounds 0: no end */
+	bool parity;	  /* on both hosts, and compared */
+	bool keep;	  /* the first failed cluster stays */
+	int64_t limit_ns; /* of all together; 0 = none */
+	bool list;	  /* only say what would run */
 
+	enum series_bundles bundles;
 	enum series_form form;
 	const struct series_observer *observer;
 	bool terminal; /* somebody watches: what runs is shown below what has been */

@@ -203,7 +203,7 @@ void worker_run(const struct series *s, const struct series_job *job, int told)
 		o.clock_rate = job->result.item->clock_rate;
 	o.doing = job->page->doing;
 	o.explain = true;
-	o.small_report = retention != RETAIN_ALL;
+	o.small_report = s->bundles == BUNDLES_SMALL;
 	o.brief = retention >= RETAIN_BRIEF && !s->parity;
 	for (int real = o.real && !s->parity; o.report && real <= o.real; real++)
 		if (series_bundle(s, job->result.item, real, o.seed, paths[real]))
