@@ -106,21 +106,15 @@ START_TEST(play_opens_with_a_call_and_its_failover_can_be_shared)
 }
 END_TEST
 
-START_TEST(lessons_give_the_native_score_which_is_kept)
+START_TEST(every_lesson_gives_the_native_score_which_is_kept)
 {
 	glob_t all;
 	char score[80];
-	size_t taken = 0;
 
 	ck_assert_int_eq(glob("sim/lessons/*.lua", 0, NULL, &all), 0);
 	for (size_t i = 0; i < all.gl_pathc; i++) {
 		char *name = basename(all.gl_pathv[i]);
 
-		/* The check of the CSV file needs lesson 4. */
-		if ((int)i % series_repeat_share() != series_repeat_first() &&
-		    strncmp(name, "04-", 3) != 0)
-			continue;
-		taken++;
 		*strrchr(name, '.') = '\0';
 		rehome_write("answers.txt", browser_askf("await takeLesson('%s')", name));
 		ck_assert_int_le(
@@ -137,7 +131,7 @@ START_TEST(lessons_give_the_native_score_which_is_kept)
 	browser_click("#mode-learn");
 	browser_shows("telling.begun && telling.at === 1");
 	browser_click("#story-leave");
-	snprintf(score, sizeof(score), "Done: %zu of %zu", taken, all.gl_pathc);
+	snprintf(score, sizeof(score), "Done: %zu of %zu", all.gl_pathc, all.gl_pathc);
 	says("$('pane-lessons').textContent", score);
 	browser_click("#student-name");
 	browser_type("=A, b");
@@ -398,7 +392,8 @@ START_TEST(a_link_stays_text_and_replaces_nothing)
 }
 END_TEST
 
-START_TEST(virtual_scenarios_have_the_native_trace_hash)
+/* Runs the scenarios that the arguments of `rehome run` select in both builds. Returns their number. */
+static size_t compare_trace_hashes(const char *arguments)
 {
 	json_t *files = json_array(), *native = json_object(), *runs;
 	struct sim_error err;
@@ -406,10 +401,7 @@ START_TEST(virtual_scenarios_have_the_native_trace_hash)
 	size_t size = 0;
 	FILE *f;
 
-	ck_assert_int_ge(asprintf(&line,
-				  "%s run --json --no-report sim/scenarios sim/lessons "
-				  "tests/cluster/explored --shard %d/%d",
-				  rehome_program, 1 + series_repeat_first(), series_repeat_share()),
+	ck_assert_int_ge(asprintf(&line, "%s run --json --no-report %s", rehome_program, arguments),
 			 0);
 	f = popen(line, "r");
 	while (getline(&line, &size, f) > 0) {
@@ -426,7 +418,6 @@ START_TEST(virtual_scenarios_have_the_native_trace_hash)
 		json_decref(event);
 	}
 	ck_assert_int_eq(pclose(f), 0);
-	ck_assert_uint_gt(json_object_size(native), (size_t)(400 / series_repeat_share()));
 	define("all", files);
 	browser_click("#mode-bring");
 	browser_ask("runScenarios(all, all.map(f => f[0])).then(r => window.runs = r, e => "
@@ -445,9 +436,30 @@ START_TEST(virtual_scenarios_have_the_native_trace_hash)
 			"%s has another trace hash in the web page", path);
 	}
 	ck_assert_uint_eq(json_array_size(runs), json_object_size(native));
+	size = json_array_size(runs);
 	json_decref(runs);
 	json_decref(native);
 	free(line);
+	return size;
+}
+
+START_TEST(every_lesson_has_the_native_trace_hash)
+{
+	glob_t all;
+
+	ck_assert_int_eq(glob("sim/lessons/*.lua", 0, NULL, &all), 0);
+	ck_assert_uint_eq(compare_trace_hashes("sim/lessons"), all.gl_pathc);
+	globfree(&all);
+}
+END_TEST
+
+START_TEST(virtual_scenarios_have_the_native_trace_hash)
+{
+	char arguments[100];
+
+	snprintf(arguments, sizeof(arguments), "sim/scenarios tests/cluster/explored --shard %d/%d",
+		 1 + series_repeat_first(), series_repeat_share());
+	ck_assert_uint_gt(compare_trace_hashes(arguments), (size_t)(400 / series_repeat_share()));
 }
 END_TEST
 
@@ -456,7 +468,8 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_CASE_WITH(play_opens_with_a_call_and_its_failover_can_be_shared, set_up,
 				tear_down),
-		SUITE_CASE_WITH(lessons_give_the_native_score_which_is_kept, set_up, tear_down),
+		SUITE_CASE_WITH(every_lesson_gives_the_native_score_which_is_kept, set_up,
+				tear_down),
 		SUITE_CASE_WITH(a_written_test_survives_a_reload_and_runs_natively, set_up,
 				tear_down),
 		SUITE_CASE_WITH(a_mistake_is_shown_at_its_line_and_the_page_stays_usable, set_up,
@@ -466,6 +479,7 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(a_dropped_topology_is_shown_and_a_damaged_file_is_explained, set_up,
 				tear_down),
 		SUITE_CASE_WITH(a_link_stays_text_and_replaces_nothing, set_up, tear_down),
+		SUITE_CASE_WITH(every_lesson_has_the_native_trace_hash, set_up, tear_down),
 		SUITE_CASE_WITH(virtual_scenarios_have_the_native_trace_hash, set_up, tear_down),
 	};
 
