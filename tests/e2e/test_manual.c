@@ -211,6 +211,18 @@ START_TEST(the_manual_is_short)
 }
 END_TEST
 
+START_TEST(ci_takes_the_samples_that_the_manual_sets_as_a_floor)
+{
+	ck_assert_msg(shell("shares() { sed 's/[$]{[A-Z_]*:-//' \"$@\" | "
+			    "grep -oE 'REHOME_TEST_[A-Z0-9_]*SHARE=[0-9]+' | sort; }; "
+			    "shares docs/internals/testing.md >$1/floor && test -s $1/floor && "
+			    "shares .ci/run scripts/check scripts/steps | diff $1/floor -",
+			    "") == 0,
+		      "CI's samples differ from the table in docs/internals/testing.md; they may "
+		      "only grow");
+}
+END_TEST
+
 /* Messages and comments name pages. Released SQL and test data cannot be edited. */
 START_TEST(the_pages_that_the_source_names_exist)
 {
@@ -306,6 +318,8 @@ int main(int argc, char **argv)
 		SUITE_CASE(only_the_compatibility_page_names_commits),
 		SUITE_CASE(the_upgrading_page_is_short),
 		SUITE_CASE(the_manual_is_short),
+		SUITE_CASE_WITH(ci_takes_the_samples_that_the_manual_sets_as_a_floor, rehome_set_up,
+				rehome_tear_down),
 		SUITE_CASE(the_pages_that_the_source_names_exist),
 		SUITE_CASE(links_resolve_in_the_source_tree),
 		SUITE_CASE_WITH(links_resolve_in_the_installed_manual, set_up, rehome_tear_down),

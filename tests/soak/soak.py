@@ -1,4 +1,4 @@
-"""The rounds and checks of scripts/soak. The method is described in docs/internals/testing.md."""
+"""The rounds and checks of scripts/soak. The method is described in docs/internals/soak.md."""
 from __future__ import annotations
 
 import argparse
