@@ -99,12 +99,15 @@ static void next_recorded(struct sdl_repeat *r)
 	while (r->then && !counts(r->then));
 }
 
-/* Compares what has come since. The first program may have been killed in the middle of a turn. */
-static void compare(struct sdl_repeat *r)
+/* Compares what has come since. The first program may have been killed in the middle of a turn.
+ * Returns whether the last entry was a discarded signal. */
+static bool compare(struct sdl_repeat *r)
 {
 	const struct sdl_record_entry *is;
+	bool discarded = false;
 
 	while (r->result == SDL_REPEAT_SAME && (is = sdl_record_next(r->record, &r->now_cursor))) {
+		discarded = is->kind == SDL_REC_STALE;
 		if (!counts(is))
 			continue;
 		if (!r->then) {
@@ -119,6 +122,7 @@ static void compare(struct sdl_repeat *r)
 				r->result = SDL_REPEAT_OVER;
 		}
 	}
+	return discarded;
 }
 
 /* ---- the world ----------------------------------------------------------------------- */
@@ -423,7 +427,9 @@ enum sdl_repeat_result sdl_repeat_step(struct sdl_repeat *r)
 	default: /* the last signal led to that, and this time it did not */
 		break;
 	}
-	compare(r);
+	/* A saved signal from outside can be first in the queue. Discarding it does not count. */
+	while (compare(r) && r->then_cursor.at == at && sdl_program_step(p))
+		;
 	if (r->result == SDL_REPEAT_SAME && r->then && r->then_cursor.at == at)
 		differ(r, NULL);
 	return r->result;

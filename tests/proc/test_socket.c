@@ -15,7 +15,7 @@
 #include "tests/lib/suite.h"
 
 enum { SERVER, CLIENT, SIDES };
-enum { RECORDED = 20, UNRECORDED = 21 };
+enum { RECORDED = 20, UNRECORDED = 21, SAVING = 22 };
 enum { VIRTUAL, REAL };
 enum order { OPEN_UDP, LISTEN, CONNECT, SEND, FLOOD, CLOSE };
 
@@ -97,7 +97,7 @@ static int on_told(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	(void)sig;
 	sides[sdl_self(self).node - 1].told++;
-	return 0;
+	return sdl_state(self);
 }
 
 static const struct sdl_state states[] = { { .name = "ready", .waits = "" } };
@@ -111,7 +111,38 @@ static const struct sdl_row rows[] = {
 	.rows = rows, .rows_n = sizeof(rows) / sizeof(rows[0])
 static const struct sdl_type recorded = { TALKER(RECORDED) };
 static const struct sdl_type unrecorded = { TALKER(UNRECORDED), .unrecorded = true };
-static const struct sdl_type *const types[] = { &sdl_link_admin, &recorded, &unrecorded };
+
+/* As a server, this type saves data until the order CLOSE. It then discards it, and tells itself. */
+static int on_saving_order(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	if (((const StationKeypadButton *)sig->msg)->button != CLOSE)
+		return on_order(self, sig);
+	sdl_send(self, sdl_self(self), SIG_DbInitReq, NULL);
+	return 1;
+}
+
+static enum sdl_admission admit_saving(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	return sig->number != SIG_SocketData ? SDL_ADMIT
+	       : sdl_state(self)	     ? SDL_DISCARD
+					     : SDL_DEFER;
+}
+
+static const struct sdl_state saving_states[] = { { .name = "saving", .waits = "" },
+						  { .name = "closed", .waits = "" } };
+static const struct sdl_row saving_rows[] = { { 0, SIG_StationKeypadButton, on_saving_order,
+						TO(1) },
+					      { 0, SIG_SocketUp, on_event, 0 },
+					      { 1, SIG_DbInitReq, on_told, 0 } };
+static const struct sdl_type saving = { .name = "SAVING",
+					.number = SAVING,
+					.at_start = true,
+					.states = saving_states,
+					.states_n = 2,
+					.rows = saving_rows,
+					.rows_n = 3,
+					.admit = admit_saving };
+static const struct sdl_type *const types[] = { &sdl_link_admin, &recorded, &unrecorded, &saving };
 
 static void make(void *arg, struct sdl_config *config)
 {
@@ -457,23 +488,17 @@ static struct sdl_record *server_record(unsigned *socket_entries)
 	return own;
 }
 
-START_TEST(traffic_is_replayed_and_an_unrecorded_process_leaves_only_its_signals)
+/* Ends the run, and replays the server. Returns the number of its entries about socket traffic. */
+static unsigned replay_server(void)
 {
-	struct sdl_record *then, *again = sdl_record_new(1 << 20);
+	unsigned socket_entries = 0;
+	struct sdl_record *then = server_record(&socket_entries), *again = sdl_record_new(1 << 20);
 	struct sdl_repeat_beginning beginning;
 	struct sdl_config config = { 0 };
 	struct sdl_repeat *repeat;
-	unsigned socket_entries = 0;
 	char why[300];
 
-	talker = _i ? UNRECORDED : RECORDED;
-	open_both(VIRTUAL, false);
-	send_letters(0, 2);
-	AWAIT(sides[CLIENT].data == 3);
-	then = server_record(&socket_entries);
 	finish();
-	ck_assert_uint_eq(socket_entries, _i ? 0 : 6);
-
 	memset(sides, 0, sizeof(sides));
 	make(NULL, &config);
 	ck_assert_msg(sdl_repeat_begin(then, &beginning, why, sizeof(why)) == 0, "%s", why);
@@ -481,11 +506,34 @@ START_TEST(traffic_is_replayed_and_an_unrecorded_process_leaves_only_its_signals
 	while (sdl_repeat_step(repeat) == SDL_REPEAT_SAME)
 		continue;
 	ck_assert_int_eq(sdl_repeat_result(repeat), SDL_REPEAT_OVER);
-	ck_assert_str_eq(sides[SERVER].text, _i ? "" : "abc");
-	ck_assert_uint_eq(sides[SERVER].told, (unsigned)_i);
 	sdl_repeat_destroy(&repeat);
 	sdl_record_destroy(&then);
 	sdl_record_destroy(&again);
+	return socket_entries;
+}
+
+START_TEST(traffic_is_replayed_and_an_unrecorded_process_leaves_only_its_signals)
+{
+	talker = _i ? UNRECORDED : RECORDED;
+	open_both(VIRTUAL, false);
+	send_letters(0, 2);
+	AWAIT(sides[CLIENT].data == 3);
+	ck_assert_uint_eq(replay_server(), _i ? 0 : 6);
+	ck_assert_str_eq(sides[SERVER].text, _i ? "" : "abc");
+	ck_assert_uint_eq(sides[SERVER].told, (unsigned)_i);
+}
+END_TEST
+
+START_TEST(saved_traffic_that_is_discarded_does_not_stop_a_replay)
+{
+	talker = SAVING;
+	open_both(VIRTUAL, false);
+	send_letters(0, 2);
+	idle();
+	order(SERVER, CLOSE, 0);
+	AWAIT(sides[SERVER].told);
+	ck_assert_uint_eq(replay_server(), 6); /* each is saved, and then discarded */
+	ck_assert_uint_eq(sides[SERVER].told, 1);
 }
 END_TEST
 
@@ -508,6 +556,7 @@ int main(int argc, char **argv)
 		SUITE_LOOP(noise_loses_duplicates_and_reorders_datagrams, 0, 4),
 		SUITE_LOOP(traffic_is_replayed_and_an_unrecorded_process_leaves_only_its_signals, 0,
 			   2),
+		SUITE_CASE(saved_traffic_that_is_discarded_does_not_stop_a_replay),
 	};
 
 	return suite_main(argc, argv, "proc/test_socket", cases, sizeof(cases) / sizeof(cases[0]));
