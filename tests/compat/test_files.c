@@ -12,11 +12,13 @@
 
 /* In an order in which they can be imported. */
 #define KINDS                                                                                      \
-	"location node service group srst devicepool partition searchspace dialrules number "      \
-	"pickupgroup phone port routepoint voicemailport line linegroup huntlist huntpilot "       \
-	"sipprofile siptrunk gateway routegroup localroutegroup poolroutegroup routelist "         \
-	"parknumber routepattern translation voicemailpilot groupmember parameter usergroup "      \
-	"enduser applicationuser membership controlled application"
+	"location node service group srst devicepool mediaresource mediagroup medialist "          \
+	"partition "                                                                               \
+	"searchspace dialrules number pickupgroup phone port routepoint voicemailport usergroup "  \
+	"enduser deviceprofile line linegroup huntlist huntpilot sipprofile siptrunk gateway "     \
+	"routegroup localroutegroup poolroutegroup routelist parknumber routepattern translation " \
+	"voicemailpilot groupmember parameter applicationuser membership controlled application "  \
+	"directoryserver loginservice"
 
 /* Calls the function with each kind that the release exported. */
 static void each_kind(void (*function)(const char *database, const char *kind),
@@ -60,24 +62,25 @@ static const struct {
 	{ 9, "", "SEPC", "sepc", "SipInvite", "7 programs from their event logs, 1 fault" },
 	{ 10, "", "SEPC", "sepc", "SipInvite", "8 programs from their event logs, 6 faults" },
 	{ 10, "", "SEPC", "sepc", "SipInvite", "8 programs from their event logs, 2 faults" },
+	{ 10, "", "SEPC", "sepc", "SipInvite", "8 programs from their event logs, 4 faults" },
 };
 
 /* Every row of the released exports is in the database, which may have gained rows and columns.
  * An apostrophe that guards a cell against spreadsheets is not part of the value, and an import
- * gives a gateway without a location the default one. */
+ * gives a gateway without a location, or an application without a kind, the default one. */
 static void has_the_exported_rows(const char *database)
 {
 	rehome_write(
 		"compare.py",
 		"import csv, os\n"
+		"defaults = ('gateway.csv', '', 'Hub_None'), ('application.csv', '', 'JTAPI')\n"
 		"for name in os.listdir('exports'):\n"
 		"  old, new = (list(csv.DictReader(open(p, encoding='utf-8-sig', newline='')))\n"
 		"              for p in (f'exports/{name}', f'now-{name}'))\n"
 		"  assert old\n"
 		"  for row in old:\n"
-		"    assert any(all(n[k] in (v, chr(39) + v) or (v, n[k]) == ('', 'Hub_None') and\n"
-		"                   name == 'gateway.csv' for k, v in row.items())\n"
-		"               for n in new), row\n");
+		"    assert any(all(n[k] in (v, chr(39) + v) or (name, v, n[k]) in defaults\n"
+		"                   for k, v in row.items()) for n in new), row\n");
 	each_kind(export_kind, database);
 	released_sh("python3 -S compare.py");
 	DONE("admin --database %s show searchspace All --json", database);
@@ -107,6 +110,8 @@ START_TEST(the_exports_import_unchanged)
 		released_sh("cut -d, -f1 exports/enduser.csv | rehome admin --database new.db "
 			    "import enduser >log");
 	}
+	if (_i >= RELEASE_0_4_0) /* a pool has a list, whose resources have a pool */
+		DONE("admin --database new.db add medialist all");
 	each_kind(import_kind, "new.db");
 	has_the_exported_rows("new.db");
 }
@@ -225,6 +230,52 @@ START_TEST(the_failover_checks_pass_on_the_released_database)
 }
 END_TEST
 
+START_TEST(logins_media_resources_and_directory_servers_work)
+{
+	released_enter(released_commits[_i]);
+	DONE("run features.lua --strict --no-report");
+}
+END_TEST
+
+/* A topology has no logins, so the scenario must log in first. */
+START_TEST(a_saved_topology_describes_its_database)
+{
+	released_enter(released_commits[_i]);
+	DONE("apply saved.lua --check --prune --database cluster.db");
+	released_sh("sed 's|./cluster.db\"|./saved.lua\"; c:phone \"1004\":login \"zoe\"|' "
+		    "features.lua >saved-features.lua");
+	ck_assert(rehome_wrote("saved-features.lua", "saved.lua"));
+	DONE("run saved-features.lua --strict --no-report");
+}
+END_TEST
+
+START_TEST(call_records_keep_their_names_columns_and_values)
+{
+	released_enter(released_commits[_i]);
+	released_sh("tar -xmf bundles.tar.xz; cp story-virtual-1/scenario.lua story.lua");
+	DONE("run story.lua");
+	released_sh("python3 -S \"$SOURCE\"/tests/compat/call_records.py story-real-1 "
+		    "story-virtual-1 rehome-report/story-virtual-1");
+}
+END_TEST
+
+START_TEST(a_node_presents_the_released_host_keys)
+{
+	unsigned cluster;
+
+	if (system("command -v ssh-keyscan >/dev/null"))
+		suite_skip("no OpenSSH client; scripts/setup --tests installs it");
+	released_enter(released_commits[_i]);
+	cluster = released_up();
+	released_sh("tar -xmf ssh.tar.xz; cp -R ssh rehome/*/");
+	DONE("activate ccm1 management");
+	released_sh("eval \"$(rehome env)\"; cut -d ' ' -f 2- ssh/known_hosts | sort >released; "
+		    "ssh-keyscan -T 300 -t ecdsa,rsa -p $CUCM_SSH_PORT 127.%u.0.1 2>log | "
+		    "cut -d ' ' -f 2- | sort | diff released -",
+		    cluster);
+}
+END_TEST
+
 /* A film is stored only in a report, with the scripts that play it. Rehome never reads it back,
  * but must still find the signals in that page. */
 START_TEST(a_report_that_has_a_film_opens_without_its_bundle)
@@ -265,6 +316,7 @@ START_TEST(a_saved_audit_scenario_shows_its_finding)
 					   "finding-2.lua:25: CTF-01:" },
 		[RELEASE_0_2_0] = { "finding-1.lua:29: MGR-09:", "finding-2.lua:26: CTF-01:" },
 		[RELEASE_0_3_0] = { "finding-1.lua:32: MGR-09:", "finding-2.lua:29: CTF-01:" },
+		[RELEASE_0_4_0] = { "finding-1.lua:32: MGR-09:", "finding-2.lua:29: CTF-01:" },
 	};
 
 	released_enter(released_commits[_i]);
@@ -358,7 +410,12 @@ int main(int argc, char **argv)
 			       RELEASE_0_1_0_SECOND, RELEASE_0_2_0),
 		RELEASED_CASE(a_lesson_shows_its_steps_and_exports_the_same_grades, RELEASE_0_3_0),
 		RELEASED_CASE(lesson_scores_are_listed_and_survive_an_update, RELEASE_0_3_0),
-		RELEASED_CASE(the_failover_checks_pass_on_the_released_database, RELEASE_0_3_0),
+		RELEASED_RANGE(the_failover_checks_pass_on_the_released_database, RELEASE_0_3_0,
+			       RELEASE_0_3_0),
+		RELEASED_CASE(logins_media_resources_and_directory_servers_work, RELEASE_0_4_0),
+		RELEASED_CASE(a_saved_topology_describes_its_database, RELEASE_0_4_0),
+		RELEASED_CASE(call_records_keep_their_names_columns_and_values, RELEASE_0_4_0),
+		RELEASED_CASE(a_node_presents_the_released_host_keys, RELEASE_0_4_0),
 		RELEASED_CASE(a_report_that_has_a_film_opens_without_its_bundle, RELEASE_0_3_0),
 		RELEASED_CASE(status_prints_the_film_that_the_release_printed, RELEASE_0_3_0),
 		SUITE_CASE_WITH(transcripts_keep_their_event_order, rehome_set_up,

@@ -7,7 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
-const char *const released_commits[RELEASES] = { "68d249a", "8c779bb5", "1d5cae2a", "7db930c9" };
+const char *const released_commits[RELEASES] = { "68d249a", "8c779bb5", "1d5cae2a", "7db930c9",
+						 "d26bb8d2" };
 
 void released_sh(const char *format, ...)
 {

@@ -5,7 +5,14 @@
 #include "tests/lib/rehome.h"
 
 /* Indexes of released_commits. */
-enum { RELEASE_0_1_0_FIRST, RELEASE_0_1_0_SECOND, RELEASE_0_2_0, RELEASE_0_3_0, RELEASES };
+enum {
+	RELEASE_0_1_0_FIRST,
+	RELEASE_0_1_0_SECOND,
+	RELEASE_0_2_0,
+	RELEASE_0_3_0,
+	RELEASE_0_4_0,
+	RELEASES
+};
 
 /* The folders of tests/compat, oldest first. */
 extern const char *const released_commits[RELEASES];

@@ -117,8 +117,15 @@ END_TEST
 START_TEST(every_row_of_version_9_keeps_its_values)
 {
 	unpack("7db930c9", "");
-	unpack("7db930c9", ".v9.bak"); /* only an upgrade would write it */
 	keeps_every_row(9);
+}
+END_TEST
+
+START_TEST(every_row_of_version_11_keeps_its_values)
+{
+	unpack("d26bb8d2", "");
+	unpack("d26bb8d2", ".v11.bak"); /* only an upgrade would write it */
+	keeps_every_row(11);
 }
 END_TEST
 
@@ -511,6 +518,7 @@ int main(int argc, char **argv)
 		CASE(every_row_of_version_5_keeps_its_values),
 		CASE(every_row_of_version_7_keeps_its_values),
 		CASE(every_row_of_version_9_keeps_its_values),
+		CASE(every_row_of_version_11_keeps_its_values),
 		{ .name = "version_5_is_marked_if_an_import_may_have_left_something_out",
 		  .test = version_5_is_marked_if_an_import_may_have_left_something_out,
 		  .setup = set_up,
