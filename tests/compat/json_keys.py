@@ -5,19 +5,26 @@ usage: json_keys.py RELEASED CURRENT
 import json
 import sys
 
+TYPES = {type(None): "null", bool: "boolean", int: "number", float: "number", str: "string",
+         list: "array", dict: "object"}
+Types = dict[str, list[str]]
 
-def keys(value: object, path: str = "") -> set[str]:
-    """Returns the path of each key. All items of a list have the same path."""
-    found = {path}
+
+def types(value: object, path: str = ".", found: Types | None = None) -> Types:
+    """Adds the types at each path, which is written as in jq. All items of a list have one path."""
+    found = {} if found is None else found
+    found[path] = sorted({*found.get(path, ()), TYPES[type(value)]})
     if isinstance(value, dict):
-        found.update(*(keys(item, f"{path}.{key}") for key, item in value.items()))
+        for key, item in value.items():
+            types(item, f"{path.removesuffix('.')}.{key}", found)
     elif isinstance(value, list):
-        found.update(*(keys(item, f"{path}[]") for item in value))
+        for item in value:
+            types(item, f"{path}[]", found)
     return found
 
 
 def check(released: str, current: str, where: str) -> None:
-    lost = keys(json.loads(released)) - keys(json.loads(current))
+    lost = types(json.loads(released)).keys() - types(json.loads(current))
     if lost:
         sys.exit(f"{where}: the output no longer has " + ", ".join(sorted(lost)))
 

@@ -1,0 +1,236 @@
+"""Records what the commands of a release give to a script, and compares today's commands with that.
+
+A result is the exit status, the JSON keys and their types, the CSV headings in order, and the names
+of new files. Additions are accepted. Any other difference must be a row of the upgrade steps, in the
+words that `check` prints. TABLE is the output of `test_commands --print`, and rehome must be in PATH.
+`check` works in the current folder.
+"""
+import argparse
+import json
+import lzma
+import re
+import subprocess
+import sys
+import tempfile
+import zlib
+from pathlib import Path
+from typing import Any, Iterator
+
+import commands_plan as plan
+from commands_plan import Command, Session
+from commands_run import SOURCE, Result, Runner
+
+COMPAT = SOURCE / "tests/compat"
+RECORD = "commands.json.xz"
+Record = dict[str, Any]
+Difference = tuple[str, str]  # a command line and a sentence
+ROW = r"^\| (`rehome [^|]*`) \| ([^|]*) \| [^|]+ \|$"  # commands, differences, what to do
+ROUNDS = 5  # of each session in a record
+ARTICLES = {"null": "", "array": "an ", "object": "an "}
+
+
+def load(path: Path) -> Record:
+    record: Record = json.loads(lzma.decompress(path.read_bytes()))
+    record["release"] = path.parent.name
+    record["sessions"] = {Session(tuple(s["setup"]), tuple(s["results"])): s["results"]
+                          for s in record["sessions"]}
+    return record
+
+
+def ordinal(version: str) -> list[int]:
+    return [int(number) for number in version.split(".")]
+
+
+def records() -> list[Record]:
+    return sorted(map(load, COMPAT.glob(f"*/{RECORD}")), key=lambda r: ordinal(r["version"]))
+
+
+def key_differences(old: dict[str, list[str]], new: dict[str, list[str]]) -> Iterator[str]:
+    missing = [path for path in old if path not in new]
+    for path in missing:
+        if not any(path.startswith((f"{parent}.", f"{parent}[")) for parent in missing):
+            yield f"key `{path}` is missing"
+    for path, types in old.items():
+        if types != ["null"]:  # which says nothing about the type
+            for name in sorted(set(new.get(path, ())) - set(types)):
+                yield f"key `{path}` can be {ARTICLES.get(name, 'a ')}{name}"
+
+
+def column_differences(old: list[str], new: list[str]) -> Iterator[str]:
+    kept = [name for name in old if name in new]
+    yield from (f"column `{name}` is missing" for name in old if name not in new)
+    if [name for name in new if name in old] != kept:
+        yield "columns are " + ", ".join(f"`{name}`" for name in new)
+        return
+    for previous, name in zip([None, *kept], kept):
+        inserted = new[new.index(previous) + 1 if previous else 0:new.index(name)]
+        if inserted:
+            names = ", ".join(f"`{name}`" for name in inserted)
+            yield (f"columns {names} are" if inserted[1:] else f"column {names} is") + \
+                f" inserted before `{name}`"
+
+
+def result_differences(old: Result, new: Result) -> Iterator[str]:
+    if old["status"] != new["status"]:
+        yield f"The exit status is {new['status']} instead of {old['status']}."
+    for name, then in old["outputs"].items():
+        now = new["outputs"].get(name)
+        if now is None:
+            yield f"The file `{name}` is missing."
+            continue
+        start = "The" if name == "-" else f"In `{name}`, the"
+        for text in (*key_differences(then.get("keys", {}), now.get("keys", {})),
+                     *column_differences(then.get("columns", []), now.get("columns", []))):
+            yield f"{start} {text}."
+
+
+def argument_differences(old: Command, new: Command) -> Iterator[str]:
+    before, after = plan.positionals(old), plan.positionals(new)
+    pairs = [(f"option `{name}`", arg, plan.options(new).get(name))
+             for name, arg in plan.options(old).items()]
+    pairs += [(f"argument `{arg['name']}`", arg, after[i] if i < len(after) else None)
+              for i, arg in enumerate(before)]
+    for name, then, now in pairs:
+        if not now:
+            yield f"The {name} is missing."
+        elif now["flag"] != then["flag"]:
+            yield f"The {name} takes {'no' if now['flag'] else 'a'} value."
+        elif now["choices"]:
+            yield from (f"The {name} does not accept `{choice}`."
+                        for choice in then["choices"].split()
+                        if choice not in now["choices"].split())
+    for i, arg in enumerate(after):
+        if arg["required"] and not (i < len(before) and before[i]["required"]):
+            yield f"The argument `{arg['name']}` is required."
+
+
+def table_differences(old: list[Command], new: list[Command]) -> Iterator[Difference]:
+    commands = {plan.title(command): command for command in new}
+    for command in old:
+        title = plan.title(command)
+        if title not in commands:
+            yield title, "The command is missing."
+        else:
+            yield from ((title, text) for text in argument_differences(command, commands[title]))
+
+
+def differences(old: Record, new: Record) -> Iterator[Difference]:
+    """Compares the tables, and the lines that both have run after the same setup."""
+    yield from table_differences(old["table"], new["table"])
+    for session in old["sessions"].keys() & new["sessions"].keys():
+        for line, result in new["sessions"][session].items():
+            yield from ((line, text)
+                        for text in result_differences(old["sessions"][session][line], result))
+
+
+def upgrade_steps(path: Path) -> dict[Difference, str]:
+    """Returns the differences that the page lists, each with the version of its section."""
+    steps = {}
+    for version, text in re.findall(r"^## From ([0-9.]+)$(.*?)(?=^## |\Z)", path.read_text(),
+                                    re.MULTILINE | re.DOTALL):
+        for lines, sentences in re.findall(ROW, text, re.MULTILINE):
+            steps.update({(line, sentence): version for line in re.findall(r"`([^`]*)`", lines)
+                          for sentence in re.split(r"(?<=\.) ", sentences)})
+    return steps
+
+
+def print_rows(heading: str, rows: set[Difference]) -> None:
+    if rows:
+        print(heading, *(f"| `{line}` | {text} |" for line, text in sorted(rows)), sep="\n")
+
+
+def common(results: list[Result]) -> Result:
+    """Keeps the files and keys that occur in every round, with all their types. Others depend on a
+    race, such as the one that makes a starting phone register with its backup first."""
+    outputs = {}
+    for name, output in results[0]["outputs"].items():
+        if all(name in result["outputs"] for result in results):
+            outputs[name] = output
+            if "keys" in output:
+                rounds = [result["outputs"][name]["keys"] for result in results]
+                output["keys"] = {path: sorted({kind for keys in rounds for kind in keys[path]})
+                                  for path in rounds[0] if all(path in keys for keys in rounds)}
+    [status] = {result["status"] for result in results}
+    return {"status": status, "outputs": outputs}
+
+
+def record(options: argparse.Namespace) -> bool:
+    table = json.loads(options.table.read_bytes())
+    version = subprocess.check_output(["rehome", "--version"], text=True).split()[1]
+    earlier = (r["sessions"] for r in records() if ordinal(r["version"]) < ordinal(version))
+    planned = sorted(set(plan.sessions(table, options.release)).union(*earlier))
+    sessions = []
+    with tempfile.TemporaryDirectory() as place:
+        for number, session in enumerate(planned, 1):
+            print(f"session {number} of {len(planned)}", end="\r", file=sys.stderr)
+            rounds = [Runner(Path(place)).run(session) for _ in range(ROUNDS)]
+            results = {line: common([one[line] for one in rounds]) for line in session.lines}
+            sessions.append({"setup": session.setup, "results": results})
+    text = json.dumps({"version": version, "table": table, "sessions": sessions}, indent=1)
+    (COMPAT / options.release / RECORD).write_bytes(lzma.compress(text.encode()))
+    return True
+
+
+def compare(options: argparse.Namespace) -> bool:
+    old, new = (load(COMPAT / release / RECORD) for release in (options.old, options.new))
+    print_rows(f"From {old['version']} to {new['version']}:", set(differences(old, new)))
+    return True
+
+
+def select(sessions: set[Session], options: argparse.Namespace) -> list[Session]:
+    """A line is in the same part in every release."""
+    part, parts = map(int, options.part.split("/"))
+    return [session for session in sorted(sessions)
+            if zlib.crc32(session.lines[0].encode()) % parts == part - 1
+            and any(options.only in line for line in session.lines)]
+
+
+def check(options: argparse.Namespace) -> bool:
+    table = json.loads(options.table.read_bytes())
+    releases = records()
+    # Today's sessions run too, so that the next release can be recorded.
+    sessions = {*plan.sessions(table, releases[-1]["release"]), *releases[-1]["sessions"]}
+    today = {session: Runner(Path.cwd()).run(Session(session.setup, tuple(
+        line for line in session.lines if options.only in line)))
+        for session in select(sessions, options)}
+    ran = {line: result for results in today.values() for line, result in results.items()}
+    steps = upgrade_steps(options.upgrading)
+    failed = {(line, f"The example exits with {ran[line]['status']}: {ran[line]['errors']}")
+              for line in map(plan.example, table) if line in ran and ran[line]["status"]}
+    print_rows("These examples fail:", failed)
+    found: set[Difference] = set()
+    for release in releases:
+        own = set(differences(release, {"table": table, "sessions": today}))
+        unlisted = {row for row in own
+                    if row not in steps or ordinal(steps[row]) < ordinal(release["version"])}
+        print_rows(f"Differences from {release['version']}; undo them, or list them in "
+                   f"{options.upgrading.name}:", unlisted)
+        found |= own
+        failed |= unlisted
+    elsewhere = {line for session in sessions for line in session.lines} - ran.keys()
+    untrue = {row for row in steps if row not in found and row[0] not in elsewhere}
+    print_rows(f"These rows of {options.upgrading.name} are not true:", untrue)
+    print(f"ran {len(ran)} command lines in {len(today)} of {len(sessions)} sessions")
+    return bool(ran) and not failed and not untrue
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    commands = parser.add_subparsers(required=True)
+    for function in record, compare, check:
+        commands.add_parser(function.__name__).set_defaults(function=function)
+    commands.choices["record"].add_argument("table", type=Path)
+    commands.choices["record"].add_argument("release", help="a folder of tests/compat")
+    commands.choices["compare"].add_argument("old", help="a folder of tests/compat")
+    commands.choices["compare"].add_argument("new")
+    checker = commands.choices["check"]
+    checker.add_argument("table", type=Path)
+    checker.add_argument("--part", default="1/1", help="2/8 is the second of eight parts")
+    checker.add_argument("--only", default="", help="run only the lines that contain this text")
+    checker.add_argument("--upgrading", type=Path, default=SOURCE / "docs/reference/upgrading.md")
+    options = parser.parse_args()
+    sys.exit(0 if options.function(options) else 1)
+
+
+if __name__ == "__main__":
+    main()
