@@ -1,9 +1,9 @@
 """Records what the commands of a release give to a script, and compares today's commands with that.
 
 A result is the exit status, the JSON keys and their types, the CSV headings in order, and the names
-of new files. Additions are accepted. Any other difference must be a row of the upgrade steps, in the
-words that `check` prints. TABLE is the output of `test_commands --print`, and rehome must be in PATH.
-`check` works in the current folder.
+of new files. Additions are accepted. Any other difference must be a row of the upgrade steps, in
+the words that `check` prints. TABLE is the output of `test_commands --print`, and rehome must be in
+PATH. `check` works in the current folder.
 """
 import argparse
 import json
