@@ -31,7 +31,7 @@ static int check_records(const struct sim_record_dir *d, const char *dir, struct
 		return sim_fail(
 			err, SIM_USAGE,
 			"%s has no event logs (*.rec); give a run's bundle, and use 'rehome "
-			"run --full-bundles' to keep those of a long series",
+			"run --full-bundles' to keep those of passed runs",
 			dir);
 	for (size_t i = 0; i < d->n; i++)
 		if (!d->records[i])
