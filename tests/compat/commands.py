@@ -26,7 +26,7 @@ Record = dict[str, Any]
 Difference = tuple[str, str]  # a command line and a sentence
 ROW = r"^\| (`rehome [^|]*`) \| ([^|]*) \| [^|]+ \|$"  # commands, differences, what to do
 ROUNDS = 5  # of each session in a record
-ARTICLES = {"null": "", "array": "an ", "object": "an "}
+ARTICLES = {"null": "", "array": "an ", "object": "an ", "integer": "an "}
 
 
 def load(path: Path) -> Record:
@@ -52,7 +52,8 @@ def key_differences(old: dict[str, list[str]], new: dict[str, list[str]]) -> Ite
             yield f"key `{path}` is missing"
     for path, types in old.items():
         if types != ["null"]:  # which says nothing about the type
-            for name in sorted(set(new.get(path, ())) - set(types)):
+            known = {*types, "integer"} if "fraction" in types else set(types)
+            for name in sorted(set(new.get(path, ())) - known):
                 yield f"key `{path}` can be {ARTICLES.get(name, 'a ')}{name}"
 
 
@@ -78,6 +79,9 @@ def result_differences(old: Result, new: Result) -> Iterator[str]:
         if now is None:
             yield f"The file `{name}` is missing."
             continue
+        if now.get("lines", 2) < then.get("lines", 0):
+            what = "output" if name == "-" else f"file `{name}`"
+            yield f"The {what} {'has only one line' if now['lines'] else 'is empty'}."
         start = "The" if name == "-" else f"In `{name}`, the"
         for text in (*key_differences(then.get("keys", {}), now.get("keys", {})),
                      *column_differences(then.get("columns", []), now.get("columns", []))):
@@ -146,6 +150,8 @@ def common(results: list[Result]) -> Result:
     for name, output in results[0]["outputs"].items():
         if all(name in result["outputs"] for result in results):
             outputs[name] = output
+            if "lines" in output:
+                output["lines"] = min(result["outputs"][name]["lines"] for result in results)
             if "keys" in output:
                 rounds = [result["outputs"][name]["keys"] for result in results]
                 output["keys"] = {path: sorted({kind for keys in rounds for kind in keys[path]})
@@ -203,13 +209,17 @@ def check(options: argparse.Namespace) -> bool:
         own = set(differences(release, {"table": table, "sessions": today}))
         unlisted = {row for row in own
                     if row not in steps or ordinal(steps[row]) < ordinal(release["version"])}
-        print_rows(f"Differences from {release['version']}; undo them, or list them in "
-                   f"{options.upgrading.name}:", unlisted)
+        print_rows(f"Differences from {release['version']}:", unlisted)
         found |= own
         failed |= unlisted
+    if failed & found:
+        print(f"Undo them, or put each row once under 'From {releases[-1]['version']}' in "
+              f"{options.upgrading.name}, with a third cell that tells users what to do.")
     elsewhere = {line for session in sessions for line in session.lines} - ran.keys()
     untrue = {row for row in steps if row not in found and row[0] not in elsewhere}
     print_rows(f"These rows of {options.upgrading.name} are not true:", untrue)
+    if not ran:
+        print(f"No command line of this part contains '{options.only}'.")
     print(f"ran {len(ran)} command lines in {len(today)} of {len(sessions)} sessions")
     return bool(ran) and not failed and not untrue
 

@@ -48,6 +48,9 @@ OWN_SETUP = {
     "run": (*SCENARIO, FAILING),
     "down": ("rehome up --nodes 1", "rehome admin add partition Unsaved"),
 }
+# Objects for the lists that no released database fills.
+OBJECTS = ("dialrules Short 1...", "parknumber 7700 ccm1", "pickupgroup Desk 7701",
+           "translation 7702", "usercert ivr --file ivr.pem")
 MORE = {
     "admin": ("checklist ivr --json", "depends devicepool devices --json", "kinds --json",
               "show phone SEP000000000001 --json", "show phone SEP99999", "list wrong"),
@@ -56,7 +59,7 @@ MORE = {
     "lesson": (f"{LESSON} --export grades.csv", f"{LESSON} --export grades.json"),
     "process": ("--json",),
     "run": ("failing.lua --json --junit junit.xml --summary summary.md",
-            "first.lua --host=real --retry-unknown 5"),
+            "first.lua --full-bundles --repeat 2 --tap", "first.lua --host=real --retry-unknown 5"),
     "status": ("--programs", "--film 0"),
     "trace": ("--json",),
     "why": ("ivr --json", "1002 --json", "ccm3 --json", "1001 --from 1005 --json", "wrong"),
@@ -124,7 +127,8 @@ def admin_session(release: str) -> Session:
     setup = ("xz -dc compat/1d5cae2a/cluster.db.xz >old.db",
              "rehome admin add partition Upgraded --database old.db",
              f"xz -dc compat/{release}/cluster.db.xz >cluster.db",
-             "rehome up --database cluster.db")
+             "rehome up --database cluster.db",
+             *(f"rehome admin add {words}" for words in OBJECTS))
     operations = ("export {}", "list {} --json", "list {} --json --database old.db")
     return Session(setup, tuple("rehome admin " + operation.format(kind["kind"])
                                 for kind in kinds for operation in operations))

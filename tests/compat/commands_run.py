@@ -5,6 +5,7 @@ import os
 import re
 import shutil
 import subprocess
+import sys
 import time
 from pathlib import Path
 from typing import Any
@@ -22,12 +23,13 @@ SERVERS = ("rehome console", "rehome class")
 
 
 def describe(data: bytes, is_csv: bool) -> dict[str, Any]:
-    """Returns the CSV headings or the JSON keys. Other formats have no description."""
-    text = data.decode("utf-8-sig", errors="replace")
+    """Returns the CSV headings, the JSON keys, or else the number of lines up to two."""
+    other = {"lines": 2 if b"\0" in data else min(len(data.splitlines()), 2)}
     if is_csv:
-        return {"columns": next(csv.reader(text.splitlines()), [])}
-    if not text.startswith(("{", "[")):
-        return {}
+        return {"columns": next(csv.reader(data.decode("utf-8-sig").splitlines()), [])}
+    if not data.startswith((b"{", b"[")):
+        return other
+    text = data.decode(errors="replace")
     try:
         return {"keys": json_keys.types(json.loads(text))}
     except ValueError:
@@ -35,7 +37,7 @@ def describe(data: bytes, is_csv: bool) -> dict[str, Any]:
     try:
         objects = [json.loads(line) for line in text.splitlines()]
     except ValueError:
-        return {}
+        return other
     # In JSON Lines, each type of event has its own keys.
     keys: dict[str, list[str]] = {}
     for item in objects:
@@ -119,12 +121,14 @@ class Runner:
         before = self.files()
         done = self.execute(line)
         outputs = {"-": describe(done.stdout, bool(re.search(r" --csv|admin export", line)))}
+        if outputs["-"].get("lines"):
+            outputs["-"]["lines"] = 1  # a message can become shorter
         for name, path in sorted(self.files().items()):
             if name not in before:
-                is_data = name.endswith((".csv", ".json", ".jsonl"))
-                # Hashes and times in names differ between runs.
+                # Hashes and times in names differ between runs, and a cluster is still writing.
                 outputs[re.sub(r"[0-9a-f]{16,}|\d{6,}", "*", name)] = describe(
-                    path.read_bytes() if is_data else b"", name.endswith(".csv"))
+                    path.read_bytes() if path.is_relative_to(self.folder) else b"",
+                    name.endswith(".csv"))
         return {"status": done.returncode, "outputs": outputs, "errors": done.stderr.decode()}
 
     def run(self, session: Session) -> dict[str, Result]:
@@ -133,7 +137,10 @@ class Runner:
         (self.folder / "compat").symlink_to(SOURCE / "tests/compat")
         try:
             for line in session.setup:
-                self.prepare(line)
+                try:
+                    self.prepare(line)
+                except (KeyError, RuntimeError) as error:
+                    sys.exit(f"`{line}`, or a query that waits for it, has changed: {error!r}")
             results = {}
             for line in session.lines:
                 results[line] = self.observe(line)

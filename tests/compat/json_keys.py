@@ -5,7 +5,7 @@ usage: json_keys.py RELEASED CURRENT
 import json
 import sys
 
-TYPES = {type(None): "null", bool: "boolean", int: "number", float: "number", str: "string",
+TYPES = {type(None): "null", bool: "boolean", int: "integer", float: "fraction", str: "string",
          list: "array", dict: "object"}
 Types = dict[str, list[str]]
 

@@ -97,6 +97,7 @@ START_TEST(the_differences_between_0_3_0_and_0_4_0_are_found)
 		    released_commits[RELEASE_0_4_0]);
 	reports("| `rehome run first.lua --host=virtual` | The file "
 		"`rehome-report/first-virtual-1/cluster.db` is missing. |");
+	reports("`rehome-report/first-virtual-1/virtual.txt` has only one line.");
 	reports("| `rehome why 99999` | The exit status is 0 instead of 2. |");
 	reports("| `rehome admin export gateway` | The columns ");
 }
@@ -115,6 +116,10 @@ START_TEST(an_unlisted_difference_fails)
 		  "The exit status is 3 instead of 0." },
 		{ "new scenario first", "$real \"$@\"; rm -f .luarc.json",
 		  "The file `.luarc.json` is missing." },
+		{ "mutants --json", "$real \"$@\" | sed -E 's/\"seeds\": *[0-9]+/&.5/'",
+		  "The key `.[].seeds` can be a fraction." },
+		{ "--repeat 2 --tap", "$real \"$@\"; sed -i 1q rehome-report/*/virtual.txt; true",
+		  "The file `rehome-report/first-virtual-1/virtual.txt` has only one line." },
 		{ "export partition", "$real \"$@\" | sed 1s/description/note/",
 		  "`rehome admin export partition` | The column `description` is missing." },
 	};
