@@ -118,7 +118,7 @@ START_TEST(an_unlisted_difference_fails)
 		  "The file `.luarc.json` is missing." },
 		{ "mutants --json", "$real \"$@\" | sed -E 's/\"seeds\": *[0-9]+/&.5/'",
 		  "The key `.[].seeds` can be a fraction." },
-		{ "--repeat 2 --tap", "$real \"$@\"; sed -i 1q rehome-report/*/virtual.txt; true",
+		{ "--repeat 2 --tap", "$real \"$@\"; [ $1 != run ] || sed -i 1q */*/virtual.txt",
 		  "The file `rehome-report/first-virtual-1/virtual.txt` has only one line." },
 		{ "export partition", "$real \"$@\" | sed 1s/description/note/",
 		  "`rehome admin export partition` | The column `description` is missing." },
