@@ -12,7 +12,8 @@ def facts(flow: str) -> list[str]:
     for line in re.sub(r",\n +", ", ", flow).splitlines():
         keyword, _, text = line.partition(" ")
         if keyword == "all":
-            found += text.split(", ")
+            # A log marks the return to the first call; the page numbers only the other calls.
+            found += [e.removeprefix("#1 ") for e in text.split(", ") if e != "nothing"]
         elif keyword in ("state", "times"):
             found += text.split()
         elif keyword not in ("", "checksum"):
@@ -44,5 +45,6 @@ def test_the_conformance_kit_reads_a_released_log(release, root, build, tmp_path
     for flow in flows:
         name, _, body = flow.partition("\n")
         assert name in sections, f"{name} was not compared:\n{result.stdout}"
-        lost = [fact for fact in facts(body) if f" {fact} " not in shown(sections[name])]
+        cells = shown(sections[name])
+        lost = [f for f in facts(body) if not re.search(rf"(?<!#\d) {re.escape(f)} ", cells)]
         assert not lost, (name, lost)
