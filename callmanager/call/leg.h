@@ -71,7 +71,8 @@ struct leg_media {
 	uint8_t tried;			       /* a bit for each type that it has asked for */
 	uint8_t codecs, peer_codecs;	       /* as in CcMedia */
 	char *peer_list;		       /* own copy */
-	bool plain; /* it lacks an MTP, and therefore supplementary services */
+	bool plain;	   /* it lacks an MTP, and therefore supplementary services */
+	bool hold_refused; /* for that reason, so another call can take the phone's audio from it */
 };
 
 /* A consult call that is under way: of a held leg, or of the leg that was made for it. */

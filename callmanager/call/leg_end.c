@@ -223,11 +223,16 @@ int leg_on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
 	return leg_stay(self, CAUSE_CALL_TEMPORARYFAILURE);
 }
 
-/* The other side of a preserved call has ended it (CAL-04). */
+/* The other side of a preserved call has ended it (CAL-04), or a call that could not be held has
+ * lost its audio to the phone's next call (MRS-06). */
 int leg_on_stream_lost(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	(void)sig;
-	return leg_end(self, NOTED(STREAM_LOST), CAUSE_CALL_NORMALCALLCLEARING);
+	if (sdl_state(self) == LEG_PRESERVED)
+		return leg_end(self, NOTED(STREAM_LOST), CAUSE_CALL_NORMALCALLCLEARING);
+	if (((const struct leg *)sdl_data(self))->media.hold_refused)
+		return leg_end(self, NOTED(NOT_HELD), CAUSE_CALL_NORMALCALLCLEARING);
+	return sdl_state(self);
 }
 
 /* The device's own streams end: the other side's user hears it, and hangs up. */

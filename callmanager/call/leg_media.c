@@ -41,7 +41,7 @@ void leg_media_new_peer(struct leg *leg)
 {
 	leg->media.told = leg->media.seen = 0;
 	leg->media.local_hold = leg->media.remote_hold = false;
-	leg->media.peer_known = leg->media.plain = false;
+	leg->media.peer_known = leg->media.plain = leg->media.hold_refused = false;
 }
 
 void leg_media_start(struct sdl_process *self)

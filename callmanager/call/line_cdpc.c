@@ -123,6 +123,7 @@ static const struct sdl_row rows[] = {
 	{ LEG_ACTIVE10, SIG_CtiLineCallRedirectReq, on_redirect, TO(LEG_REDIRECT_REQUEST) },
 	{ LEG_ACTIVE10, SIG_CtiLineCallPlayDtmfReq, leg_on_play_dtmf, 0 },
 	{ LEG_ACTIVE10, SIG_CcDtmfInd, leg_on_dtmf, 0 },
+	{ LEG_ACTIVE10, SIG_CcStreamLostInd, leg_on_stream_lost, TO_RELEASE },
 	{ LEG_ACTIVE10, SIG_CcReleaseInd, leg_on_released, TO_RELEASE },
 	{ LEG_ACTIVE10, SIG_CcRedirectReq, leg_on_redirect_by_peer, TO(LEG_REROUTING) },
 	{ LEG_ACTIVE10, SIG_CtiLineCallTransferBlindReq, on_blind_transfer,
@@ -517,7 +518,10 @@ void leg_hold(struct sdl_process *self)
 
 static int on_hold(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	if (((const struct leg *)sdl_data(self))->media.plain)
+	struct leg_media *m = &((struct leg *)sdl_data(self))->media;
+
+	m->hold_refused = m->plain;
+	if (m->hold_refused)
 		return on_refused(self, sig);
 	leg_answer(self, sig, CTIERR_SUCCESS);
 	leg_hold(self);

@@ -324,7 +324,7 @@ int cm_phone_on_preserved(struct sdl_process *self, const struct sdl_signal *sig
 	return sdl_state(self);
 }
 
-/* Nothing is heard any more: of a preserved call it is the end, of another one it means nothing. */
+/* The phone hears nothing any more. The leg decides whether that ends the call. */
 int cm_phone_on_stream_lost(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	const struct cm_phone *p = sdl_data(self);

@@ -602,6 +602,8 @@ static const struct phrase {
 	{ NOTED(RESOURCE_REQUIRED), OF_PARTY, "could not do without one, and lost the call", NULL },
 	{ NOTED(NO_FEATURES), OF_PARTY,
 	  "went on without one, so the call could not be held, transferred or conferenced", NULL },
+	{ NOTED(NOT_HELD), OF_PARTY,
+	  "could not hold the call without an MTP, so it ended when its audio stopped", NULL },
 	{ NOTED(TOO_LONG), OF_PARTY, "reached the Maximum Call Duration Timer", NULL },
 	{ NOTED(HELD_TOO_LONG), OF_PARTY, "reached the Maximum Hold Duration Timer", NULL },
 	{ NOTED(NO_SERVICE), OF_PARTY, "was not registered, so it could not call",

@@ -64,7 +64,7 @@ void must_pair(struct call_leg *l, struct sdl_pid peer)
 	must_stop_media(l);
 	l->peer = peer;
 	l->members.n_members = l->holds_sent = l->holds_seen = l->holds = l->is_held = false;
-	l->plain = false;
+	l->plain = l->hold_refused = false;
 }
 
 void must_connect(struct call_leg *l)

@@ -53,7 +53,8 @@ struct call_leg {
 	CcMediaOpened opened;
 	uint32_t opens, holds_sent, holds_seen;
 	bool holds, is_held, far_keyed;
-	bool plain; /* it lacks an MTP */
+	bool plain;	   /* it lacks an MTP */
+	bool hold_refused; /* for that reason */
 
 	LegUse use;
 	bool in_pickup_group, counts, connected, encrypted;

@@ -213,7 +213,8 @@ bool judge_outcome(struct call_leg *l, const struct turn *t)
 		must_clear(l, offered ? CAUSE_CALL_CALLREJECTED : CAUSE_CALL_NORMALCALLCLEARING);
 	} else if (s == SIG_MaxCallDurationTimer ||
 		   (s == SIG_MaxHoldDurationTimer && l->state == LEG_HOLD) ||
-		   (s == SIG_CcStreamLostInd && l->state == LEG_PRESERVED)) {
+		   (s == SIG_CcStreamLostInd &&
+		    (l->state == LEG_PRESERVED || (l->state == LEG_ACTIVE10 && l->hold_refused)))) {
 		must_clear(l, CAUSE_CALL_NORMALCALLCLEARING);
 	} else if (s == SIG_ForwardNoAnswerTimer) {
 		must_forward(l, IF_NO_ANSWER, CAUSE_CALL_NOANSWERFROMUSER);

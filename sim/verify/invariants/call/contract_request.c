@@ -173,6 +173,8 @@ static uint32_t result_of(struct call_leg *l, const struct turn *t)
 		   offered = IN(l->state, LEG_CALL_PRESENT, LEG_CALL_RECEIVED);
 	const uint16_t s = t->signal;
 
+	if (l->state == LEG_ACTIVE10 && s == SIG_CtiLineCallHoldReq)
+		l->hold_refused = l->plain;
 	if (l->plain &&
 	    ((talks &&
 	      (s == SIG_CtiLineCallRedirectReq || s == SIG_CtiLineCallTransferBlindReq ||
