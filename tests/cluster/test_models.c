@@ -129,6 +129,20 @@ START_TEST(hnt_06_the_model_notices_a_hunt_that_does_not_move_on)
 }
 END_TEST
 
+/* Two looks each find a leg just as its turn ends, and a restart gives both legs the same pid. */
+START_TEST(hnt_06_a_leg_is_not_confused_with_one_before_a_restart)
+{
+	uint64_t seed = 42008560 - 1;
+	struct watch_breach breach;
+
+	draw_next(&seed, PLAN_HUNTING);
+	ck_assert_uint_eq(seed, 42008560);
+	breach = run(MUTANTS_NONE);
+	ck_assert_msg(!breach.broken, "%s", breach.text);
+	plan_free(&plan);
+}
+END_TEST
+
 START_TEST(phn_10_phones_register_again_as_predicted_and_keep_their_intervals)
 {
 	static struct watch_coverage coverage;
@@ -246,6 +260,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(phn_10_phones_register_again_as_predicted_and_keep_their_intervals),
 		SUITE_CASE(phn_11_a_phone_is_rejected_until_the_database_is_unlocked),
 		SUITE_CASE(hnt_06_the_model_notices_a_hunt_that_does_not_move_on),
+		SUITE_CASE(hnt_06_a_leg_is_not_confused_with_one_before_a_restart),
 		SUITE_CASE_WITH(the_scenario_of_a_violated_prediction_fails_in_the_same_way,
 				scenario_set_up, scenario_tear_down),
 		SUITE_CASE_WITH(a_statement_of_a_model_cannot_open_a_file, scenario_set_up,

@@ -60,7 +60,8 @@ static void take(void *arg, struct sdl_process *process)
 		return;
 	s->speed = sdl_params(process)->speed;
 	s->now.ringing = watch_more(s->now.ringing, s->now.ringing_n, sizeof(*s->now.ringing));
-	s->now.ringing[s->now.ringing_n++].leg = sdl_self(process);
+	s->now.ringing[s->now.ringing_n++] =
+		(struct watch_member){ .leg = sdl_self(process), .ci = leg->ci };
 }
 
 static bool is_offered(const struct survey *s, struct sdl_pid leg)
@@ -98,7 +99,8 @@ void watch_hunt_look(struct watch *w, struct watch_hunts *last, int64_t period_n
 		struct watch_member *m = &s.now.ringing[i];
 
 		for (size_t k = 0; k < last->ringing_n; k++)
-			if (sdl_pid_equal(last->ringing[k].leg, m->leg))
+			if (sdl_pid_equal(last->ringing[k].leg, m->leg) &&
+			    last->ringing[k].ci == m->ci)
 				*m = last->ringing[k];
 		m->orphaned = is_offered(&s, m->leg) ? 0 : m->orphaned + 1;
 		/* A period of slack covers clock skew and disturbances between two looks. */

@@ -7,6 +7,7 @@
 /* A leg that rings as a member of a line group. */
 struct watch_member {
 	struct sdl_pid leg;
+	uint32_t ci;	/* a CallManager uses the same pids again after a restart */
 	unsigned looks; /* in a row at which it rang */
 	unsigned
 		orphaned; /* of those, the last ones at which its hunt was not offering it the call */

@@ -179,6 +179,8 @@ static void look(struct watch *w)
 		const struct pair_leg *b = find(p->before, p->before_n, l->pid);
 		bool still;
 
+		if (b && b->ci != l->ci) /* a leg from before a restart, with the same pid */
+			b = NULL;
 		l->wrong = judge(p, l);
 		l->phone_wrong = judge_phone(w, l);
 		still = b && b->wrong == l->wrong && sdl_pid_equal(b->peer, l->peer) &&
