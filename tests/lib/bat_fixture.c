@@ -1,10 +1,14 @@
 #include "tests/lib/bat_fixture.h"
 
 #include <check.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <sqlite3.h>
 
+#include "sim/admin/kind.h"
+#include "sim/base/json_text.h"
+#include "sim/base/lua_token.h"
 #include "sim/tools/import/source.h"
 
 struct db *bat_db;
@@ -57,12 +61,52 @@ int bat_try(const char *export)
 	return rc;
 }
 
+#define KINDS_MAX 128
+
+static void count_rows(long rows[KINDS_MAX])
+{
+	const struct admin_kind *kind;
+	char sql[4096];
+
+	for (size_t i = 0; (kind = admin_kind_at(i)); i++) {
+		ck_assert_uint_lt(i, KINDS_MAX);
+		snprintf(sql, sizeof(sql), "SELECT count(*) FROM %s WHERE %s", kind->from,
+			 kind->where ? kind->where : "1");
+		/* All parameters exist from the start. */
+		rows[i] = strstr(sql, "temp.") ? 0 : strtol(bat_query(sql), NULL, 10);
+	}
+}
+
+/* Each type that has more rows than before must be in the summary. */
+static void check_counted(const long before[KINDS_MAX])
+{
+	/* Views of other types, and the member lists of nodes, groups and users. */
+	static const char parts[] = "device service groupmember membership controlled";
+	const json_t *objects = json_object_get(bat_summary, "objects");
+	const struct admin_kind *kind;
+	long after[KINDS_MAX] = { 0 };
+
+	count_rows(after);
+	for (size_t i = 0; (kind = admin_kind_at(i)); i++) {
+		const struct sim_lua_token name = sim_lua_token(kind->name);
+		bool counted = after[i] <= before[i] || sim_lua_token_in(&name, parts);
+
+		for (size_t k = 0; k < json_array_size(objects); k++)
+			counted |= !strcmp(sim_json_string(json_array_get(objects, k), "kind"),
+					   kind->name);
+		ck_assert_msg(counted, "the type %s was written, but not counted", kind->name);
+	}
+}
+
 void bat_import(const char *export)
 {
 	json_t *first;
 	int64_t last;
+	long rows[KINDS_MAX] = { 0 };
 
+	count_rows(rows);
 	ck_assert_msg(bat_try(export) == 0, "%s", bat_error.text);
+	check_counted(rows);
 	ck_assert_str_eq(bat_query("PRAGMA foreign_key_check"), "");
 	first = json_incref(bat_summary);
 	last = db_last_change(bat_db);

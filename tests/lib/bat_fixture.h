@@ -16,7 +16,8 @@ void bat_tear_down(void);
 
 /* Each file starts with a line "#NAME". Returns 0 or a code of DB_CODES. */
 int bat_try(const char *export);
-/* The import must succeed, leave no broken foreign key, and change nothing when it is repeated. */
+/* The import must succeed, count each type that it adds, leave no broken foreign key, and change
+ * nothing when it is repeated. */
 void bat_import(const char *export);
 /* The result of a query: | between columns, a space between rows. Valid until the next call. */
 const char *bat_query(const char *sql);

@@ -257,6 +257,37 @@ START_TEST(skipping_random_rows_equals_deleting_them)
 }
 END_TEST
 
+START_TEST(a_file_of_services_profiles_or_media_is_counted_on_its_own)
+{
+	static const char *const files[][2] = {
+		{ "loginservice",
+		  "#ipphoneservices.csv\nSERVICE NAME,SERVICE URL\nEM,http://a/emapp/\n" },
+		{ "deviceprofile", "#deviceprofile.csv\nDevice Profile Name\nVisitor\n" },
+		{ "mediaresource",
+		  "#conferencebridge.csv\nNAME,DEVICE POOL,SERVER\nCFB_2,DP-West,a\n" },
+		{ "mediaresource",
+		  "#mediaterminationpoint.csv\nNAME,DEVICE POOL\nMTP_2,DP-West\n" },
+		{ "mediaresource", "#transcoder.csv\nNAME,DEVICE POOL\nXC,DP-West\n" },
+		{ "mediagroup", "#mediaresourcegroup.csv\nNAME,DEVICE 1\nMain\u00a0Group,XC\n" },
+		/* The kind of space does not matter in a reference. */
+		{ "medialist",
+		  "#mediaresourcegrouplist.csv\nNAME,MEDIA RESOURCE GROUP 1\nL,Main Group\n" },
+	};
+
+	bat_import(SITE);
+	for (size_t i = 0; i < sizeof(files) / sizeof(files[0]); i++) {
+		const json_t *counts;
+
+		bat_import(files[i][1]);
+		counts = json_array_get(json_object_get(bat_summary, "objects"), 0);
+		ck_assert_pstr_eq(json_string_value(json_object_get(counts, "kind")), files[i][0]);
+		ck_assert_int_eq(json_integer_value(json_object_get(counts, "added")), 1);
+	}
+	bat_import("#ipphoneservices.csv\nSERVICE NAME,SERVICE URL\n,http://a/emapp/\n");
+	ck_assert(bat_noted("skipped", "without a name", "http://a/emapp/"));
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, bat_set_up, bat_tear_down)
@@ -268,6 +299,7 @@ int main(int argc, char **argv)
 		CASE(a_setting_is_assumed_until_a_file_has_its_column),
 		CASE(a_number_takes_its_settings_from_any_file),
 		CASE(a_skipped_row_is_listed_and_recorded_until_its_file_is_corrected),
+		CASE(a_file_of_services_profiles_or_media_is_counted_on_its_own),
 		CASE(skipping_random_rows_equals_deleting_them),
 	};
 

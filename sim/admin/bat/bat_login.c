@@ -152,6 +152,10 @@ static int write_service(struct bat *bat, struct bat_row *row, struct db_error *
 	const bool for_all = bat_is_set(row, BAT_F_FOR_ALL, 0);
 	const struct bat_row *phones = bat->rows[BAT_PHONE];
 
+	if (!*name) {
+		bat_skipped(bat, "phone services without a name", url);
+		return 0;
+	}
 	/* Here, a new service without subscribers would belong to every phone. */
 	if (url && strcasestr(url, "/emapp/") &&
 	    (for_all || !phones || !bat_get(phones, BAT_F_ITS_SERVICE, 1) ||

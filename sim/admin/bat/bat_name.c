@@ -8,11 +8,19 @@
 #include "common/base/quick_text.h"
 #include "common/base/utf8.h"
 #include "sim/admin/sentence.h"
+#include "sim/base/blank.h"
 
 void bat_lower(const char *text, char lower[BAT_NAME_SIZE])
 {
 	text_copy(lower, BAT_NAME_SIZE, text);
 	utf8_small(lower);
+}
+
+/* A name that was copied from a web page can have Unicode spaces. */
+static void fold(const char *name, char folded[BAT_NAME_SIZE])
+{
+	bat_lower(name, folded);
+	sim_blank_normalize(folded, strlen(folded), SIM_SYNTAX_PLAIN);
 }
 
 /* Two stored names can differ only in case, so an exact spelling replaces a lowercase one. */
@@ -21,7 +29,7 @@ static void remember(json_t *names, const char *name)
 	json_t *stored = json_string_nocheck(name);
 	char lower[BAT_NAME_SIZE];
 
-	bat_lower(name, lower);
+	fold(name, lower);
 	if (!json_object_get(names, lower))
 		json_object_set_nocheck(names, lower, stored);
 	json_object_set_new_nocheck(names, name, stored);
@@ -54,7 +62,7 @@ const char *bat_find(struct bat *bat, enum admin_reference reference, const char
 
 	if (stored)
 		return json_string_value(stored);
-	bat_lower(name, lower);
+	fold(name, lower);
 	return json_string_value(json_object_get(names, lower));
 }
 

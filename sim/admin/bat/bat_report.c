@@ -97,22 +97,12 @@ static json_t *note_json(const char *reason, const json_t *entry)
 
 static json_t *objects_json(const struct bat *bat)
 {
-	static const char *const order[] = {
-		"node",		  "group",	     "devicepool",     "parameter",
-		"partition",	  "searchspace",     "phone",	       "port",
-		"routepoint",	  "number",	     "line",	       "pickupgroup",
-		"parknumber",	  "translation",     "routepattern",   "sipprofile",
-		"siptrunk",	  "routegroup",	     "routelist",      "linegroup",
-		"huntlist",	  "huntpilot",	     "enduser",	       "applicationuser",
-		"controlled",	  "location",	     "srst",	       "directoryserver",
-		"gateway",	  "localroutegroup", "poolroutegroup", "voicemailport",
-		"voicemailpilot",
-	};
 	json_t *objects = json_array();
+	const struct admin_kind *kind;
 
-	for (size_t i = 0; i < sizeof(order) / sizeof(order[0]); i++)
-		if (json_object_get(bat->counts, order[i]))
-			json_array_append(objects, json_object_get(bat->counts, order[i]));
+	for (size_t i = 0; (kind = admin_kind_at(i)); i++)
+		if (json_object_get(bat->counts, kind->name))
+			json_array_append(objects, json_object_get(bat->counts, kind->name));
 	return objects;
 }
 

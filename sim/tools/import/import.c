@@ -43,6 +43,7 @@ static int check_imported(struct bat *bat, struct db_error *e)
 	const json_t *report = bat_report(bat);
 	const json_t *skipped = json_array_get(json_object_get(report, "skipped"), 0);
 	const json_t *invalid = json_array_get(json_object_get(report, "invalid_rows"), 0);
+	const char *reason = sim_json_string(skipped, "reason");
 
 	if (count_imported(report))
 		return 0;
@@ -55,8 +56,8 @@ static int check_imported(struct bat *bat, struct db_error *e)
 			json_string_value(json_object_get(invalid, "reason")));
 	if (!skipped)
 		return db_error_set(e, DB_EINPUT, "The export has no rows that Rehome imports.");
-	return db_error_set(e, DB_EINPUT, "All rows of the export were skipped, including %.400s.",
-			    json_string_value(json_object_get(skipped, "reason")));
+	return db_error_set(e, DB_EINPUT, "All rows of the export were skipped, including %.400s%s",
+			    reason, *reason && strchr(".?", reason[strlen(reason) - 1]) ? "" : ".");
 }
 
 /* An import without changes leaves the file as it is, byte for byte. */
