@@ -5,6 +5,8 @@
 
 #include "common/db/db_open.h"
 
+#define LOG_PAGES 1000 /* SQLite's default for automatic checkpoints */
+
 enum { WRITE_VERSION = 18, ROLLBACK_JOURNAL = 1 }; /* an offset in the header, and its value */
 
 /* Closing another descriptor of the file would release SQLite's locks. */
@@ -14,6 +16,52 @@ static sqlite3_file *file_of(struct db *db)
 
 	sqlite3_file_control(db->sq, "main", SQLITE_FCNTL_FILE_POINTER, (void *)&file);
 	return file;
+}
+
+struct waiting {
+	sqlite3 *sq;
+	int ms;
+};
+
+/* When its busy handler gives up, a checkpoint goes on without the write lock. The interrupt ends it
+ * before it copies a page or records any progress. */
+static int wait_or_cancel(void *arg, int tries)
+{
+	const struct waiting *w = arg;
+
+	if (tries < w->ms)
+		sqlite3_sleep(1);
+	else
+		sqlite3_interrupt(w->sq);
+	return tries < w->ms;
+}
+
+void db_checkpoint(sqlite3 *sq, int mode, int wait_ms)
+{
+	sqlite3_file *log = NULL;
+	sqlite3_int64 size = 0;
+	sqlite3_stmt *stmt;
+	int timeout_ms;
+
+	sqlite3_file_control(sq, "main", SQLITE_FCNTL_JOURNAL_POINTER, (void *)&log);
+	if (!log || !log->pMethods || log->pMethods->xFileSize(log, &size) || !size ||
+	    sqlite3_prepare_v2(sq, "PRAGMA busy_timeout", -1, &stmt, NULL))
+		return;
+	timeout_ms = sqlite3_step(stmt) == SQLITE_ROW ? sqlite3_column_int(stmt, 0) : DB_BUSY_MS;
+	sqlite3_finalize(stmt);
+	sqlite3_busy_handler(sq, wait_or_cancel, &(struct waiting){ sq, wait_ms });
+	sqlite3_wal_checkpoint_v2(sq, "main", mode, NULL, NULL);
+	sqlite3_busy_timeout(sq, timeout_ms);
+}
+
+/* If the database is busy, the next commit tries again. */
+int db_file_on_commit(void *arg, sqlite3 *sq, const char *name, int pages)
+{
+	(void)arg;
+	(void)name;
+	if (pages >= LOG_PAGES)
+		db_checkpoint(sq, SQLITE_CHECKPOINT_FULL, 0);
+	return SQLITE_OK;
 }
 
 void db_file_remember(struct db *db)
@@ -61,7 +109,7 @@ void db_file_finish(struct db *db)
 
 	/* Closing does this only if no other program has the file open. */
 	if (db->file.inode && sqlite3_total_changes(db->sq))
-		sqlite3_wal_checkpoint_v2(db->sq, "main", SQLITE_CHECKPOINT_PASSIVE, NULL, NULL);
+		db_checkpoint(db->sq, SQLITE_CHECKPOINT_FULL, DB_CHECKPOINT_MS);
 	if (!file || file->pMethods->xLock(file, SQLITE_LOCK_EXCLUSIVE) || !is_unchanged(db) ||
 	    file->pMethods->xRead(file, header, sizeof(header), 0))
 		return;

@@ -145,6 +145,7 @@ static int settings_file(struct db *db, const char *path, enum db_mode mode, str
 	int rc = mode == DB_READ_WRITE ? apply(db, wal, 2, path, err)
 				       : apply(db, wal + 1, 1, path, err);
 
+	sqlite3_wal_hook(db->sq, db_file_on_commit, NULL);
 	return rc ? rc : settings_common(db, path, err);
 }
 

@@ -23,6 +23,8 @@ void db_move_to_image(struct db_query *q, unsigned char *image, size_t size, uns
 void db_file_remember(struct db *db);
 void db_file_converted(struct db *db);
 void db_file_finish(struct db *db);
+/* For sqlite3_wal_hook: replaces the automatic checkpoint by db_checkpoint. */
+int db_file_on_commit(void *arg, sqlite3 *sq, const char *name, int pages);
 /* Registers the SQL functions that refer to the handle. */
 void db_add_functions(struct db *db);
 

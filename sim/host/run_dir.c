@@ -19,6 +19,7 @@
 #include "common/base/hash.h"
 #include "common/base/public_address.h"
 #include "common/base/shell_text.h"
+#include "common/db/db_file.h"
 
 #include "sdl/database.h"
 #include "sdl/real.h"
@@ -402,10 +403,9 @@ void sim_run_dir_guard_changes(const char *path, struct db *db)
 	if (!db)
 		return;
 	/* The log is emptied and the time is set to 0, so that any later write shows in one of them. */
-	sqlite3_exec(db_sqlite(db),
-		     "PRAGMA synchronous = 0; PRAGMA wal_checkpoint(TRUNCATE);"
-		     " PRAGMA synchronous = 1",
-		     NULL, NULL, NULL);
+	sqlite3_exec(db_sqlite(db), "PRAGMA synchronous = 0", NULL, NULL, NULL);
+	db_checkpoint(db_sqlite(db), SQLITE_CHECKPOINT_TRUNCATE, DB_BUSY_MS);
+	sqlite3_exec(db_sqlite(db), "PRAGMA synchronous = 1", NULL, NULL, NULL);
 	snprintf(file, sizeof(file), "%s/" SDL_DATABASE_FILE, path);
 	utimensat(AT_FDCWD, file, (struct timespec[]){ { 0, UTIME_OMIT }, { 0, 0 } }, 0);
 }

@@ -14,6 +14,7 @@
 
 #include "common/base/checked.h"
 #include "common/db/db_bulk.h"
+#include "common/db/db_file.h"
 #include "sdl/database.h"
 #include "sim/host/run_dir.h"
 #include "sim/verb/save.h"
@@ -32,14 +33,10 @@ struct sim_document {
 };
 
 /* The log is also emptied, because SQLite would apply a leftover or committed one to whatever file
- * has that name later. That locks out writers, so it is done only when needed. */
-static void checkpoint(struct sim_document *d)
+ * has that name later. */
+static void checkpoint(struct sim_document *d, int wait_ms)
 {
-	int logged = 0;
-
-	sqlite3_wal_checkpoint_v2(d->sq, NULL, SQLITE_CHECKPOINT_PASSIVE, &logged, NULL);
-	if (logged > 0)
-		sqlite3_wal_checkpoint_v2(d->sq, NULL, SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
+	db_checkpoint(d->sq, SQLITE_CHECKPOINT_TRUNCATE, wait_ms);
 }
 
 /* The write lock is never released, so a program that has yet to notice the copy cannot commit a
@@ -70,7 +67,7 @@ int sim_document_update(struct sim_document *d, struct sim_error *err)
 	if (!d->lost) {
 		const bool lost = sim_run_dir_file_state(d->dir) == SIM_FILE_LOST;
 
-		checkpoint(d);
+		checkpoint(d, DB_CHECKPOINT_MS);
 		result = lost || !sqlite3_get_autocommit(d->sq) ? continue_on_copy(d, err) : 0;
 		d->lost = result > 0;
 	}
@@ -133,7 +130,8 @@ void sim_document_close(struct sim_document **document, struct db **db)
 		eventfd_write(d->stop, 1);
 		pthread_join(d->thread, NULL);
 		close(d->stop);
-		checkpoint(d); /* closing does it only if no other program has the file open */
+		/* Closing does it only if no other program has the file open. */
+		checkpoint(d, UPDATE_MS);
 	}
 	if (d)
 		sqlite3_close(d->sq);

@@ -1,4 +1,5 @@
 /* The database as a file: copies, changes by others, damage, locks, a full disk. */
+#include "common/db/db_file.h"
 #include "common/db/db_snapshot.h"
 #include "tests/lib/db_admin.h"
 #include "tests/lib/db_fixture.h"
@@ -326,6 +327,77 @@ START_TEST(a_copy_in_memory_has_the_latest_changes_and_leaves_no_files)
 }
 END_TEST
 
+static off_t size_of(const char *path, const char *suffix)
+{
+	char name[160];
+	struct stat st;
+
+	snprintf(name, sizeof(name), "%s%s", path, suffix);
+	ck_assert_int_eq(stat(name, &st), 0);
+	return st.st_size;
+}
+
+static void execute(struct db *on, const char *sql)
+{
+	ck_assert_int_eq(sqlite3_exec(db_sqlite(on), sql, NULL, NULL, NULL), SQLITE_OK);
+}
+
+START_TEST(a_checkpoint_copies_nothing_without_the_write_lock)
+{
+	char path[128];
+	struct db *one, *two, *three;
+	sqlite3_stmt *timeout;
+	off_t size;
+
+	snprintf(path, sizeof(path), "%s/cluster.db", folder);
+	OK(db_create(&one, path, &err));
+	OK(db_open(&two, path, DB_READ_WRITE, &err));
+	OK(db_open(&three, path, DB_READ_WRITE, &err));
+	size = size_of(path, "");
+	execute(three, "CREATE TABLE t AS SELECT zeroblob(1000000) AS x");
+	OK(db_begin(one, &err));
+	db_busy_timeout(two, 7);
+	db_checkpoint(db_sqlite(two), SQLITE_CHECKPOINT_TRUNCATE, 1);
+	db_close(&three);
+	ck_assert_int_eq(size_of(path, ""), size);
+	OK(db_commit(one, &err));
+
+	/* The connection is neither interrupted nor without its busy handler. */
+	sqlite3_prepare_v2(db_sqlite(two), "PRAGMA busy_timeout", -1, &timeout, NULL);
+	ck_assert_int_eq(sqlite3_step(timeout), SQLITE_ROW);
+	ck_assert_int_eq(sqlite3_column_int(timeout, 0), 7);
+	sqlite3_finalize(timeout);
+	db_checkpoint(db_sqlite(two), SQLITE_CHECKPOINT_TRUNCATE, 0);
+	ck_assert_int_gt(size_of(path, ""), size);
+	ck_assert_int_eq(size_of(path, "-wal"), 0);
+	db_close(&one);
+	db_close(&two);
+}
+END_TEST
+
+START_TEST(a_long_log_is_copied_after_a_commit_unless_a_reader_needs_it)
+{
+	char path[128];
+	struct db *writer, *reader;
+	off_t size;
+
+	snprintf(path, sizeof(path), "%s/cluster.db", folder);
+	OK(db_create(&writer, path, &err));
+	OK(db_open(&reader, path, DB_READ_ONLY, &err));
+	size = size_of(path, "");
+	execute(writer, "CREATE TABLE t AS SELECT zeroblob(1000000) AS x");
+	execute(reader, "BEGIN; SELECT count(*) FROM t");
+	/* SQLite's own checkpoint would copy the first commit. */
+	execute(writer, "INSERT INTO t VALUES (zeroblob(5000000))");
+	ck_assert_int_eq(size_of(path, ""), size);
+	execute(reader, "COMMIT");
+	execute(writer, "INSERT INTO t VALUES (1)");
+	ck_assert_int_gt(size_of(path, ""), 6000000);
+	db_close(&reader);
+	db_close(&writer);
+}
+END_TEST
+
 START_TEST(a_locked_database_says_so_and_changes_nothing)
 {
 	char path[128];
@@ -440,6 +512,10 @@ int main(int argc, char **argv)
 				db_fixture_folder_up, db_fixture_folder_down),
 		SUITE_CASE_WITH(a_locked_database_says_so_and_changes_nothing, db_fixture_folder_up,
 				db_fixture_folder_down),
+		SUITE_CASE_WITH(a_checkpoint_copies_nothing_without_the_write_lock,
+				db_fixture_folder_up, db_fixture_folder_down),
+		SUITE_CASE_WITH(a_long_log_is_copied_after_a_commit_unless_a_reader_needs_it,
+				db_fixture_folder_up, db_fixture_folder_down),
 		SUITE_CASE(a_full_disk_says_so_and_keeps_nothing_half_written),
 		SUITE_CASE_WITH(a_failed_writer_leaves_the_transaction_usable, db_fixture_up,
 				db_fixture_down),
