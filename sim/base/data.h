@@ -9,7 +9,7 @@
  *	struct sim_data d = { .memory = m, .err = err, .name = path, .text = text, .what = "a menu" };
  *	sim_data_read(&d, read_menu, menu);
  *
- * Such a file can look at nothing and call nothing; it is bounded in time and memory. Every error is one
+ * Such a file has no access to its surroundings, and is bounded in time and memory. Every error is one
  * sentence with file and line. What was read lives as long as its memory.
  */
 #ifndef SIM_DATA_DATA_H
@@ -48,8 +48,10 @@ struct sim_data {
 	/* If set, it gets each mistake in place of *err, and reading continues where it can. */
 	void (*collect)(struct sim_data *d, const struct data_mistake *mistake);
 	size_t mistakes; /* collected so far */
+	bool library;	 /* the file may use the pure functions of Lua's library */
 	lua_State *L;
 	size_t used;
+	double steps; /* that the library has taken */
 };
 
 /* 0, or -1 with the sentence. Without d->collect, read is left at the first error. */

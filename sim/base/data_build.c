@@ -36,6 +36,8 @@ static int on_undefined_global(lua_State *L)
 	if (lua_type(L, 2) != LUA_TSTRING)
 		return 0;
 	name.at = lua_tolstring(L, 2, &name.n);
+	if (lua_getglobal(L, name.at) != LUA_TNIL) /* the library, if it is open */
+		return 1;
 	if (get_entry(L, VARIABLES, &name) == LUA_TNIL &&
 	    get_entry(L, UNDEFINED, &name) == LUA_TNIL && lua_getstack(L, 1, &caller) &&
 	    lua_getinfo(L, "l", &caller))
@@ -123,6 +125,20 @@ static void set_key(lua_State *L, int table)
 	lua_rawset(L, table);
 }
 
+/* A field that is only a name of the library, as in `pool = table`, lacks its quotes. */
+static void hide_library(lua_State *L, const struct data_item *f)
+{
+	if (lua_getglobal(L, lua_pushlstring(L, f->value.at, f->value.n)) != LUA_TNIL &&
+	    lua_rawequal(L, -1, VALUE)) {
+		set_entry(L, UNDEFINED, &f->value, 0);
+		lua_pushnil(L);
+		lua_copy(L, -1, VALUE);
+		if (f->position)
+			lua_rawseti(L, RESULT, f->position);
+	}
+	lua_settop(L, VALUE);
+}
+
 static void build_field(struct data_check *c, lua_State *L, int item)
 {
 	const struct data_item *f = &c->scan.items[item];
@@ -132,6 +148,8 @@ static void build_field(struct data_check *c, lua_State *L, int item)
 	else
 		lua_pushlstring(L, f->key.at, f->key.n);
 	lua_rawgeti(L, SLOTS, f->position ? f->position : DATA_VALUE_SLOT(item));
+	if (f->form == DATA_NAME && lua_type(L, VALUE) >= LUA_TTABLE)
+		hide_library(L, f);
 	if (f->form == DATA_NAME && lua_isnil(L, VALUE))
 		check_name(c, L, item);
 	if (f->position)

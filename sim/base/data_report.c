@@ -92,13 +92,13 @@ int data_check_end(struct data_check **check, int result)
 	int fatal = 0;
 
 	for (int i = 0; i < c->scan.items_n && fatal < (c->d->collect ? ERRORS_MAX : 1); i++)
-		if (c->findings[i].level >= (result ? DOUBT : ERROR)) {
+		if (result != DATA_AGAIN && c->findings[i].level >= (result ? DOUBT : ERROR)) {
 			report(c, i, true);
 			fatal++;
 		}
 	if (fatal)
 		result = -1;
-	else
+	else if (result != DATA_AGAIN)
 		report_warnings(c, result == 0);
 	for (int i = 0; i < c->scan.items_n; i++)
 		free(c->findings[i].text);
@@ -158,6 +158,11 @@ void data_explain(const struct sim_data *d, const char *code, bool compiled)
 		sim_fail(d->err, SIM_USAGE, "%s:%d: %s", d->name, line_at(code, at), message);
 		return;
 	}
+	if (d->library && (strstr(d->err->text, "call a nil value") ||
+			   strstr(d->err->text, "index a nil value (global")))
+		sim_error_append(d->err, "; a topology can use ipairs, pairs, select, tonumber, "
+					 "tostring, type, and the pure functions of string, table "
+					 "and math (see 'rehome reference topologies')");
 	for (size_t i = 0; i < sizeof(fixes) / sizeof(fixes[0]); i++)
 		if (strstr(d->err->text, fixes[i].error)) {
 			sim_error_append(d->err, fixes[i].fix);

@@ -10,6 +10,8 @@
 #include "sim/base/data.h"
 #include "sim/base/data_check.h"
 #include "sim/base/input.h"
+#include "sim/base/lua_library.h"
+#include "sim/base/lua_token.h"
 
 #define INSTRUCTIONS_MAX 20000000
 #define MEMORY_MAX	 (512u << 20)
@@ -44,10 +46,58 @@ static void *allocate(void *arg, void *ptr, size_t old, size_t size)
 	return p;
 }
 
+/* The library has as many steps as the file has instructions. */
+static void charge(lua_State *L, double steps)
+{
+	struct sim_data *d;
+	lua_Debug caller;
+
+	lua_getallocf(L, (void **)&d);
+	d->steps += steps;
+	if (d->steps > INSTRUCTIONS_MAX && lua_getstack(L, 1, &caller))
+		too_long(L, &caller);
+}
+
+/* Removes all but these names from a library (NULL: the globals), and meters its functions. */
+static void keep_only(lua_State *L, const char *library, const char *names)
+{
+	lua_getglobal(L, library ? library : LUA_GNAME);
+	for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) {
+		const char *name = lua_tostring(L, -2);
+		const struct sim_lua_token word = sim_lua_token(name);
+
+		if (!sim_lua_token_in(&word, names)) {
+			lua_pushnil(L);
+			lua_setfield(L, -4, name);
+		} else if (lua_iscfunction(L, -1) && lua_getupvalue(L, -1, 1)) {
+			lua_pop(L, 1); /* it has a wrapper */
+		} else if (lua_iscfunction(L, -1)) {
+			sim_lua_wrap(L, library, name, sim_lua_metered);
+		}
+	}
+	lua_pop(L, 1);
+}
+
+/* Omits what depends on the platform, such as string.pack and the last digits of math.sin. */
+static void open_library(lua_State *L)
+{
+	static const struct sim_lua_meter meter = { charge, true };
+
+	sim_lua_open(L, &meter);
+	keep_only(L, "string",
+		  "byte char find format gmatch gsub len lower match rep reverse sub upper");
+	keep_only(L, "table", "concat insert move pack remove sort unpack");
+	keep_only(L, "math",
+		  "abs ceil deg floor fmod huge max maxinteger min mininteger modf pi rad sqrt "
+		  "tointeger type ult");
+	keep_only(L, NULL, "ipairs math pairs select string table tonumber tostring type");
+}
+
 struct reading {
 	struct sim_data *d;
 	void (*read)(struct sim_data *d, void *arg);
 	void *arg;
+	bool library; /* it is open */
 };
 
 static int read_table(lua_State *L)
@@ -93,6 +143,8 @@ static int run(struct reading *r, const char *code, const char *rewritten)
 	lua_sethook(d->L, too_long, LUA_MASKCOUNT, INSTRUCTIONS_MAX);
 	if (lua_pcall(d->L, rewritten != NULL, LUA_MULTRET, 0) != LUA_OK) {
 		failed(d);
+		if (d->library && !r->library && strstr(d->err->text, "attempt to"))
+			return DATA_AGAIN;
 		data_explain(d, code, true);
 		return -1;
 	}
@@ -112,9 +164,9 @@ static int run(struct reading *r, const char *code, const char *rewritten)
 	return -1;
 }
 
-int sim_data_read(struct sim_data *d, void (*read)(struct sim_data *d, void *arg), void *arg)
+static int attempt(struct reading *r)
 {
-	struct reading r = { d, read, arg };
+	struct sim_data *d = r->d;
 	char *code = sim_blank_normalized(d->text, SIM_SYNTAX_LUA);
 	int result;
 
@@ -124,11 +176,13 @@ int sim_data_read(struct sim_data *d, void (*read)(struct sim_data *d, void *arg
 	d->L = lua_newstate(allocate, d);
 	if (!d->L)
 		abort();
+	if (r->library)
+		open_library(d->L);
 	if (compile(d, code)) {
 		const char *rewritten;
 		struct data_check *check = data_check_begin(d, code, &rewritten);
 
-		result = data_check_end(&check, run(&r, code, rewritten));
+		result = data_check_end(&check, run(r, code, rewritten));
 	} else {
 		result = failed(d);
 		data_explain(d, code, false);
@@ -137,6 +191,15 @@ int sim_data_read(struct sim_data *d, void (*read)(struct sim_data *d, void *arg
 	lua_close(d->L);
 	d->L = NULL;
 	return result;
+}
+
+/* A file that runs without the library is read without it, so that `type or "x"` and the like keep
+ * the meaning that they had in releases without one. */
+int sim_data_read(struct sim_data *d, void (*read)(struct sim_data *d, void *arg), void *arg)
+{
+	const int result = attempt(&(struct reading){ d, read, arg, false });
+
+	return result == DATA_AGAIN ? attempt(&(struct reading){ d, read, arg, true }) : result;
 }
 
 char *sim_data_file(const char *path, const char *what, struct sim_error *err)

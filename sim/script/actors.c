@@ -66,7 +66,7 @@ static int parallel_done(lua_State *L, int status, lua_KContext ctx)
 /* The key on top becomes the next of the table at 1, in the order of keys, with its value above. */
 static bool next_actor(lua_State *L)
 {
-	lua_pushcfunction(L, sandbox_next);
+	lua_pushcfunction(L, sim_lua_next);
 	lua_insert(L, -2);
 	lua_pushvalue(L, 1);
 	lua_insert(L, -2);

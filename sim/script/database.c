@@ -64,7 +64,7 @@ void database_parameters(lua_State *L, int options)
 		for (lua_pushnil(L);; lua_settop(L, top + 2)) {
 			struct sim_parameter p;
 
-			lua_pushcfunction(L, sandbox_next);
+			lua_pushcfunction(L, sim_lua_next);
 			lua_pushvalue(L, top + 1);
 			lua_rotate(L, top + 2, 2);
 			lua_call(L, 2, 2);

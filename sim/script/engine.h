@@ -6,6 +6,7 @@
 
 #include "common/base/prng.h"
 #include "sim/base/gate.h"
+#include "sim/base/lua_library.h"
 #include "sim/base/nearest.h"
 #include "sim/host/run_dir.h"
 #include "sim/topology/topology.h"
@@ -209,7 +210,6 @@ void failover_push_method(lua_State *L, const char *key);
 /* By file. */
 void sandbox_open(struct engine *e); /* sandbox.c */
 lua_State *sandbox_state(struct engine *e);
-int sandbox_next(lua_State *L);	    /* next() by sorted keys */
 void actors_open(struct engine *e); /* actors.c */
 void bindings_open(struct engine *e);
 /* The name of the phone with that name or directory number; raises an input error if there is none. */

@@ -128,48 +128,6 @@ static int safe_resume(lua_State *L)
 	return lua_gettop(L);
 }
 
-/* ---- texts --------------------------------------------------------------------------- */
-
-/* Pushes the value at i as text, without an address. */
-static void push_text(lua_State *L, int i)
-{
-	if (luaL_callmeta(L, i, "__tostring"))
-		return;
-	if (lua_type(L, i) == LUA_TTABLE || lua_type(L, i) > LUA_TTABLE ||
-	    lua_type(L, i) == LUA_TLIGHTUSERDATA)
-		lua_pushstring(L, luaL_typename(L, i));
-	else
-		luaL_tolstring(L, i, NULL);
-}
-
-static int safe_tostring(lua_State *L)
-{
-	luaL_checkany(L, 1);
-	push_text(L, 1);
-	return 1;
-}
-
-/* string.format; the original is the upvalue. */
-static int safe_format(lua_State *L)
-{
-	const char *format = luaL_checkstring(L, 1);
-	int n = lua_gettop(L);
-
-	for (const char *p = strchr(format, '%'); p; p = strchr(p + 1 + (p[1] == '%'), '%'))
-		if (p[1 + strspn(p + 1, "-+ #0123456789.")] == 'p')
-			return luaL_error(L, "format: %%p is not allowed, because addresses are "
-					     "not deterministic");
-	lua_pushvalue(L, lua_upvalueindex(1));
-	for (int i = 1; i <= n; i++) {
-		if (lua_type(L, i) >= LUA_TTABLE)
-			push_text(L, i);
-		else
-			lua_pushvalue(L, i);
-	}
-	lua_call(L, n, 1);
-	return 1;
-}
-
 /* ---- the rest ------------------------------------------------------------------------ */
 
 static bool left_to_chance(lua_State *L, int key)
@@ -349,18 +307,6 @@ static int no_global(lua_State *L)
 		     sim_nearest_hint(&near));
 }
 
-static void wrap(lua_State *L, const char *library, const char *name, lua_CFunction f)
-{
-	if (library)
-		lua_getglobal(L, library);
-	else
-		lua_pushglobaltable(L);
-	lua_getfield(L, -1, name);
-	lua_pushcclosure(L, f, 1);
-	lua_setfield(L, -2, name);
-	lua_pop(L, 1);
-}
-
 static void remove_all(lua_State *L, const char *library, const char *const *names)
 {
 	if (library)
@@ -376,6 +322,7 @@ static void remove_all(lua_State *L, const char *library, const char *const *nam
 
 void sandbox_open(struct engine *e)
 {
+	static const struct sim_lua_meter meter = { sandbox_charge, false };
 	static const char *const base[] = { "dofile",	"loadfile",	"load",	  "collectgarbage",
 					    "print",	"warn",		"xpcall", "rawequal",
 					    "_VERSION", "getmetatable", NULL };
@@ -384,10 +331,7 @@ void sandbox_open(struct engine *e)
 	static const char *const threads[] = { "wrap", "close", NULL };
 	lua_State *L = e->L;
 
-	luaL_requiref(L, "_G", luaopen_base, 1);
-	luaL_requiref(L, LUA_STRLIBNAME, luaopen_string, 1);
-	luaL_requiref(L, LUA_TABLIBNAME, luaopen_table, 1);
-	luaL_requiref(L, LUA_MATHLIBNAME, luaopen_math, 1);
+	sim_lua_open(L, &meter);
 	luaL_requiref(L, LUA_COLIBNAME, luaopen_coroutine, 1);
 	lua_settop(L, 0);
 	remove_all(L, NULL, base);
@@ -397,24 +341,9 @@ void sandbox_open(struct engine *e)
 	lua_register(L, "pcall", safe_pcall);
 	lua_register(L, "error", safe_error);
 	lua_register(L, "assert", safe_assert);
-	lua_register(L, "pairs", sandbox_pairs);
-	lua_register(L, "next", sandbox_next);
-	lua_register(L, "tostring", safe_tostring);
-	wrap(L, NULL, "setmetatable", safe_setmetatable);
-	wrap(L, "table", "sort", sandbox_sort);
-	wrap(L, "math", "random", random_number);
-	wrap(L, "coroutine", "resume", safe_resume);
-	wrap(L, "string", "format", safe_format);
-	wrap(L, "string", "find", sandbox_find);
-	wrap(L, "string", "match", sandbox_pattern);
-	wrap(L, "string", "gmatch", sandbox_pattern);
-	wrap(L, "string", "gsub", sandbox_pattern);
-	wrap(L, "string", "rep", sandbox_rep);
-	wrap(L, "table", "insert", sandbox_length);
-	wrap(L, "table", "remove", sandbox_length);
-	wrap(L, "table", "concat", sandbox_length);
-	wrap(L, "table", "unpack", sandbox_length);
-	wrap(L, "table", "move", sandbox_move);
+	sim_lua_wrap(L, NULL, "setmetatable", safe_setmetatable);
+	sim_lua_wrap(L, "math", "random", random_number);
+	sim_lua_wrap(L, "coroutine", "resume", safe_resume);
 	lua_register(L, "rawset", guarded_set);
 	/* Texts have their functions as methods: those too are the bounded ones. */
 	lua_pushglobaltable(L);

@@ -256,7 +256,8 @@ int sim_topology_parse(struct sim_topology **topology, const char *name, const c
 	int result;
 
 	l.d = (struct sim_data){
-		.memory = l.t->memory, .err = err, .name = name, .text = text, .collect = collect
+		.memory = l.t->memory, .err = err, .name = name, .text = text, .collect = collect,
+		.library = true
 	};
 	l.t->name = l.t->path = sim_topology_text(l.t, name);
 	l.t->source = sim_topology_text(l.t, text);

@@ -205,6 +205,87 @@ START_TEST(a_topology_is_data_and_runs_nothing)
 }
 END_TEST
 
+#define CLUSTER "nodes = { 'a' }, groups = { g = { 'a' } }, pools = { p = 'g' }, "
+
+/* The code sets the variable s. */
+static void computes(const char *code, const char *expected)
+{
+	struct sim_error err;
+	struct sim_topology *t;
+	char text[1000];
+
+	snprintf(text, sizeof(text),
+		 "local s = '' %s return { nodes = { { 'a', description = s } } }", code);
+	ck_assert_msg(sim_topology_parse(&t, "t.lua", text, &err) == 0, "%s", err.text);
+	ck_assert_str_eq(t->nodes[0].description, expected);
+	sim_topology_destroy(&t);
+}
+
+START_TEST(a_topology_can_use_the_pure_functions_of_lua)
+{
+	computes("for i, v in ipairs { 'x', 'y' } do s = s .. ('%02d'):format(i) .. v:upper() end",
+		 "01X02Y");
+	computes("for k in pairs { z = 1, b = 1, [2] = 1, a = 1, [1] = 1 } do s = s .. k end",
+		 "12abz");
+	computes("s = table.concat({ math.floor(2.5), tonumber '7', type(1), (select(2, 1, 2)) }, "
+		 "' ')",
+		 "2 7 number 2");
+	computes("s = tostring({}) .. string.format(' %s', pairs)", "table function");
+	computes("for a, b, c, d in ('reno,1001,Alice Smith,second floor'):gmatch "
+		 "'(%a+),(%d+),(.-),(.+)' do s = d .. b end",
+		 "second floor1001");
+	computes("local t = {} for i = 1, 40000 do table.insert(t, { i % 2, i }) end "
+		 "table.sort(t, function(a, b) return a[1] < b[1] end) s = t[1][2] .. ' ' .. "
+		 "t[40000][2]",
+		 "2 39999");
+	says("\nlocal s = ('%d'):format('x')", "t.lua:2: bad argument #1 to 'format'");
+	says("local s = ('%p'):format({})", "addresses");
+}
+END_TEST
+
+START_TEST(the_library_takes_no_name_from_a_topology)
+{
+	computes("s = type or 'undefined'", "undefined");
+	computes("pairs = pairs or {} pairs[1] = 'own' s = pairs[1]", "own");
+	computes("function type() return 'own' end s = type():upper()", "OWN");
+	computes("local string = tostring(1) s = ({ x = string }).x", "1");
+	says("return { " CLUSTER "phones = { { 'A', dn = '1', partition = table } } }",
+	     "put a name in quotes: \"table\"");
+	says("return { " CLUSTER "phones = { { 'A', dn = tostring(1), partition = table } } }",
+	     "put a name in quotes: \"table\"");
+	says("return { nodes = { tostring(1), string } }", "put a name in quotes: \"string\"");
+}
+END_TEST
+
+START_TEST(an_unavailable_function_gets_the_available_ones)
+{
+	static const char *const calls[] = {
+		"os.time()",	     "require 'x'",	     "print(1)", "math.random()",
+		"string.dump(type)", "(''):pack()",	     "load ''",	 "next {}",
+		"pcall(type)",	     "setmetatable({}, {})", "_G.x()"
+	};
+
+	for (size_t i = 0; i < sizeof(calls) / sizeof(calls[0]); i++)
+		says(calls[i], "a topology can use ipairs, pairs");
+}
+END_TEST
+
+START_TEST(the_library_cannot_exceed_the_limits)
+{
+	says("(''):rep(1e15)", "runs for too long");
+	says("('a'):rep(1e9)", "would exceed");
+	says("('a'):rep(1e5):find '.-.-.-b'", "may take too long");
+	says("('a'):rep(1e5):gsub('', ('%0'):rep(1e6))", "may take too long");
+	says("('a'):rep(4e6):find(('a'):rep(2e6) .. 'b', 1, true)", "runs for too long");
+	says("table.move({}, 1, 1e12, 2)", "more than");
+	says("table.concat({}, '', 1, 1e15)", "runs for too long");
+	says("while true do table.unpack({}, 1, 900000) end", "runs for too long");
+	says("local s = ('a'):rep(1e6) while true do tonumber(s) end", "runs for too long");
+	says("local s = ('a'):rep(1e6) while true do table.sort { s, s } end", "runs for too long");
+	says("local f = ('a'):rep(3000):gmatch '.-b' while true do f() end", "runs for too long");
+}
+END_TEST
+
 START_TEST(count_makes_devices_whose_names_and_numbers_are_counted_up)
 {
 	struct sim_error err;
@@ -272,6 +353,10 @@ int main(int argc, char **argv)
 		SUITE_CASE(usr_03_a_device_without_a_pool_is_refused),
 		SUITE_CASE(a_group_of_four_is_refused),
 		SUITE_CASE(a_topology_is_data_and_runs_nothing),
+		SUITE_CASE(a_topology_can_use_the_pure_functions_of_lua),
+		SUITE_CASE(the_library_takes_no_name_from_a_topology),
+		SUITE_CASE(an_unavailable_function_gets_the_available_ones),
+		SUITE_CASE(the_library_cannot_exceed_the_limits),
 		SUITE_CASE(count_makes_devices_whose_names_and_numbers_are_counted_up),
 		SUITE_CASE(park_numbers_belong_to_nodes_and_pickup_groups_have_numbers),
 		SUITE_CASE(a_missing_topology_is_told_by_its_name),

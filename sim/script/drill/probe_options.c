@@ -97,7 +97,7 @@ static void read_uses(lua_State *L, int table, json_t *uses)
 	for (;;) {
 		unsigned within;
 
-		lua_pushcfunction(L, sandbox_next);
+		lua_pushcfunction(L, sim_lua_next);
 		lua_pushvalue(L, -3);
 		lua_rotate(L, -3, -1);
 		lua_call(L, 2, 2);

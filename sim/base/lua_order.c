@@ -1,5 +1,5 @@
 /* Tables go by the order of their keys, and sorting is stable: the same in every run. */
-#include "sim/script/sandbox.h"
+#include "sim/base/lua_library.h"
 
 #include <lauxlib.h>
 #include <string.h>
@@ -55,6 +55,7 @@ static void merge(lua_State *L, int list, int work, lua_Integer from, lua_Intege
 		if (a < middle && b < to) {
 			lua_rawgeti(L, list, b);
 			lua_rawgeti(L, list, a);
+			sim_lua_charge(L, 0, 2);
 			second = less(L, lua_absindex(L, -2), lua_absindex(L, -1));
 			lua_pop(L, 2);
 		}
@@ -76,7 +77,7 @@ static void sort(lua_State *L, int list, lua_Integer n, less_than *less)
 	int work;
 
 	list = lua_absindex(L, list);
-	sandbox_charge(L, (double)n);
+	sim_lua_charge(L, (double)n, 0);
 	lua_createtable(L, (int)n, 0);
 	work = lua_gettop(L);
 	luaL_checkstack(L, 8, "sort");
@@ -89,7 +90,7 @@ static void sort(lua_State *L, int list, lua_Integer n, less_than *less)
 	lua_pop(L, 1);
 }
 
-/* The comparison of the scenario is at index 2. */
+/* The comparison of the caller is at index 2. */
 static bool by_function(lua_State *L, int a, int b)
 {
 	bool result;
@@ -105,7 +106,7 @@ static bool by_function(lua_State *L, int a, int b)
 	return result;
 }
 
-int sandbox_sort(lua_State *L)
+int sim_lua_sort(lua_State *L)
 {
 	luaL_checktype(L, 1, LUA_TTABLE);
 	lua_settop(L, 2);
@@ -153,7 +154,7 @@ static int step(lua_State *L)
 	}
 }
 
-int sandbox_pairs(lua_State *L)
+int sim_lua_pairs(lua_State *L)
 {
 	luaL_checktype(L, 1, LUA_TTABLE);
 	lua_settop(L, 1);
@@ -163,7 +164,7 @@ int sandbox_pairs(lua_State *L)
 	return 1;
 }
 
-int sandbox_next(lua_State *L)
+int sim_lua_next(lua_State *L)
 {
 	lua_Integer n;
 
