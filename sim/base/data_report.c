@@ -158,6 +158,12 @@ void data_explain(const struct sim_data *d, const char *code, bool compiled)
 		sim_fail(d->err, SIM_USAGE, "%s:%d: %s", d->name, line_at(code, at), message);
 		return;
 	}
+	if (!compiled && *sim_lua_token(code).at == '{') {
+		sim_fail(d->err, SIM_USAGE,
+			 "%s:%d: 'return' is missing before the table; write 'return {'", d->name,
+			 line_at(code, sim_lua_token(code).at));
+		return;
+	}
 	if (d->library && (strstr(d->err->text, "call a nil value") ||
 			   strstr(d->err->text, "index a nil value (global")))
 		sim_error_append(d->err, "; a topology can use ipairs, pairs, select, tonumber, "

@@ -9,6 +9,9 @@
 
 #include "sdl/view/text.h"
 #include "sim/base/data_check.h"
+#include "sim/base/nearest.h"
+
+#define FIELDS_LISTED 8
 
 /* The first place that is not in a comment, if there is one. */
 static const char *place_of(const char *source, const char *text)
@@ -114,10 +117,18 @@ static void unknown_field(struct sim_data *d, const char *what, const char *name
 {
 	char valid[600] = "";
 	struct sdl_text list = sdl_text_in(valid, sizeof(valid));
+	struct sim_nearest near;
+	bool listed;
 
+	sim_nearest_begin(&near, name);
 	for (const char *const *k = keys; *k; k++)
+		sim_nearest_try(&near, *k);
+	/* A collector points to its reference instead of a long list. */
+	listed = near.tried <= FIELDS_LISTED || (!*near.best && !d->collect);
+	for (const char *const *k = keys; *k && listed; k++)
 		sdl_text_put(&list, "%s%s", k == keys ? "; valid fields are: " : ", ", *k);
-	data_mistake(d, name, "%s has no field '%s'%s", what, name, valid);
+	data_mistake(d, name, "%s has no field '%s'%s%s", what, name, valid,
+		     sim_nearest_hint(&near));
 }
 
 /* A table may hold only these keys; keys are names, or positions up to `positions`. */

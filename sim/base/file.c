@@ -150,6 +150,11 @@ static int run(struct reading *r, const char *code, const char *rewritten)
 	}
 	if (lua_gettop(d->L) > 1 && lua_istable(d->L, 1))
 		return data_ends_early(d, code);
+	if (!lua_gettop(d->L))
+		return sim_fail(d->err, SIM_USAGE,
+				"%s:1: the file has to return a table, but 'return' is missing; "
+				"write 'return { ... }', or end the file with 'return NAME'",
+				d->name);
 	lua_settop(d->L, 1);
 	lua_pushcfunction(d->L, read_table);
 	lua_insert(d->L, -2);

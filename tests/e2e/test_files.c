@@ -204,7 +204,7 @@ START_TEST(pasted_transcripts_and_topologies_work)
 	       "printf '> cluster three-nodes\\n> status %1000s\\n' x >c.transcript\n"
 	       "refused 'line too long' rehome run c.transcript\n"
 	       "echo \"return$nbsp{ nodez = 1 }\" >t.lua\n"
-	       "refused 'valid fields are: .*nodes' rehome admin create t.db --topology t.lua\n");
+	       "refused 'did you mean .nodes' rehome admin create t.db --topology t.lua\n");
 }
 END_TEST
 

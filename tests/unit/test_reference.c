@@ -183,8 +183,7 @@ END_TEST
 #define PHONE(fields) "phones = { { 'SEP1', dn = '1', " fields " } }"
 
 static const char *const unknown_names[][2] = {
-	{ "phone = {}", "route_points" },
-	{ PHONE("protocol = 'sip'"), "sip, " },
+	{ "phone = {}", "did you mean 'phones'?" },
 	{ PHONE("protocol = 'sip'"), "rehome reference topologies" },
 	{ PHONE("model = 8846"), "lists them; did you mean '8841'?" },
 	{ PHONE("pool = 'x'"), "choices: office" },

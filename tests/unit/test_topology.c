@@ -286,6 +286,26 @@ START_TEST(the_library_cannot_exceed_the_limits)
 }
 END_TEST
 
+START_TEST(an_unknown_field_gets_the_nearest_name)
+{
+	ck_assert_str_eq(complaint("return { " CLUSTER "phone = {} }"),
+			 "t.lua:1: a topology has no field 'phone'; did you mean 'phones'? (see "
+			 "'rehome reference topologies')");
+	ck_assert_str_eq(
+		complaint("return { " CLUSTER "zzz = 1 }"),
+		"t.lua:1: a topology has no field 'zzz' (see 'rehome reference topologies')");
+	says("return { nodes = { { 'a', zzz = 1 } } }", "valid fields are: callmanager, ");
+}
+END_TEST
+
+START_TEST(a_missing_return_is_named)
+{
+	says("-- a lab\n{ " CLUSTER "}", "t.lua:2: 'return' is missing");
+	says("local t = { " CLUSTER "}", "'return' is missing");
+	says("local n = 'a' local t = { nodes = { n } }", "'return' is missing");
+}
+END_TEST
+
 START_TEST(count_makes_devices_whose_names_and_numbers_are_counted_up)
 {
 	struct sim_error err;
@@ -357,6 +377,8 @@ int main(int argc, char **argv)
 		SUITE_CASE(the_library_takes_no_name_from_a_topology),
 		SUITE_CASE(an_unavailable_function_gets_the_available_ones),
 		SUITE_CASE(the_library_cannot_exceed_the_limits),
+		SUITE_CASE(an_unknown_field_gets_the_nearest_name),
+		SUITE_CASE(a_missing_return_is_named),
 		SUITE_CASE(count_makes_devices_whose_names_and_numbers_are_counted_up),
 		SUITE_CASE(park_numbers_belong_to_nodes_and_pickup_groups_have_numbers),
 		SUITE_CASE(a_missing_topology_is_told_by_its_name),
