@@ -172,12 +172,11 @@ int sim_topology_load(struct sim_topology **topology, const char *name, struct s
 	text = sim_data_file(path, "topology", err);
 	if (!text)
 		return -1;
-	result = sim_topology_parse(topology, path, text, err);
+	result = topology_parse(topology, path, text, true, err);
 	free(text);
 	if (result == 0) {
 		(*topology)->path = sim_topology_text(*topology, path);
 		(*topology)->name = base_name(*topology, path);
-		sim_topology_warn_of_shared_lines(*topology);
 	}
 	return result;
 }

@@ -93,6 +93,8 @@ struct sim_line {
 	int busy_trigger;
 	bool cti_restricted;
 	bool escaped; /* the topology writes dn with \+, and so does its database */
+	/* A shared line has the settings of all its appearances; this is the entry as it was written. */
+	const struct sim_line *written;
 };
 
 enum sim_kind {

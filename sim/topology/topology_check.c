@@ -15,8 +15,6 @@
 #include "sim/topology/nearest.h"
 #include "sim/topology/topology_record.h"
 
-#define SHARERS_COMPARED 100 /* bounds the work for a number that thousands of devices share */
-
 static void check_nodes(const struct sim_topology *t, struct topology_mistakes *m)
 {
 	for (size_t i = 0; i < t->nodes_n; i++) {
@@ -221,86 +219,6 @@ static void check_device_names(const struct sim_topology *t, struct topology_mis
 	for (size_t i = 0; i < t->users_n; i++)
 		check_controlled(t, &t->users[i], sorted, m);
 	free(sorted);
-}
-
-struct appearance {
-	const struct sim_line *line;
-	const char *device;
-};
-
-static int by_number(const struct sim_line *a, const struct sim_line *b)
-{
-	const int order = strcmp(a->dn, b->dn);
-
-	return order ? order
-		     : strcmp(a->partition ? a->partition : "", b->partition ? b->partition : "");
-}
-
-static int by_appearance(const void *left, const void *right)
-{
-	const struct appearance *a = left, *b = right;
-	const int order = by_number(a->line, b->line);
-
-	return order ? order : strcmp(a->device, b->device);
-}
-
-/* The name of a field of the number to which the two lines give different values, or NULL. */
-static const char *conflict(const struct sim_line *a, const struct sim_line *b)
-{
-#define FIELD(name)                                                                                \
-	{                                                                                          \
-#name, a->name, b->name                                                            \
-	}
-	const struct {
-		const char *name, *a, *b;
-	} fields[] = { FIELD(alerting_name), FIELD(pickup_group), FIELD(css),
-		       FIELD(cfa),	     FIELD(cfb),	  FIELD(cfna),
-		       FIELD(cfof),	     FIELD(cfur),	  FIELD(cfb_int),
-		       FIELD(cfna_int),	     FIELD(cfur_int),	  FIELD(cfa_css),
-		       FIELD(cfb_css),	     FIELD(cfna_css),	  FIELD(cfur_css),
-		       FIELD(cfof_css),	     FIELD(cfb_int_css),  FIELD(cfna_int_css),
-		       FIELD(cfur_int_css) };
-#undef FIELD
-
-	for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++)
-		if (fields[i].a && fields[i].b && strcmp(fields[i].a, fields[i].b) != 0)
-			return fields[i].name;
-	if (a->ring_s && b->ring_s && a->ring_s != b->ring_s)
-		return "ring";
-	return a->auto_answer && b->auto_answer && a->auto_answer != b->auto_answer ? "auto_answer"
-										    : NULL;
-}
-
-/* Released versions accept such a conflict, so it is not an error. */
-void sim_topology_warn_of_shared_lines(const struct sim_topology *t)
-{
-	struct appearance *all;
-	const char *field = NULL;
-	size_t n = 0;
-
-	for (size_t i = 0; i < t->devices_n; i++)
-		n += t->devices[i].lines_n;
-	all = checked_calloc(n + 1, sizeof(*all));
-	n = 0;
-	for (size_t i = 0; i < t->devices_n; i++)
-		for (size_t k = 0; k < t->devices[i].lines_n; k++)
-			all[n++] =
-				(struct appearance){ &t->devices[i].lines[k], t->devices[i].name };
-	qsort(all, n, sizeof(*all), by_appearance);
-	for (size_t i = 0; i < n && !field; i++)
-		for (size_t k = i + 1; k < n && k <= i + SHARERS_COMPARED && !field &&
-				       !by_number(all[i].line, all[k].line);
-		     k++)
-			if ((field = conflict(all[i].line, all[k].line)))
-				fprintf(stderr,
-					"warning: %s:%d: %s and %s share the number %s, so only "
-					"one of their values of %s is used; set it on one of "
-					"them\n",
-					t->path,
-					t->source ? sim_data_line(t->source, NULL, all[k].device)
-						  : 1,
-					all[i].device, all[k].device, all[i].line->dn, field);
-	free(all);
 }
 
 struct group_search {

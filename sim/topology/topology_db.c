@@ -129,10 +129,12 @@ int sim_topology_model(const struct sim_device *d)
 	return model ? model->number : d->model;
 }
 
-/* Without a device, adds only the number. */
-static int fill_line(struct db *db, const char *device, const struct sim_line *line, size_t i,
+/* Without a device, adds only the number. Each appearance of a shared line stores its own values: an
+ * error then points to their entry, and no other write shifts the seeded keys. */
+static int fill_line(struct db *db, const char *device, const struct sim_line *merged, size_t i,
 		     struct db_error *e)
 {
+	const struct sim_line *line = merged->written ? merged->written : merged;
 	char escaped[2 * DB_DN];
 	struct db_line_spec spec = {
 		.index = line->index ? line->index : (int)i + 1,
@@ -147,11 +149,11 @@ static int fill_line(struct db *db, const char *device, const struct sim_line *l
 		.busy_trigger = line->busy_trigger,
 		.cfa = line->cfa,
 		.cfb = line->cfb,
-		.cfb_int = line->cfb_int ? line->cfb_int : line->cfb,
+		.cfb_int = merged->cfb_int ? merged->cfb_int : line->cfb,
 		.cfna = line->cfna,
-		.cfna_int = line->cfna_int ? line->cfna_int : line->cfna,
+		.cfna_int = merged->cfna_int ? merged->cfna_int : line->cfna,
 		.cfur = line->cfur,
-		.cfur_int = line->cfur_int ? line->cfur_int : line->cfur,
+		.cfur_int = merged->cfur_int ? merged->cfur_int : line->cfur,
 		.cfof = line->cfof,
 		.css = line->css,
 		.cfa_css = line->cfa_css,
@@ -159,9 +161,9 @@ static int fill_line(struct db *db, const char *device, const struct sim_line *l
 		.cfna_css = line->cfna_css,
 		.cfur_css = line->cfur_css,
 		.cfof_css = line->cfof_css,
-		.cfb_int_css = line->cfb_int_css,
-		.cfna_int_css = line->cfna_int_css,
-		.cfur_int_css = line->cfur_int_css,
+		.cfb_int_css = merged->cfb_int_css,
+		.cfna_int_css = merged->cfna_int_css,
+		.cfur_int_css = merged->cfur_int_css,
 		.auto_answer = line->auto_answer,
 		.cfna_duration_s = line->ring_s,
 		.cti_restricted = line->cti_restricted,

@@ -20,8 +20,11 @@ const struct topology_field topology_fields[] = {
 	  .default_text = (text),                                                                  \
 	  .limits = (range),                                                                       \
 	  __VA_ARGS__ },
-#define AT(how, member, stored)                                                                    \
-	.holds = TOPOLOGY_##how, .offset = offsetof(struct OF, member), .column = (stored)
+#define OWN .own = true
+#define AT(how, member, ...)                                                                       \
+	.holds = TOPOLOGY_##how, .offset = offsetof(struct OF, member), .column = __VA_ARGS__
+#define WORD_IN(table, name, text, limits, member)                                                 \
+	ROW(table, name, "string", text, limits, AT(ELSEWHERE, member, NULL))
 #define AS_FLAG(table, name, text, value, ...)                                                     \
 	ROW(table, name, "boolean", "`" text "`", "", .default_value = (value), .max = 1,          \
 	    __VA_ARGS__)

@@ -2,6 +2,7 @@
 #ifndef SIM_TOPOLOGY_TOPOLOGY_FIELD_H
 #define SIM_TOPOLOGY_TOPOLOGY_FIELD_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 /* How the struct of an entry holds a field. */
@@ -21,6 +22,7 @@ struct topology_field {
 	enum topology_holds holds;
 	size_t offset;
 	const char *column; /* of its type in `rehome admin`, or NULL */
+	bool own;	    /* of a line: each device has its own value */
 };
 
 /* The fields of topology_field.def. Ends with an entry whose name is NULL. */

@@ -249,16 +249,18 @@ static void collect(struct sim_data *d, const struct data_mistake *x)
 				 l->checking_fields ? " (see 'rehome reference topologies')" : "");
 }
 
-int sim_topology_parse(struct sim_topology **topology, const char *name, const char *text,
-		       struct sim_error *err)
+int topology_parse(struct sim_topology **topology, const char *name, const char *text, bool warns,
+		   struct sim_error *err)
 {
 	struct loader l = { .t = sim_topology_new(), .mistakes = { .path = name, .source = text } };
 	int result;
 
-	l.d = (struct sim_data){
-		.memory = l.t->memory, .err = err, .name = name, .text = text, .collect = collect,
-		.library = true
-	};
+	l.d = (struct sim_data){ .memory = l.t->memory,
+				 .err = err,
+				 .name = name,
+				 .text = text,
+				 .collect = collect,
+				 .library = true };
 	l.t->name = l.t->path = sim_topology_text(l.t, name);
 	l.t->source = sim_topology_text(l.t, text);
 	result = sim_data_read(&l.d, read_topology, &l);
@@ -270,10 +272,18 @@ int sim_topology_parse(struct sim_topology **topology, const char *name, const c
 		topology_try_fill(l.t, &l.mistakes);
 	if (topology_mistakes_end(&l.mistakes, err) < 0)
 		result = -1;
-	if (result < 0)
+	if (result < 0) {
 		sim_topology_destroy(&l.t);
-	else
+	} else {
 		sim_topology_warn_unused(l.t);
+		topology_merge_shared_lines(l.t, warns);
+	}
 	*topology = l.t;
 	return result;
+}
+
+int sim_topology_parse(struct sim_topology **topology, const char *name, const char *text,
+		       struct sim_error *err)
+{
+	return topology_parse(topology, name, text, false, err);
 }

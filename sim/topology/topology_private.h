@@ -13,8 +13,11 @@ struct topology_mistakes;
 void topology_try_fill(const struct sim_topology *t, struct topology_mistakes *m);
 /* topology_enter() for the entry that defines the device. */
 bool topology_enter_device(struct topology_mistakes *m, const struct sim_device *d);
-/* For files only: explore gives the devices of a shared line different values on purpose. */
-void sim_topology_warn_of_shared_lines(const struct sim_topology *t);
+/* sim_topology_parse, which can also warn of conflicts on shared lines. That is for files only:
+ * explore gives the devices of a shared line different values on purpose. */
+int topology_parse(struct sim_topology **topology, const char *name, const char *text, bool warns,
+		   struct sim_error *err);
+void topology_merge_shared_lines(struct sim_topology *t, bool warns);
 
 struct sim_topology *sim_topology_new(void);
 

@@ -247,6 +247,34 @@ START_TEST(a_topology_file_warns_of_different_values_for_a_shared_line)
 }
 END_TEST
 
+START_TEST(each_conflict_on_a_shared_line_is_named_however_many_devices_share_it)
+{
+	static const char *const fields[] = { "dn_description", "ring", "auto_answer",
+					      "pickup_group" };
+	char text[100];
+
+	rehome_write("t.lua", "local p = { { 'A', dn = '1', dn_description = 'x', ring = 5, "
+			      "auto_answer = 'speaker', pickup_group = 'x', cfa = '2' } }\n"
+			      "for i = 2, 150 do p[i] = { 'M' .. i, dn = '1', label = i } end\n"
+			      "p[151] = { 'Z', dn = '1', dn_description = 'y', ring = 6, "
+			      "auto_answer = 'headset', pickup_group = 'y' }\n"
+			      "return { nodes = { 'a' }, groups = { g = { 'a' } }, pools = { p = "
+			      "'g' }, phones = p,\n"
+			      "pickup_groups = { { 'x', number = '8' }, { 'y', number = '9' } },\n"
+			      "numbers = { { '1', cfa = '3' } } }");
+	ck_assert_int_eq(rehome_run("admin create %s --topology %s/t.lua", database, rehome_place),
+			 0);
+	for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++) {
+		snprintf(text, sizeof(text),
+			 "A and Z share the number 1, so only one of their values of %s ",
+			 fields[i]);
+		rehome_says(text);
+	}
+	rehome_says("t.lua:6: A and an entry of numbers share the number 1");
+	ck_assert_ptr_null(strstr(rehome_output, "label"));
+}
+END_TEST
+
 /* ---- applications ---------------------------------------------------------------------------- */
 
 START_TEST(an_application_starts_restarts_and_stops_with_its_row)
@@ -452,6 +480,7 @@ int main(int argc, char **argv)
 		CASE(a_name_selects_its_own_site_even_if_it_is_the_id_of_another),
 		CASE(a_change_warns_of_what_it_moves_or_shares_unasked),
 		CASE(a_topology_file_warns_of_different_values_for_a_shared_line),
+		CASE(each_conflict_on_a_shared_line_is_named_however_many_devices_share_it),
 		CASE(an_application_follows_the_cluster_to_new_nodes),
 		CASE(an_application_starts_restarts_and_stops_with_its_row),
 		CASE(usr_05_the_password_of_a_stored_application_ends_with_that_of_its_user),

@@ -306,6 +306,45 @@ START_TEST(a_missing_return_is_named)
 }
 END_TEST
 
+START_TEST(a_shared_line_is_merged_before_its_defaults)
+{
+#define OWN   "cfb = '2', cfb_int = '3', cfb_css = 'S', cfb_int_css = 'T', ring = 9, css = 'S'"
+#define OTHER "cfb = '2', cfb_css = 'S', css = ''"
+	static const char *const forms[] = {
+		"{ 'A', dn = '1', label = 'x', " OWN " }, { 'B', dn = '1', " OTHER " } }",
+		"{ 'A', dn = '1', label = 'x', " OTHER " }, { 'B', dn = '1', " OWN " } }",
+		"{ 'A', dn = '1', label = 'x', " OWN
+		" }, { 'B', dn = '1' } }, numbers = { { '1', " OTHER " } }",
+	};
+	struct sim_error err;
+	struct sim_topology *t;
+	struct db_device d;
+	struct db *db;
+	char text[600];
+
+	for (size_t i = 0; i < sizeof(forms) / sizeof(forms[0]); i++) {
+		snprintf(text, sizeof(text),
+			 "return { " CLUSTER "search_spaces = { S = {}, T = {} }, phones = { %s }",
+			 forms[i]);
+		ck_assert_msg(sim_topology_parse(&t, "t.lua", text, &err) == 0, "%s", err.text);
+		for (size_t k = 0; k < 2; k++) {
+			ck_assert_pstr_eq(t->devices[k].lines[0].cfb_int, "3");
+			ck_assert_pstr_eq(t->devices[k].lines[0].css, "S");
+			ck_assert_int_eq(t->devices[k].lines[0].ring_s, 9);
+		}
+		ck_assert_ptr_null(t->devices[1].lines[0].label);
+		ck_assert_int_eq(db_memory(&db, NULL), 0);
+		ck_assert_msg(sim_topology_fill(t, db, &err) == 0, "%s", err.text);
+		ck_assert_int_eq(db_device_by_name(db, "B", &d, NULL), 0);
+		ck_assert_str_eq(d.lines[0].forwards.cfb_int, "3");
+		ck_assert_str_eq(d.lines[0].forwards.cfb_int_css, "T");
+		db_device_free(&d);
+		db_close(&db);
+		sim_topology_destroy(&t);
+	}
+}
+END_TEST
+
 START_TEST(count_makes_devices_whose_names_and_numbers_are_counted_up)
 {
 	struct sim_error err;
@@ -379,6 +418,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(the_library_cannot_exceed_the_limits),
 		SUITE_CASE(an_unknown_field_gets_the_nearest_name),
 		SUITE_CASE(a_missing_return_is_named),
+		SUITE_CASE(a_shared_line_is_merged_before_its_defaults),
 		SUITE_CASE(count_makes_devices_whose_names_and_numbers_are_counted_up),
 		SUITE_CASE(park_numbers_belong_to_nodes_and_pickup_groups_have_numbers),
 		SUITE_CASE(a_missing_topology_is_told_by_its_name),
