@@ -50,6 +50,31 @@ int db_index_sites(struct db *db, bool on, struct db_error *err)
 	return q.rc;
 }
 
+int db_index_references(struct db *db, const char *table, struct db_error *err)
+{
+	struct db_query q = { db, "Indexing the references", err, 0 };
+	char *sql = table ? db_query_join(
+				    &q, ";",
+				    "SELECT printf('CREATE INDEX IF NOT EXISTS referring_%%s_%%s "
+				    "ON %%s (%%s) WHERE %%s NOT NULL', m.name, f.\"from\", m.name, "
+				    "f.\"from\", f.\"from\")"
+				    " FROM sqlite_master AS m, pragma_foreign_key_list(m.name) AS "
+				    "f WHERE m.type = 'table' AND f.\"table\" = %Q"
+				    " AND f.\"from\" NOT IN (SELECT c.name FROM "
+				    "pragma_index_list(m.name) AS i, pragma_index_info(i.name) AS "
+				    "c WHERE c.seqno = 0 AND c.name NOT NULL AND NOT i.partial)",
+				    table)
+			  : db_query_join(&q, ";",
+					  "SELECT 'DROP INDEX ' || name FROM sqlite_master WHERE "
+					  "type = 'index' AND name GLOB 'referring_*'");
+
+	/* Without the reset, every ROLLBACK TO in this transaction would parse the schema again. */
+	if (sql)
+		db_query_run(&q, "%s; PRAGMA writable_schema = RESET", sql);
+	sqlite3_free(sql);
+	return q.rc;
+}
+
 void db_journal(struct db *db, bool on)
 {
 	db->load.no_undo = !on;

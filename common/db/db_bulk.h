@@ -16,6 +16,9 @@ int db_load_end(struct db *db, struct db_error *err);
  * of the schema, so drop them in the same transaction. This pays off above DB_MANY_SITES such objects. */
 #define DB_MANY_SITES 200
 int db_index_sites(struct db *db, bool on, struct db_error *err);
+/* Indexes the columns that refer to a table, so that removing many of its rows is fast. Call it with NULL
+ * before the commit, to drop all such indexes. */
+int db_index_references(struct db *db, const char *table, struct db_error *err);
 
 /* For a database in memory. While this is off, writes are faster but cannot be rolled back, so
  * discard or recycle the database after any error. Call it outside a transaction. */

@@ -20,6 +20,8 @@
 	" LEFT JOIN securityprofile AS s ON s.pkid = d.fksecurityprofile"                          \
 	" WHERE dm.tkuserassociation = 3 AND" DB_CAN_BE_OUTSIDE
 
+#define DB_OF_TRUNK " WHERE fksipdevice IN (SELECT pkid FROM sipdevice WHERE fkdevice = ?1)"
+
 #define DB_SIP_STATEMENTS(X)                                                                       \
 	X(DIGEST_REMOVE, "DELETE FROM credential WHERE fkenduser = ?1 AND tkcredential = 100")     \
 	X(DIGEST_SET, "INSERT INTO credential (pkid, fkenduser, tkcredential, credentials)"        \
@@ -81,8 +83,12 @@
 	  "?12))")                                                                                 \
 	X(SIP_DEVICE_ADD,                                                                          \
 	  "INSERT INTO sipdevice (pkid, fkdevice, sigdigits, prefixdn) VALUES (?1, ?2, ?3, ?4)")   \
-	X(DESTINATIONS_REMOVE, "DELETE FROM siptrunkdestination WHERE fksipdevice IN"              \
-			       " (SELECT pkid FROM sipdevice WHERE fkdevice = ?1)")                \
+	X(DESTINATIONS_UNPLACE, "UPDATE siptrunkdestination SET sortorder = NULL" DB_OF_TRUNK)     \
+	X(DESTINATION_PLACE,                                                                       \
+	  "UPDATE siptrunkdestination SET sortorder = ?4" DB_OF_TRUNK                              \
+	  " AND sortorder IS NULL AND address = ?2 AND coalesce(port, 5060) = ?3")                 \
+	X(DESTINATIONS_REMOVE,                                                                     \
+	  "DELETE FROM siptrunkdestination" DB_OF_TRUNK " AND sortorder IS NULL")                  \
 	X(DESTINATION_ADD, "INSERT INTO siptrunkdestination (pkid, fksipdevice, address, port,"    \
 			   " sortorder) VALUES (?1, ?2, ?3, ?4, ?5)")                              \
 	X(SIP_DEVICE_TOUCH, "UPDATE sipdevice SET fkdevice = fkdevice WHERE pkid = ?1")            \

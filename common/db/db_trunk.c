@@ -86,7 +86,7 @@ static const char *flag(bool value)
 }
 
 static int add_destinations(struct db *db, const char *sip_device,
-			    const struct db_destination *list, char *const *stored, size_t n,
+			    const struct db_destination *list, const bool *kept, size_t n,
 			    struct db_error *err)
 {
 	for (size_t i = 0; i < n; i++) {
@@ -95,12 +95,26 @@ static int add_destinations(struct db *db, const char *sip_device,
 
 		snprintf(text, sizeof(text), "%s:%d", list[i].address, list[i].port);
 		db_pkid(db, pkid);
-		if (db_exec(db, DB_S_DESTINATION_ADD, "sstii", pkid, sip_device,
-			    stored && stored[i] && *stored[i] ? stored[i] : list[i].address,
+		if (!(kept && kept[i]) &&
+		    db_exec(db, DB_S_DESTINATION_ADD, "sstii", pkid, sip_device, list[i].address,
 			    list[i].port, list[i].order ? list[i].order : (int)i + 1))
 			return db_explain(db, err, "Adding a trunk destination", facts);
 	}
 	return 0;
+}
+
+/* Removes the rows of all other destinations. A row without a place is yet to be claimed. */
+static int keep_destinations(struct db *db, const char *trunk, const struct db_destination *list,
+			     bool *kept, size_t n)
+{
+	int rc = db_exec(db, DB_S_DESTINATIONS_UNPLACE, "s", trunk);
+
+	for (size_t i = 0; i < n && !rc; i++) {
+		rc = db_exec(db, DB_S_DESTINATION_PLACE, "stii", trunk, list[i].address,
+			     list[i].port, list[i].order ? list[i].order : (int)i + 1);
+		kept[i] = sqlite3_changes(db->sq);
+	}
+	return rc ? rc : db_exec(db, DB_S_DESTINATIONS_REMOVE, "s", trunk);
 }
 
 int db_set_destinations(struct db *db, const char *trunk_pkid, const struct db_destination *list,
@@ -109,13 +123,19 @@ int db_set_destinations(struct db *db, const char *trunk_pkid, const struct db_d
 	const char *const doing = "Setting trunk destinations";
 	struct db_query q = { db, doing, err, 0 };
 	char sip_device[DB_PKID], *stored[DB_TRUNK_DESTINATIONS_MAX] = { 0 };
+	struct db_destination spelled[DB_TRUNK_DESTINATIONS_MAX];
+	bool kept[DB_TRUNK_DESTINATIONS_MAX];
 	int rc = db_write_begin(db, err);
 
 	if (rc)
 		return rc;
 	/* An address that a client has read for a placeholder is stored as that placeholder. */
-	for (size_t i = 0; i < n && db->cluster.number; i++)
-		stored[i] = db_query_join(&q, "", SPELLING, list[i].address);
+	for (size_t i = 0; i < n; i++) {
+		stored[i] = db->cluster.number ? db_query_join(&q, "", SPELLING, list[i].address)
+					       : NULL;
+		spelled[i] = list[i];
+		spelled[i].address = stored[i] && *stored[i] ? stored[i] : list[i].address;
+	}
 	rc = q.rc ? q.rc : db_need(db, DB_S_SIP_DEVICE_PKID, "trunk", trunk_pkid, sip_device, err);
 	if (rc == DB_ENOTFOUND) {
 		db_pkid(db, sip_device);
@@ -126,10 +146,10 @@ int db_set_destinations(struct db *db, const char *trunk_pkid, const struct db_d
 	}
 	/* The update enters the trunk in the log of changed objects. */
 	if (!rc && (db_exec(db, DB_S_SIP_DEVICE_TOUCH, "s", sip_device) ||
-		    db_exec(db, DB_S_DESTINATIONS_REMOVE, "s", trunk_pkid)))
+		    keep_destinations(db, trunk_pkid, spelled, kept, n)))
 		rc = db_last_error(db, doing, err);
 	if (!rc)
-		rc = add_destinations(db, sip_device, list, stored, n, err);
+		rc = add_destinations(db, sip_device, spelled, kept, n, err);
 	for (size_t i = 0; i < n; i++)
 		sqlite3_free(stored[i]);
 	return db_write_end(db, rc, err);

@@ -9,7 +9,7 @@ flags_lua5.4 := -O2 -DLUA_COMPAT_5_3
 files_sqlite3 := sqlite3
 flags_sqlite3 := $(patsubst %,-DSQLITE_%,THREADSAFE=0 OMIT_LOAD_EXTENSION OMIT_DEPRECATED OMIT_LOOKASIDE TEMP_STORE=3 \
                  ENABLE_COLUMN_METADATA ENABLE_MATH_FUNCTIONS LIKE_DOESNT_MATCH_BLOBS MAX_VARIABLE_NUMBER=250000 \
-                 SECURE_DELETE USE_URI)
+                 SECURE_DELETE USE_URI ENABLE_PREUPDATE_HOOK ENABLE_SESSION)
 
 files_jansson := $(addprefix src/,dump error hashtable hashtable_seed load memory pack_unpack strbuffer strconv utf value)
 flags_jansson := -DHAVE_STDINT_H -DHAVE_UNISTD_H -DUSE_URANDOM -DHAVE_FCNTL_H

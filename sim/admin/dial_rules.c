@@ -4,39 +4,38 @@
 
 #include "common/base/dial_rule.h"
 
-/* One rule, cut in place: "8,..... 0". */
-static int add_rule(struct admin *a, const struct admin_object *o, char *rule, int place,
-		    struct db_error *err)
-{
-	char order[16], *timeout;
-	const char *texts[4] = { o->pkid, order, rule, NULL };
+#define DOING "Setting the patterns of"
 
-	rule += strspn(rule, " ");
-	texts[2] = rule;
-	timeout = strchr(rule, ' ');
-	if (timeout) {
+static const struct admin_list patterns = { .table = "dialrulespattern",
+					    .link = "fkdialrules",
+					    .column = "pattern",
+					    .order = "sortorder",
+					    .first = 1 };
+
+/* Cuts one rule in place: "8,..... 0". */
+static int parse_rule(char *rule, const char **pattern, const char **seconds, struct db_error *err)
+{
+	char *timeout;
+
+	*pattern = rule += strspn(rule, " ");
+	timeout = rule + strcspn(rule, " ");
+	if (*timeout)
 		*timeout++ = '\0';
-		timeout += strspn(timeout, " ");
-		timeout[strcspn(timeout, " ")] = '\0';
-		if (*timeout && strspn(timeout, "0123456789") != strlen(timeout))
-			return db_error_set(err, DB_EINPUT,
-					    "Dial rule '%s': '%s' is not a number of seconds.",
-					    rule, timeout);
-		texts[3] = *timeout ? timeout : NULL;
-	}
-	snprintf(order, sizeof(order), "%d", place);
-	return admin_run(a, o, "Setting the patterns of",
-			 "INSERT INTO dialrulespattern (fkdialrules, sortorder, pattern, timeout)"
-			 " VALUES (?1, ?2, ?3, ?4)",
-			 4, texts, err);
+	*seconds = timeout += strspn(timeout, " ");
+	timeout[strcspn(timeout, " ")] = '\0';
+	if (timeout[strspn(timeout, "0123456789")])
+		return db_error_set(err, DB_EINPUT,
+				    "Dial rule '%s': '%s' is not a number of seconds.", rule,
+				    timeout);
+	return 0;
 }
 
 int admin_dial_rules_after(struct admin *a, struct admin_object *o, struct db_error *err)
 {
-	const char *given = admin_text(o, "patterns");
-	const char *pkid[1] = { o->pkid };
-	char rules[DIAL_RULES_MAX * (DIAL_PATTERN_MAX + 8)];
-	int place = 0;
+	const char *given = admin_text(o, "patterns"), *texts[DIAL_RULES_MAX][2];
+	char rules[DIAL_RULES_MAX * (DIAL_PATTERN_MAX + 8)], order[16];
+	struct admin_member members[DIAL_RULES_MAX] = { 0 };
+	size_t n = 0;
 	int rc;
 
 	if (!given)
@@ -44,15 +43,25 @@ int admin_dial_rules_after(struct admin *a, struct admin_object *o, struct db_er
 	if (strlen(given) >= sizeof(rules))
 		return db_error_set(err, DB_EINPUT, "A set has at most %d SIP dial rules.",
 				    DIAL_RULES_MAX);
-	rc = admin_run(a, o, "Setting the patterns of",
-		       "DELETE FROM dialrulespattern WHERE fkdialrules = ?1", 1, pkid, err);
 	strcpy(rules, given);
-	for (char *save, *rule = strtok_r(rules, ";", &save); rule && !rc;
-	     rule = strtok_r(NULL, ";", &save)) {
-		if (place == DIAL_RULES_MAX)
+	for (char *save, *rule = strtok_r(rules, ";", &save); rule;
+	     rule = strtok_r(NULL, ";", &save), n++) {
+		if (n == DIAL_RULES_MAX)
 			return db_error_set(err, DB_EINPUT, "A set has at most %d SIP dial rules.",
 					    DIAL_RULES_MAX);
-		rc = add_rule(a, o, rule, ++place, err);
+		if (parse_rule(rule, &texts[n][0], &texts[n][1], err))
+			return err->code;
+		snprintf(members[n].key, sizeof(members[n].key), "%s", texts[n][0]);
+	}
+	rc = admin_keep_rows(a, o, &patterns, members, n, false, err);
+	for (size_t i = 0; i < n && !rc; i++) {
+		snprintf(order, sizeof(order), "%d", members[i].place);
+		rc = admin_run(
+			a, o, DOING,
+			"INSERT INTO dialrulespattern (fkdialrules, sortorder, pattern, timeout)"
+			" VALUES (?1, ?2, ?3, ?4)"
+			" ON CONFLICT (fkdialrules, sortorder) DO UPDATE SET timeout = ?4",
+			4, (const char *[]){ o->pkid, order, texts[i][0], texts[i][1] }, err);
 	}
 	return rc;
 }

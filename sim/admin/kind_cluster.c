@@ -212,6 +212,7 @@ const struct admin_kind admin_cluster_kinds[] = {
 	  .order = "c.ctiid",
 	  .columns = node_columns,
 	  .depends = DB_KIND_NODE,
+	  .before = admin_node_before,
 	  .after = admin_node_place,
 	  .add = admin_node_add,
 	  .remove = admin_node_remove },

@@ -34,6 +34,19 @@ int admin_node_add(struct admin *a, struct admin_object *o, struct db_error *err
 	return db_add_node(a->db, &spec, err);
 }
 
+/* A CallManager's description that only repeats its node's changes with it. */
+int admin_node_before(struct admin *a, struct admin_object *o, struct db_error *err)
+{
+	const char *description = o->adding ? NULL : admin_text(o, "description");
+
+	return description ? admin_run(a, o, "Changing",
+				       "UPDATE callmanager SET description = ?2 WHERE "
+				       "fkprocessnode = ?1 AND description IS (SELECT description "
+				       "FROM processnode WHERE pkid = ?1)",
+				       2, (const char *[]){ o->pkid, description }, err)
+			   : 0;
+}
+
 int admin_node_place(struct admin *a, struct admin_object *o, struct db_error *err)
 {
 	const int column = admin_column(o->kind, "fklocation", strlen("fklocation"));

@@ -4,6 +4,7 @@
 
 #include "sim/admin/object.h"
 
+int admin_node_before(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_node_add(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_node_place(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_node_remove(struct admin *a, struct admin_object *o, struct db_error *err);

@@ -77,6 +77,20 @@ static int set_limits(struct admin *a, struct admin_object *o, struct db_error *
 	return 0;
 }
 
+/* An ASCII text that only repeats the display name or label changes with it. */
+#define FOLLOW_ASCII                                                                               \
+	"UPDATE devicenumplanmap SET displayascii = iif(displayascii = display, "                  \
+	"nullif(coalesce(?2, display), ''), displayascii),"                                        \
+	" labelascii = iif(labelascii = label, nullif(coalesce(?3, label), ''), labelascii) "      \
+	"WHERE pkid = ?1"
+
+static const char *given(const struct admin_object *o, const char *column)
+{
+	const char *text = admin_text(o, column);
+
+	return text && !*text ? admin_empty : text;
+}
+
 int admin_line_before(struct admin *a, struct admin_object *o, struct db_error *err)
 {
 	const int dn = admin_column(o->kind, "dnorpattern", 11);
@@ -84,6 +98,10 @@ int admin_line_before(struct admin *a, struct admin_object *o, struct db_error *
 	const char *pkid[1] = { o->pkid };
 	int rc;
 
+	if (!o->adding && (admin_text(o, "display") || admin_text(o, "label")) &&
+	    admin_run(a, o, "Changing", FOLLOW_ASCII, 3,
+		      (const char *[]){ o->pkid, given(o, "display"), given(o, "label") }, err))
+		return err->code;
 	if (!o->adding && !o->text[dn] && !o->text[partition])
 		return admin_look(a, "SELECT fknumplan FROM devicenumplanmap WHERE pkid = ?1", 1,
 				  pkid, o->link, sizeof(o->link), err);

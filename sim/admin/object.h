@@ -46,6 +46,8 @@ struct admin_object {
 	const struct admin_kind *kind;
 	const struct admin_object *of; /* what is changed, when this has what is to be different */
 	const char *text[ADMIN_COLUMNS_MAX];
+	/* The members of a list whose text is not NULL, or NULL to split that text. */
+	const struct db_names *list[ADMIN_COLUMNS_MAX];
 	/* Filled by the writers: what a reference or flag is bound as (a pkid, 't'), the object's own
 	 * key, and that of the row in another table that it is made of. */
 	char bound[ADMIN_COLUMNS_MAX][DB_PKID];
@@ -111,7 +113,7 @@ int admin_look(struct admin *a, const char *sql, size_t n, const char *const *te
 	       size_t size, struct db_error *err);
 /* Every text of o is looked at and made what is bound: names are found, numbers are numbers. */
 int admin_bind_object(struct admin *a, struct admin_object *o, struct db_error *err);
-/* The key of what has that name; DB_ENOTFOUND. */
+/* The key of what has that name; DB_ENOTFOUND. Without err, it does not look for a similar name. */
 int admin_refer(struct admin *a, enum admin_reference reference, const char *name, char *key,
 		size_t size, struct db_error *err);
 /* o->pkid by its keys, which are bound; DB_ENOTFOUND. */
@@ -124,7 +126,21 @@ int admin_insert(struct admin *a, struct admin_object *o, struct db_error *err);
 /* UPDATE of the given columns at `place` in `table` where link = pkid. *changed: rows. */
 int admin_store(struct admin *a, const struct admin_object *o, char place, const char *table,
 		const char *link, const char *pkid, int *changed, struct db_error *err);
-/* Rewrites the object's lists that are given. */
+/* Splits a text in place at the commas that are not part of a name. Free list->names. */
+void admin_split(struct admin *a, enum admin_reference reference, char *text,
+		 struct db_names *list);
+
+struct admin_member {
+	char key[DB_DN + 1]; /* its value in the list's column */
+	char row[DB_PKID];   /* the pkid of its row, or "" if it needs one */
+	int place, was;	     /* its value in the list's order column, and the former one */
+	bool fixed;
+};
+/* Takes the keys of the new members. Removes the other rows, and moves those that stay to their places.
+ * With keep_gaps, the rows before the first difference do not move. */
+int admin_keep_rows(struct admin *a, const struct admin_object *o, const struct admin_list *list,
+		    struct admin_member *members, size_t n, bool keep_gaps, struct db_error *err);
+/* Updates the object's lists that are given. */
 int admin_store_lists(struct admin *a, const struct admin_object *o, struct db_error *err);
 /* Takes a number off the device of its mapped column. */
 int admin_unmap(struct admin *a, const struct admin_object *o, const char *doing,

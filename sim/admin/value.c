@@ -220,7 +220,7 @@ static int look_up(struct admin *a, enum admin_reference reference, const char *
 			rc = admin_look(a, s.text, 1, (const char *[]){ other }, key, size, err);
 		free(clean);
 	}
-	return rc || *key ? rc : no_such(a, r, name, err);
+	return rc || *key ? rc : err ? no_such(a, r, name, err) : DB_ENOTFOUND;
 }
 
 int admin_refer(struct admin *a, enum admin_reference reference, const char *name, char *key,

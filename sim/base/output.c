@@ -340,7 +340,8 @@ static int replace_by_rename(const struct sim_output *out)
 	do {
 		snprintf(temporary, sizeof(temporary), "%.*s.rehome-%d-%d.tmp",
 			 (int)folder_length(out->target), out->target, (int)getpid(), attempt++);
-		fd = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, exists ? 0600 : 0666);
+		fd = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
+			  exists || out->secret ? 0600 : 0666);
 	} while (fd < 0 && errno == EEXIST);
 	if (fd < 0)
 		return errno;
@@ -349,7 +350,7 @@ static int replace_by_rename(const struct sim_output *out)
 		/* Only root can keep another user's ownership. */
 		if (fchown(fd, old.st_uid, old.st_gid) < 0)
 			(void)!fchown(fd, (uid_t)-1, old.st_gid);
-		if (fchmod(fd, old.st_mode & 0777) < 0 || fsync(fd) < 0)
+		if (fchmod(fd, old.st_mode & (out->secret ? 0700 : 0777)) < 0 || fsync(fd) < 0)
 			error = errno;
 	}
 	if (close(fd) < 0 && !error)
@@ -378,7 +379,7 @@ static int replace(const struct sim_output *out)
 	fd = open(out->target, O_WRONLY | O_CLOEXEC);
 	if (fd < 0)
 		return error;
-	error = reserve(fd, out->size);
+	error = out->secret && fchmod(fd, 0600) < 0 ? errno : reserve(fd, out->size);
 	if (!error)
 		error = write_bytes(out, fd);
 	if (!error && ftruncate(fd, (off_t)out->size) < 0)

@@ -37,7 +37,9 @@ enum sim_output_mode {
 
 /* Must not be moved while it is open. */
 struct sim_output {
-	FILE *file; /* write here; the other fields are private */
+	FILE *file;  /* write here */
+	bool secret; /* set before the commit: the replaced or new file is only its owner's */
+	/* The other fields are private. */
 	const char *path;
 	char target[PATH_MAX]; /* path, with symbolic links resolved */
 	bool direct;

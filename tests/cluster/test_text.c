@@ -3,6 +3,7 @@
 #include <sqlite3.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -18,73 +19,9 @@
 #include "tests/lib/db_admin.h"
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
+#include "tests/lib/topology_text.h"
 
 #define SEEDS 8 /* REHOME_TEXT_SEEDS=N runs more */
-
-static struct sim_error problem;
-static struct text_changes changes;
-static char *printed, *unsaved, label[200];
-
-static char *source_of(const char *file, const char *prefix)
-{
-	char *body = sim_data_file(file, "topology", &problem), *text;
-
-	ck_assert_int_gt(asprintf(&text, "%s %s", prefix, body), 0);
-	free(body);
-	return text;
-}
-
-static struct db *create(const char *text)
-{
-	struct sim_topology *t;
-	struct db *db;
-
-	ck_assert_msg(sim_topology_parse(&t, "t.lua", text, &problem) == 0 &&
-			      sim_topology_scratch(t, 1, &db, &problem) == 0,
-		      "%s: %s", label, problem.text);
-	sim_topology_destroy(&t);
-	return db;
-}
-
-static char *save(struct db *db)
-{
-	char *text;
-	size_t size, unused;
-	FILE *out = checked_memstream(&text, &size), *notes;
-
-	free(unsaved);
-	notes = checked_memstream(&unsaved, &unused);
-	ck_assert_msg(text_save(db, out, notes, &problem) == 0, "%s: %s", label, problem.text);
-	fclose(out);
-	fclose(notes);
-	return text;
-}
-
-static int try_apply(struct db *db, const char *text, bool prune)
-{
-	struct admin a;
-	size_t size;
-	FILE *out;
-	int rc;
-
-	free(printed);
-	out = checked_memstream(&printed, &size);
-	admin_open(&a, db);
-	ck_assert_int_eq(db_begin(db, NULL), 0);
-	rc = text_apply(&a, "t.lua", text, prune, out, &changes, &problem);
-	fclose(out);
-	if (rc)
-		db_rollback(db);
-	else
-		ck_assert_int_eq(db_commit(db, NULL), 0);
-	admin_close(&a);
-	return rc;
-}
-
-static void apply(struct db *db, const char *text, bool prune)
-{
-	ck_assert_msg(try_apply(db, text, prune) == 0, "%s: %s", label, problem.text);
-}
 
 static void changes_nothing(struct db *db, const char *text, bool prune)
 {
@@ -285,6 +222,24 @@ static void has(const char *text, const char *part)
 	ck_assert_msg(strstr(text, part), "no '%s' in:\n%s", part, text);
 }
 
+static int keep_value(void *text, int n, char **values, char **names)
+{
+	(void)n, (void)names;
+	snprintf(text, 200, "%s", values[0] ? values[0] : "NULL");
+	return 0;
+}
+
+/* Runs SQL, and returns the first value of its last row. */
+static const char *value(struct db *db, const char *sql)
+{
+	static char text[200];
+
+	*text = '\0';
+	ck_assert_msg(!sqlite3_exec(db_sqlite(db), sql, keep_value, text, NULL), "%s",
+		      sqlite3_errmsg(db_sqlite(db)));
+	return text;
+}
+
 START_TEST(a_saved_topology_has_runs_and_no_defaults)
 {
 	struct db *db = create(LAB(FIFTY, ""));
@@ -347,10 +302,10 @@ START_TEST(what_text_cannot_express_is_named_and_left_alone)
 			 0);
 	text = save(db);
 	ck_assert_str_eq(unsaved, "  phone, because its model is not simulated: BARE\n"
-				  "  line, its e164mask: SEP003\n"
+				  "  line, its external phone number mask: SEP003\n"
 				  "  end user, all or part of its devices: u\n"
 				  "  parameter, because it is set for one node: T302 Timer on b\n"
-				  "  table region: 1 row\n");
+				  "  region: Far\n");
 	copy = create(text);
 	changes_nothing(db, text, true);
 	ck_assert_uint_eq(changes.skipped, 2);
@@ -366,7 +321,7 @@ START_TEST(what_text_cannot_express_is_named_and_left_alone)
 	sqlite3_exec(db_sqlite(db), "UPDATE devicenumplanmap SET busytrigger = 1", 0, 0, 0);
 	sqlite3_exec(db_sqlite(db), "UPDATE device SET tkmodel = 115 WHERE tkclass = 254", 0, 0, 0);
 	free(save(db));
-	has(unsaved, "its model: Desk\n  device profile, the settings of its lines: Desk");
+	has(unsaved, "its model: Desk\n  device profile, the busy trigger of its lines: Desk");
 	db_close(&copy);
 	db_close(&db);
 }
@@ -403,11 +358,107 @@ START_TEST(two_lines_can_exchange_their_numbers)
 	struct db *db =
 		create(LAB("{ 'SEP1', pool = 'p', lines = { { dn = '1' }, { dn = '2' } } }", ""));
 
+	admin(db, "change line SEP1 1 --e164mask 555X");
 	apply(db, swapped, false);
 	ck_assert_str_eq(
 		printed,
 		"  change line 1 of SEP1: dn 1 -> 2\n  change line 2 of SEP1: dn 2 -> 1\n");
 	changes_nothing(db, swapped, true);
+	ck_assert_str_eq(
+		value(db, "SELECT numplanindex FROM devicenumplanmap WHERE e164mask = '555X'"),
+		"1");
+	db_close(&db);
+}
+END_TEST
+
+#define PROFILES(athens, zurich)                                                                   \
+	LAB(FIFTY, "users = { bob = { password = false }, ['Doe, J'] = { password = false } },\n"  \
+		   "device_profiles = { { 'Athens', " athens " }, { 'Zurich', " zurich " } }")
+
+START_TEST(a_member_that_stays_in_a_list_keeps_its_settings)
+{
+	struct db *db = create(PROFILES("lines = { '1001', '1002' }", "users = { 'bob' }"));
+
+	value(db, "UPDATE enduserdevicemap SET defaultprofile = 't'; UPDATE devicenumplanmap SET "
+		  "numplanindex = 4, busytrigger = 1 WHERE numplanindex = 2");
+	free(save(db));
+	ck_assert_str_eq(unsaved, "  device profile, the busy trigger of its lines: Athens\n"
+				  "  device profile, the default profile of its users: Zurich\n"
+				  "  device profile, the gaps between its lines: Athens\n");
+	apply(db, PROFILES("lines = { '1001', '1002', '1003' }", "users = { 'Doe, J', 'bob' }"),
+	      true);
+	ck_assert_str_eq(printed,
+			 "  change device profile Athens: lines 1001,1002 -> 1001,1002,1003\n"
+			 "  change device profile Zurich: users gains \"Doe, J\"\n");
+	ck_assert_str_eq(value(db, "SELECT userid FROM enduser AS u JOIN enduserdevicemap ON "
+				   "fkenduser = u.pkid WHERE defaultprofile = 't'"),
+			 "bob");
+	ck_assert_str_eq(
+		value(db, "SELECT numplanindex FROM devicenumplanmap WHERE busytrigger = 1"), "4");
+	admin(db, "change deviceprofile Athens --users 'bob, Doe, J'");
+	ck_assert_str_eq(value(db, "SELECT count(*) FROM enduserdevicemap"), "4");
+	db_close(&db);
+}
+END_TEST
+
+#define TRUNK(fields)                                                                              \
+	LAB(FIFTY,                                                                                 \
+	    "sip_trunks = { { 't', pool = 'p', destinations = { '127.0.0.9' }, " fields " } }")
+
+START_TEST(a_trunk_leaves_a_sip_profile_alone_that_is_not_its_own)
+{
+	static const char profiles[] =
+		"SELECT group_concat(name || description || enableoutboundoptionsping) FROM "
+		"sipprofile WHERE name NOT GLOB 'Standard*'";
+	struct db *db = create(TRUNK(""));
+
+	admin(db, "add sipprofile t --description mine");
+	apply(db, TRUNK("ping = true"), true);
+	ck_assert_str_eq(value(db, profiles), "tminef");
+	changes_nothing(db, TRUNK("ping = true"), true);
+	apply(db, LAB(FIFTY, ""), true);
+	ck_assert_str_eq(printed, "  remove SIP trunk t\n");
+	ck_assert_str_eq(value(db, profiles), "tminef");
+	db_close(&db);
+}
+END_TEST
+
+#define BRANCH(phones, pools) LAB(phones, "sites = { far = { pools = { " pools " } } }")
+
+START_TEST(a_change_that_follows_from_another_is_listed_too)
+{
+	struct db *db = create(BRANCH("{ 'SEP1', dn = '1', pool = 'q' }", ""));
+
+	admin(db, "change phone SEP1 --location far");
+	apply(db, BRANCH("{ 'SEP1', dn = '1', pool = 'q' }", ""), false);
+	ck_assert_str_eq(printed, "  change device pool q: site far -> main\n  then change 1 "
+				  "device of pool q: location -> Hub_None\n");
+	admin(db, "change phone SEP1 --location far");
+	apply(db, BRANCH("{ 'SEP1', dn = '1', pool = 'q', count = 3 }", "'q'"), false);
+	ck_assert_str_eq(
+		printed,
+		"  add phone SEP2 to SEP3 (2)\n  then change device pool q: site main -> far\n");
+	db_close(&db);
+}
+END_TEST
+
+START_TEST(a_change_that_is_not_listed_is_refused_and_named)
+{
+	struct db *db = create(PROFILES("", "users = { 'bob' }"));
+
+	admin(db, "add sipprofile Spare --description mine");
+	value(db, "UPDATE enduserdevicemap SET defaultprofile = 't'; CREATE TEMP TRIGGER bug AFTER "
+		  "UPDATE OF description ON device BEGIN"
+		  " UPDATE enduserdevicemap SET defaultprofile = 'f'; DELETE FROM sipprofile WHERE "
+		  "name = 'Spare';"
+		  " UPDATE device SET mtprequired = 't' WHERE pkid = NEW.pkid; END");
+	ck_assert_int_lt(try_apply(db, PROFILES("description = 'x'", "users = { 'bob' }"), false),
+			 0);
+	has(problem.text, "t.lua was not applied, because");
+	has(problem.text, "\n  change device of a user: end user bob, device profile Zurich, "
+			  "default profile t -> f, ");
+	has(problem.text, "\n  remove SIP profile: name Spare, description mine\n");
+	has(problem.text, "\n  change device profile Athens: mtp required f -> t\n");
 	db_close(&db);
 }
 END_TEST
@@ -478,6 +529,50 @@ START_TEST(a_configuration_file_is_compared_by_its_contents_and_saved_from_the_d
 }
 END_TEST
 
+static mode_t mode_of(const char *path)
+{
+	struct stat file;
+
+	ck_assert_int_eq(stat(path, &file), 0);
+	return file.st_mode & 0777;
+}
+
+START_TEST(saved_text_is_laid_out_for_people_and_private_if_it_has_a_hash)
+{
+	char *config = realpath("sim/applications/front-desk.lua", NULL), *text;
+
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	umask(022);
+	rehome_write(
+		"t.lua",
+		LAB("{ 'SEP1', pool = 'p', lines = { { dn = '1' }, { dn = '2', label = 'Two' } } }",
+		    ""));
+	ck_assert_int_eq(rehome_here("admin create a.db --topology t.lua"), 0);
+	ck_assert_int_eq(rehome_here("save a.lua --database a.db"), 0);
+	ck_assert_uint_eq(mode_of("a.lua"), 0644);
+	text = source_of("a.lua", "");
+	has(text, "    { \"SEP1\", pool = \"p\",\n      lines = {\n        { dn = \"1\" },\n       "
+		  " { dn = \"2\", label = \"Two\" },\n      } },\n");
+	free(text);
+	ck_assert_int_eq(rehome_here("admin create b.db --topology sip-lab"), 0);
+	ck_assert_int_eq(
+		rehome_here("admin --database b.db change application aa --config %s", config), 0);
+	ck_assert_int_eq(rehome_here("save a.lua --database b.db --force"), 0);
+	ck_assert_uint_eq(mode_of("a.lua"), 0600);
+	ck_assert_int_eq(rehome_here("save b.lua --database b.db"), 0);
+	ck_assert_uint_eq(mode_of("b.lua"), 0600);
+	ck_assert_int_eq(rehome_here("apply b.lua --database b.db --check"), 0);
+	text = source_of("b.lua", "");
+	has(text, "      config = {\n        ");
+	for (char *rest = text, *line; (line = strtok_r(rest, "\n", &rest));)
+		ck_assert_msg(strlen(line) <= 100 || strstr(line, "password_hash") ||
+				      strstr(line, "say = "),
+			      "%s", line);
+	free(config);
+	free(text);
+}
+END_TEST
+
 START_TEST(an_import_gives_the_same_audit_after_a_round_trip)
 {
 	char *export = realpath("docs/examples/three-sites", NULL), *before;
@@ -487,7 +582,7 @@ START_TEST(an_import_gives_the_same_audit_after_a_round_trip)
 	ck_assert_int_eq(rehome_run("audit a.db --no-report --details"), 1);
 	before = checked_strdup(rehome_output);
 	ck_assert_int_eq(rehome_here("save a.lua --database a.db"), 0);
-	rehome_says("end user, its mailid: reception, agent01, agent02 and 12 more");
+	rehome_says("end user, its mail ID: reception, agent01, agent02 and 12 more");
 	ck_assert_int_eq(rehome_here("apply a.lua --database a.db --prune --check"), 0);
 	ck_assert_int_eq(unlink("a.db"), 0);
 	ck_assert_int_eq(rehome_here("admin create a.db --topology a.lua"), 0);
@@ -509,6 +604,12 @@ int main(int argc, char **argv)
 		SUITE_CASE(what_text_cannot_express_is_named_and_left_alone),
 		SUITE_CASE(all_refusals_are_reported_with_their_lines_and_nothing_changes),
 		SUITE_CASE(two_lines_can_exchange_their_numbers),
+		SUITE_CASE(a_member_that_stays_in_a_list_keeps_its_settings),
+		SUITE_CASE(a_trunk_leaves_a_sip_profile_alone_that_is_not_its_own),
+		SUITE_CASE(a_change_that_follows_from_another_is_listed_too),
+		SUITE_CASE(a_change_that_is_not_listed_is_refused_and_named),
+		SUITE_CASE_WITH(saved_text_is_laid_out_for_people_and_private_if_it_has_a_hash,
+				rehome_set_up, rehome_tear_down),
 		SUITE_CASE_WITH(a_kill_during_apply_leaves_the_old_or_the_new_cluster,
 				rehome_set_up, rehome_tear_down),
 		SUITE_CASE_WITH(

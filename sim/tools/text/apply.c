@@ -2,7 +2,8 @@
  *
  * One change can depend on another in either direction: a number may have to go before a pattern can
  * take its place, but only after the line group that has it has changed. So a change that the database
- * refuses is undone and tried again in the next round, for as long as the others make progress. */
+ * refuses is undone and tried again in the next round, for as long as the others make progress. The
+ * ledger then checks the result. */
 #include "sim/tools/text/plan.h"
 
 #include <pthread.h>
@@ -13,11 +14,13 @@
 
 #include "common/base/checked.h"
 #include "common/base/e164.h"
+#include "common/db/db_bulk.h"
+#include "sim/base/data.h"
 #include "sim/topology/topology_mistake.h"
 #include "sim/topology/topology_private.h"
 
-#define ROUNDS_MAX 12
-#define USERS_SIZE 240
+#define MANY_REMOVALS 20
+#define USERS_SIZE    240
 
 /* A new node gets the first free number, and the others keep theirs. */
 static void warn_of_node_order(struct plan *p)
@@ -72,9 +75,12 @@ static long write_round(struct plan *p, bool *recheck, struct db_error *e)
 	for (size_t i = 0; i < 2 * p->n; i++) {
 		const bool late = i >= p->n;
 		struct change *c = &p->changes[late ? i - p->n : i];
-		struct text_writing w = { p->a,	   &p->wanted,
-					  c->have, c->want,
-					  e,	   !c->want || (c->have && c->have->omitted) };
+		struct text_writing w = { .a = p->a,
+					  .wanted = &p->wanted,
+					  .have = c->have,
+					  .want = c->want,
+					  .e = e,
+					  .recheck = !c->want || (c->have && c->have->omitted) };
 		int rc;
 
 		if (late && !has_late_fields(c))
@@ -84,7 +90,7 @@ static long write_round(struct plan *p, bool *recheck, struct db_error *e)
 		rc = write_change(p, &w, late);
 		if (rc && c->have && !late && !sqlite3_get_autocommit(db_sqlite(p->a->db)) &&
 		    text_step_aside(&(struct text_writing){ p->a, &p->wanted, c->have, c->want,
-							    &(struct db_error){ 0 }, false })) {
+							    &(struct db_error){ 0 }, false, "" })) {
 			made++;
 			rc = c->want ? rc : write_change(p, &w, false);
 		}
@@ -92,6 +98,8 @@ static long write_round(struct plan *p, bool *recheck, struct db_error *e)
 			return rc;
 		if (rc && c->have && !c->want)
 			name_list_add(&p->pending[text_id(c->have->type)], c->have->key);
+		if (!rc && *w.also)
+			fprintf(p->out, "  then %s\n", w.also);
 		c->code = rc;
 		c->refusal = rc ? checked_strdup(e->text) : NULL;
 		made += !rc && !late;
@@ -136,7 +144,9 @@ static void add_refusal(struct topology_mistakes *m, const struct plan *p, const
 	const struct text_object *o = object_of(c);
 	const struct text_object *line =
 		c->want && text_id(o->type) == TEXT_NUMBER ? p->wanted.objects[TEXT_LINE] : NULL;
-	char *details = plan_details(c), users[USERS_SIZE] = "";
+	char *details = plan_details(
+		     &(struct change){ .have = c->have, .want = c->want, .fields = UINT64_MAX }),
+	     users[USERS_SIZE] = "";
 
 	while (line && (!text_same(text_get(line, "dn"), e164_plain(o->values[0])) ||
 			!text_same(text_get(line, "partition"), text_get(o, "partition"))))
@@ -187,7 +197,7 @@ static int refused(const struct plan *p, struct sim_error *err)
 
 /* The names of devices ignore case, so one that differs only in that is renamed. Returns how many
  * there were, or a code. */
-static long rename_devices(struct plan *p, FILE *out, struct db_error *e)
+static long rename_devices(struct plan *p, struct db_error *e)
 {
 	long n = 0;
 
@@ -202,6 +212,8 @@ static long rename_devices(struct plan *p, FILE *out, struct db_error *e)
 		if (!text_find(&p->stored, text_id(c->want->type), stored) ||
 		    text_referred(&p->wanted, ADMIN_REF_DEVICE, stored))
 			continue;
+		ledger_list(p->ledger, text_find(&p->stored, text_id(c->want->type), stored),
+			    c->want, TEXT_BIT(0));
 		if (admin_change(p->a,
 				 &(struct admin_object){ .kind = c->want->type->kind,
 							 .text = { stored } },
@@ -209,7 +221,7 @@ static long rename_devices(struct plan *p, FILE *out, struct db_error *e)
 							 .text = { c->want->key } },
 				 e))
 			return e->code;
-		fprintf(out, "  change %s %s: name -> %s\n", title_of(c->want), stored,
+		fprintf(p->out, "  change %s %s: name -> %s\n", title_of(c->want), stored,
 			c->want->key);
 		n++;
 	}
@@ -219,6 +231,8 @@ static long rename_devices(struct plan *p, FILE *out, struct db_error *e)
 /* Reads the database again, and lists the differences that remain. */
 static int plan_again(struct plan *p, struct db_error *e)
 {
+	p->earlier[p->earlier_n++] = p->stored.memory;
+	p->stored.memory = NULL;
 	text_free(&p->stored);
 	if (text_from_db(&p->stored, p->a, e))
 		return e->code;
@@ -236,7 +250,7 @@ static int write_all(struct plan *p, struct sim_error *err)
 
 		if (made < 0)
 			return sim_fail_db(err, NULL, &e);
-		if (!made || round == ROUNDS_MAX)
+		if (!made || round == PLAN_ROUNDS_MAX)
 			return refused(p, err);
 		if (restore_notes(p, &e))
 			return sim_fail_db(err, NULL, &e);
@@ -244,6 +258,7 @@ static int write_all(struct plan *p, struct sim_error *err)
 			break;
 		if (plan_again(p, &e))
 			return sim_fail_db(err, NULL, &e);
+		plan_report(p, false);
 	}
 	return 0;
 }
@@ -292,30 +307,50 @@ static int read_models(struct plan *p, struct loading *l)
 	return l->rc || !rc ? l->rc : sim_fail_db(l->err, NULL, &e);
 }
 
-static int make_changes(struct plan *p, FILE *out, struct text_changes *changes,
-			struct sim_error *err)
+/* Without an index, each removal searches all the rows that could refer to it. */
+static int index_references(struct plan *p, struct db_error *e)
+{
+	size_t removals[TEXT_TYPES] = { 0 };
+
+	for (size_t i = 0; i < p->n && !p->changes[i].want; i++)
+		if (++removals[text_id(p->changes[i].have->type)] == MANY_REMOVALS &&
+		    db_index_references(p->a->db, p->changes[i].have->type->kind->table, e))
+			return e->code;
+	return 0;
+}
+
+static int make_changes(struct plan *p, const char *name, struct sim_error *err)
 {
 	struct db_error e = { 0 };
 	long renamed;
 
 	plan_compare(p);
-	renamed = rename_devices(p, out, &e);
-	if (renamed < 0 || (renamed && plan_again(p, &e)))
+	renamed = rename_devices(p, &e);
+	if (renamed < 0 || (renamed && plan_again(p, &e)) || index_references(p, &e))
 		return sim_fail_db(err, NULL, &e);
-	changes->changed = (size_t)renamed;
-	plan_report(p, out, changes);
-	return p->wanted.has_duplicates ? refused(p, err) : write_all(p, err);
+	p->total->changed = (size_t)renamed;
+	plan_report(p, true);
+	if (p->wanted.has_duplicates ? refused(p, err) : write_all(p, err))
+		return -1;
+	if (db_index_references(p->a->db, NULL, &e))
+		return sim_fail_db(err, NULL, &e);
+	return ledger_check(p->ledger, name, err);
 }
 
 int text_apply(struct admin *a, const char *name, const char *text, bool prune, FILE *out,
 	       struct text_changes *changes, struct sim_error *err)
 {
-	struct plan p = { .a = a, .prune = prune, .progress = sim_progress_on(STDERR_FILENO) };
+	struct plan p = { .a = a,
+			  .prune = prune,
+			  .ledger = ledger_new(a),
+			  .out = out,
+			  .total = changes,
+			  .progress = sim_progress_on(STDERR_FILENO) };
 	int rc = read_models(&p, &(struct loading){ name, text, &p.wanted, err, 0 });
 
 	*changes = (struct text_changes){ 0 };
 	if (!rc)
-		rc = make_changes(&p, out, changes, err);
+		rc = make_changes(&p, name, err);
 	if (!rc && changes->nodes)
 		warn_of_node_order(&p);
 	if (rc && changes->kept && p.n && !p.wanted.has_duplicates)
@@ -323,6 +358,9 @@ int text_apply(struct admin *a, const char *name, const char *text, bool prune, 
 			err,
 			"\nThe objects that are not in the file stay, unless you add --prune.");
 	sim_progress_clear(&p.progress);
+	ledger_destroy(&p.ledger);
+	while (p.earlier_n)
+		sim_memory_free(&p.earlier[--p.earlier_n]);
 	plan_forget(&p);
 	free(p.changes);
 	for (enum text_id id = 0; id < TEXT_TYPES; id++)

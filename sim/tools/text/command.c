@@ -1,5 +1,5 @@
 /* The options, transaction and output of `rehome save FILE.lua` and `rehome apply`. */
-#include "sim/tools/text/model.h"
+#include "sim/tools/text/save.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -75,7 +75,7 @@ int text_save(struct db *db, FILE *out, FILE *unsaved, struct sim_error *err)
 			      "the database has no node, and a topology needs one; add it with "
 			      "'rehome admin add node NAME'");
 	else
-		text_print(&m, &fresh, out);
+		rc = text_print(&m, &fresh, out);
 	text_free(&m);
 	text_free(&fresh);
 	admin_close(&a);
@@ -90,10 +90,11 @@ static int save(const struct target *t, const char *file, FILE *unsaved, struct 
 
 	if (!rc && file)
 		rc = sim_output_open(&out, file, SIM_OUTPUT_REPLACE, err);
-	if (!rc && (rc = text_save(db, out.file, unsaved, err)) && file)
+	if (!rc && (rc = text_save(db, out.file, unsaved, err)) < 0 && file)
 		sim_output_discard(&out);
 	db_close(&db);
-	return !rc && file ? sim_output_commit(&out, err) : rc;
+	out.secret = rc > 0;
+	return rc < 0 ? rc : file ? sim_output_commit(&out, err) : 0;
 }
 
 int text_save_command(struct sim_command *command, struct sim_error *err)

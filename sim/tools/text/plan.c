@@ -8,19 +8,23 @@
 #include "common/base/checked.h"
 #include "sim/base/data.h"
 
-static void add_change(struct plan *p, const struct text_object *have,
-		       const struct text_object *want)
+static void add_change(struct plan *p, const struct text_object *have, struct text_object *want)
 {
+	struct change c = { .have = have, .want = want };
 	bool differs = !have || !want;
 
 	for (size_t i = 0; !differs && i < want->type->n; i++)
 		differs = !text_same(have->values[i], want->values[i]);
 	if (!differs)
 		return;
+	c.fields = want ? text_differences(have, want) & ~want->listed : 0;
+	c.listed = !want  ? name_list_has(&p->pending[text_id(have->type)], have->key)
+		   : have ? !c.fields
+			  : want->listed == UINT64_MAX;
 	if (p->n == p->room)
 		p->changes = checked_realloc(p->changes,
 					     (p->room = 2 * p->room + 64) * sizeof(*p->changes));
-	p->changes[p->n++] = (struct change){ have, want, NULL, 0 };
+	p->changes[p->n++] = c;
 }
 
 bool plan_is_extra(const struct plan *p, const struct text_object *o)
@@ -99,14 +103,19 @@ void plan_compare(struct plan *p)
 			const struct text_object *have = text_find(&p->stored, id, o->key);
 
 			respell(p, have, o);
-			add_change(p, have, o);
+			/* Naming a built-in object does not define it. */
+			if (o->entry || !have || !text_find(&p->fresh, id, o->key))
+				add_change(p, have, o);
 		}
 		if (p->prune && (id == TEXT_GROUP || id == TEXT_POOL) &&
 		    !text_find(&p->wanted, id, TEXT_DEFAULT) &&
 		    text_referred(&p->stored, id == TEXT_POOL ? ADMIN_REF_POOL : ADMIN_REF_GROUP,
-				  TEXT_DEFAULT))
-			add_change(p, text_find(&p->stored, id, TEXT_DEFAULT),
-				   text_default(&p->wanted, id));
+				  TEXT_DEFAULT)) {
+			struct text_object **usual = &p->defaults[id == TEXT_POOL];
+
+			*usual = *usual ? *usual : text_default(&p->wanted, id);
+			add_change(p, text_find(&p->stored, id, TEXT_DEFAULT), *usual);
+		}
 	}
 	if (p->n)
 		qsort(p->changes, p->n, sizeof(*p->changes), by_order);

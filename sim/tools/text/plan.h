@@ -3,11 +3,17 @@
 #define SIM_TOOLS_TEXT_PLAN_H
 
 #include "sim/base/progress.h"
-#include "sim/tools/text/model.h"
+#include "sim/tools/text/ledger.h"
+#include "sim/tools/text/text.h"
+
+#define PLAN_ROUNDS_MAX 12
 
 struct change {
-	const struct text_object *have, *want;
-	char *refusal; /* and its code, in the last round */
+	const struct text_object *have;
+	struct text_object *want;
+	uint64_t fields; /* a bit for each one that differs and has yet to be reported */
+	bool listed;	 /* all of it was reported in an earlier round */
+	char *refusal;	 /* and its code, in the last round */
 	int code;
 };
 
@@ -15,6 +21,13 @@ struct plan {
 	struct admin *a;
 	bool prune;
 	struct text_model stored, wanted, fresh;
+	struct text_object *defaults[2]; /* the built-in group and pool, from text_default */
+	/* Of earlier readings of the database, whose objects the ledger refers to. */
+	struct sim_memory *earlier[PLAN_ROUNDS_MAX + 1];
+	size_t earlier_n;
+	struct ledger *ledger;
+	FILE *out;
+	struct text_changes *total;
 	struct change *changes;
 	size_t n, room;
 	/* Refused removals. Other changes can make such an object one that a topology cannot express. */
@@ -43,8 +56,9 @@ void plan_forget(struct plan *p);
 /* Whether only --prune removes the object. A line is a part of its device. */
 bool plan_is_extra(const struct plan *p, const struct text_object *o);
 
-/* report.c: writes a line for each change or run of changes, and counts them. */
-void plan_report(struct plan *p, FILE *out, struct text_changes *total);
+/* report.c: writes a line for each change or run of changes that is new, counts them, and enters them in
+ * the ledger. After the first round, those are the consequences of other changes. */
+void plan_report(struct plan *p, bool first);
 /* ": pool hq -> branch; cfur none -> 1001". The caller frees it. */
 char *plan_details(const struct change *c);
 

@@ -1,5 +1,5 @@
 /* Writes a model as a topology that a person could have written. */
-#include "sim/tools/text/model.h"
+#include "sim/tools/text/save.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +8,8 @@
 #include "common/base/param.h"
 #include "common/base/utf8.h"
 #include "sim/base/counted.h"
+#include "sim/base/data.h"
+#include "sim/base/lua_token.h"
 #include "sim/topology/site.h"
 #include "sim/topology/topology_record.h"
 
@@ -22,7 +24,8 @@ struct printer {
 	bool open;	     /* a section */
 	const char *before;  /* what separates the next piece from the last one */
 	size_t column;
-	bool one_pool, one_group;
+	int indent; /* of the entry, or of the rows of a table in it that has one on each line */
+	bool one_pool, one_group, has_hash;
 };
 
 /* ---- Lua ------------------------------------------------------------------------------------ */
@@ -56,15 +59,20 @@ static bool is_identifier(const char *name)
 			    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789")];
 }
 
+static void new_line(struct printer *p, int indent)
+{
+	fprintf(p->out, "%s\n%*s", *p->before == ',' ? "," : "", indent, "");
+	p->before = "";
+	p->column = (size_t)indent - 2;
+}
+
 /* Writes `key = value`, or only the value. Starts a new line if this one is full. */
 static void put(struct printer *p, const char *key, const char *value)
 {
 	const size_t n = (key ? strlen(key) + 3 : 0) + strlen(value);
 
-	if (p->column + n + 5 > WIDTH && *p->before == ',') {
-		p->before = ",\n      ";
-		p->column = 4;
-	}
+	if (p->column + n + 5 > WIDTH && *p->before == ',')
+		new_line(p, p->indent + 2);
 	fputs_unlocked(p->before, p->out);
 	if (key) {
 		fputs_unlocked(key, p->out);
@@ -96,25 +104,91 @@ static void close_table(struct printer *p)
 	p->before = ", ";
 }
 
-static void put_list(struct printer *p, const char *key, const char *list, char separator)
+/* Opens a table, on a line of its own, whose rows each start with new_line(p, p->indent). */
+static void open_block(struct printer *p, const char *key)
 {
-	char quoted[PIECE_SIZE];
-	size_t width = (key ? strlen(key) : 0) + 14;
+	if (*p->before)
+		new_line(p, p->indent += 2);
+	open_table(p, key);
+	p->indent += 2;
+}
 
-	for (const char *c = list; c && *c; c++)
-		width += *c == separator ? 4 : 1;
+/* `outer` is the indent before open_block. */
+static void close_block(struct printer *p, int outer)
+{
+	new_line(p, p->indent - 2);
+	put(p, NULL, "}");
+	p->indent = outer;
+}
+
+static void put_list(struct printer *p, const char *key, struct db_names list)
+{
+	size_t width = (key ? strlen(key) : 0) + 10;
+
+	for (size_t i = 0; i < list.n; i++)
+		width += strlen(list.names[i]) + 4;
 	/* A list that does not fit starts a line. */
 	if (p->column + width > WIDTH && *p->before == ',')
 		p->column = WIDTH;
 	open_table(p, key);
-	for (const char *c = list; c && *c; c += *c == separator) {
-		const size_t n = strcspn(c, (const char[]){ separator, '\0' });
-
-		quote(quoted, c, n);
-		put(p, NULL, quoted);
-		c += n;
-	}
+	for (size_t i = 0; i < list.n; i++)
+		put_string(p, NULL, list.names[i]);
 	close_table(p);
+}
+
+static char *copy_of(const struct printer *p, const char *text, size_t n)
+{
+	return memcpy(sim_memory_alloc(p->m->memory, n + 1), text, n);
+}
+
+/* About the width of the table that starts a text, on one line. */
+static size_t width_of(const char *table)
+{
+	struct sim_lua_token t = sim_lua_token(table);
+	size_t width = 0;
+
+	for (int depth = 0; t.kind && (depth += (*t.at == '{') - (*t.at == '}'));
+	     t = sim_lua_token(t.at + t.n))
+		width += *t.at == '[' || *t.at == ']' ? 0 : t.n + 1;
+	return width;
+}
+
+/* Writes the value at *at, which sim_data_print has written, and moves past it and its comma. */
+static void put_data(struct printer *p, const char *key, const char **at)
+{
+	const int outer = p->indent;
+	bool block;
+
+	if (*sim_lua_token(*at).at != '{') {
+		const struct sim_lua_token t = sim_lua_token(*at);
+		char *value = copy_of(p, t.at, t.kind == SIM_LUA_STRING ? t.n : strcspn(t.at, ","));
+
+		put(p, key, value);
+		*at = t.at + strlen(value) + 1;
+		return;
+	}
+	block = (size_t)outer + (key ? strlen(key) : 0) + width_of(*at) + 6 > WIDTH;
+	if (!block && p->column + (key ? strlen(key) : 0) + width_of(*at) + 8 > WIDTH &&
+	    *p->before == ',')
+		p->column = WIDTH;
+	(block ? open_block : open_table)(p, key);
+	for (*at = strchr(*at, '{') + 1; *sim_lua_token(*at).at != '}';) {
+		const struct sim_lua_token t = sim_lua_token(*at), name = sim_lua_token(t.at + 1);
+		char *own = *t.at == '[' ? copy_of(p, name.at + 1, name.n - 2) : NULL;
+
+		if (own && !is_identifier(own))
+			own = copy_of(p, t.at, name.n + 2);
+		*at = own ? name.at + name.n + strlen("] =") : *at;
+		if (block)
+			new_line(p, p->indent);
+		put_data(p, own, at);
+	}
+	if (block)
+		close_block(p, outer);
+	else
+		close_table(p);
+	*at = strchr(*at, '}') + 1;
+	*at += **at == ',';
 }
 
 /* Starts a line in the current section. Returns the name as the key of a map, or NULL without one. */
@@ -127,6 +201,7 @@ static const char *begin_entry(struct printer *p, const char *name, char key[PIE
 	p->open = true;
 	p->before = "";
 	p->column = 2;
+	p->indent = 4;
 	if (!name || is_identifier(name))
 		return name;
 	*key = '[';
@@ -150,19 +225,18 @@ static const struct sim_site *site_named(const struct printer *p, const char *na
 }
 
 /* "gateway" instead of "trunk", for example, if that is what the value names. */
-static const char *key_for(const struct printer *p, const struct text_field *f, const char *value)
+static const char *key_for(const struct printer *p, const struct text_field *f,
+			   struct db_names names)
 {
-	char *names = checked_strdup(value), *rest = names;
 	const struct text_type *only = NULL;
 	bool mixed = false;
 
-	for (char *name; (name = strtok_r(rest, ",", &rest));) {
-		const struct text_object *o = text_referred(p->m, f->reference, name);
+	for (size_t i = 0; i < names.n; i++) {
+		const struct text_object *o = text_referred(p->m, f->reference, names.names[i]);
 
 		mixed |= !o || (only && only != o->type);
 		only = o ? o->type : only;
 	}
-	free(names);
 	return mixed || !only ? f->key : topology_alias(f->key, only->record);
 }
 
@@ -170,6 +244,8 @@ static void put_field(struct printer *p, const struct text_object *o, size_t i)
 {
 	const struct text_field *f = &o->type->fields[i];
 	const char *value = o->values[i], *key = f->key;
+	const struct db_names names =
+		f->holds == TOPOLOGY_LIST ? text_members(o, i) : (struct db_names){ &value, 1 };
 
 	if (f->like && text_same(value, text_get(o, f->like)))
 		return;
@@ -180,9 +256,17 @@ static void put_field(struct printer *p, const struct text_object *o, size_t i)
 					 (f->reference == ADMIN_REF_GROUP && p->one_group))))
 		return;
 	if (f->reference == ADMIN_REF_ROUTE || f->reference == ADMIN_REF_WAYOUT)
-		key = key_for(p, f, value);
+		key = key_for(p, f, names);
+	p->has_hash |= f->how & TEXT_SECRET;
+	/* A user that is named needs an entry, even if a phone implies it. */
+	for (size_t k = 0; f->reference == ADMIN_REF_ENDUSER && k < names.n; k++) {
+		struct text_object *user = text_find(p->m, TEXT_END_USER, names.names[k]);
+
+		user->entry = o;
+		user->printed = false;
+	}
 	if (f->holds == TOPOLOGY_LIST)
-		put_list(p, key, value, f->separator);
+		put_list(p, key, names);
 	else if (f->holds == TOPOLOGY_STRING || f->words)
 		put_string(p, key,
 			   f->reference == ADMIN_REF_LOCATION ? site_named(p, value)->id : value);
@@ -293,6 +377,9 @@ static void put_model(struct printer *p, const struct text_object *phone)
 
 static void put_device(struct printer *p, struct text_object *o)
 {
+	const bool nested =
+		o->line && (o->line->line || text_get(o->line->number, "cti_restricted"));
+	const int outer = p->indent;
 	char name[SIM_COUNTED_SIZE];
 	struct text_object *next;
 	int count = 1, position = 0;
@@ -305,29 +392,29 @@ static void put_device(struct printer *p, struct text_object *o)
 	snprintf(name, sizeof(name), "%d", count);
 	if (count > 1)
 		put(p, "count", name);
-	if (!o->line) {
+	if (!o->line)
 		put(p, "lines", "false");
-	} else if (!o->line->line && !text_get(o->line->number, "cti_restricted")) {
+	else if (!nested)
 		put_line(p, o->line, ++position, count > 1);
-	} else {
-		open_table(p, "lines");
+	if (text_id(o->type) == TEXT_PHONE)
+		put_model(p, o);
+	put_fields(p, o, 1);
+	if (nested) {
+		open_block(p, "lines");
 		for (const struct text_object *line = o->line; line; line = line->line) {
-			p->column = position ? WIDTH : p->column;
+			new_line(p, p->indent);
 			open_table(p, NULL);
 			put_line(p, line, ++position, count > 1);
 			close_table(p);
 		}
-		close_table(p);
+		close_block(p, outer);
 	}
-	if (text_id(o->type) == TEXT_PHONE)
-		put_model(p, o);
-	put_fields(p, o, 1);
 	mark_printed(o);
 	/* The entry implies a digest user that has nothing else. */
 	next = text_get(o, "digest_user")
 		       ? text_find(p->m, TEXT_END_USER, text_get(o, "digest_user"))
 		       : NULL;
-	if (next && !has_values(next) && !text_get(next, "password"))
+	if (next && !next->entry && !has_values(next) && !text_get(next, "password"))
 		next->printed = true;
 }
 
@@ -395,6 +482,7 @@ static void put_user(struct printer *p, const struct text_object *o)
 	if (text_id(o->type) == TEXT_APP_USER)
 		put(p, "application", "true");
 	put_fields(p, o, 1);
+	p->has_hash |= hash != NULL;
 	if (hash)
 		put_string(p, "password_hash", hash);
 	else
@@ -411,7 +499,7 @@ static void put_app(struct printer *p, const struct text_object *o)
 					      !text_find(p->m, TEXT_APP_USER, user)))
 		put_string(p, "password", "not the user's password");
 	if (config && !strncmp(config, "return ", strlen("return ")))
-		put(p, "config", config + strlen("return "));
+		put_data(p, "config", &(const char *){ config + strlen("return ") });
 	else if (config)
 		put_string(p, "config", config);
 }
@@ -452,7 +540,7 @@ static void put_entry(struct printer *p, struct text_object *o)
 	} else if (id == TEXT_POOL || id == TEXT_PARTITION || (id == TEXT_NODE && !has_values(o))) {
 		put_string(p, key, o->values[id == TEXT_POOL]);
 	} else if (id == TEXT_GROUP || id == TEXT_SPACE || id == TEXT_DIAL_RULES) {
-		put_list(p, key, o->values[1], o->type->fields[1].separator);
+		put_list(p, key, text_members(o, 1));
 	} else {
 		open_table(p, key);
 		if (!in_map)
@@ -519,7 +607,7 @@ static bool has_one(const struct text_model *m, enum text_id id)
 	return n == 1;
 }
 
-void text_print(struct text_model *m, const struct text_model *fresh, FILE *out)
+bool text_print(struct text_model *m, const struct text_model *fresh, FILE *out)
 {
 	struct printer p = { m, fresh, out, .one_pool = has_one(m, TEXT_POOL),
 			     .one_group = has_one(m, TEXT_GROUP) };
@@ -543,4 +631,5 @@ void text_print(struct text_model *m, const struct text_model *fresh, FILE *out)
 	}
 	begin_section(&p, NULL);
 	fputs("}\n", out);
+	return p.has_hash;
 }

@@ -10,26 +10,37 @@
 #define VALUE_SHOWN 60
 #define EXAMPLES    3
 
+static void print_member(FILE *out, const char *lead, const char *before, const char *name)
+{
+	fprintf(out, strchr(name, ',') ? "%s%s\"%s\"" : "%s%s%s", lead, before, name);
+}
+
 /* Writes the members of one list that the other lacks. Returns whether there are any. */
-static bool print_missing(FILE *out, const char *verb, const char *list, const char *other,
+static bool print_missing(FILE *out, const char *verb, struct db_names list, struct db_names other,
 			  const char *lead)
 {
-	char *names = checked_strdup(list), *others = checked_strdup(other), *rest = others;
-	struct name_list known = { 0 };
 	size_t n = 0;
 
-	for (char *name; (name = strtok_r(rest, ",", &rest));)
-		name_list_add(&known, name);
-	rest = names;
-	for (char *name; (name = strtok_r(rest, ",", &rest));)
-		if (!name_list_has(&known, name) && n++ < EXAMPLES)
-			fprintf(out, "%s%s%s", n > 1 ? "" : lead, n > 1 ? ", " : verb, name);
+	/* Both are sorted. */
+	for (size_t i = 0, k = 0; i < list.n; i++) {
+		while (k < other.n && strcmp(other.names[k], list.names[i]) < 0)
+			k++;
+		if ((k == other.n || strcmp(other.names[k], list.names[i]) != 0) && n++ < EXAMPLES)
+			print_member(out, n > 1 ? "" : lead, n > 1 ? ", " : verb, list.names[i]);
+	}
 	if (n > EXAMPLES)
 		fprintf(out, " and %zu more", n - EXAMPLES);
-	name_list_free(&known);
-	free(names);
-	free(others);
 	return n;
+}
+
+static void print_list(FILE *out, const char *lead, const struct text_field *f,
+		       struct db_names list)
+{
+	for (size_t i = 0; i < list.n; i++)
+		print_member(out, i ? "" : lead, i ? (const char[]){ f->separator, '\0' } : "",
+			     list.names[i]);
+	if (!list.n)
+		fprintf(out, "%snone", lead);
 }
 
 char *plan_details(const struct change *c)
@@ -40,23 +51,31 @@ char *plan_details(const struct change *c)
 
 	for (size_t i = 0; c->have && c->want && i < c->want->type->n; i++) {
 		const struct text_field *f = &c->want->type->fields[i];
-		const char *was = text_spelled(f, c->have->values[i], old),
+		const struct db_names had = text_members(c->have, i),
+				      has = text_members(c->want, i);
+		const char *hidden =
+			c->have->hidden && f->holds != TOPOLOGY_LIST ? c->have->hidden[i] : NULL;
+		const char *was = hidden ? hidden : text_spelled(f, c->have->values[i], old),
 			   *now = text_spelled(f, c->want->values[i], new);
 		const int like = f->like ? text_field(c->want->type, f->like) : -1;
 
-		if (text_same(c->have->values[i], c->want->values[i]) ||
+		if (!(c->fields & TEXT_BIT(i)) ||
+		    (!hidden && text_same(c->have->values[i], c->want->values[i])) ||
 		    (like >= 0 && text_same(c->have->values[i], c->have->values[like]) &&
 		     text_same(c->want->values[i], c->want->values[like])))
 			continue;
 		fprintf(out, "%s %s", shown++ ? ";" : ":",
 			f->reference == ADMIN_REF_ROUTE ? "destination" : f->key);
-		if (f->how & TEXT_SET)
-			print_missing(out, " loses ", was, now,
-				      print_missing(out, " gains ", now, was, "") ? "," : "");
-		else if (!(f->how & TEXT_SECRET) &&
-			 (f->holds == TOPOLOGY_LIST ||
-			  strlen(was) + strlen(now) <= 2 * (size_t)VALUE_SHOWN))
+		if (f->how & TEXT_SET) {
+			print_missing(out, " loses ", had, has,
+				      print_missing(out, " gains ", has, had, "") ? "," : "");
+		} else if (f->holds == TOPOLOGY_LIST) {
+			print_list(out, " ", f, had);
+			print_list(out, " -> ", f, has);
+		} else if (!(f->how & TEXT_SECRET) &&
+			   strlen(was) + strlen(now) <= 2 * (size_t)VALUE_SHOWN) {
 			fprintf(out, " %s -> %s", *was ? was : "none", *now ? now : "none");
+		}
 	}
 	fclose(out);
 	return text;
@@ -88,7 +107,7 @@ static bool continues(const struct change *first, const char *details, const str
 	const struct text_object *a = object_of(first), *b = object_of(c);
 	char name[SIM_COUNTED_SIZE], *others;
 	bool same = a->type == b->type && !first->have == !c->have && !first->want == !c->want &&
-		    !b->printed && sim_counted(name, a->values[0], by) &&
+		    !b->printed && !c->listed && sim_counted(name, a->values[0], by) &&
 		    !strcmp(name, b->values[0]) &&
 		    text_same(strchr(a->key, '/'), strchr(b->key, '/'));
 
@@ -98,41 +117,10 @@ static bool continues(const struct change *first, const char *details, const str
 	return same;
 }
 
-void plan_report(struct plan *p, FILE *out, struct text_changes *total)
+static void count_others(const struct plan *p)
 {
-	bool adds = false;
+	struct text_changes *total = p->total;
 
-	for (size_t i = 0; i < p->n; i++)
-		adds |= !p->changes[i].have;
-	if (adds) {
-		text_link_lines(&p->wanted);
-		mark_implied(&p->wanted, &p->stored);
-	}
-	mark_implied(&p->stored, &p->wanted);
-	for (size_t i = 0, n = 1; i < p->n; i += n) {
-		const struct change *c = &p->changes[i];
-		char *details;
-
-		n = 1;
-		if (object_of(c)->printed)
-			continue;
-		total->nodes |= text_id(object_of(c)->type) == TEXT_NODE && !c->have;
-		total->parameters |= text_id(object_of(c)->type) == TEXT_PARAMETER;
-		details = plan_details(c);
-		while (i + n < p->n && continues(c, details, c + n, (int)n))
-			n++;
-		*(!c->have ? &total->added : c->want ? &total->changed : &total->removed) += n;
-		fprintf(out, "  %s %s ", verb_of(c), title_of(object_of(c)));
-		print_name(out, object_of(c));
-		if (n > 1)
-			fprintf(out, " to %s (%zu)",
-				text_id(object_of(c)->type) == TEXT_LINE
-					? object_of(c + n - 1)->values[0]
-					: object_of(c + n - 1)->key,
-				n);
-		fprintf(out, "%s\n", details);
-		free(details);
-	}
 	for (enum text_id id = 0; id < TEXT_TYPES; id++)
 		TEXT_EACH (o, &p->stored, id)
 			total->skipped += o->omitted && id != TEXT_LINE &&
@@ -145,4 +133,54 @@ void plan_report(struct plan *p, FILE *out, struct text_changes *total)
 					 sizeof(total->examples) - strlen(total->examples),
 					 "%s%s %.40s", total->kept > 1 ? ", " : "", title_of(o),
 					 o->key);
+}
+
+void plan_report(struct plan *p, bool first)
+{
+	struct text_changes *total = p->total;
+	FILE *out = p->out;
+	bool adds = false;
+
+	for (const struct change *c = p->changes; c && c < p->changes + p->n; c++) {
+		adds |= !c->have;
+		if (c->listed)
+			continue;
+		ledger_list(p->ledger, c->have, c->want, c->fields);
+		if (c->want) {
+			c->want->listed |= c->have ? c->fields : UINT64_MAX;
+			c->want->printed = false;
+		}
+	}
+	if (first && adds) {
+		text_link_lines(&p->wanted);
+		mark_implied(&p->wanted, &p->stored);
+	}
+	mark_implied(&p->stored, &p->wanted);
+	for (size_t i = 0, n = 1; i < p->n; i += n) {
+		const struct change *c = &p->changes[i];
+		char *details;
+
+		n = 1;
+		if (object_of(c)->printed || c->listed)
+			continue;
+		total->nodes |= text_id(object_of(c)->type) == TEXT_NODE && !c->have;
+		total->parameters |= text_id(object_of(c)->type) == TEXT_PARAMETER;
+		details = plan_details(c);
+		while (i + n < p->n && continues(c, details, c + n, (int)n))
+			n++;
+		*(!c->have ? &total->added : c->want ? &total->changed : &total->removed) += n;
+		fprintf(out, "  %s%s %s ", first ? "" : "then ", verb_of(c),
+			title_of(object_of(c)));
+		print_name(out, object_of(c));
+		if (n > 1)
+			fprintf(out, " to %s (%zu)",
+				text_id(object_of(c)->type) == TEXT_LINE
+					? object_of(c + n - 1)->values[0]
+					: object_of(c + n - 1)->key,
+				n);
+		fprintf(out, "%s\n", details);
+		free(details);
+	}
+	if (first)
+		count_others(p);
 }

@@ -1,7 +1,9 @@
 /* Finds what a database has and its model lacks. It goes by the schema, so a new table or column is
  * reported until a topology can express it. */
-#include "sim/tools/text/model.h"
+#include "sim/tools/text/save.h"
 
+#include <ctype.h>
+#include <jansson.h>
 #include <sqlite3.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,73 +15,29 @@
 
 #define NAMES_SHOWN 3
 
-/* Columns that follow from others, or that a model holds under another name. */
-static const char derived[] = " pkid ctiid nodeid tknodeusage versionstamp resettoggle tkreset "
-			      "datetimeinserted clause tkclass tkmodel tkproduct"
-			      " tkprotocolside tkpatternusage fknumplan fknumplan_pickup "
-			      "displayascii labelascii displayname"
-			      " configtext tkcountry ismessagewaitingon islocalroutegroup ";
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-/* Tables, besides those of the types and their lists, that a model covers or that hold no settings. */
-static const char covered[] =
-	" callforwarddynamic callmanager credential dialrulespattern "
-	"pickupgrouplinemap processnodeservice"
-	" registrationdynamic rehomechange rehomenodelocation "
-	"rehomeobjectchange rehomephone rehomesite"
-	" rehomehlogdynamic sipdevice sipprofile siptrunkdestination sqlite_sequence ";
+static const struct {
+	const char *type, *column, *condition;
+} implied[] = {
+#define IMPLIED(...) { __VA_ARGS__ },
+#define LEFTOVER(...)
+#include "sim/tools/text/unsaved.def"
+#undef IMPLIED
+#undef LEFTOVER
+};
 
-/* The rows of those tables that it does not cover. Each query returns names. */
 static const struct {
 	const char *what, *sql;
 } leftovers[] = {
-	{ "devices of other classes", "SELECT name FROM device WHERE tkclass NOT IN (1, 2, 7, 8, "
-				      "10, 18, 254) AND mediatype IS NULL" },
-	{ "numbers and patterns of other types",
-	  "SELECT dnorpattern FROM numplan WHERE tkpatternusage NOT IN (0, 2, 3, 4, 5, 7)" },
-	{ "Forward All to voice mail, or with a secondary search space",
-	  "SELECT dnorpattern FROM callforwarddynamic CROSS JOIN numplan AS n ON n.pkid = fknumplan"
-	  " WHERE cfavoicemailenabled = 't' OR fkcallingsearchspace_scfa NOT NULL" },
-	{ "node numbers after a gap, which will be lower",
-	  "SELECT n.name FROM callmanager AS c JOIN processnode AS n ON n.pkid = c.fkprocessnode"
-	  " WHERE c.ctiid > (SELECT count(*) FROM callmanager WHERE ctiid <= c.ctiid)" },
-	{ "nodes that were placed at the main site, and will be placed by name",
-	  "SELECT n.name FROM rehomenodelocation JOIN processnode AS n ON n.pkid = fkprocessnode"
-	  " JOIN location AS l ON l.pkid = fklocation WHERE l.name = 'Hub_None' AND NOT EXISTS "
-	  "(SELECT 1 FROM rehomesite)" },
-	{ "other activated services",
-	  "SELECT DISTINCT name FROM processnodeservice JOIN typeservice ON enum = tkservice"
-	  " WHERE isactive = 't' AND enum NOT IN (0, 2, 12, 27)" },
-	{ "SIP profiles, except for the ping settings of their trunks",
-	  "SELECT name FROM sipprofile AS p WHERE name NOT GLOB 'Standard SIP Profile*'"
-	  " AND NOT EXISTS (SELECT 1 FROM device WHERE name = p.name AND fksipprofile = p.pkid)" },
-	{ "PINs, and digest credentials that no phone uses",
-	  "SELECT userid FROM credential JOIN enduser AS u ON u.pkid = fkenduser WHERE "
-	  "tkcredential <> 3 AND (tkcredential <> 100"
-	  " OR NOT EXISTS (SELECT 1 FROM enduserdevicemap WHERE fkenduser = u.pkid AND "
-	  "tkuserassociation = 3))" },
-	{ "digest users of simulated phones",
-	  "SELECT d.name FROM enduserdevicemap AS m CROSS JOIN device AS d ON d.pkid = m.fkdevice "
-	  "WHERE tkuserassociation = 3"
-	  " AND d.name NOT IN (SELECT name FROM (" DB_OUTSIDE_PHONES "))" },
-	{ "device profile, its model",
-	  "SELECT name FROM device AS d WHERE tkclass = 254 AND (tkmodel <> 7 OR EXISTS (SELECT 1"
-	  " FROM rehomeaxl WHERE owner = d.pkid AND element = 'product' AND value <> 'Cisco "
-	  "7960'))" },
-	{ "device profile, the settings of its lines",
-	  "SELECT DISTINCT d.name FROM device AS d JOIN devicenumplanmap ON fkdevice = d.pkid WHERE"
-	  " tkclass = 254 AND (display <> '' OR label <> '' OR maxnumcalls <> 4 OR busytrigger <> "
-	  "2)" },
-	{ "login services without subscribers, which will belong to every phone",
-	  "SELECT name FROM rehomeloginservice JOIN rehomeaxl ON owner = pkid"
-	  " WHERE element = 'enterpriseSubscription'" },
-	{ "connection monitor durations of pools without SRST",
-	  "SELECT name FROM devicepool WHERE connectionmonitorduration >= 0"
-	  " AND coalesce((SELECT name FROM srst WHERE pkid = fksrst), 'Disable') = 'Disable'" },
+#define IMPLIED(...)
+#define LEFTOVER(...) { __VA_ARGS__ },
+#include "sim/tools/text/unsaved.def"
 };
 
 /* A line of the report: "  WHAT: A, B, C and 4 more". */
 struct line {
-	char what[200], names[NAMES_SHOWN * 70];
+	char what[2 * TEXT_WORDS_SIZE], names[NAMES_SHOWN * 70];
 	size_t n;
 };
 
@@ -98,14 +56,6 @@ static void print_line(const struct line *l, FILE *out)
 		fprintf(out, "  %s: %s and %zu more\n", l->what, l->names, l->n - NAMES_SHOWN);
 	else if (l->n)
 		fprintf(out, "  %s: %s\n", l->what, l->names);
-}
-
-static bool has_word(const char *words, const char *word)
-{
-	char padded[80];
-
-	snprintf(padded, sizeof(padded), " %s ", word);
-	return strstr(words, padded);
 }
 
 /* ---- the model ------------------------------------------------------------------------------ */
@@ -157,7 +107,6 @@ static void report_objects(const struct text_model *m, const struct text_model *
 
 struct scan {
 	struct admin *a, *fresh;
-	const struct text_model *stock;
 	FILE *out;
 	struct db_error *e;
 };
@@ -179,89 +128,193 @@ static const char *cell(sqlite3_stmt *row, int column)
 	return (const char *)sqlite3_column_text(row, column);
 }
 
-/* Leaves out the built-in objects of a type, unless that is TEXT_TYPES. */
-static void report_query(const struct scan *s, const char *what, const char *sql, enum text_id id)
+static void note_once(const struct scan *s, struct line *l, json_t *noted, const char *name)
 {
-	sqlite3_stmt *rows = admin_sql(s->a, sql, 0, NULL, s->e);
+	char words[TEXT_WORDS_SIZE];
+	const char *object = l->n < NAMES_SHOWN && strlen(name) == DB_PKID - 1
+				     ? text_name_of(s->a, name, words)
+				     : NULL;
+
+	if (!json_object_get(noted, name))
+		note(l, object ? object : name);
+	json_object_set_new_nocheck(noted, name, json_true());
+}
+
+/* The query returns a name or pkid, and optionally a value. Reports where a new database differs. */
+static void report_query(const struct scan *s, const char *what, const char *sql)
+{
+	json_t *stock = json_object(), *noted = json_object(), *missing;
 	struct line l = { .n = 0 };
+	const char *key;
 
 	snprintf(l.what, sizeof(l.what), "%s", what);
-	while (next_row(s, rows))
-		if (id == TEXT_TYPES || !cell(rows, 0) || !text_find(s->stock, id, cell(rows, 0)))
-			note(&l, cell(rows, 0));
+	for (int own = 0; own <= 1; own++) {
+		sqlite3_stmt *row = admin_sql(own ? s->a : s->fresh, sql, 0, NULL, s->e);
+
+		while (next_row(s, row)) {
+			const char *name = cell(row, 0) ? cell(row, 0) : "";
+			char *both = sqlite3_mprintf(
+				"%Q %Q", name, sqlite3_column_count(row) > 1 ? cell(row, 1) : NULL);
+
+			if (!own)
+				json_object_set_new_nocheck(stock, both, json_string_nocheck(name));
+			else if (json_object_del(stock, both))
+				note_once(s, &l, noted, name);
+			sqlite3_free(both);
+		}
+	}
+	json_object_foreach(stock, key, missing)
+		note_once(s, &l, noted, json_string_value(missing));
 	print_line(&l, s->out);
+	json_decref(stock);
+	json_decref(noted);
 }
 
-static bool is_covered(const struct text_type *type, const char *column)
+/* The rows of a type, or of one of its parts. */
+struct rows {
+	const struct text_type *type;
+	const struct text_part *part;
+	const char *table;
+	char alias;
+};
+
+static bool mentions(const char *sql, const char *column)
 {
-	for (size_t i = 0; i < type->n; i++)
-		if (!strcmp(type->fields[i].column, column))
+	const size_t n = strlen(column);
+
+	for (const char *at = sql; at && (at = strstr(at, "z.")); at += 2)
+		if (!strncmp(at + 2, column, n) && !islower(at[2 + n]) && at[2 + n] != '_')
 			return true;
-	return has_word(derived, column) ||
-	       (type->kind->constant && strstr(type->kind->constant, column)) ||
-	       (text_id(type) == TEXT_TRUNK && !strcmp(column, "fksecurityprofile"));
+	return false;
 }
 
-/* The condition that a column differs from what a new object has. */
-static void add_is_set(struct sentence *sql, const struct text_type *type, const char *column,
-		       const char *usual)
+static bool is_field(const struct rows *r, const char *column)
+{
+	for (const struct text_field *f = r->type->fields;
+	     !r->part && f < r->type->fields + r->type->n; f++)
+		if (text_has_own_column(f) && !strcmp(f->column, column))
+			return true;
+	for (const struct text_part *p = r->type->parts; p < r->type->parts + r->type->parts_n;
+	     p++) {
+		if (strcmp(p->rows, r->table) != 0 || p->how & TEXT_OTHERS)
+			continue;
+		for (const char *const *own = p->columns; *own; own++)
+			if (!strcmp(*own, column))
+				return true;
+		if (mentions(p->of, column) || mentions(p->member, column))
+			return true;
+	}
+	return false;
+}
+
+/* Adds the condition that a copy would have another value in the column, unless it never has. */
+static bool add_is_lost(struct sentence *sql, const struct rows *r, const char *column,
+			const char *usual)
 {
 	const struct admin_kind *kind =
-		text_is_device(text_id(type)) ? text_type(TEXT_PHONE)->kind : type->kind;
+		text_is_device(text_id(r->type)) ? text_type(TEXT_PHONE)->kind : r->type->kind;
+	const char *condition = NULL, *constant = r->part ? NULL : r->type->kind->constant;
+	char name[100];
 
-	sentence_add(sql, "(t.%s IS NOT %s AND t.%s <> ''", column, usual ? usual : "NULL", column);
-	for (const struct admin_column *c = kind->columns; c->name; c++)
+	snprintf(name, sizeof(name), "%c.%s", r->alias, column);
+	for (size_t i = 0; i < COUNT(implied); i++)
+		if (!strcmp(implied[i].type, r->type->table) && !strcmp(implied[i].column, name))
+			condition = implied[i].condition;
+	if (text_is_bookkeeping(r->table, column) || (!condition && is_field(r, column)))
+		return false;
+	constant = constant ? strstr(constant, column) : NULL;
+	if (constant)
+		sentence_add(sql, "(%c.%.*s) IS NOT 1", r->alias, (int)strcspn(constant, ","),
+			     constant);
+	else
+		sentence_add(sql, "%s IS NOT %s AND %s <> ''", name, usual ? usual : "NULL", name);
+	if (condition)
+		sentence_add(sql, " AND (%s) IS NOT 1", condition);
+	for (const struct admin_column *c = kind->columns; c->name && !r->part; c++)
 		if (c->reference && !strcmp(c->name, column) &&
 		    (c->preset || c->reference == ADMIN_REF_LOCATION)) {
 			char preset[80];
 
 			snprintf(preset, sizeof(preset), "'%s'",
 				 c->preset ? c->preset : "Hub_None");
-			sentence_add(sql, " AND t.%s IS NOT (", column);
+			sentence_add(sql, " AND %s IS NOT (", name);
 			sentence_expand(sql, admin_reference(c->reference)->find, preset);
 			sentence_add(sql, ")");
 		}
-	sentence_add(sql, ")");
+	return true;
 }
 
-static void report_column(const struct scan *s, const struct text_type *type, const char *column,
+static void add_from(struct sentence *sql, const struct rows *r)
+{
+	const struct admin_kind *kind = r->type->kind;
+
+	sentence_add(sql, " FROM %s", kind->from);
+	if (r->part)
+		sentence_add(sql, " CROSS JOIN %s AS z ON %s", r->table, r->part->of);
+	sentence_add(sql, " WHERE %s", kind->where ? kind->where : "1");
+}
+
+static void report_column(const struct scan *s, const struct rows *r, const char *column,
 			  const char *usual)
 {
-	const bool prefixed = !strncmp(column, "fk", 2) || !strncmp(column, "tk", 2);
+	char what[2 * TEXT_WORDS_SIZE], words[TEXT_WORDS_SIZE], table[TEXT_WORDS_SIZE];
+	const char *of = !r->part	   ? NULL
+			 : r->part->member ? r->type->fields[__builtin_ctzll(r->part->fields)].key
+			 : !strcmp(column, "name") || !strcmp(column, "description")
+				 ? text_table_words(r->table, table)
+				 : NULL;
 	struct sentence sql;
-	char what[200];
 
-	snprintf(what, sizeof(what), "%s, its %s", type->kind->title, column + (prefixed ? 2 : 0));
+	snprintf(what, sizeof(what), "%s, %s %.150s%s%.150s", r->type->kind->title,
+		 of ? "the" : "its", text_column_words(column, words), of ? " of its " : "",
+		 of ? of : "");
 	sentence_begin(&sql, "SELECT ");
-	admin_column_sql(&sql, type->fields[0].admin);
-	sentence_add(&sql, " FROM %s WHERE %s AND ", type->kind->from,
-		     type->kind->where ? type->kind->where : "1");
-	add_is_set(&sql, type, column, usual);
-	report_query(s, what, sql.text, text_id(type));
+	admin_column_sql(&sql, r->type->fields[0].admin);
+	sentence_add(&sql, ", %c.%s", r->alias, column);
+	add_from(&sql, r);
+	sentence_add(&sql, " AND ");
+	add_is_lost(&sql, r, column, usual);
+	report_query(s, what, sql.text);
 }
 
 /* One pass over the rows finds the columns that are set anywhere. */
-static void report_columns(const struct scan *s, const struct text_type *type)
+static void report_columns(const struct scan *s, const struct rows *r)
 {
-	static const char columns[] = "SELECT name, dflt_value FROM pragma_table_info(?1)";
-	sqlite3_stmt *column = admin_sql(s->a, columns, 1, &type->kind->table, s->e), *counts;
+	sqlite3_stmt *column = admin_sql(s->a, "SELECT name, dflt_value FROM pragma_table_info(?1)",
+					 1, &r->table, s->e),
+		     *counts[2];
 	struct sentence sql;
-	int n = 0;
 
 	sentence_begin(&sql, "SELECT count(*)");
-	while (next_row(s, column))
-		if (!is_covered(type, cell(column, 0))) {
-			sentence_add(&sql, ", count(*) FILTER (WHERE ");
-			add_is_set(&sql, type, cell(column, 0), cell(column, 1));
-			sentence_add(&sql, ")");
-		}
-	sentence_add(&sql, " FROM %s WHERE %s", type->kind->from,
-		     type->kind->where ? type->kind->where : "1");
-	counts = admin_sql(s->a, sql.text, 0, NULL, s->e);
-	while (next_row(s, counts))
-		while (next_row(s, column))
-			if (!is_covered(type, cell(column, 0)) && sqlite3_column_int(counts, ++n))
-				report_column(s, type, cell(column, 0), cell(column, 1));
+	while (next_row(s, column)) {
+		struct sentence lost;
+
+		sentence_begin(&lost, "%s", "");
+		if (add_is_lost(&lost, r, cell(column, 0), cell(column, 1)))
+			sentence_add(&sql, ", count(*) FILTER (WHERE %s)", lost.text);
+		else
+			sentence_add(&sql, ", 0");
+	}
+	if (!strstr(sql.text, "FILTER"))
+		return;
+	add_from(&sql, r);
+	counts[0] = admin_sql(s->a, sql.text, 0, NULL, s->e);
+	counts[1] = admin_sql(s->fresh, sql.text, 0, NULL, s->e);
+	if (next_row(s, counts[0]) && next_row(s, counts[1]))
+		for (int n = 1; next_row(s, column); n++)
+			if (sqlite3_column_int(counts[0], n) || sqlite3_column_int(counts[1], n))
+				report_column(s, r, cell(column, 0), cell(column, 1));
+	sqlite3_reset(counts[0]);
+	sqlite3_reset(counts[1]);
+}
+
+static void report_type(const struct scan *s, const struct text_type *type)
+{
+	report_columns(s, &(struct rows){ type, NULL, type->kind->table, 't' });
+	for (const struct text_part *p = type->parts; p < type->parts + type->parts_n; p++)
+		if (!(p->how & TEXT_OTHERS) && strcmp(p->rows, type->kind->table) != 0 &&
+		    (p == type->parts || strcmp(p->rows, p[-1].rows) != 0))
+			report_columns(s, &(struct rows){ type, p, p->rows, 'z' });
 }
 
 static bool is_table_of_model(const char *table)
@@ -271,43 +324,45 @@ static bool is_table_of_model(const char *table)
 
 		if (!strcmp(type->kind->table, table))
 			return true;
-		for (const struct text_field *f = type->fields; f < type->fields + type->n; f++)
-			if (f->admin->list && !strcmp(f->admin->list->table, table))
+		for (size_t i = 0; i < type->parts_n; i++)
+			if (!strcmp(type->parts[i].rows, table))
 				return true;
 	}
-	return has_word(covered, table) || !strncmp(table, "type", strlen("type"));
+	return false;
 }
 
-static void report_tables(const struct scan *s)
+/* A row of another table is known by its name, or else by the object that it refers to. */
+#define OTHER_TABLES                                                                               \
+	"SELECT m.name, printf('SELECT %s, %s FROM \"%w\"', coalesce("                             \
+	"(SELECT name FROM pragma_table_info(m.name) WHERE name = 'name'), (SELECT '\"' || name "  \
+	"|| '\"' FROM pragma_table_info(m.name) ORDER BY name NOT GLOB 'fk*', name = 'pkid', "     \
+	"cid)),"                                                                                   \
+	" (SELECT group_concat(printf('quote(\"%w\")', name), ' || ') FROM "                       \
+	"pragma_table_info(m.name) WHERE name <> 'pkid'), m.name)"                                 \
+	" FROM sqlite_master AS m WHERE type = 'table' AND m.name NOT GLOB 'type*'"
+#define AXL_SETTINGS                                                                               \
+	"SELECT DISTINCT 'the AXL setting ' || element, printf('SELECT owner, value FROM "         \
+	"rehomeaxl WHERE element = %Q', element)"                                                  \
+	" FROM rehomeaxl WHERE element <> 'enterpriseSubscription' ORDER BY 1"
+
+static void report_others(const struct scan *s)
 {
-	sqlite3_stmt *row = admin_sql(s->a, "SELECT name FROM sqlite_master WHERE type = 'table'",
-				      0, NULL, s->e);
-	struct name_list tables = { 0 };
+	sqlite3_stmt *row = admin_sql(s->a, OTHER_TABLES, 0, NULL, s->e);
+	char words[TEXT_WORDS_SIZE];
 
 	while (next_row(s, row))
-		if (!is_table_of_model(cell(row, 0)))
-			name_list_add(&tables, cell(row, 0));
-	for (size_t i = 0; i < tables.n; i++) {
-		char *sql = sqlite3_mprintf("SELECT count(*) FROM \"%w\"", tables.name[i]);
-		char count[32] = "", stock[32] = "";
-		long more;
-
-		admin_look(s->a, sql, 0, NULL, count, sizeof(count), s->e);
-		admin_look(s->fresh, sql, 0, NULL, stock, sizeof(stock), &(struct db_error){ 0 });
-		more = strtol(count, NULL, 10) - strtol(stock, NULL, 10);
-		if (more > 0)
-			fprintf(s->out, "  table %s: %ld row%s\n", tables.name[i], more,
-				more == 1 ? "" : "s");
-		sqlite3_free(sql);
-	}
-	name_list_free(&tables);
+		if (!is_table_of_model(cell(row, 0)) && !text_is_bookkeeping(cell(row, 0), NULL))
+			report_query(s, text_table_words(cell(row, 0), words), cell(row, 1));
+	row = admin_sql(s->a, AXL_SETTINGS, 0, NULL, s->e);
+	while (next_row(s, row))
+		report_query(s, cell(row, 0), cell(row, 1));
 }
 
 int text_unsaved(const struct text_model *m, const struct text_model *fresh, struct admin *a,
 		 FILE *out, struct db_error *e)
 {
 	struct admin empty;
-	const struct scan s = { a, &empty, fresh, out, e };
+	const struct scan s = { a, &empty, out, e };
 	struct db *db;
 	bool managed = false;
 
@@ -315,19 +370,23 @@ int text_unsaved(const struct text_model *m, const struct text_model *fresh, str
 		return e->code;
 	TEXT_EACH (node, m, TEXT_NODE)
 		managed |= text_get(node, "management") != NULL;
-	if (managed) /* the service has added these, and adds them to a copy too */
-		db_add_stock(db, e);
+	/* The service adds these when it starts, also to a copy. */
+	if (managed && !db_add_stock(db, e) && !db_begin(a->db, e))
+		db_add_stock(a->db, e);
 	admin_open(&empty, db);
 	for (enum text_id id = 0; id < TEXT_TYPES; id++) {
 		report_objects(m, fresh, id, out);
-		if (m->objects[id] && id != TEXT_PARAMETER)
-			report_columns(&s, text_type(id));
+		if (m->objects[id] ? id != TEXT_PARAMETER
+				   : id == TEXT_SITE) /* Hub_None is no site */
+			report_type(&s, text_type(id));
 	}
 	if (m->has_duplicates)
 		fputs("  objects that have the name of another one of their type\n", out);
-	for (size_t i = 0; i < sizeof(leftovers) / sizeof(leftovers[0]); i++)
-		report_query(&s, leftovers[i].what, leftovers[i].sql, TEXT_TYPES);
-	report_tables(&s);
+	for (size_t i = 0; i < COUNT(leftovers); i++)
+		report_query(&s, leftovers[i].what, leftovers[i].sql);
+	report_others(&s);
+	if (managed)
+		db_rollback(a->db);
 	admin_close(&empty);
 	db_close(&db);
 	return e->code;

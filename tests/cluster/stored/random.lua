@@ -1,4 +1,4 @@
--- A random cluster for test_text.c, which sets SEED. The names come from small sets, so that two
+-- A random cluster for test_text.c and test_text_schema.c, which set SEED. The names come from small sets, so that two
 -- clusters have many objects in common, and use one number for different purposes.
 local state = SEED * 7919 + 1
 local function below(n)
@@ -107,7 +107,7 @@ local function number(n, dn)
 	n.cfna_css, n.cfna_int_css, n.ring = space(), maybe("", 5), maybe(12)
 	return dn .. (n.partition and "/" .. n.partition or "")
 end
-local numbers, devices, people = {}, {}, some({ "u1", "u 2", "u3" }, 0, 3)
+local numbers, devices, people = {}, {}, some({ "u1", "u 2", "Doe, J", "Doe", 'O\'Neil "O"' }, 0, 4)
 local function line(l, dn)
 	l.dn, l.display, l.label = dn, text(), text()
 	l.max_calls, l.busy_trigger = maybe(2 + below(3)), maybe(1)
@@ -130,7 +130,10 @@ each(some({ "SEP01", "SEP02", "SEP03" }, 1, 3), function(name)
 	d.lines = { line({ auto_answer = maybe("speaker"), cti_restricted = maybe(true, 6) }, take()) }
 	push(d.lines, maybe(line({ index = maybe(4) }, take()), 2) or nil)
 	if #d.lines == 1 then numbers[#numbers] = nil end
-	push(d.lines, maybe { dn = "3000" })
+	-- A shared line with partial settings. Its description says that some phone has given cfb_int.
+	local internal = maybe("1002", 2)
+	push(d.lines, maybe({ dn = "3000", cfb = "1001", cfb_int = internal, dn_description = internal,
+	                      label = text(), alerting_name = maybe("Desk", 2) }, 2))
 end)
 if below(3) == 0 then device("phones", one { "BARE", "bare" }).lines = false end
 line(device("phones", "SEP100"), "1100").count = 1 + below(12)
@@ -151,8 +154,8 @@ add("voice_mail_pilots", maybe { "8000", css = space(), default = maybe(true) })
 add("unchecked", maybe { "mobility", type = "feature", reason = one { "a", "b" } })
 add("unchecked", line_groups[1] and maybe { line_groups[1], type = "linegroup", reason = "a" })
 
-local user_groups = { "Standard CTI Enabled", "Standard CCM End Users", maybe("staff", 2) }
-add("user_groups", user_groups[3] and { "staff", roles = some({ "Standard CTI Enabled" }, 0, 1) })
+local user_groups = { "Standard CTI Enabled", "Standard CCM End Users", maybe('the "staff"', 2) }
+add("user_groups", user_groups[3] and { 'the "staff"', roles = some({ "Standard CTI Enabled" }, 0, 1) })
 local function user(name, u)
 	u.password, u.groups = one { "clear-text-1", "clear-text-2", false }, some(user_groups, 0, 3)
 	u.devices = some(devices, 0, 3)
@@ -160,6 +163,15 @@ local function user(name, u)
 end
 each(people, function(name) user(name, { display = text() }) end)
 user("ivr", { application = maybe(true, 2) })
+each(some({ "Athens", "Zurich" }, 0, 2), function(name)
+	add("device_profiles", { name, lines = some(numbers, 0, 3), users = some(people, 0, 3), description = text() })
+end)
+add("login_services", maybe({ "EM", nodes = some(nodes, 0, 3), phones = some({ "SEP100", devices[1] }, 0, 2) }, 2))
+local resources, media_groups = some({ "m1", "m2" }, 0, 2), some({ "mg1", "mg2" }, 0, 2)
+each(resources, function(m) add("media_resources", { m, type = one { "bridge", "mtp" }, pool = one(pools), node = maybe(one(nodes)) }) end)
+each(media_groups, function(g) add("media_groups", { g, members = some(resources, 0, 2) }) end)
+add("media_lists", maybe({ "ml", groups = some(media_groups, 0, 2) }, 2))
+add("directory_servers", maybe { "ldap1", tls = maybe(true) })
 t.apps.desk = maybe({ user = "ivr", kind = maybe("TAPI"), ctimanagers = some(nodes, 1, 2), password = maybe("x") }, 2)
 t.apps.soft = maybe { kind = "softphone", user = "ivr", ctimanagers = { "hq" }, config = { phone = one { "SEP100", "SEP01" } } }
 place("apps", one { "desk", "later" })

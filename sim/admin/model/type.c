@@ -1,6 +1,6 @@
 /* The types of a model. Their fields are derived from the field tables; this file adds only what
  * those cannot say. */
-#include "sim/tools/text/model.h"
+#include "sim/admin/model/model.h"
 
 #include <string.h>
 
@@ -24,8 +24,7 @@ static struct text_type types[TEXT_TYPES] = {
 	[TEXT_SRST] = { RECORD(SRST_REFERENCE), .referred_as = AS(SRST) },
 	[TEXT_NODE] = { KIND("nodes", "node", "node"), .referred_as = AS(NODE) | AS(CALLMANAGER) },
 	[TEXT_GROUP] = { KIND("groups", "group", "group"), .referred_as = AS(GROUP) },
-	[TEXT_POOL] = { KIND("pools", "devicepool", "pool"), .referred_as = AS(POOL),
-			.write = text_write_pool },
+	[TEXT_POOL] = { KIND("pools", "devicepool", "pool"), .referred_as = AS(POOL) },
 	[TEXT_MEDIA_RESOURCE] = { RECORD(MEDIA_RESOURCE), .referred_as = AS(MEDIA) },
 	[TEXT_MEDIA_GROUP] = { RECORD(MEDIA_GROUP), .referred_as = AS(MEDIAGROUP) },
 	[TEXT_MEDIA_LIST] = { RECORD(MEDIA_LIST), .referred_as = AS(MEDIALIST) },
@@ -55,9 +54,10 @@ static struct text_type types[TEXT_TYPES] = {
 	[TEXT_VOICE_MAIL_PORT] = { DEVICES("voice_mail_ports", "voicemailport") },
 	[TEXT_NUMBER] = { KIND("numbers", "number", "line"), .referred_as = AS(NUMBER) },
 	[TEXT_LINE] = { KIND("lines", "line", "line"),
-			.unless = "iif(n.tkpatternusage = 2 AND t.numplanindex BETWEEN 1 AND 255 "
-				  "AND d.tkclass <> 254, "
-				  "NULL, 'it is not an ordinary line')" },
+			.unless =
+				"iif(n.tkpatternusage = 2 AND t.numplanindex BETWEEN 1 AND 255 "
+				"AND d.tkclass <> 254 AND (d.tkclass <> 8 OR t.numplanindex = 1), "
+				"NULL, 'it is not an ordinary line')" },
 	[TEXT_LINE_GROUP] = { RECORD(LINE_GROUP), .referred_as = AS(LINEGROUP) },
 	[TEXT_HUNT_LIST] = { RECORD(HUNT_LIST), .referred_as = AS(HUNTLIST) },
 	[TEXT_HUNT_PILOT] = { RECORD(HUNT_PILOT) },
@@ -104,7 +104,8 @@ static struct text_type types[TEXT_TYPES] = {
 	"CASE WHEN t.tkdeviceprotocol = 11 AND t.pkid IN (SELECT fkdevice FROM enduserdevicemap "  \
 	"WHERE tkuserassociation = 3)"                                                             \
 	" AND (" TRANSPORT(3) ") IS NOT 1 THEN (SELECT " what DB_DIGEST_ROWS                       \
-			      " WHERE dm.fkdevice = t.pkid AND dm.tkuserassociation = 3) END"
+			      " WHERE dm.fkdevice = t.pkid AND dm.tkuserassociation = 3 AND "      \
+			      "du.status = 1) END"
 #define INTERNAL(forward)                                                                          \
 	{ OF("line", forward "_int"), .like = (forward) },                                         \
 	{                                                                                          \
@@ -131,18 +132,13 @@ static const struct text_field details[] = {
 	{ STORED("group", "nodes", LIST, "members") },
 	{ OF("pool", "group"), .how = ADMIN_NEEDED },
 	{ OF("pool", "media_list"), .how = TEXT_LATE },
-	{ STORED("pool", "site", STRING, "fklocation") },
+	{ STORED("pool", "site", STRING, "fklocation"), .write = text_write_pool_site,
+	  .reference = ADMIN_REF_LOCATION },
 	{ STORED("pool", "srst", STRING, "fksrst") },
 	{ STORED("pool", "connection_monitor", INTEGER, "connectionmonitorduration"), .usual = -1 },
 	{ STORED("space", "partitions", LIST, "members") },
-	{ STORED("rules", "rules", LIST, "patterns"), .how = ADMIN_NEEDED, .separator = ';',
-	  .sql = "(SELECT group_concat(x, ';') FROM (SELECT pattern || coalesce(' ' || timeout, "
-		 "'') AS x"
-		 " FROM dialrulespattern WHERE fkdialrules = t.pkid ORDER BY sortorder))" },
-	{ STORED("sip_trunk", "destinations", LIST, "destinations"),
-	  .sql = "(SELECT group_concat(x) FROM (SELECT address || coalesce(':' || nullif(port, "
-		 "5060), '') AS x"
-		 " FROM siptrunkdestination WHERE fksipdevice = s.pkid ORDER BY sortorder, 1))" },
+	{ STORED("rules", "rules", LIST, "patterns"), .how = ADMIN_NEEDED, .separator = ';' },
+	{ STORED("sip_trunk", "destinations", LIST, "destinations") },
 	{ OF("sip_trunk", "pool"), .how = ADMIN_NEEDED },
 	{ STORED("sip_trunk", "transport", STRING, "transport"),
 	  .sql = "iif(" TRANSPORT(2) ", 'udp', NULL)", .preset = "tcp" },
@@ -204,8 +200,7 @@ static const struct text_field details[] = {
 	{ STORED("app", "key", STRING, "keyname") },
 	{ STORED("app", "config", STRING, "config"), .how = TEXT_CUSTOM },
 	{ STORED("app", "wrong_password", FLAG, "wrongpassword"), .how = TEXT_CUSTOM,
-	  .sql = "t.wrongpassword = 't' AND coalesce(t.userid, t.name) IN (SELECT userid FROM "
-		 "enduser UNION ALL SELECT name FROM applicationuser)" },
+	  .sql = "t.wrongpassword = 't' AND " TEXT_HAS_USER },
 	{ STORED("app", "site", STRING, "fklocation"), .how = TEXT_CUSTOM, .preset = "Hub_None" },
 	{ STORED("app", "autostart", FLAG, "autostart"), .how = TEXT_CUSTOM, .usual = true },
 	{ STORED("parameter", "value", STRING, "paramvalue") },
@@ -327,8 +322,10 @@ static void describe(struct text_type *type)
 
 const struct text_type *text_type(enum text_id id)
 {
-	if (!types[id].kind)
+	if (!types[id].kind) {
 		describe(&types[id]);
+		text_add_parts(&types[id]);
+	}
 	return &types[id];
 }
 

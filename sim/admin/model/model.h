@@ -6,15 +6,15 @@
  *	topology --text_from_topology--> +-------+ --text_apply--> changes to a database
  *
  * The fields come from db_field.def and topology_field.def. A value is a string as a topology would
- * have it, and NULL is the default, so two models are compared without knowing the fields.
+ * have it, and NULL is the default, so two models are compared without knowing the fields. The value
+ * of a list serves only for that; its members are in text_object.lists.
  */
-#ifndef SIM_TOOLS_TEXT_MODEL_H
-#define SIM_TOOLS_TEXT_MODEL_H
+#ifndef SIM_ADMIN_MODEL_MODEL_H
+#define SIM_ADMIN_MODEL_MODEL_H
 
 #include <uthash.h>
 
 #include "sim/admin/object.h"
-#include "sim/tools/text/text.h"
 #include "sim/topology/topology.h"
 #include "sim/topology/topology_field.h"
 
@@ -73,6 +73,7 @@ enum {				/* struct text_field.how, besides ADMIN_KEY and ADMIN_NEEDED */
        TEXT_CUSTOM = 1 << 13,	/* print.c writes it in a form of its own */
 };
 
+struct sentence;
 struct text_object;
 struct text_writing;
 /* Returns 0, or a code with *w->e. */
@@ -90,12 +91,31 @@ struct text_field {
 	text_writer
 		*write; /* instead of `rehome admin`; neighbors with the same one share a call */
 	const char *const *words;
-	const char *preset; /* a string that means the same as none */
-	char separator;	    /* of a list */
+	const char *preset;		 /* a string that means the same as none */
+	char separator;			 /* of a list that `rehome admin` takes as one text */
+	const struct text_part *members; /* of a list that has a row for each */
 	size_t offset;
 	int min, max;
 	const struct admin_column *admin; /* or NULL */
 	enum admin_reference reference;
+};
+
+enum {		      /* struct text_part.how */
+       TEXT_ADDS = 1, /* a change of its fields can add such a row */
+       TEXT_REMOVES = 2,
+       TEXT_OWNED = 4,	/* it comes and goes with the object, although it does not refer to it */
+       TEXT_OTHERS = 8, /* the rows also have the settings of other objects */
+};
+
+/* Where fields are stored, besides their own column of the type's table. */
+struct text_part {
+	const char *rows;	/* a table */
+	const char *of;		/* SQL: whether its row z belongs to the object t */
+	const char *columns[6]; /* that a change of the fields can update */
+	unsigned how;
+	const char
+		*member; /* SQL: the member that a row of a list names; columns[0] is its place */
+	uint64_t fields; /* a bit for each */
 };
 
 struct text_type {
@@ -109,14 +129,23 @@ struct text_type {
 	const struct admin_kind *kind;
 	struct text_field fields[ADMIN_COLUMNS_MAX];
 	size_t n;
+	struct text_part *parts;
+	size_t parts_n;
+};
+
+struct text_list {
+	struct db_names members;
+	struct db_names stored; /* with those that a topology cannot name */
 };
 
 struct text_object {
 	const struct text_type *type;
-	const char *key;     /* the key fields, joined by slashes */
-	const char *omitted; /* why a topology cannot express it, or NULL */
-	const char **hidden; /* NULL, or for each field what its value cannot express */
-	const void *entry;   /* the struct that it was made of, if any */
+	const char *key;	 /* the key fields, joined by slashes */
+	const char *omitted;	 /* why a topology cannot express it, or NULL */
+	const char **hidden;	 /* NULL, or for each field what its value cannot express */
+	struct text_list *lists; /* NULL, or one for each field */
+	uint64_t listed;	 /* a bit for each field whose change has been reported */
+	const void *entry;	 /* the struct that it was made of, if any */
 	/* Of a device, its first line; of a line, the next one. */
 	struct text_object *line;
 	struct text_object *device, *number; /* of a line */
@@ -139,17 +168,37 @@ static inline bool text_is_device(enum text_id id)
 	return id >= TEXT_PHONE && id <= TEXT_VOICE_MAIL_PORT;
 }
 
+#define TEXT_BIT(field) (UINT64_C(1) << (field))
 #define TEXT_EACH(o, model, id)                                                                    \
 	for (struct text_object * (o) = (model)->objects[id]; (o); (o) = (o)->hh.next)
 
-/* ---- type.c, model.c ------------------------------------------------------------------------ */
+/* A SIP profile z that only the trunk t uses, and one that a topology would create for it. */
+#define TEXT_SOLE_PROFILE                                                                          \
+	"z.pkid = t.fksipprofile AND z.name NOT GLOB 'Standard SIP Profile*' AND NOT EXISTS "      \
+	"(SELECT 1 FROM device WHERE fksipprofile = z.pkid AND pkid <> t.pkid)"
+#define TEXT_PLAIN_PROFILE                                                                         \
+	"z.name = t.name AND coalesce(z.description, '') = '' AND NOT EXISTS (SELECT 1 FROM "      \
+	"rehomeaxl WHERE owner = z.pkid) AND " TEXT_SOLE_PROFILE
+
+/* Whether a topology can express the user of the application t. */
+#define TEXT_HAS_USER                                                                              \
+	"coalesce(t.userid, t.name) IN (SELECT userid FROM enduser WHERE status = 1 UNION ALL "    \
+	"SELECT name FROM applicationuser)"
+
+/* ---- type.c, part.c, model.c ------------------------------------------------------------------------ */
 
 const struct text_type *text_type(enum text_id id);
+void text_add_parts(struct text_type *type);
 enum text_id text_id(const struct text_type *type);
 /* Whether what a reference names is an object of a model. */
 bool text_is_modeled(enum admin_reference reference);
 /* The position of a field, or -1. */
 int text_field(const struct text_type *type, const char *key);
+/* Whether the field is written to the column of its name in the type's table. */
+bool text_has_own_column(const struct text_field *f);
+/* SQL for the rows of a part of the object whose pkid is ?1: all their columns, and then the member. */
+void text_select_part(struct sentence *s, const struct text_type *type,
+		      const struct text_part *part);
 /* NULL for the default, and if the type has no such field. */
 const char *text_get(const struct text_object *o, const char *key);
 /* A value with its default spelled out; "" if there is none. */
@@ -158,9 +207,14 @@ bool text_same(const char *a, const char *b);
 
 /* Makes an object, for text_put and then text_enter. */
 struct text_object *text_new(struct text_model *m, enum text_id id, const void *entry);
-/* Sets a value from the way that a database or struct has it. */
+/* Sets a value from the way that a database or struct has it. A list is split at its commas. */
 void text_put(struct text_model *m, struct text_object *o, int field, const char *raw);
 void text_set(struct text_model *m, struct text_object *o, const char *key, const char *raw);
+/* Copies the names. */
+void text_put_list(struct text_model *m, struct text_object *o, int field, const char *const *names,
+		   size_t n);
+/* The members of a list; none if the object is NULL. */
+struct db_names text_members(const struct text_object *o, size_t field);
 /* Returns the object that has the same key already, or else enters this one and returns it. */
 struct text_object *text_enter(struct text_model *m, struct text_object *o);
 struct text_object *text_find(const struct text_model *m, enum text_id id, const char *key);
@@ -175,6 +229,9 @@ void text_free(struct text_model *m);
 
 /* Call text_free afterward in any case. */
 int text_from_db(struct text_model *m, struct admin *a, struct db_error *e);
+/* Reads one object into an empty model, without hiding what a topology cannot express. */
+int text_read_object(struct text_model *m, struct admin *a, enum text_id id, const char *pkid,
+		     struct db_error *e);
 /* The model of a new database, whose objects every cluster has. */
 int text_from_new_db(struct text_model *m, struct db_error *e);
 /* Borrows t. A password in clear gets a value that is no hash. The lines are not linked. */
@@ -190,14 +247,6 @@ const char *text_phone_model(const struct phone_model *model, char buffer[16]);
 /* An application's configuration in one spelling. NULL if it is not a table of data. */
 const char *text_config(struct text_model *m, const char *source);
 
-/* ---- print.c, unsaved.c --------------------------------------------------------------------- */
-
-/* `fresh` is from text_from_new_db. */
-void text_print(struct text_model *m, const struct text_model *fresh, FILE *out);
-/* Writes a line for each kind of thing in the database that text_print leaves out. */
-int text_unsaved(const struct text_model *m, const struct text_model *fresh, struct admin *a,
-		 FILE *out, struct db_error *e);
-
 /* ---- write.c -------------------------------------------------------------------------------- */
 
 struct text_writing {
@@ -205,13 +254,18 @@ struct text_writing {
 	const struct text_model *wanted;
 	const struct text_object *have, *want; /* NULL for an addition, and for a removal */
 	struct db_error *e;
-	bool recheck; /* set by a write that can affect other objects */
+	bool recheck;	/* set by a write that can affect other objects */
+	char also[400]; /* a change to another object that the write needed, for the report */
 };
+/* The key of an object as `rehome admin` takes it. */
+struct admin_object text_key(const struct text_object *o);
+/* The fields that differ, a bit for each. For an addition, those that have a value. */
+uint64_t text_differences(const struct text_object *have, const struct text_object *want);
 /* Makes one change, which the caller undoes if it fails. */
 int text_write(struct text_writing *w, bool late);
 /* After a refused change, gives up what another object may be waiting for. Returns whether it has. */
 bool text_step_aside(struct text_writing *w);
-text_writer text_write_site, text_write_pool, text_write_parameter, text_write_note;
+text_writer text_write_site, text_write_pool_site, text_write_parameter, text_write_note;
 text_writer text_write_services, text_write_ping, text_write_pickup_partition, text_write_protocol;
 text_writer text_write_digest, text_write_pickup, text_write_password, text_write_display;
 

@@ -1,5 +1,5 @@
 /* The objects of a model, and the one spelling of their values. */
-#include "sim/tools/text/model.h"
+#include "sim/admin/model/model.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -61,23 +61,41 @@ static int by_text(const void *a, const void *b)
 }
 
 /* Sorts a set, and removes the backslash before the plus sign of a number. */
-static const char *list_value(struct text_model *m, const struct text_field *f, const char *raw)
+void text_put_list(struct text_model *m, struct text_object *o, int field, const char *const *names,
+		   size_t n)
 {
-	char *copy = checked_strdup(raw), *rest = copy,
-	     *joined = sim_memory_alloc(m->memory, strlen(raw) + 2), *end = joined;
-	const char **names = checked_calloc(strlen(raw) / 2 + 1, sizeof(*names));
-	size_t n = 0;
+	const struct text_field *f = &o->type->fields[field];
+	size_t size = 1, kept = 0;
+	const char **copy;
+	char *end;
 
-	for (char *name; (name = strtok_r(rest, (const char[]){ f->separator, '\0' }, &rest));)
-		names[n++] = f->reference == ADMIN_REF_NUMBER ? e164_plain(name) : name;
+	o->values[field] = NULL;
+	if (!n && !o->lists)
+		return;
+	if (!o->lists)
+		o->lists = sim_memory_alloc(m->memory, o->type->n * sizeof(*o->lists));
+	copy = (const char **)sim_memory_alloc(m->memory, (n + 1) * sizeof(*copy));
+	for (size_t i = 0; i < n; i++) {
+		copy[i] = sim_memory_text(m->memory, f->reference == ADMIN_REF_NUMBER
+							     ? e164_plain(names[i])
+							     : names[i]);
+		size += strlen(copy[i]) + 12;
+	}
 	if (f->how & TEXT_SET)
-		qsort((void *)names, n, sizeof(*names), by_text);
+		qsort((void *)copy, n, sizeof(*copy), by_text);
+	end = sim_memory_alloc(m->memory, size);
+	o->values[field] = n ? end : NULL;
 	for (size_t i = 0; i < n; i++)
-		if (!i || !(f->how & TEXT_SET) || strcmp(names[i], names[i - 1]) != 0)
-			end += sprintf(end, "%c%s", f->separator, names[i]);
-	free((void *)names);
-	free(copy);
-	return n ? joined + 1 : NULL;
+		if (!kept || !(f->how & TEXT_SET) || strcmp(copy[i], copy[kept - 1]) != 0) {
+			copy[kept++] = copy[i];
+			end += sprintf(end, "%zu:%s", strlen(copy[i]), copy[i]);
+		}
+	o->lists[field].members = (struct db_names){ copy, kept };
+}
+
+struct db_names text_members(const struct text_object *o, size_t field)
+{
+	return o && o->lists ? o->lists[field].members : (struct db_names){ NULL, 0 };
 }
 
 static const char *value_of(struct text_model *m, const struct text_field *f, const char *raw)
@@ -89,8 +107,6 @@ static const char *value_of(struct text_model *m, const struct text_field *f, co
 	}
 	if (!raw || !*raw)
 		return NULL;
-	if (f->holds == TOPOLOGY_LIST)
-		return list_value(m, f, raw);
 	if (f->holds == TOPOLOGY_INTEGER) {
 		const long number = strtol(raw, NULL, 10);
 
@@ -107,6 +123,16 @@ static const char *value_of(struct text_model *m, const struct text_field *f, co
 
 void text_put(struct text_model *m, struct text_object *o, int field, const char *raw)
 {
+	if (o->type->fields[field].holds == TOPOLOGY_LIST) {
+		char *copy = checked_strdup(raw ? raw : "");
+		struct db_names list;
+
+		admin_split(NULL, ADMIN_REF_NONE, copy, &list);
+		text_put_list(m, o, field, list.names, list.n);
+		free((void *)list.names);
+		free(copy);
+		return;
+	}
 	o->values[field] = value_of(m, &o->type->fields[field], raw);
 	if (!field && !o->values[0])
 		o->values[0] = "";

@@ -1,5 +1,5 @@
 /* The model of a topology: what a database that it fills would contain. */
-#include "sim/tools/text/model.h"
+#include "sim/admin/model/model.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -22,20 +22,6 @@ static void put_number(struct text_model *m, struct text_object *o, int field, i
 	text_put(m, o, field, text);
 }
 
-static void put_list(struct text_model *m, struct text_object *o, int field,
-		     const char *const *names, size_t n)
-{
-	char *text;
-	size_t size;
-	FILE *out = checked_memstream(&text, &size);
-
-	for (size_t i = 0; i < n; i++)
-		fprintf(out, "%s%c", names[i], o->type->fields[field].separator);
-	fclose(out);
-	text_put(m, o, field, text);
-	free(text);
-}
-
 /* Sets the fields that are members of the struct. A member that is not set leaves the value alone,
  * as it does for the number of a shared line. */
 static void put_members(struct text_model *m, struct text_object *o, const void *entry, int first)
@@ -53,8 +39,8 @@ static void put_members(struct text_model *m, struct text_object *o, const void 
 			if (*DB_GET(int, entry, f) != f->usual)
 				put_number(m, o, i, *DB_GET(int, entry, f));
 		} else if (f->admin->list) {
-			put_list(m, o, i, DB_GET(struct db_names, entry, f)->names,
-				 DB_GET(struct db_names, entry, f)->n);
+			text_put_list(m, o, i, DB_GET(struct db_names, entry, f)->names,
+				      DB_GET(struct db_names, entry, f)->n);
 		} else {
 			text = *DB_GET(const char *, entry, f);
 			if (!text && f->like)
@@ -115,8 +101,8 @@ static void add_servers(struct text_model *m, const struct sim_topology *t)
 			text_set(m, o, "site", sim_site_name(t, site));
 	}
 	for (size_t i = 0; i < t->groups_n; i++)
-		put_list(m, add(m, TEXT_GROUP, &t->groups[i]), 1, t->groups[i].nodes,
-			 t->groups[i].nodes_n);
+		text_put_list(m, add(m, TEXT_GROUP, &t->groups[i]), 1, t->groups[i].nodes,
+			      t->groups[i].nodes_n);
 }
 
 /* The management service fills the group when it starts. */
@@ -137,7 +123,7 @@ struct text_object *text_default(struct text_model *m, enum text_id id)
 	if (id == TEXT_POOL)
 		text_set(m, o, "group", TEXT_DEFAULT);
 	else if (management)
-		put_list(m, o, 1, members, n);
+		text_put_list(m, o, 1, members, n);
 	return o;
 }
 
@@ -153,7 +139,7 @@ static void add_trunk(struct text_model *m, const struct db_trunk *trunk)
 		snprintf(texts[i], sizeof(texts[i]), "%s:%d", d->address, d->port);
 		names[i] = d->port == DB_SIP_PORT ? d->address : texts[i];
 	}
-	put_list(m, o, text_field(o->type, "destinations"), names, trunk->destinations_n);
+	text_put_list(m, o, text_field(o->type, "destinations"), names, trunk->destinations_n);
 	text_set(m, o, "transport", trunk->udp ? "udp" : NULL);
 	for (size_t i = 0; i < o->type->n && !trunk->ping.enabled; i++)
 		if (o->type->fields[i].write == text_write_ping)
@@ -165,11 +151,11 @@ static void add_dial_plan(struct text_model *m, const struct sim_topology *t)
 	for (size_t i = 0; i < t->partitions_n; i++)
 		add(m, TEXT_PARTITION, (const void *)&t->partitions[i]);
 	for (size_t i = 0; i < t->spaces_n; i++)
-		put_list(m, add(m, TEXT_SPACE, &t->spaces[i]), 1, t->spaces[i].partitions,
-			 t->spaces[i].partitions_n);
+		text_put_list(m, add(m, TEXT_SPACE, &t->spaces[i]), 1, t->spaces[i].partitions,
+			      t->spaces[i].partitions_n);
 	for (size_t i = 0; i < t->dial_rules_n; i++)
-		put_list(m, add(m, TEXT_DIAL_RULES, &t->dial_rules[i]), 1, t->dial_rules[i].rules,
-			 t->dial_rules[i].rules_n);
+		text_put_list(m, add(m, TEXT_DIAL_RULES, &t->dial_rules[i]), 1,
+			      t->dial_rules[i].rules, t->dial_rules[i].rules_n);
 	for (size_t i = 0; i < t->sip_trunks_n; i++)
 		add_trunk(m, &t->sip_trunks[i]);
 	for (size_t i = 0; i < t->pickup_groups_n; i++)
@@ -292,7 +278,7 @@ static void add_app(struct text_model *m, const struct sim_topology *t,
 
 	text_set(m, o, "kind", a->kind);
 	text_set(m, o, "user", text_same(a->user, a->name) ? NULL : a->user);
-	put_list(m, o, text_field(o->type, "ctimanagers"), a->ctimanagers, a->ctimanagers_n);
+	text_put_list(m, o, text_field(o->type, "ctimanagers"), a->ctimanagers, a->ctimanagers_n);
 	text_set(m, o, "config", a->config ? config_of(m, a->config) : NULL);
 	text_set(m, o, "clock", a->clock);
 	text_set(m, o, "key", a->key);

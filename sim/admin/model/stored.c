@@ -1,12 +1,13 @@
 /* The model of a database. What a topology cannot express is marked, so that `rehome save` can name
  * it and `rehome apply` leaves it alone. */
-#include "sim/tools/text/model.h"
+#include "sim/admin/model/model.h"
 
 #include <sqlite3.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/base/discard.h"
 #include "common/base/e164.h"
 #include "common/base/param.h"
 #include "common/db/db_site.h"
@@ -26,14 +27,16 @@ static const char *format_text(struct text_model *m, const char *first, const ch
 
 /* ---- rows ----------------------------------------------------------------------------------- */
 
-static void select_objects(struct sentence *s, const struct text_type *type)
+static void select_objects(struct sentence *s, const struct text_type *type, bool one)
 {
 	const struct admin_kind *kind = type->kind;
 
 	sentence_begin(s, "SELECT %s", type->unless ? type->unless : "NULL");
 	for (const struct text_field *f = type->fields; f < type->fields + type->n; f++) {
 		sentence_add(s, ", ");
-		if (f->sql)
+		if (f->members)
+			sentence_add(s, "t.pkid");
+		else if (f->sql)
 			sentence_add(s, "%s", f->sql);
 		else if (f->reference == ADMIN_REF_DEVICE && f == type->fields)
 			sentence_add(s, "d.name");
@@ -50,36 +53,79 @@ static void select_objects(struct sentence *s, const struct text_type *type)
 		} else
 			admin_column_sql(s, f->admin);
 	}
-	sentence_add(s, " FROM %s WHERE %s%s", kind->from, kind->where ? kind->where : "1",
+	sentence_add(s, " FROM %s WHERE %s%s%s", kind->from, kind->where ? kind->where : "1",
+		     one ? " AND t.pkid = ?1" : "",
 		     text_id(type) == TEXT_NODE ? " ORDER BY c.ctiid" : "");
 	if (text_id(type) == TEXT_LINE) /* a device profile lists its numbers itself */
 		sentence_add(s,
 			     " AND (d.tkclass <> 254 OR coalesce(t.display, t.label, '') <> '')");
 }
 
-static int read_objects(struct text_model *m, struct admin *a, enum text_id id, struct db_error *e)
+static int read_members(struct text_model *m, struct text_object *o, int field, sqlite3_stmt *rows,
+			sqlite3_value *owner)
 {
-	struct sentence s;
-	sqlite3_stmt *row;
-	int rc;
+	const int last = sqlite3_column_count(rows) - 1;
+	const char **names = NULL;
+	size_t n = 0;
 
-	select_objects(&s, text_type(id));
-	row = admin_sql(a, s.text, 0, NULL, e);
+	sqlite3_bind_value(rows, 1, owner);
+	while (sqlite3_step(rows) == SQLITE_ROW)
+		if (sqlite3_column_bytes(rows, last)) {
+			if (!(n & (n - 1)))
+				names = (const char **)checked_realloc(
+					(void *)names, (2 * n + 1) * sizeof(*names));
+			names[n++] = sim_memory_text(m->memory,
+						     (const char *)sqlite3_column_text(rows, last));
+		}
+	text_put_list(m, o, field, names, n);
+	free((void *)names);
+	return sqlite3_reset(rows);
+}
+
+/* Without a pkid, it reads all objects of the type. */
+static int read_objects(struct text_model *m, struct admin *a, enum text_id id, const char *pkid,
+			struct db_error *e)
+{
+	const struct text_type *type = text_type(id);
+	sqlite3_stmt *row, *members[ADMIN_COLUMNS_MAX] = { 0 };
+	struct sentence s;
+	int rc = 0;
+
+	for (size_t i = 0; i < type->n; i++)
+		if (type->fields[i].members) {
+			text_select_part(&s, type, type->fields[i].members);
+			if (!(members[i] = admin_sql(a, s.text, 0, NULL, e)))
+				return e->code;
+		}
+	select_objects(&s, type, pkid);
+	row = admin_sql(a, s.text, pkid ? 1 : 0, &pkid, e);
 	if (!row)
 		return e->code;
-	while ((rc = sqlite3_step(row)) == SQLITE_ROW) {
+	while (!rc && sqlite3_step(row) == SQLITE_ROW) {
 		struct text_object *o = text_new(m, id, NULL);
 
 		if (sqlite3_column_type(row, 0) != SQLITE_NULL)
 			o->omitted = sim_memory_text(m->memory,
 						     (const char *)sqlite3_column_text(row, 0));
-		for (int i = 0; i < (int)o->type->n; i++)
-			text_put(m, o, i, (const char *)sqlite3_column_text(row, i + 1));
+		for (int i = 0; i < (int)type->n && !rc; i++)
+			if (members[i])
+				rc = read_members(m, o, i, members[i],
+						  sqlite3_column_value(row, i + 1));
+			else
+				text_put(m, o, i, (const char *)sqlite3_column_text(row, i + 1));
 		m->has_duplicates |= text_enter(m, o) != o;
 	}
-	rc = rc == SQLITE_DONE ? 0 : db_last_error(a->db, "Reading the configuration", e);
+	if (rc || sqlite3_reset(row))
+		rc = db_last_error(a->db, "Reading the configuration", e);
 	sqlite3_reset(row);
 	return rc;
+}
+
+int text_read_object(struct text_model *m, struct admin *a, enum text_id id, const char *pkid,
+		     struct db_error *e)
+{
+	*m = (struct text_model){ .memory = sim_memory_new() };
+	return read_objects(m, a, id, pkid, e);
 }
 
 static int read_parameter(void *arg, const struct db_parameter *p)
@@ -117,6 +163,8 @@ static int read_app(void *arg, const struct db_application *a)
 	struct text_object *o = text_find(m, TEXT_APP, a->name);
 	const char *source = a->config_text ? a->config_text : a->config;
 	const int managers = text_field(o->type, "ctimanagers");
+	const char *nodes[DB_NODES_MAX];
+	size_t n = 0;
 
 	if (a->config_text || (source && !strncmp(source, "return", strlen("return")))) {
 		const char *config = text_config(m, source);
@@ -127,12 +175,10 @@ static int read_app(void *arg, const struct db_application *a)
 			o->omitted = "its configuration cannot be written as a table";
 	}
 	TEXT_EACH (node, m, TEXT_NODE)
-		if (a->autostart && !a->ctimanagers_n && !text_get(node, "ctimanager"))
-			o->values[managers] =
-				o->values[managers]
-					? format_text(m, format_text(m, o->values[managers], ","),
-						      node->key)
-					: node->key;
+		if (!text_get(node, "ctimanager") && n < DB_NODES_MAX)
+			nodes[n++] = node->key;
+	if (a->autostart && !a->ctimanagers_n)
+		text_put_list(m, o, managers, nodes, n);
 	if (a->autostart && !o->values[managers])
 		o->omitted = "it has no CTIManager";
 	return 0;
@@ -144,6 +190,8 @@ static bool can_express(const struct text_model *m, const struct text_field *f, 
 {
 	if (f->reference && text_is_modeled(f->reference))
 		return text_referred(m, f->reference, value);
+	if (f->reference == ADMIN_REF_DISCARD)
+		return discard_parse(&(struct discard){ 0 }, value);
 	if (f->words)
 		return *value > '9';
 	if (f->holds == TOPOLOGY_INTEGER && f->max)
@@ -157,23 +205,23 @@ static void hide(struct text_model *m, struct text_object *o, size_t i, const ch
 	if (!o->hidden)
 		o->hidden =
 			(const char **)sim_memory_alloc(m->memory, o->type->n * sizeof(*o->hidden));
-	o->hidden[i] = o->hidden[i] ? format_text(m, format_text(m, o->hidden[i], ","), value)
-				    : sim_memory_text(m->memory, value);
+	o->hidden[i] = value;
 }
 
 static void filter_list(struct text_model *m, struct text_object *o, size_t i)
 {
-	const struct text_field *f = &o->type->fields[i];
-	char *copy = checked_strdup(o->values[i]), *rest = copy;
-	char *kept = sim_memory_alloc(m->memory, strlen(copy) + 2), *end = kept;
+	const struct db_names all = o->lists[i].stored = o->lists[i].members;
+	const char **kept = (const char **)checked_calloc(all.n, sizeof(*kept));
+	size_t n = 0;
 
-	for (char *name; (name = strtok_r(rest, ",", &rest));)
-		if (can_express(m, f, name))
-			end += sprintf(end, ",%s", name);
+	for (size_t k = 0; k < all.n; k++)
+		if (can_express(m, &o->type->fields[i], all.names[k]))
+			kept[n++] = all.names[k];
 		else
-			hide(m, o, i, name);
-	o->values[i] = *kept ? kept + 1 : NULL;
-	free(copy);
+			hide(m, o, i, all.names[k]);
+	if (n < all.n)
+		text_put_list(m, o, (int)i, kept, n);
+	free((void *)kept);
 }
 
 /* Hides the values that cannot be expressed, and omits an object that lacks a required one. */
@@ -257,7 +305,7 @@ int text_from_db(struct text_model *m, struct admin *a, struct db_error *e)
 	*m = (struct text_model){ .memory = sim_memory_new() };
 	for (enum text_id id = 0; id < TEXT_TYPES && !rc; id++)
 		if (id != TEXT_SITE && id != TEXT_POOL && id != TEXT_PARAMETER)
-			rc = read_objects(m, a, id, e);
+			rc = read_objects(m, a, id, NULL, e);
 	if (rc)
 		return rc;
 	m->topology = m->owned = sim_topology_only_sites(a->db);
