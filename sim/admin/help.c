@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/admin/admin.h"
+#include "sim/admin/field.h"
 #include "sim/admin/unsimulated.h"
 #include "sim/admin/work.h"
 
@@ -25,19 +26,55 @@ static void term(FILE *out, const char *prefix, const char *name, const char *ar
 	fprintf(out, "%*s", TERM_WIDTH + 2 - n, "");
 }
 
-static void help_of_column(const struct admin_column *c, FILE *out)
+static void help_of_column(const struct admin_kind *kind, size_t column, FILE *out)
 {
-	bool is_short = !strncmp(c->name, "fk", 2) || !strncmp(c->name, "tk", 2);
-	char name[64];
+	const struct admin_column *c = &kind->columns[column];
+	const struct admin_option option = admin_hyphenated(admin_option(kind, column));
+	const char *preset = option.inverted ? NULL : c->preset;
 
-	snprintf(name, sizeof(name), "%s", c->name + (is_short ? 2 : 0));
-	for (char *at = name; (at = strchr(at, '_'));)
-		*at = '-';
-	term(out, c->type == ADMIN_SHOWN ? "" : "--", name, types[c->type]);
-	fprintf(out, "%s%s%s%s%s\n", c->help, c->how & ADMIN_UNSIMULATED ? "; " NOT_SIMULATED : "",
-		c->preset ? "; default: " : "", c->preset ? c->preset : "",
+	term(out, c->type == ADMIN_SHOWN ? "" : "--", option.name, types[c->type]);
+	fprintf(out, "%s%s%s%s%s\n",
+		option.inverted ? "whether applications are denied control" : c->help,
+		c->how & ADMIN_UNSIMULATED ? "; " NOT_SIMULATED : "", preset ? "; default: " : "",
+		preset ? preset : "",
 		(c->how & (ADMIN_FIXED | ADMIN_KEY)) == ADMIN_FIXED ? "; cannot be changed later"
 								    : "");
+}
+
+static void help_of_options(const struct admin_kind *kind, FILE *out)
+{
+	struct admin_option option;
+	const char *field;
+	size_t column;
+
+	for (size_t i = 0; kind->columns[i].name; i++)
+
+		help_of_column(kind, i, out);
+	for (size_t i = 0; admin_other_option(kind, i, &option); i++) {
+		term(out, "--", admin_hyphenated(option).name, option.value);
+		fprintf(out, "%s\n", option.help);
+	}
+	if (admin_series_applies(kind))
+		fputs("\nA device with one line also takes the options of 'rehome admin change "
+		      "line --help'.\n",
+		      out);
+	if (kind == admin_kind("line"))
+		fputs("\nIt also takes --dn-description and --pickup-group for its number.\n", out);
+	if (kind == admin_kind("line") || kind == admin_kind("number"))
+		fputs("\nUnlike the fields of a topology, --cfb, --cfna and --cfur leave the "
+		      "forward for internal calls alone. "
+		      "--cfb-css and the like set both search spaces.\n",
+		      out);
+	for (size_t i = 0; (field = admin_clash(kind, i, &column)); i++) {
+		const struct admin_column *c = &kind->columns[column];
+
+		fprintf(out, "\nFor compatibility, --%s%s means --%s here, unlike in a topology.\n",
+			field,
+			c->type == ADMIN_FLAG			? " with t or f"
+			: c->reference == ADMIN_REF_RINGSETTING ? " with a name or 0 to 5"
+								: "",
+			admin_hyphenated(admin_option(kind, column)).name);
+	}
 }
 
 static void help_of_kind(const struct admin_kind *kind, FILE *out)
@@ -56,8 +93,7 @@ static void help_of_kind(const struct admin_kind *kind, FILE *out)
 		fprintf(out, "       rehome admin add %s %s [--COLUMN VALUE]...\n", kind->name,
 			key);
 	fputs("\nColumns:\n", out);
-	for (const struct admin_column *c = kind->columns; c->name; c++)
-		help_of_column(c, out);
+	help_of_options(kind, out);
 	if (admin_series_applies(kind)) {
 		fputs("\nOptions of add:\n", out);
 		for (const struct admin_series_option *o = admin_series_options; o->name; o++) {
@@ -65,7 +101,9 @@ static void help_of_kind(const struct admin_kind *kind, FILE *out)
 			fprintf(out, "%s\n", o->help);
 		}
 	}
-	fputs("\n'rehome admin --help' lists the other operations and options.\n", out);
+	fputs("\nThe names are those of a topology; CUCM's column names work too.\n'rehome admin "
+	      "--help' lists the other operations and options.\n",
+	      out);
 }
 
 static void overview(FILE *out)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sdl/view/text.h"
+#include "sim/admin/field.h"
 
 const struct admin_kind *admin_kind_at(size_t i)
 {
@@ -34,11 +35,8 @@ bool admin_same_name(const char *name, const char *word, size_t length)
 }
 
 const struct admin_alias admin_aliases[] = {
-	{ "css", "searchspace" },
-	{ "dn", "number" },
-	{ "pool", "devicepool" },
-	{ "site", "location" },
-	{ 0 },
+	{ "app", "application" }, { "css", "searchspace" }, { "dn", "number" },
+	{ "pool", "devicepool" }, { "site", "location" },   { 0 },
 };
 
 const struct admin_kind *admin_kind(const char *name)
@@ -173,7 +171,8 @@ void admin_key_usage(const struct admin_kind *kind, bool with_words, char *buf, 
 	buf[0] = '\0';
 	for (size_t i = 0; kind->columns[i].name && n < size; i++) {
 		const struct admin_column *c = &kind->columns[i];
-		const char *name = short_name(c->name);
+		const struct admin_option option = admin_option(kind, i);
+		const char *name = option.name;
 		char upper[40];
 		size_t k = 0;
 		bool optional;

@@ -87,7 +87,9 @@ static const struct admin_column application_columns[] = {
 	  .type = ADMIN_FLAG,
 	  .place = 't',
 	  .label = "Use a Wrong Password",
-	  .help = "whether its logins fail because of the password" },
+	  .help = "whether its logins fail because of the password; unlike in a topology, "
+		  "--password is short for this",
+	  .hint = "whether its logins fail because of the password" },
 	{ .name = NULL },
 };
 

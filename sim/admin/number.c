@@ -105,9 +105,15 @@ int admin_line_before(struct admin *a, struct admin_object *o, struct db_error *
 	if (!o->adding && !o->text[dn] && !o->text[partition])
 		return admin_look(a, "SELECT fknumplan FROM devicenumplanmap WHERE pkid = ?1", 1,
 				  pkid, o->link, sizeof(o->link), err);
-	if (!o->text[dn] || !*o->text[dn])
+	if (!o->text[dn] && admin_look(a,
+				       "SELECT dnorpattern FROM numplan AS n JOIN devicenumplanmap "
+				       "AS m ON fknumplan = n.pkid WHERE m.pkid = ?1",
+				       1, pkid, o->room[0], sizeof(o->room[0]), err))
+		return err->code;
+	o->text[dn] = o->text[dn] ? o->text[dn] : o->room[0];
+	if (!*o->text[dn])
 		return db_error_set(err, DB_EINPUT,
-				    "To change a line's partition, specify --dnorpattern too.");
+				    "A line needs a number; remove the line instead.");
 	rc = find_number(a, o->text[dn], o->bound[partition], o->link, err);
 	if (!rc && !o->link[0])
 		rc = make_number(a, o, o->text[dn], o->bound[partition], "2", o->link, err);

@@ -57,7 +57,7 @@
 		  .type = ADMIN_REFERS,                                                            \
 		  .place = (where),                                                                \
 		  .reference = ADMIN_REF_AUTOANSWER,                                               \
-		  .help = "auto answer: 0 off, 1 headset, 2 speakerphone" },                       \
+		  .help = "auto answer: headset, speaker, or 0 for off" },                         \
 		{ .name = "alertingname",                                                          \
 		  .place = (where),                                                                \
 		  .help = "name shown while the line rings" },                                     \

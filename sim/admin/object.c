@@ -10,6 +10,7 @@
 #include "common/base/e164.h"
 #include "common/db/db_name.h"
 #include "sim/admin/device.h"
+#include "sim/admin/field.h"
 #include "sim/admin/placeholder.h"
 #include "sim/admin/sentence.h"
 #include "sim/admin/unchecked.h"
@@ -199,22 +200,21 @@ int admin_insert(struct admin *a, struct admin_object *o, struct db_error *err)
 
 /* ---- operations ---------------------------------------------------------------------- */
 
-static int complete(struct admin_object *o, struct db_error *err)
+static int complete(const struct admin *a, struct admin_object *o, struct db_error *err)
 {
 	for (size_t i = 0; o->kind->columns[i].name; i++) {
 		const struct admin_column *c = &o->kind->columns[i];
-		const char *name = c->name;
-		char what[200];
+		struct admin_option option;
+		char what[300];
 
 		if ((!o->text[i] || !*o->text[i]) && c->preset)
 			o->text[i] = c->preset;
 		if (!(c->how & ADMIN_NEEDED) ||
 		    (o->text[i] && (*o->text[i] || (c->how & ADMIN_MAY_BE_EMPTY))))
 			continue;
-		if (!strncmp(name, "fk", 2) || !strncmp(name, "tk", 2))
-			name += 2;
-		snprintf(what, sizeof(what), "%s is missing; specify --%s (%.100s)", c->name, name,
-			 c->help);
+		option = admin_hyphenated(admin_option(o->kind, i));
+		snprintf(what, sizeof(what), "%s is missing; specify --%s (%.100s)",
+			 a->names_fields ? option.name : c->name, option.name, c->help);
 		return broken(err, o, what);
 	}
 	return 0;
@@ -223,7 +223,7 @@ static int complete(struct admin_object *o, struct db_error *err)
 static int says_something(const struct admin_object *o, struct db_error *err)
 {
 	const unsigned name = ADMIN_KEY | ADMIN_NEEDED;
-	bool any = false;
+	bool any = o->fields_n;
 
 	for (size_t i = 0; o->kind->columns[i].name; i++) {
 		if (o->text[i] && !*o->text[i] &&
@@ -254,7 +254,8 @@ static int keeps_fixed(struct admin *a, struct admin_object *o, struct db_error 
 			sentence_add(&s, "%c.%s IS ?2", c->place, c->name);
 		rc = admin_look(a, s.text, 2, texts, same, sizeof(same), err);
 		snprintf(what, sizeof(what),
-			 "%s cannot be changed; remove the object and add it again", c->name);
+			 "%s cannot be changed; remove the object and add it again",
+			 a->names_fields ? admin_option(o->kind, i).name : c->name);
 		if (!rc && !*same)
 			rc = broken(err, o, what);
 		o->text[i] = NULL;
@@ -268,7 +269,9 @@ int admin_add(struct admin *a, struct admin_object *o, struct db_error *err)
 	int rc;
 
 	o->adding = true;
-	rc = complete(o, err);
+	rc = o->fields_n ? admin_prepare_fields(a, o, err) : 0;
+	if (!rc)
+		rc = complete(a, o, err);
 	if (!rc && kind->check)
 		rc = kind->check(a, o, err);
 	if (!rc)
@@ -281,6 +284,8 @@ int admin_add(struct admin *a, struct admin_object *o, struct db_error *err)
 		rc = admin_store_lists(a, o, err);
 	if (!rc && kind->after)
 		rc = kind->after(a, o, err);
+	if (!rc && o->fields_n)
+		rc = admin_store_fields(a, o, err);
 	if (!rc)
 		rc = admin_unchecked_update(a, o, err);
 	if (!rc)
@@ -302,6 +307,8 @@ int admin_change(struct admin *a, const struct admin_object *o, struct admin_obj
 	if (!rc)
 		rc = admin_find(a, &was, err);
 	memcpy(to->pkid, was.pkid, sizeof(to->pkid));
+	if (!rc && to->fields_n)
+		rc = admin_prepare_fields(a, to, err);
 	if (!rc && kind->check)
 		rc = kind->check(a, to, err);
 	if (!rc)
@@ -318,6 +325,8 @@ int admin_change(struct admin *a, const struct admin_object *o, struct admin_obj
 		rc = admin_store_lists(a, to, err);
 	if (!rc && kind->after)
 		rc = kind->after(a, to, err);
+	if (!rc && to->fields_n)
+		rc = admin_store_fields(a, to, err);
 	if (!rc)
 		rc = admin_unchecked_update(a, to, err);
 	if (!rc)

@@ -31,8 +31,9 @@ struct admin {
 	struct db_fact member; /* of a list, while it is written: for sentences */
 	char keys[300];	       /* the directory of keys; "" = none */
 	bool keys_changed;
-	bool reads_files; /* a value may name a file, because the caller is a local user */
-	bool exposed;	  /* the cluster runs with --listen, and so refuses default passwords */
+	bool reads_files;  /* a value may name a file, because the caller is a local user */
+	bool names_fields; /* messages name a column as a topology does */
+	bool exposed;	   /* the cluster runs with --listen, and so refuses default passwords */
 	/* Optional, borrowed: a JSON object that caches the keys of pools and other shared objects, for
 	 * a caller that neither removes nor renames them. */
 	struct json_t *known_keys;
@@ -42,12 +43,23 @@ struct admin {
 	struct name_list restored; /* the device names of those rows so far */
 };
 
+#define ADMIN_FIELDS_MAX 40
+
+/* An option that is a field of a topology, but no column; see field.h. */
+struct admin_field {
+	const char *name;
+	size_t length;
+	const char *value;
+};
+
 struct admin_object {
 	const struct admin_kind *kind;
 	const struct admin_object *of; /* what is changed, when this has what is to be different */
 	const char *text[ADMIN_COLUMNS_MAX];
 	/* The members of a list whose text is not NULL, or NULL to split that text. */
 	const struct db_names *list[ADMIN_COLUMNS_MAX];
+	struct admin_field fields[ADMIN_FIELDS_MAX];
+	size_t fields_n;
 	/* Filled by the writers: what a reference or flag is bound as (a pkid, 't'), the object's own
 	 * key, and that of the row in another table that it is made of. */
 	char bound[ADMIN_COLUMNS_MAX][DB_PKID];
@@ -111,6 +123,10 @@ int admin_refused(struct admin *a, const struct admin_object *o, const char *doi
 /* The first column of the first row, or "" if there is none. */
 int admin_look(struct admin *a, const char *sql, size_t n, const char *const *texts, char *out,
 	       size_t size, struct db_error *err);
+/* 1 for t, yes, on and the like, 0 for their opposites, and -1 for any other text. */
+int admin_flag(const char *text);
+/* Whether a text column can have the value. */
+bool admin_is_text(const char *text);
 /* Every text of o is looked at and made what is bound: names are found, numbers are numbers. */
 int admin_bind_object(struct admin *a, struct admin_object *o, struct db_error *err);
 /* The key of what has that name; DB_ENOTFOUND. Without err, it does not look for a similar name. */

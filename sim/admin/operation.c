@@ -44,6 +44,8 @@ int work_change(struct work *w, struct db_error *e)
 	rc = work_key(w, &which, false, e);
 	to->of = &which;
 	if (!rc)
+		rc = work_resolve_numbers(w, to, e);
+	if (!rc)
 		rc = work_change_matching(w, &which, e);
 	return rc || w->changed ? rc : admin_change(&w->admin, &which, to, e);
 }

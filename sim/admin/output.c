@@ -2,8 +2,10 @@
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/admin/bat/bat.h"
+#include "sim/admin/field.h"
 #include "sim/admin/work.h"
 #include "sim/base/json_text.h"
 #include "sim/base/table.h"
@@ -22,11 +24,26 @@ static json_t *object_json(const struct admin_kind *kind, const bool *shown,
 	return o;
 }
 
+/* A terminal gets the names of a topology. Programs keep those of the columns. */
+static struct admin_option title_of(const struct work *w, size_t column)
+{
+	struct admin_option option = { .inverted = false };
+
+	snprintf(option.name, sizeof(option.name), "%s", w->kind->columns[column].name);
+	return isatty(fileno(w->out)) ? admin_option(w->kind, column) : option;
+}
+
+static const char *cell_of(const struct admin_option *title, const char *value)
+{
+	return !value || !*value ? "-" : !title->inverted ? value : *value == 't' ? "f" : "t";
+}
+
 /* ---- list ---------------------------------------------------------------------------- */
 
 struct listing {
 	struct work *w;
 	bool shown[ADMIN_COLUMNS_MAX];
+	struct admin_option titles[ADMIN_COLUMNS_MAX];
 	struct sim_table *table;
 	json_t *array;
 	char *line; /* of the table */
@@ -73,8 +90,10 @@ static void heading(struct listing *l)
 	size_t n = 0;
 
 	for (size_t i = 0; c[i].name; i++)
-		if (l->shown[i])
-			add_cell(l, &n, c[i].name, true);
+		if (l->shown[i]) {
+			l->titles[i] = title_of(l->w, i);
+			add_cell(l, &n, l->titles[i].name, true);
+		}
 	sim_table_row(l->table, "%s", l->line);
 }
 
@@ -89,7 +108,7 @@ static int one(void *arg, const struct admin_kind *kind, const char *const *valu
 			l->array, object_json(kind, l->w->columns ? l->shown : NULL, values));
 	for (size_t i = 0; kind->columns[i].name; i++)
 		if (l->shown[i])
-			add_cell(l, &n, values[i] && *values[i] ? values[i] : "-", false);
+			add_cell(l, &n, cell_of(&l->titles[i], values[i]), false);
 	sim_table_row(l->table, "%s", l->line);
 	return 0;
 }
@@ -110,7 +129,7 @@ static int choose(struct listing *l, struct db_error *e)
 				    kind->name, kind->title);
 	for (; list && *list; n++) {
 		size_t length = strcspn(list, ",");
-		int column = admin_column(kind, list, length);
+		int column = admin_option_column(kind, list, length);
 
 		if (column < 0 && admin_check_ambiguous(kind, list, length, e))
 			return e->code;
@@ -167,10 +186,12 @@ static int show(void *arg, const struct admin_kind *kind, const char *const *val
 		return 0;
 	}
 	t = sim_table_new();
-	for (size_t i = 0; kind->columns[i].name; i++)
+	for (size_t i = 0; kind->columns[i].name; i++) {
+		const struct admin_option title = title_of(w, i);
+
 		if (kind->columns[i].type != ADMIN_SECRET)
-			sim_table_row(t, "%s\t%s", kind->columns[i].name,
-				      values[i] && *values[i] ? values[i] : "-");
+			sim_table_row(t, "%s\t%s", title.name, cell_of(&title, values[i]));
+	}
 	sim_table_print(&t, w->out);
 	return 0;
 }

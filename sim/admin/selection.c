@@ -1,4 +1,5 @@
 /* Which objects the words of a command select: by key, by a device's number, or by a pattern. */
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -8,6 +9,7 @@
 #include "sim/admin/key.h"
 #include "sim/admin/sentence.h"
 #include "sim/admin/work.h"
+#include "sim/base/data.h"
 
 /* ---- numbers ------------------------------------------------------------------------- */
 
@@ -16,50 +18,90 @@
 	"SELECT DISTINCT t.name FROM %s JOIN devicenumplanmap m ON m.fkdevice = t.pkid"            \
 	" JOIN numplan n ON n.pkid = m.fknumplan"                                                  \
 	" LEFT JOIN routepartition p ON p.pkid = n.fkroutepartition"                               \
-	" WHERE %s AND %s IN (ltrim(n.dnorpattern, '\\'),"                                         \
+	" WHERE %s AND %s AND %s IN (ltrim(n.dnorpattern, '\\'),"                                  \
 	" ltrim(n.dnorpattern, '\\') || '/' || coalesce(p.name, ''))"                              \
 	" AND NOT EXISTS (SELECT 1 FROM device WHERE name = ?1 COLLATE NOCASE)"                    \
 	" ORDER BY 1 LIMIT 6"
 
-/* Replaces a first word that is a number with the name of its device. */
-static int resolve_number(struct work *w, struct db_error *e)
+/* Replaces a number with the name of its device, which is one of the kind. */
+static int resolve_number(struct work *w, const struct admin_kind *kind, const char **word,
+			  struct db_error *e)
 {
 	enum { SHOWN = 5 };
 	struct sentence s, names;
 	sqlite3_stmt *stmt;
 	int n = 0, rc;
 
-	if (!w->db || !w->words_n || w->words[0] == w->device ||
-	    admin_column(w->kind, "lines", strlen("lines")) < 0)
-		return 0;
-	sentence_begin(&s, WITH_NUMBER, w->kind->from, w->kind->where, E164_SQL_PLAIN("?1"));
-	stmt = admin_sql(&w->admin, s.text, 1, w->words, e);
+	/* A profile shares its numbers with phones. */
+	sentence_begin(&s, WITH_NUMBER, kind->from, kind->where,
+		       kind == w->kind ? "1" : "t.tkclass <> 254", E164_SQL_PLAIN("?1"));
+	stmt = admin_sql(&w->admin, s.text, 1, word, e);
 	if (!stmt)
 		return e->code;
+	sentence_begin(&names, "%s", "");
 	while ((rc = sqlite3_step(stmt)) == SQLITE_ROW) {
-		snprintf(w->device, sizeof(w->device), "%s", sqlite3_column_text(stmt, 0));
-		if (!n++)
-			sentence_begin(&names, "%s", w->device);
-		else
-			sentence_add(&names, ", %s", n > SHOWN ? "..." : w->device);
+		const char *name = (const char *)sqlite3_column_text(stmt, 0);
+
+		sentence_add(&names, "%s%s", n ? ", " : "", n < SHOWN ? name : "...");
+		n++;
 	}
 	rc = rc == SQLITE_DONE ? 0 : db_last_error(w->db, "Looking up a number", e);
 	sqlite3_reset(stmt);
 	if (!rc && n > 1)
 		return db_error_set(
 			e, DB_EINPUT,
-			"The number %.100s is on several %s (%.300s); specify one by name.",
-			w->words[0], w->kind->plural, names.text);
+			"The number %.100s is on several %s (%.300s); specify one by name.", *word,
+			kind->plural, names.text);
 	if (!rc && n)
-		w->words[0] = w->device;
+		*word = sim_memory_text(w->memory, names.text);
+	return rc;
+}
+
+static int resolve_list(struct work *w, struct admin_object *o, size_t column, struct db_error *e)
+{
+	struct db_names split, *list = sim_memory_alloc(w->memory, sizeof(*list));
+	int rc = 0;
+
+	admin_split(&w->admin, ADMIN_REF_NONE, (char *)sim_memory_text(w->memory, o->text[column]),
+		    &split);
+	*list = (struct db_names){
+		(const char **)sim_memory_alloc(w->memory, (split.n + 1) * sizeof(char *)), split.n
+	};
+	for (size_t i = 0; i < split.n && !rc; i++) {
+		list->names[i] = split.names[i];
+		rc = resolve_number(w, admin_kind("device"), &list->names[i], e);
+		if (list->names[i] != split.names[i])
+			o->list[column] = list;
+	}
+	free((void *)split.names);
+	return rc;
+}
+
+int work_resolve_numbers(struct work *w, struct admin_object *o, struct db_error *e)
+{
+	int rc = 0;
+
+	for (size_t i = 0; w->db && o->kind->columns[i].name && !rc; i++) {
+		const struct admin_column *c = &o->kind->columns[i];
+
+		if (o->text[i] && c->list && c->list->reference == ADMIN_REF_DEVICE)
+			rc = resolve_list(w, o, i, e);
+		else if (o->text[i] &&
+			 (c->reference == ADMIN_REF_DEVICE || !strcmp(c->name, "device")))
+			rc = resolve_number(w, admin_kind("device"), &o->text[i], e);
+	}
 	return rc;
 }
 
 int work_key(struct work *w, struct admin_object *o, bool adding, struct db_error *e)
 {
-	const int rc = adding ? 0 : resolve_number(w, e);
+	int rc = 0;
 
-	return rc ? rc : admin_key(o, w->words, w->words_n, adding, e);
+	if (w->db && w->words_n && !adding && admin_column(w->kind, "lines", strlen("lines")) >= 0)
+		rc = resolve_number(w, w->kind, &w->words[0], e);
+	if (!rc)
+		rc = admin_key(o, w->words, w->words_n, adding, e);
+	return rc ? rc : work_resolve_numbers(w, o, e);
 }
 
 /* ---- patterns ------------------------------------------------------------------------ */

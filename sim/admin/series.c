@@ -7,9 +7,11 @@
 #include <sqlite3.h>
 
 #include "sim/admin/device.h"
+#include "sim/admin/field.h"
 #include "sim/topology/topology.h"
 
 #define DEFAULT_MODEL "7960"
+#define OUTSIDE_MODEL "374"
 #define LARGE_SERIES  1000
 
 const struct admin_series_option admin_series_options[] = {
@@ -86,11 +88,13 @@ static int add_device(struct admin *a, const struct admin_object *first, const c
 		      struct db_error *err)
 {
 	struct admin_object device = *first;
+
 	const int model = column(first, "tkmodel");
 
 	device.text[column(first, "name")] = name;
 	if (model >= 0 && !device.text[model])
-		device.text[model] = DEFAULT_MODEL;
+		device.text[model] = admin_is_outside(first) ? OUTSIDE_MODEL : DEFAULT_MODEL;
+
 	return admin_add(a, &device, err);
 }
 
@@ -134,18 +138,20 @@ int admin_series_add(struct admin *a, struct admin_series *series, const struct 
 		     struct db_error *err)
 {
 	const char *first_name = admin_text(first, "name");
-	struct admin_object line;
+	struct admin_object device = *first, line;
 	const int n = read_options(series, first_name, &line, err);
 	int rc = n < 0 ? n : 0;
 	bool warned = false;
 
+	if (series->dn)
+		admin_pass_fields(&device, &line);
 	if (n >= LARGE_SERIES) /* otherwise the transaction spills to the file again and again */
 		sqlite3_exec(db_sqlite(a->db), "PRAGMA cache_size = -131072", NULL, NULL, NULL);
 	for (int i = 0; i < n && !rc; i++) {
 		char room[SIM_COUNTED_SIZE];
 		const char *name = nth(room, first_name, i);
 
-		rc = add_device(a, first, name, err);
+		rc = add_device(a, &device, name, err);
 		if (!rc && series->dn)
 			rc = add_line(a, &line, name, i, &warned, err);
 		snprintf(series->last, sizeof(series->last), "%s", name);

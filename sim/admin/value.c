@@ -11,6 +11,7 @@
 #include "common/base/discard.h"
 #include "common/base/e164.h"
 #include "common/base/utf8.h"
+#include "sim/admin/field.h"
 #include "sim/admin/sentence.h"
 #include "sim/base/blank.h"
 #include "sim/base/sheet.h"
@@ -103,13 +104,16 @@ void admin_key_text(const struct admin_object *o, char *buf, size_t size)
 
 /* ---- what is bound ------------------------------------------------------------------- */
 
-static int wrong(const struct admin_object *o, size_t i, const char *why, struct db_error *err)
+static int wrong(const struct admin *a, const struct admin_object *o, size_t i, const char *why,
+		 struct db_error *err)
 {
 	char key[300];
 
 	admin_key_text(o, key, sizeof(key));
 	return db_error_set(err, DB_EINPUT, "%s '%.150s': %s '%.100s' %s.", o->kind->title, key,
-			    o->kind->columns[i].name, o->text[i], why);
+			    a->names_fields ? admin_option(o->kind, i).name
+					    : o->kind->columns[i].name,
+			    o->text[i], why);
 }
 
 /* Bytes that are UTF-8 and command no terminal. */
@@ -125,19 +129,20 @@ static bool is_text(const char *text)
 	return true;
 }
 
-static int bind_flag(struct admin_object *o, size_t i, struct db_error *err)
+bool admin_is_text(const char *text)
 {
-	static const char *const yes[] = { "t", "true", "yes", "on", "1" };
-	static const char *const no[] = { "f", "false", "no", "off", "0" };
-	const char *text = sheet_flag(o->text[i]);
+	return is_text(text) && strlen(text) <= TEXT_MAX;
+}
 
-	for (size_t k = 0; k < sizeof(yes) / sizeof(yes[0]); k++) {
-		if (!strcasecmp(text, yes[k]))
-			strcpy(o->bound[i], "t");
-		if (!strcasecmp(text, no[k]))
-			strcpy(o->bound[i], "f");
-	}
-	return o->bound[i][0] ? 0 : wrong(o, i, "must be t (yes) or f (no)", err);
+int admin_flag(const char *text)
+{
+	static const char *const words[] = { "f",   "t",   "false", "true", "no",
+					     "yes", "off", "on",    "0",    "1" };
+
+	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++)
+		if (!strcasecmp(sheet_flag(text), words[i]))
+			return (int)i % 2;
+	return -1;
 }
 
 static void list_choices(struct sim_nearest *near, const struct admin_reference_def *r)
@@ -255,24 +260,28 @@ static int bind_one(struct admin *a, struct admin_object *o, size_t i, struct db
 	o->bound[i][0] = '\0';
 	switch (o->kind->columns[i].type) {
 	case ADMIN_SHOWN:
-		return wrong(o, i, "is read-only", err);
+		return wrong(a, o, i, "is read-only", err);
 	case ADMIN_WHOLE:
 		if (*text && (!*digits || strspn(digits, "0123456789") != strlen(digits) ||
 			      strlen(digits) > 9))
-			return wrong(o, i, "is not a whole number", err);
+			return wrong(a, o, i, "is not a whole number", err);
 		return 0;
 	case ADMIN_FLAG:
-		return *text ? bind_flag(o, i, err) : wrong(o, i, "must be t or f", err);
+		if (admin_flag(text) < 0)
+			return wrong(a, o, i,
+				     *text ? "must be t (yes) or f (no)" : "must be t or f", err);
+		strcpy(o->bound[i], admin_flag(text) ? "t" : "f");
+		return 0;
 	case ADMIN_REFERS:
 		return *text ? admin_refer(a, o->kind->columns[i].reference, text, o->bound[i],
 					   sizeof(o->bound[i]), err)
 			     : 0;
 	case ADMIN_TEXT:
 		if (!is_text(text))
-			return wrong(o, i, "is not valid UTF-8 or contains control characters",
+			return wrong(a, o, i, "is not valid UTF-8 or contains control characters",
 				     err);
 		if (strlen(text) > TEXT_MAX && o->kind->columns[i].place != 'x')
-			return wrong(o, i, "is longer than 128 bytes", err);
+			return wrong(a, o, i, "is longer than 128 bytes", err);
 		return 0;
 	default:
 		return 0;

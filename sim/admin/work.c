@@ -14,11 +14,13 @@
 #include "sim/admin/admin.h"
 #include "sim/admin/checklist.h"
 #include "sim/admin/depend.h"
+#include "sim/admin/field.h"
 #include "sim/admin/key.h"
 #include "sim/admin/node.h"
 #include "sim/admin/sentence.h"
 #include "sim/admin/transfer.h"
 #include "sim/admin/unsimulated.h"
+#include "sim/base/data.h"
 #include "sim/base/nearest.h"
 #include "sim/host/change.h"
 #include "sim/host/fault/replication.h"
@@ -127,7 +129,7 @@ static int complain_with_hints(struct work *w, const struct db_error *e)
 	const int status = complain(w, e);
 
 	if (w->operation->sets && !strcmp(e->key, "RH_DEVICE_WITHOUT_POOL")) {
-		sim_error_append(w->err, " Use --devicepool NAME.");
+		sim_error_append(w->err, " Use --pool NAME.");
 		suggest(w, "Pools with a CallManager include",
 			"SELECT name FROM devicepool WHERE fkcallmanagergroup IN "
 			"(SELECT fkcallmanagergroup FROM callmanagergroupmember)",
@@ -175,20 +177,19 @@ static int no_column(const struct work *w, const char *name, size_t n, struct db
 	snprintf(word, sizeof(word), "%.*s", (int)(n < 60 ? n : 60), name);
 	if (!strncmp(word, "forward", 7) && admin_column(w->kind, "lines", strlen("lines")) >= 0)
 		return db_error_set(e, DB_EINPUT,
-				    "There is no %s column '%s'; forwards belong to a number, so "
-				    "see 'rehome admin change number --help'.",
+				    "There is no %s column '%s'; the forwards are --cfa, --cfb, "
+				    "--cfna and others in 'rehome admin change line --help'.",
 				    w->kind->title, word);
-	if (strstr(word, "partition") && admin_series_applies(w->kind))
-		return db_error_set(
-			e, DB_EINPUT,
-			"There is no %s column '%s'; a partition belongs to a number, so %s.",
-			w->kind->title, word,
-			w->operation->run == work_add ? "use --dn NUMBER/PARTITION"
-						      : "see 'rehome admin change number --help'");
-	sim_nearest_begin(&near, strcmp(word, "owner") ? word : "enduser");
-	for (const struct admin_column *c = w->kind->columns; c->name; c++)
-		sim_nearest_try(&near, c->name + 2 * (!strncmp(c->name, "fk", 2) ||
-						      !strncmp(c->name, "tk", 2)));
+	sim_nearest_begin(&near, word);
+	for (const struct admin_kind *k = w->kind; k;
+	     k = admin_series_applies(k) ? admin_kind("line") : NULL) {
+		struct admin_option option;
+
+		for (size_t i = 0; k->columns[i].name; i++)
+			sim_nearest_try(&near, admin_hyphenated(admin_option(k, i)).name);
+		for (size_t i = 0; admin_other_option(k, i, &option); i++)
+			sim_nearest_try(&near, admin_hyphenated(option).name);
+	}
 	return db_error_set(e, DB_EINPUT,
 			    "There is no %s column '%s'; 'rehome admin %s %s --help' lists them%s",
 			    w->kind->title, word, w->operation->name, w->kind->name,
@@ -198,28 +199,17 @@ static int no_column(const struct work *w, const char *name, size_t n, struct db
 static int set_column(struct work *w, const char *name, size_t n, const char *value,
 		      struct db_error *e)
 {
-	int column = w->kind ? admin_column(w->kind, name, n) : -1;
 
 	if (!w->kind || !w->operation->sets)
 		return db_error_set(
 			e, DB_EINPUT,
 			"There is no option --%.*s here; 'rehome admin --help' lists the options.",
 			(int)n, name);
-	if (column < 0 && w->operation->run == work_add &&
-	    admin_series_option(&w->series, w->kind, name, n, value))
+	if ((w->operation->run == work_add &&
+	     admin_series_option(&w->series, w->kind, name, n, value)) ||
+	    admin_take_option(&w->object, name, n, value))
 		return 0;
-	if (column < 0 && admin_check_ambiguous(w->kind, name, n, e))
-		return e->code;
-	/* A column also has the name of its field in a topology. */
-	for (int i = 0; column < 0 && w->kind->columns[i].name; i++)
-		if (w->kind->columns[i].key && admin_same_name(w->kind->columns[i].key, name, n))
-			column = i;
-	if (column < 0 && admin_same_name("css", name, n))
-		return set_column(w, "callingsearchspace", strlen("callingsearchspace"), value, e);
-	if (column < 0)
-		return no_column(w, name, n, e);
-	w->object.text[column] = value;
-	return 0;
+	return admin_check_ambiguous(w->kind, name, n, e) ? e->code : no_column(w, name, n, e);
 }
 
 /* "--name=value" or "--name value"; *i is its place among the words. */
@@ -364,7 +354,8 @@ static int open_database(struct work *w, struct db_error *e)
 	if (rc)
 		return rc;
 	admin_open(&w->admin, w->db);
-	w->admin.reads_files = true;
+	w->memory = sim_memory_new();
+	w->admin.reads_files = w->admin.names_fields = true;
 	if (*w->dir)
 		sim_run_dir_listen(w->dir, &listen);
 	w->admin.exposed = listen.n > 0;
@@ -390,6 +381,7 @@ static void close_database(struct work *w)
 		fclose(w->in);
 	admin_impact_free(&w->impact);
 	admin_close(&w->admin);
+	sim_memory_free(&w->memory);
 	db_close(&w->db);
 }
 
@@ -540,7 +532,7 @@ static void add_changes(const struct work *w, struct sim_host *host)
 						.on = w->operation->run == work_add));
 		known = w->series.n <= 1;
 	}
-	if (!known)
+	if (!known || w->object.fields_n)
 		sim_change_add(host, SIM_CHANGE(CHANGE_UNKNOWN));
 }
 
@@ -576,7 +568,8 @@ static int do_line(const char *line, struct db *db, struct sim_host *host,
 			sim_topology_expect(topology, w->kind->name, name);
 	} else if (!rc) {
 		admin_open(&w->admin, db);
-		w->admin.reads_files = true;
+		w->memory = sim_memory_new();
+		w->admin.reads_files = w->admin.names_fields = true;
 		/* Only parameters need the table, but its error is what reports a lock. */
 		if (db_broken(db) || !strcmp(w->kind->name, "parameter"))
 			rc = admin_parameter_table(db, false, &e);
@@ -590,6 +583,7 @@ static int do_line(const char *line, struct db *db, struct sim_host *host,
 			if (strstr(w->admin.warnings[i], NOT_SIMULATED))
 				fprintf(stderr, "warning: %s\n", w->admin.warnings[i]);
 		admin_close(&w->admin);
+		sim_memory_free(&w->memory);
 	}
 	fclose(w->out);
 	if (rc) /* what depends on it stands before the sentence */

@@ -17,7 +17,7 @@ struct work {
 	const struct admin_kind *kind; /* NULL: the operation is about none */
 	const char *words[WORK_WORDS_MAX];
 	size_t words_n;
-	char device[DB_NAME];	    /* words[0], if the user gave its number */
+	struct sim_memory *memory;  /* for the names of devices that were given by number */
 	struct admin_object object; /* texts of the options */
 	const char *cluster, *database, *columns, *topology, *ctimanagers, *keys;
 	struct admin_series series; /* --dn and --count */
@@ -69,6 +69,8 @@ int work_run(struct work *w, const char *const *words, size_t n);
 
 /* selection.c: stores the key that the words give in o. Unless adding, a number can stand for its device. */
 int work_key(struct work *w, struct admin_object *o, bool adding, struct db_error *e);
+/* Replaces the numbers that stand for devices in the columns. */
+int work_resolve_numbers(struct work *w, struct admin_object *o, struct db_error *e);
 /* If the first column of `which` is a pattern and not itself a name, applies w->object to each object that
  * matches, and counts them in w->changed. */
 int work_change_matching(struct work *w, const struct admin_object *which, struct db_error *e);

@@ -1,3 +1,4 @@
+#include "sim/admin/field.h"
 #include "sim/admin/key.h"
 #include "common/base/e164.h"
 #include "sim/cli/completion.h"
@@ -319,13 +320,13 @@ static void tell_column(struct look *l, const struct admin_kind *kind, size_t co
 
 static void tell_columns(const struct look *l, const struct admin_kind *kind)
 {
-	for (size_t i = 0; kind->columns[i].name; i++) {
-		const char *name = kind->columns[i].name;
+	struct admin_option option;
 
+	for (size_t i = 0; kind->columns[i].name; i++)
 		if (kind->columns[i].type != ADMIN_SHOWN)
-			tell_option(l, !strncmp(name, "fk", 2) || !strncmp(name, "tk", 2) ? name + 2
-											  : name);
-	}
+			tell_option(l, admin_hyphenated(admin_option(kind, i)).name);
+	for (size_t i = 0; admin_other_option(kind, i, &option); i++)
+		tell_option(l, admin_hyphenated(option).name);
 }
 
 /* For --columns of list: one or several. */
@@ -387,7 +388,8 @@ static void complete_kind(struct look *l, const struct work_operation *o,
 			  const struct admin_kind *kind)
 {
 	const char *last = l->words[l->n - 1];
-	int column = !strncmp(last, "--", 2) ? admin_column(kind, last + 2, strlen(last + 2)) : -1;
+	int column = !strncmp(last, "--", 2) ? admin_option_column(kind, last + 2, strlen(last + 2))
+					     : -1;
 	const char *words[3 + WORK_WORDS_MAX];
 	size_t n = 0;
 

@@ -223,7 +223,7 @@ static int transact(struct applying *a, struct sim_error *err)
 	struct db_error e = { 0 };
 
 	admin_open(&a->admin, a->db);
-	a->admin.reads_files = true;
+	a->admin.reads_files = a->admin.names_fields = true;
 	if (db_begin(a->db, &e))
 		return sim_fail_db(err, NULL, &e);
 	if (change(a, err) == 0)

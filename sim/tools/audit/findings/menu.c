@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "sim/admin/kind.h"
+#include "sim/admin/field.h"
 #include "sim/base/json_text.h"
 #include "sim/tools/audit/output/view.h"
 
@@ -79,7 +79,7 @@ static const struct field {
 static const struct admin_column *column_of(const char *kind, const char *option)
 {
 	const struct admin_kind *k = admin_kind(kind);
-	int i = k && !strchr(option, ' ') ? admin_column(k, option, strlen(option)) : -1;
+	int i = k && !strchr(option, ' ') ? admin_option_column(k, option, strlen(option)) : -1;
 
 	return i < 0 ? NULL : &k->columns[i];
 }
