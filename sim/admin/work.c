@@ -355,7 +355,8 @@ static int open_database(struct work *w, struct db_error *e)
 		return rc;
 	admin_open(&w->admin, w->db);
 	w->memory = sim_memory_new();
-	w->admin.reads_files = w->admin.names_fields = true;
+	w->admin.reads_files = true;
+	w->admin.names_fields = w->operation->run != work_import;
 	if (*w->dir)
 		sim_run_dir_listen(w->dir, &listen);
 	w->admin.exposed = listen.n > 0;

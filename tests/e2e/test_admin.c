@@ -228,7 +228,7 @@ static const char *const misspelt[][2] = {
 	{ "add trunk x", "did you mean 'siptrunk'?" },
 	{ "add user x", "did you mean 'enduser' or 'applicationuser'?" },
 	{ "list space", "did you mean 'searchspace'?" },
-	{ "add phone x --dn 2001", "Use --devicepool NAME. Pools with a CallManager include " },
+	{ "add phone x --dn 2001", "Use --pool NAME. Pools with a CallManager include " },
 	{ "change port 1001 --description x", "That number is on 'SEP000000000001'." },
 	{ "add phone x --owner a", "did you mean 'enduser'?" },
 	{ "add phone x --forward-all 1", "'rehome admin change number --help'" },

@@ -292,7 +292,7 @@ static const struct {
 	  "number '6001' is already on device 'CTIP_1'" },
 	{ "line CTIP_1 2 6002 --maxnumcalls 201", DB_ECONSTRAINT, "more than 200 calls" },
 	{ "line CTIP_1 2", DB_EINPUT, "dnorpattern is missing" },
-	{ "line CTIP_1", DB_EINPUT, "specify the line as: DEVICE NUMPLANINDEX" },
+	{ "line CTIP_1", DB_EINPUT, "specify the line as: DEVICE INDEX" },
 	{ "groupmember G12 ccm3 1", DB_ECONSTRAINT, "cannot have the same priority '1'" },
 	{ "group G9 ccm1,ccm1", DB_ECONSTRAINT,
 	  "'ccm1' is already a member of CallManager group 'G9'" },
@@ -390,8 +390,8 @@ START_TEST(what_is_fixed_is_not_changed)
 	FAILS(change("line CTIP_1 1", "fkdevice", "CTIRP_5000"));
 	SAYS("fkdevice cannot be changed; remove the object and add it again");
 	FAILS(change("phone SEP000000000001", "tkdeviceprotocol", "SIP"));
-	FAILS(change("line CTIP_1 1", "fkroutepartition", "Internal"));
-	SAYS("specify --dnorpattern too");
+	FAILS(change("line CTIP_1 1", "dnorpattern", ""));
+	SAYS("A line needs a number");
 }
 END_TEST
 
