@@ -164,7 +164,7 @@ int admin_check_ambiguous(const struct admin_kind *kind, const char *name, size_
 			    name, list);
 }
 
-void admin_key_usage(const struct admin_kind *kind, bool with_words, char *buf, size_t size)
+char *admin_key_usage(const struct admin_kind *kind, bool with_words, char *buf, size_t size)
 {
 	size_t n = 0;
 
@@ -190,4 +190,5 @@ void admin_key_usage(const struct admin_kind *kind, bool with_words, char *buf, 
 		n += (size_t)snprintf(buf + n, size - n, optional ? "%s[%s]" : "%s%s", n ? " " : "",
 				      upper);
 	}
+	return buf;
 }

@@ -32,8 +32,8 @@ int admin_column(const struct admin_kind *kind, const char *name, size_t length)
 /* For a name that admin_column has not found: fails with the candidates if it abbreviates several. */
 int admin_check_ambiguous(const struct admin_kind *kind, const char *name, size_t length,
 			  struct db_error *e);
-/* "PHONE NAME [NAME]": the words that say which object. */
-void admin_key_usage(const struct admin_kind *kind, bool with_words, char *buf, size_t size);
+/* "PHONE NAME [NAME]": the words that say which object. Returns buf. */
+char *admin_key_usage(const struct admin_kind *kind, bool with_words, char *buf, size_t size);
 
 /* By file: the kinds, as admin_kind_at has them. */
 extern const struct admin_kind admin_device_kinds[];  /* kind_device.c */

@@ -65,11 +65,11 @@ int admin_key(struct admin_object *o, const char *const *words, size_t n, bool a
 	for (size_t i = 0; c[i].name; i++)
 		if ((c[i].how & ADMIN_KEY) && !o->text[i] && c[i].preset && used == n)
 			o->text[i] = c[i].preset;
-	admin_key_usage(o->kind, adding, usage, sizeof(usage));
 	if (used < n)
 		return db_error_set(err, DB_EINPUT,
 				    "Unexpected argument '%.100s'; specify the %s as: %s.",
-				    words[used], o->kind->title, usage);
+				    words[used], o->kind->title,
+				    admin_key_usage(o->kind, adding, usage, sizeof(usage)));
 	for (size_t i = 0; c[i].name; i++) {
 		/* An import leaves an empty cell unset; the partition shows that it is meant. */
 		if ((c[i].how & ADMIN_MAY_BE_EMPTY) && !o->text[i] && o->text[i + 1] && !words)
@@ -78,7 +78,8 @@ int admin_key(struct admin_object *o, const char *const *words, size_t n, bool a
 		    (!o->text[i] || (!*o->text[i] && !(c[i].how & ADMIN_MAY_BE_EMPTY))))
 			return db_error_set(err, DB_EINPUT,
 					    "Missing argument; specify the %s as: %s.",
-					    o->kind->title, usage);
+					    o->kind->title,
+					    admin_key_usage(o->kind, adding, usage, sizeof(usage)));
 	}
 	return 0;
 }

@@ -145,7 +145,7 @@ void data_only(struct sim_data *d, const char *what, const char *const *keys, in
 			const char *name = lua_tostring(d->L, -1);
 
 			for (const char *const *k = keys; *k && !known; k++)
-				known = !strcmp(*k, name);
+				known = **k == *name && !strcmp(*k, name);
 			if (!known)
 				unknown_field(d, what, name, keys);
 		} else if (!lua_isinteger(d->L, -1) || lua_tointeger(d->L, -1) < 1 ||

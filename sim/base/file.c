@@ -123,7 +123,13 @@ static int failed(const struct sim_data *d)
 
 static bool compile(const struct sim_data *d, const char *code)
 {
-	return luaL_loadbufferx(d->L, code, strlen(code), "=" CHUNK, "t") == LUA_OK;
+	int status;
+
+	/* The compiler makes little garbage, and at the limit on memory Lua collects it anyway. */
+	lua_gc(d->L, LUA_GCSTOP);
+	status = luaL_loadbufferx(d->L, code, strlen(code), "=" CHUNK, "t");
+	lua_gc(d->L, LUA_GCRESTART);
+	return status == LUA_OK;
 }
 
 /* The stack holds the compiled code and what data_check_begin has pushed. */

@@ -174,7 +174,7 @@ bool topology_is_false(struct loader *l, const char *name)
 void topology_read_members(struct loader *l, const char *what, const char *table, void *entry)
 {
 	for (const struct topology_field *f = topology_fields; f->name; f++) {
-		if (!f->holds || strcmp(f->table, table) != 0)
+		if (!f->holds || *f->table != *table || strcmp(f->table, table) != 0)
 			continue;
 		if (f->holds == TOPOLOGY_STRING)
 			*DB_SET(const char *, entry, f) = topology_string(l, what, f->name);

@@ -7,14 +7,11 @@
 
 #include "common/base/checked.h"
 #include "common/base/e164.h"
+#include "common/base/hash.h"
 #include "sim/base/data.h"
 #include "sim/topology/site.h"
 
 #define KEY_SIZE 600
-
-/* Shorter chains than by default, because each link in a large model is a cache miss. */
-#undef HASH_BKT_CAPACITY_THRESH
-#define HASH_BKT_CAPACITY_THRESH 6U
 
 const char *text_get(const struct text_object *o, const char *key)
 {
@@ -146,12 +143,32 @@ void text_set(struct text_model *m, struct text_object *o, const char *key, cons
 		text_put(m, o, i, raw);
 }
 
+/* The slot that has the key, or the free one for it. */
+static struct text_slot *slot_of(const struct text_index *index, uint64_t hash, const char *key)
+{
+	for (size_t i = hash;; i++) {
+		struct text_slot *slot = &index->slots[i & (index->size - 1)];
+
+		if (!slot->object || (key && slot->hash == hash && !strcmp(slot->object->key, key)))
+			return slot;
+	}
+}
+
+static void grow(struct text_index *index)
+{
+	const struct text_index old = *index;
+
+	index->size = old.size ? 4 * old.size : 16;
+	index->slots = checked_calloc(index->size, sizeof(*index->slots));
+	for (size_t i = 0; i < old.size; i++)
+		if (old.slots[i].object)
+			*slot_of(index, old.slots[i].hash, NULL) = old.slots[i];
+	free(old.slots);
+}
+
 struct text_object *text_find(const struct text_model *m, enum text_id id, const char *key)
 {
-	struct text_object *o;
-
-	HASH_FIND(hh, m->objects[id], key, (unsigned)strlen(key), o);
-	return o;
+	return m->index[id].n ? slot_of(&m->index[id], hash64_text(0, key), key)->object : NULL;
 }
 
 static const char *first_key(const struct text_object *o)
@@ -171,17 +188,24 @@ static const char *joined(char key[KEY_SIZE], const char *first, const char *sec
 struct text_object *text_enter(struct text_model *m, struct text_object *o)
 {
 	const enum text_id id = text_id(o->type);
-	struct text_object *twin;
+	struct text_index *index = &m->index[id];
+	struct text_slot *slot;
+	uint64_t hash;
 	char key[KEY_SIZE];
 
 	o->key = first_key(o);
 	for (size_t i = 1; i < o->type->n; i++)
 		if ((o->type->fields[i].how & ADMIN_KEY) && o->values[i])
 			o->key = sim_memory_text(m->memory, joined(key, o->key, o->values[i]));
-	twin = text_find(m, id, o->key);
-	if (twin)
-		return twin;
-	HASH_ADD_KEYPTR(hh, m->objects[id], o->key, (unsigned)strlen(o->key), o);
+	if (2 * index->n >= index->size)
+		grow(index);
+	hash = hash64_text(0, o->key);
+	slot = slot_of(index, hash, o->key);
+	if (slot->object)
+		return slot->object;
+	*slot = (struct text_slot){ hash, o };
+	*(index->n++ ? &index->last->next : &m->objects[id]) = o;
+	index->last = o;
 	return o;
 }
 
@@ -190,7 +214,9 @@ struct text_object *text_referred(const struct text_model *m, enum admin_referen
 {
 	for (enum text_id id = 0; id < TEXT_TYPES; id++) {
 		struct text_object *o =
-			text_type(id)->referred_as >> reference & 1 ? text_find(m, id, name) : NULL;
+			m->objects[id] && m->objects[id]->type->referred_as >> reference & 1
+				? text_find(m, id, name)
+				: NULL;
 
 		if (o && !o->omitted)
 			return o;
@@ -225,7 +251,8 @@ void text_link_lines(struct text_model *m)
 void text_free(struct text_model *m)
 {
 	for (enum text_id id = 0; id < TEXT_TYPES; id++)
-		HASH_CLEAR(hh, m->objects[id]);
+		free(m->index[id].slots);
 	sim_topology_destroy(&m->owned);
 	sim_memory_free(&m->memory);
+	*m = (struct text_model){ 0 };
 }

@@ -12,8 +12,6 @@
 #ifndef SIM_ADMIN_MODEL_MODEL_H
 #define SIM_ADMIN_MODEL_MODEL_H
 
-#include <uthash.h>
-
 #include "sim/admin/object.h"
 #include "sim/topology/topology.h"
 #include "sim/topology/topology_field.h"
@@ -150,8 +148,19 @@ struct text_object {
 	struct text_object *line;
 	struct text_object *device, *number; /* of a line */
 	bool printed;
-	UT_hash_handle hh;
+	bool wanted;		  /* of a database: the topology has it too */
+	struct text_object *next; /* of its type */
 	const char *values[];
+};
+
+/* A hash table with open addressing. A chain would cost a cache miss for each link. */
+struct text_index {
+	struct text_slot {
+		uint64_t hash;
+		struct text_object *object;
+	} * slots;
+	size_t n, size;
+	struct text_object *last;
 };
 
 struct text_model {
@@ -159,7 +168,9 @@ struct text_model {
 	const struct sim_topology
 		*topology; /* from a database, it has only nodes, pools and sites */
 	struct sim_topology *owned;
-	struct text_object *objects[TEXT_TYPES]; /* hash tables; nodes are in their order */
+	struct text_object
+		*objects[TEXT_TYPES]; /* the first of each type; nodes are in their order */
+	struct text_index index[TEXT_TYPES];
 	bool has_duplicates, has_hidden[TEXT_TYPES];
 };
 
@@ -170,7 +181,7 @@ static inline bool text_is_device(enum text_id id)
 
 #define TEXT_BIT(field) (UINT64_C(1) << (field))
 #define TEXT_EACH(o, model, id)                                                                    \
-	for (struct text_object * (o) = (model)->objects[id]; (o); (o) = (o)->hh.next)
+	for (struct text_object * (o) = (model)->objects[id]; (o); (o) = (o)->next)
 
 /* A SIP profile z that only the trunk t uses, and one that a topology would create for it. */
 #define TEXT_SOLE_PROFILE                                                                          \
@@ -196,8 +207,8 @@ bool text_is_modeled(enum admin_reference reference);
 int text_field(const struct text_type *type, const char *key);
 /* Whether the field is written to the column of its name in the type's table. */
 bool text_has_own_column(const struct text_field *f);
-/* SQL for the rows of a part of the object whose pkid is ?1: all their columns, and then the member. */
-void text_select_part(struct sentence *s, const struct text_type *type,
+/* SQL for the rows of a part of the object whose pkid is ?1: those columns of z, and then the member. */
+void text_select_part(struct sentence *s, const char *columns, const struct text_type *type,
 		      const struct text_part *part);
 /* NULL for the default, and if the type has no such field. */
 const char *text_get(const struct text_object *o, const char *key);

@@ -88,11 +88,11 @@ void text_add_parts(struct text_type *type)
 	}
 }
 
-void text_select_part(struct sentence *s, const struct text_type *type,
+void text_select_part(struct sentence *s, const char *columns, const struct text_type *type,
 		      const struct text_part *part)
 {
-	sentence_begin(s, "SELECT z.*, %s FROM %s AS t CROSS JOIN %s AS z ON %s WHERE t.pkid = ?1",
-		       part->member ? part->member : "NULL", type->kind->table, part->rows,
+	sentence_begin(s, "SELECT %s, %s FROM %s AS t CROSS JOIN %s AS z ON %s WHERE t.pkid = ?1",
+		       columns, part->member ? part->member : "NULL", type->kind->table, part->rows,
 		       part->of);
 	if (part->member && part->columns[0])
 		sentence_add(s, " ORDER BY z.%s", part->columns[0]);

@@ -9,12 +9,14 @@
 #include "common/base/checked.h"
 #include "common/base/discard.h"
 #include "common/base/e164.h"
+#include "common/base/hash.h"
 #include "common/base/param.h"
 #include "common/db/db_site.h"
 #include "sim/admin/search.h"
 #include "sim/admin/sentence.h"
 #include "sim/base/data.h"
 
+#define KNOWN_MAX  512
 #define STRING_MAX 128 /* of a field in a topology */
 
 static const char *format_text(struct text_model *m, const char *first, const char *second)
@@ -27,6 +29,14 @@ static const char *format_text(struct text_model *m, const char *first, const ch
 
 /* ---- rows ----------------------------------------------------------------------------------- */
 
+/* Whether the field refers to one of few objects, whose names are worth remembering. */
+static bool is_shared(const struct text_field *f)
+{
+	return !f->sql && !f->admin->expression && f->admin->type == ADMIN_REFERS &&
+	       (f->reference == ADMIN_REF_POOL || f->reference == ADMIN_REF_CSS ||
+		f->reference == ADMIN_REF_PARTITION);
+}
+
 static void select_objects(struct sentence *s, const struct text_type *type, bool one)
 {
 	const struct admin_kind *kind = type->kind;
@@ -38,6 +48,8 @@ static void select_objects(struct sentence *s, const struct text_type *type, boo
 			sentence_add(s, "t.pkid");
 		else if (f->sql)
 			sentence_add(s, "%s", f->sql);
+		else if (is_shared(f))
+			sentence_add(s, "%c.%s", f->admin->place, f->column);
 		else if (f->reference == ADMIN_REF_DEVICE && f == type->fields)
 			sentence_add(s, "d.name");
 		else if (f->words || f->how & TEXT_INVERTED)
@@ -82,18 +94,45 @@ static int read_members(struct text_model *m, struct text_object *o, int field, 
 	return sqlite3_reset(rows);
 }
 
+/* The names that fields refer to, each at a place that its pkid selects. */
+struct known {
+	char pkid[DB_PKID];
+	const char *name;
+};
+
+static int put_shared(struct text_model *m, struct admin *a, struct text_object *o, int field,
+		      const char *pkid, struct known known[KNOWN_MAX])
+{
+	struct known *k = &known[hash64_text(0, pkid) % KNOWN_MAX];
+	char name[4 * STRING_MAX];
+	struct sentence s;
+
+	if (strcmp(k->pkid, pkid) != 0) {
+		sentence_begin(&s, "SELECT ");
+		sentence_expand(&s, admin_reference(o->type->fields[field].reference)->name, "?1");
+		if (admin_look(a, s.text, 1, &pkid, name, sizeof(name), NULL))
+			return SQLITE_ERROR;
+		snprintf(k->pkid, sizeof(k->pkid), "%s", pkid);
+		text_put(m, o, field, name);
+		k->name = o->values[field];
+	}
+	o->values[field] = k->name;
+	return 0;
+}
+
 /* Without a pkid, it reads all objects of the type. */
 static int read_objects(struct text_model *m, struct admin *a, enum text_id id, const char *pkid,
 			struct db_error *e)
 {
 	const struct text_type *type = text_type(id);
 	sqlite3_stmt *row, *members[ADMIN_COLUMNS_MAX] = { 0 };
+	struct known known[KNOWN_MAX] = { 0 };
 	struct sentence s;
 	int rc = 0;
 
 	for (size_t i = 0; i < type->n; i++)
 		if (type->fields[i].members) {
-			text_select_part(&s, type, type->fields[i].members);
+			text_select_part(&s, "0", type, type->fields[i].members);
 			if (!(members[i] = admin_sql(a, s.text, 0, NULL, e)))
 				return e->code;
 		}
@@ -111,6 +150,10 @@ static int read_objects(struct text_model *m, struct admin *a, enum text_id id, 
 			if (members[i])
 				rc = read_members(m, o, i, members[i],
 						  sqlite3_column_value(row, i + 1));
+			else if (sqlite3_column_bytes(row, i + 1) && is_shared(&type->fields[i]))
+				rc = put_shared(m, a, o, i,
+						(const char *)sqlite3_column_text(row, i + 1),
+						known);
 			else
 				text_put(m, o, i, (const char *)sqlite3_column_text(row, i + 1));
 		m->has_duplicates |= text_enter(m, o) != o;

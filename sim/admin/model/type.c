@@ -2,6 +2,7 @@
  * those cannot say. */
 #include "sim/admin/model/model.h"
 
+#include <pthread.h>
 #include <string.h>
 
 #include "common/db/db_sip.h"
@@ -320,12 +321,19 @@ static void describe(struct text_type *type)
 			add_field(type, *d);
 }
 
-const struct text_type *text_type(enum text_id id)
+static void describe_all(void)
 {
-	if (!types[id].kind) {
+	for (enum text_id id = 0; id < TEXT_TYPES; id++) {
 		describe(&types[id]);
 		text_add_parts(&types[id]);
 	}
+}
+
+const struct text_type *text_type(enum text_id id)
+{
+	static pthread_once_t once = PTHREAD_ONCE_INIT;
+
+	pthread_once(&once, describe_all);
 	return &types[id];
 }
 

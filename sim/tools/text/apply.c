@@ -150,7 +150,7 @@ static void add_refusal(struct topology_mistakes *m, const struct plan *p, const
 
 	while (line && (!text_same(text_get(line, "dn"), e164_plain(o->values[0])) ||
 			!text_same(text_get(line, "partition"), text_get(o, "partition"))))
-		line = line->hh.next;
+		line = line->next;
 	if (c->want && o->entry)
 		enter(m, line ? line : o);
 	else
@@ -286,8 +286,7 @@ static void *load(void *arg)
 	return NULL;
 }
 
-/* The file and the database take about equally long, so a thread reads the file meanwhile. It shares
- * only the types, which the model of the new database has prepared. */
+/* The file and the database take about equally long, so a thread reads the file meanwhile. */
 static int read_models(struct plan *p, struct loading *l)
 {
 	struct db_error e = { 0 };

@@ -142,7 +142,7 @@ static void allow_part(struct ledger *l, const struct entry *c, const struct tex
 	struct sentence s;
 	sqlite3_stmt *row;
 
-	text_select_part(&s, type, part);
+	text_select_part(&s, "z.*", type, part);
 	row = admin_sql(l->a, s.text, 1, (const char *[]){ c->pkid }, &l->e);
 	while (row && sqlite3_step(row) == SQLITE_ROW) {
 		const char *id = (const char *)sqlite3_column_text(row, 0);

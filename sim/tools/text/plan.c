@@ -32,13 +32,12 @@ bool plan_is_extra(const struct plan *p, const struct text_object *o)
 	const enum text_id id = text_id(o->type);
 
 	return id != TEXT_LINE && (!o->omitted || name_list_has(&p->pending[id], o->key)) &&
-	       !text_find(&p->wanted, id, o->key) && !text_find(&p->fresh, id, o->key);
+	       !o->wanted && !text_find(&p->fresh, id, o->key);
 }
 
 static bool is_dropped_line(const struct plan *p, const struct text_object *o)
 {
-	return text_id(o->type) == TEXT_LINE && !o->omitted &&
-	       !text_find(&p->wanted, TEXT_LINE, o->key) &&
+	return text_id(o->type) == TEXT_LINE && !o->omitted && !o->wanted &&
 	       text_referred(&p->wanted, ADMIN_REF_DEVICE, o->values[0]);
 }
 
@@ -93,14 +92,12 @@ static int by_order(const void *left, const void *right)
 void plan_compare(struct plan *p)
 {
 	plan_forget(p);
-	for (enum text_id id = 0; id < TEXT_TYPES; id++)
-		for (const struct text_object *o = p->stored.objects[id];
-		     o && (p->prune || id == TEXT_LINE); o = o->hh.next)
-			if (is_dropped_line(p, o) || plan_is_extra(p, o))
-				add_change(p, o, NULL);
 	for (enum text_id id = 0; id < TEXT_TYPES; id++) {
 		TEXT_EACH (o, &p->wanted, id) {
-			const struct text_object *have = text_find(&p->stored, id, o->key);
+			struct text_object *have = text_find(&p->stored, id, o->key);
+
+			if (have)
+				have->wanted = true;
 
 			respell(p, have, o);
 			/* Naming a built-in object does not define it. */
@@ -117,6 +114,11 @@ void plan_compare(struct plan *p)
 			add_change(p, text_find(&p->stored, id, TEXT_DEFAULT), *usual);
 		}
 	}
+	for (enum text_id id = 0; id < TEXT_TYPES; id++)
+		for (const struct text_object *o = p->stored.objects[id];
+		     o && (p->prune || id == TEXT_LINE); o = o->next)
+			if (is_dropped_line(p, o) || plan_is_extra(p, o))
+				add_change(p, o, NULL);
 	if (p->n)
 		qsort(p->changes, p->n, sizeof(*p->changes), by_order);
 }

@@ -569,8 +569,8 @@ static int by_key(const void *a, const void *b)
 
 static void put_type(struct printer *p, enum text_id id)
 {
-	struct text_object **sorted = (struct text_object **)checked_calloc(
-		HASH_COUNT(p->m->objects[id]) + 1, sizeof(void *));
+	struct text_object **sorted =
+		(struct text_object **)checked_calloc(p->m->index[id].n + 1, sizeof(void *));
 	size_t n = 0;
 
 	if (!text_same(p->section, text_type(id)->section))

@@ -93,7 +93,7 @@ static void print_name(FILE *out, const struct text_object *o)
 static void mark_implied(struct text_model *m, const struct text_model *other)
 {
 	TEXT_EACH (line, m, TEXT_LINE)
-		if (line->device && line->number &&
+		if (line->device && line->number && !line->device->wanted &&
 		    !text_find(other, text_id(line->device->type), line->device->key)) {
 			line->printed = true;
 			line->number->printed = !text_find(other, TEXT_NUMBER, line->number->key);
@@ -123,8 +123,7 @@ static void count_others(const struct plan *p)
 
 	for (enum text_id id = 0; id < TEXT_TYPES; id++)
 		TEXT_EACH (o, &p->stored, id)
-			total->skipped += o->omitted && id != TEXT_LINE &&
-					  !text_find(&p->wanted, id, o->key) &&
+			total->skipped += o->omitted && id != TEXT_LINE && !o->wanted &&
 					  !text_find(&p->fresh, id, o->key);
 	for (enum text_id id = 0; id < TEXT_TYPES && !p->prune; id++)
 		TEXT_EACH (o, &p->stored, id)

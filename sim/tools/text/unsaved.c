@@ -94,7 +94,7 @@ static void report_objects(const struct text_model *m, const struct text_model *
 			snprintf(l.what, sizeof(l.what), "%s, all or part of its %s",
 				 type->kind->title, type->fields[i - reasons.n].key);
 		for (const struct text_object *o = m->objects[id];
-		     o && (i < reasons.n || m->has_hidden[id]); o = o->hh.next)
+		     o && (i < reasons.n || m->has_hidden[id]); o = o->next)
 			if (i < reasons.n ? text_same(reason_of(o, fresh), reasons.name[i])
 					  : !o->omitted && o->hidden && o->hidden[i - reasons.n])
 				note(&l, o->key);
