@@ -1,7 +1,7 @@
 /*
  * admin.h - `rehome admin`: the objects of a cluster's database, as an administrator works on them.
  *
- *	rehome admin add phone SEP000000000009 --model 7960 --devicepool devices
+ *	rehome admin add phone SEP000000000009 --model 7960 --pool devices
  *	rehome admin list line --json
  *	rehome admin remove devicepool devices		refused: in use by ...
  *

@@ -5,6 +5,7 @@
 #include "common/base/phone_model.h"
 #include "common/base/shell_text.h"
 #include "sim/admin/checklist_private.h"
+#include "sim/admin/field.h"
 
 static int64_t seconds(const struct checklist *c, enum param_id id)
 {
@@ -16,6 +17,8 @@ static int64_t seconds(const struct checklist *c, enum param_id id)
 static void check_ringing(struct checklist *c, int64_t dead_s)
 {
 	const int64_t accept = seconds(c, PARAM_NEW_CALL_ACCEPT_TIMER);
+	/* --ring takes a small number as a ring setting. */
+	const int64_t longer = (dead_s > ADMIN_RING_SETTINGS ? dead_s : ADMIN_RING_SETTINGS) + 1;
 
 	if (accept < dead_s)
 		check_say(c, 1, CHECK_NOTE,
@@ -34,10 +37,10 @@ static void check_ringing(struct checklist *c, int64_t dead_s)
 				check_say(c, 1, CHECK_NOTE,
 					  "%s rings for %lld s, less than two heartbeat intervals "
 					  "(%lld s), so forward on failure rarely applies; rehome "
-					  "admin change line %s %d --cfnaduration %lld",
+					  "admin change line %s %d --ring %lld",
 					  l->dn, (long long)ring, (long long)dead_s,
 					  SHELL_WORD(c->devices[i].name), l->index,
-					  (long long)dead_s + 1);
+					  (long long)longer);
 				check_about(c, "line", c->devices[i].name, l->index);
 			}
 		}
@@ -55,7 +58,7 @@ void check_parameters(struct checklist *c)
 			  "(%lld "
 			  "s); rehome admin change parameter ctimanager 'Application Heartbeat "
 			  "Minimum "
-			  "Interval' --paramvalue 5",
+			  "Interval' --value 5",
 			  (long long)least, (long long)most);
 	if (seconds(c, PARAM_H225_TCP_TIMER) <= seconds(c, PARAM_NEW_CALL_ACCEPT_TIMER))
 		check_say(c, 1, CHECK_NOTE,
@@ -88,7 +91,7 @@ void check_devices(struct checklist *c)
 {
 	if (!c->devices_n && !is_super(c)) {
 		check_say(c, 2, CHECK_MISSING,
-			  "no device to control; rehome admin add port NAME --devicepool POOL; "
+			  "no device to control; rehome admin add port NAME --pool POOL; "
 			  "rehome admin add controlled %s NAME",
 			  SHELL_WORD(c->user));
 		return;
@@ -100,7 +103,7 @@ void check_devices(struct checklist *c)
 		if (!d->allow_cti) {
 			check_say(c, 2, CHECK_MISSING,
 				  "%s does not allow CTI control; rehome admin change %s %s "
-				  "--allowcticontrolflag t",
+				  "--cti-restricted f",
 				  d->name, kind_of(d), SHELL_WORD(d->name));
 			check_about(c, kind_of(d), d->name, 0);
 		}
@@ -136,7 +139,7 @@ void check_numbers(struct checklist *c)
 			if (!d->lines[k].allow_cti) {
 				check_say(c, 3, CHECK_MISSING,
 					  "%s on %s does not allow CTI control; rehome admin "
-					  "change line %s %d --allowcticontrolflag t",
+					  "change line %s %d --cti-restricted f",
 					  d->lines[k].dn, d->name, SHELL_WORD(d->name),
 					  d->lines[k].index);
 				check_about(c, "line", d->name, d->lines[k].index);
@@ -174,7 +177,7 @@ static void check_group(struct checklist *c, const struct db_device *d)
 	if (!serving)
 		check_say(c, 4, CHECK_MISSING,
 			  "device pool %s: CallManager group %s has no member that runs Cisco "
-			  "CallManager; rehome admin change group %s --members A,B",
+			  "CallManager; rehome admin change group %s --nodes A,B",
 			  d->device_pool, g->name, SHELL_WORD(g->name));
 	else if (serving == 1)
 		check_say(c, 4, CHECK_NOTE,
@@ -257,13 +260,12 @@ void check_services(struct checklist *c)
 	}
 	if (!callmanagers)
 		check_say(c, 7, CHECK_MISSING,
-			  "no node runs Cisco CallManager; rehome admin change service NODE "
-			  "callmanager --isactive t");
+			  "no node runs Cisco CallManager; rehome admin change node NODE "
+			  "--callmanager t");
 	if (!ctimanagers)
 		check_say(c, 7, CHECK_MISSING,
-			  "no node runs Cisco CTIManager; rehome admin change service NODE "
-			  "ctimanager "
-			  "--isactive t");
+			  "no node runs Cisco CTIManager; rehome admin change node NODE "
+			  "--ctimanager t");
 	if (ctimanagers == 1)
 		check_say(
 			c, 7, CHECK_NOTE,

@@ -99,7 +99,7 @@ static int read_parameter(void *arg, const struct db_parameter *p)
 
 #define OFF                                                                                        \
 	"Dependency records are not enabled; 'rehome admin change parameter \"Enterprise Wide\" "  \
-	"\"Enable Dependency Records\" --paramvalue True' enables them (they are slow in large "   \
+	"\"Enable Dependency Records\" --value True' enables them (they are slow in large "        \
 	"databases)."
 
 int work_depends(struct work *w, struct db_error *e)

@@ -283,12 +283,12 @@ static void add_warning(struct admin_impact *impact, const struct admin_placemen
 	if (pool->primary)
 		add(&impact->warnings,
 		    "%zu %s no CallManager, because none is activated in group '%s'; "
-		    "\"rehome admin%s change service --isactive t %s%s callmanager\" activates one",
+		    "\"rehome admin%s change node --callmanager t %s%s\" activates one",
 		    n, have, pool->group, options, end_of_options, SHELL_WORD(name));
 	else
 		add(&impact->warnings,
 		    "%zu %s no CallManager, because group '%s' is empty; "
-		    "\"rehome admin%s change group --members NODE %s%s\" adds one",
+		    "\"rehome admin%s change group --nodes NODE %s%s\" adds one",
 		    n, have, pool->group, options, end_of_options, SHELL_WORD(name));
 }
 
@@ -322,7 +322,7 @@ static void add_moves(struct admin_impact *impact, const struct sim_topology *wa
 		if (site && now->sites[site - 1].origin == SIM_SITE_LOCATION &&
 		    strcmp(pool->location, sim_site_name(now, site)) != 0 &&
 		    sim_topology_pool(was, pool->name))
-			add_move(impact, "devicepool", pool->name,
+			add_move(impact, "pool", pool->name,
 				 sim_site_name(was, sim_site_of_pool(was, pool->name, NULL)),
 				 sim_site_name(now, site), options);
 	}

@@ -221,8 +221,8 @@ const struct admin_kind admin_cluster_kinds[] = {
 	  .plural = "services",
 	  .help = "the activation state of a service on a node",
 	  .can = ADMIN_CAN_LIST | ADMIN_CAN_CHANGE,
-	  .instead = "Every node has all services; activate or deactivate one with 'change service "
-		     "NODE SERVICE --isactive t' (or f).",
+	  .instead = "Every node has all services; activate or deactivate one with 'change node "
+		     "NODE --ctimanager t' (or f) and the like.",
 	  .table = "processnodeservice",
 	  .from = "processnode AS p JOIN typeservice AS s ON s.enum IN (0, 1, 2, 12, 27)"
 		  " LEFT JOIN processnodeservice AS t ON t.fkprocessnode = p.pkid AND"

@@ -48,10 +48,10 @@ wait_for_ccm1(m)
 if fallback:find "ccm" then
 	c:set_group("branch", "ccm1," .. fallback)
 elseif fallback ~= "nothing" then
-	c:administer "change devicepool branch --srst 'Use Default Gateway'"
+	c:administer "change pool branch --srst 'Use Default Gateway'"
 end
 if forward ~= "nowhere" then
-	c:administer("change line SEP000000002001 1 --cfurintdestination " .. forward:match "%d+")
+	c:administer("change line SEP000000002001 1 --cfur-int " .. forward:match "%d+")
 end
 m = mark()
 c:reset { pool = "branch" }

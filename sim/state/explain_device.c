@@ -107,7 +107,7 @@ static void say_group(struct state_explanation *x, const struct db_device *d,
 			"The CallManager group %s of its device pool %s has no members.",
 			d->group.name, d->device_pool);
 		NEXT(ADMINISTRATOR, -1,
-		     "%s until the group has a member; run 'rehome admin change group %s --members "
+		     "%s until the group has a member; run 'rehome admin change group %s --nodes "
 		     "NODE'.",
 		     x->server ? "When it next registers, it stays out of service"
 			       : "It cannot register",

@@ -284,7 +284,7 @@ static int read_sites(struct reader *r, struct db *db, struct db_error *e)
 	if (r->t->sites_n > SIM_SITES_MAX)
 		return db_error_set(e, DB_ELIMIT,
 				    "There are %zu sites, and the limit is %d; remove some with "
-				    "'rehome admin remove location'.",
+				    "'rehome admin remove site'.",
 				    r->t->sites_n, SIM_SITES_MAX);
 	if ((rc = db_each_node_place(db, read_node, r, e)) ||
 	    (rc = db_each_application(db, read_application, r, e)))

@@ -33,7 +33,7 @@ static const struct scope {
 	int (*compare)(const char *a, const char *b);
 	const char *members; /* selects their names, and whether each is a trunk */
 } scopes[] = {
-	{ ARG_POOL, DB_KIND_POOL, "device pool", "rehome admin list devicepool", strcmp,
+	{ ARG_POOL, DB_KIND_POOL, "device pool", "rehome admin list pool", strcmp,
 	  MEMBERS("fkdevicepool = (SELECT pkid FROM devicepool WHERE name = ?1)") },
 	{ ARG_GROUP, DB_KIND_GROUP, "CallManager group", "rehome admin list group", strcmp,
 	  MEMBERS("fkdevicepool IN (SELECT p.pkid FROM devicepool AS p JOIN callmanagergroup AS g"

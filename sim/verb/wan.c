@@ -65,7 +65,7 @@ static void warn_if_empty(const struct sim_call *call, unsigned site)
 	if (!used && call->interactive && !call->compared)
 		fprintf(call->out,
 			"warning: no node, pool or application is at %s, so nothing is isolated.\n"
-			"A device is at the site of its pool: rehome admin change devicepool POOL "
+			"A device is at the site of its pool: rehome admin change pool POOL "
 			"--site NAME\n",
 			s->name);
 }

@@ -153,7 +153,7 @@ START_TEST(nothing_is_written_by_default)
 	has_records(0);
 	ck_assert_uint_eq(files("*/*"), 0);
 	run("cdr", NULL, NULL);
-	verb_says("'CDR Enabled Flag' --paramvalue True");
+	verb_says("'CDR Enabled Flag' --value True");
 }
 END_TEST
 

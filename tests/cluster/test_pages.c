@@ -287,8 +287,7 @@ START_TEST(saving_changes_only_what_the_user_changed)
 	admin("change phone SEP000000000001 --description Theirs");
 	pages_tick("allowcticontrolflag", "t", false);
 	pages_press("Save");
-	ck_assert_str_eq(COMMAND,
-			 "rehome admin change phone SEP000000000001 --allowcticontrolflag f");
+	ck_assert_str_eq(COMMAND, "rehome admin change phone SEP000000000001 --cti-restricted t");
 	ck_assert_str_eq(value_of("description"), "Theirs");
 
 	admin("add usergroup 'Sales East'");
@@ -319,7 +318,7 @@ START_TEST(a_refused_change_keeps_the_input_and_changes_nothing)
 	pages_set("busytrigger", "1");
 	pages_press("Save");
 	ck_assert_str_eq(COMMAND, "rehome admin change line SEP000000000001 1 --display Ada "
-				  "--busytrigger 1");
+				  "--busy-trigger 1");
 
 	pages_open("/ccmadmin/service-parameters");
 	pages_set("Forward No Answer Timer", "20");
@@ -413,8 +412,7 @@ START_TEST(activation_starts_and_stops_services)
 	ck_assert_str_eq(service_status("ccm3/Cisco CTIManager"), "Started");
 	pages_tick("ccm3/Cisco CTIManager", "t", false);
 	pages_press("Save");
-	ck_assert_str_eq(COMMAND,
-			 "rehome admin change service ccm3 'Cisco CTIManager' --isactive f");
+	ck_assert_str_eq(COMMAND, "rehome admin change node --ctimanager f ccm3");
 	ck_assert_str_eq(service_status("ccm3/Cisco CTIManager"), "Not running");
 	pages_tick("ccm3/Cisco CTIManager", "t", true);
 	pages_press("Save");

@@ -8,6 +8,7 @@
 #include "common/base/shell_text.h"
 #include "sim/admin/node.h"
 #include "sim/admin/work.h"
+#include "tests/lib/db_admin.h"
 #include "tests/lib/pages.h"
 #include "tests/lib/suite.h"
 #include "tests/lib/sweep.h"
@@ -117,6 +118,9 @@ static void run_command(const char *command)
 	FILE *shell;
 
 	ck_assert_msg(!strncmp(command, "rehome admin ", 13), "%s", command);
+	/* No field of a topology sets only these columns. */
+	if (!strstr(command, " --fkcallingsearchspace_cf") && !strstr(command, " --cfnaduration "))
+		db_admin_assert_names(command);
 	snprintf(script, sizeof(script), "printf '%%s\\0' %s", command + 13);
 	shell = popen(script, "r");
 	size = fread(split, 1, sizeof(split), shell);

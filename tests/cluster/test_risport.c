@@ -240,7 +240,7 @@ START_TEST(unplugged_deleted_and_rejected_phones_keep_a_record)
 	select_current(ITEMS(LIVE_PHONE));
 	LIVE_IS("concat(" DEVICES "/Status, //StatusReason)", "UnRegistered6");
 	managed_admin(live, "change parameter callmanager 'Maximum Number of Registered Devices' "
-			    "--paramvalue 5");
+			    "--value 5");
 	strike("restart", "ccm1:callmanager", 1000);
 	strike("kill", "ccm2:callmanager", 0);
 	strike("start", "phones", 5000);

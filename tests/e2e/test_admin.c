@@ -237,7 +237,7 @@ static const char *const misspelt[][2] = {
 	{ "list phones", "'rehome admin kinds' lists them; did you mean 'phone'?" },
 	{ "add device x",
 	  "add is not supported for the object type 'device'. Use the object type phone, port," },
-	{ "remove service ccm1 ctimanager", "'change service NODE SERVICE --isactive t' (or f)" },
+	{ "remove service ccm1 ctimanager", "'change node NODE --ctimanager t' (or f)" },
 	{ "add phone x --model 'CTI Port'", "a CTI Port is not a phone; use the object type port" },
 	{ "add phone x --model 73",
 	  "a CTI Route Point is not a phone; use the object type routepoint" },

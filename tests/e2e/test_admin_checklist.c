@@ -100,8 +100,8 @@ START_TEST(chk_02_dev_02_devices_are_there_and_can_be_controlled)
 	STATE("CHK-02", "ok");
 	DONE("change port CTIP_1 --allowcticontrolflag f");
 	STATE("CHK-02", "missing");
-	rehome_says("rehome admin change port CTIP_1 --allowcticontrolflag t");
-	DONE("change port CTIP_1 --allowcticontrolflag t");
+	rehome_says("rehome admin change port CTIP_1 --cti-restricted f");
+	DONE("change port CTIP_1 --cti-restricted f");
 	DONE("add phone SEP1 --model 7940 --tkdeviceprotocol SIP --devicepool p");
 	DONE("add controlled ivr SEP1");
 	STATE("CHK-02", "missing");

@@ -90,15 +90,15 @@ START_TEST(only_a_change_that_leaves_a_device_without_a_callmanager_warns)
 	without_advice("change group devices --members ccm2,ccm1");
 	admin(0, "add port P1 --pool Default --count 2");
 	rehome_says("warning: 2 devices have no CallManager, because group 'Default' is empty");
-	rehome_says("t.db change group --members NODE Default\"");
+	rehome_says("t.db change group --nodes NODE Default\"");
 	without_advice("change port P1 --description same");
 	admin(0, "change port CTIP_6001 --pool Default --json");
 	rehome_says("\"3 devices have no CallManager");
-	without_advice("change group --members ccm3 Default");
+	without_advice("change group --nodes ccm3 Default");
 	admin(0, "change service ccm3 callmanager --isactive f");
 	rehome_says("3 devices have no CallManager, because none is activated in group 'Default'");
-	rehome_says("t.db change service --isactive t ccm3 callmanager\"");
-	without_advice("change service --isactive t ccm3 callmanager");
+	rehome_says("t.db change node --callmanager t ccm3\"");
+	without_advice("change node --callmanager t ccm3");
 	admin(0, "remove groupmember Default ccm3");
 	rehome_says("3 devices have no CallManager, because group 'Default' is empty");
 }

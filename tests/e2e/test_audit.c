@@ -166,9 +166,9 @@ START_TEST(devices_without_service_on_a_healthy_cluster_fail_the_audit)
 	audit_assert(json_object_get(result, "healthy"), "out_of_service", "['SEP1']");
 	audit_assert(audit_element(result, "findings", "kind", "group-without-callmanager"),
 		     "commands",
-		     "['rehome admin --database lab.db change group Default --members a,b']");
+		     "['rehome admin --database lab.db change group Default --nodes a,b']");
 	runs(1, "run --no-report rehome-report/audit/finding-1.lua", "refused: SEP1");
-	runs(0, "admin --database lab.db change group Default --members a,b", "changed");
+	runs(0, "admin --database lab.db change group Default --nodes a,b", "changed");
 	runs(0, "run --no-report rehome-report/audit/finding-1.lua", "passed");
 }
 END_TEST
@@ -212,7 +212,7 @@ START_TEST(findings_name_dead_pilots_reuse_a_working_forward_and_accept_voice_ma
 	result = audit_json(1, "lab.db");
 	ck_assert_uint_eq(audit_size(result, "findings"), 2);
 	rehome_says("when b fails. Calls to hunt pilot 7000 then fail.");
-	rehome_says("change number 5000 --cfnadestination 2 ");
+	rehome_says("change number 5000 --cfna 2 ");
 	audit_assert(json_object_get(audit_element(result, "application_failures", "device", "VM"),
 				     "new_call"),
 		     "result", "'voice_mail'");

@@ -168,7 +168,7 @@ START_TEST(without_patterns_calls_in_srst_are_neither_checked_nor_resolved)
 		rehome_run("admin --database lab.db change gateway gw --gatewaysrstpatterns ''"),
 		0);
 	r = audit_json(0, "--database lab.db --no-report --baseline old.json");
-	rehome_says("--gatewaysrstpatterns LIST");
+	rehome_says("--srst-patterns LIST");
 	audit_assert(audit_element(wan(r), "dial", "number", "911"), "result", "'srst'");
 	audit_element(json_object_get(r, "baseline"), "not_rechecked", "kind", gaps[0].kind);
 }

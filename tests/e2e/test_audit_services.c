@@ -186,7 +186,7 @@ static const struct row {
 	  "SEP2 forwards to 1999" },
 	{ PHONE("pool = 'p', cfur = '1001'"), "", 0, "", NULL },
 	{ PHONES POINT("cfna = '1999', cfna_int = '1001', cfof = '1001'") IVR, "", 0,
-	  "external-forward-fails:RP", "--cfnadestination 1001" },
+	  "external-forward-fails:RP", "--cfna 1001" },
 	{ "phones = { { 'SEP1', dn = '1', pool = 'p', cfa = '2' }, { 'SEP2', dn = '2', pool = 'p', "
 	  "cfa = '1' } }",
 	  "", 0, "forward-fails:forwards", "in a loop" },

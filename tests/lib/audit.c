@@ -6,6 +6,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "tests/lib/db_admin.h"
+
 void audit_set_up(void)
 {
 	rehome_set_up();
@@ -39,6 +41,8 @@ const json_t *audit_json(int status, const char *options)
 	AUDIT_EACH (finding, result, "findings") {
 		ck_assert_msg(audit_size(finding, "cucm"), "%s names no menu",
 			      audit_text(finding, "kind"));
+		AUDIT_EACH (command, finding, "commands")
+			db_admin_assert_names(json_string_value(command));
 		/* A type or column that menu.c lacks appears under its own, lowercase name. */
 		AUDIT_EACH (place, finding, "cucm") {
 			const char *text = json_string_value(place), *field = strstr(text, ": ");

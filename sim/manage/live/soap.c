@@ -86,7 +86,7 @@ static int check_rate(struct live_request *r, const struct live_interface *inter
 		return 0;
 	return sim_fail(&r->err, SIM_FAILED,
 			"%s %lld requests per minute. To raise the limit, run: rehome admin change "
-			"parameter enterprise %s --paramvalue NUMBER",
+			"parameter enterprise %s --value NUMBER",
 			interface->rate_fault,
 			(long long)param_value(r->call->params, interface->rate),
 			SHELL_WORD(param_def(interface->rate)->name));

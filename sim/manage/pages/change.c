@@ -4,7 +4,8 @@
 #include <string.h>
 
 #include "common/base/shell_text.h"
-#include "sim/admin/work.h"
+#include "sim/admin/field.h"
+#include "sim/admin/impact.h"
 #include "sim/host/run_dir.h"
 
 struct change_step *change_add(struct page *p, struct change *change, unsigned operation,
@@ -66,38 +67,65 @@ const char *change_program(struct page *p, const char *verb)
 	return page_text(p, "rehome %s%s", verb, change_cluster_option(p));
 }
 
-/* Without the prefix fk or tk, unless that would mean something else. */
-static const char *option_name(const struct admin_kind *kind, size_t column)
+/* Whether the option sets that column, and none that the step leaves alone. --cfna-css sets two
+ * columns, and --ring sets another one if its value is small. */
+static bool is_exact(const struct change_step *step, size_t column, const char *option)
 {
-	const char *name = kind->columns[column].name;
+	struct admin_object o = { .kind = step->kind };
 
-	if (strncmp(name, "fk", 2) && strncmp(name, "tk", 2))
-		return name;
-	for (const struct work_option *o = work_options; o->name; o++)
-		if (!strcmp(o->name, name + 2))
-			return name;
-	return admin_column(kind, name + 2, strlen(name + 2)) == (int)column ? name + 2 : name;
+	admin_take_option(&o, option, strlen(option), step->value[column]);
+	for (size_t i = 0; step->kind->columns[i].name; i++)
+		if (o.text[i] && !step->value[i])
+			return false;
+	return o.text[column];
 }
 
 static void add_options(struct page *p, const struct change_step *step, struct names *words)
 {
 	for (size_t i = 0; step->kind->columns[i].name; i++) {
-		const char *value = step->value[i], *name = option_name(step->kind, i);
+		const struct admin_option option = admin_hyphenated(admin_option(step->kind, i));
+		const char *value = step->value[i], *name = option.name;
 
-		if (value && step->kind->columns[i].type == ADMIN_SECRET)
+		if (!value)
+			continue;
+		if (!is_exact(step, i, name))
+			name = step->kind->columns[i].name;
+		else if (option.inverted)
+			value = admin_flag(value) ? "f" : "t";
+		if (step->kind->columns[i].type == ADMIN_SECRET)
 			names_add(words, page_text(p, "--%s -", name));
-		else if (value)
+		else
 			names_add(words, page_text(p, "--%s%c%s", name, *value == '-' ? '=' : ' ',
 						   change_quoted(p, value)));
 	}
+}
+
+/* A service is an option of its node. NULL for other steps, and for Cisco Tftp, which has none. */
+static const char *activation_of(struct page *p, const struct change_step *step)
+{
+	const char *node = step->key[0];
+	struct admin_option o;
+
+	for (size_t i = 0;
+	     step->kind == admin_kind("service") && admin_other_option(admin_kind("node"), i, &o);
+	     i++)
+		if (strcasestr(step->key[1], strcmp(o.name, "management") ? o.name : "AXL"))
+			return page_text(p, "%s change node --%s %s %s%s",
+					 change_program(p, "admin"), o.name,
+					 step->value[page_column(step->kind, "isactive")],
+					 *node == '-' ? "-- " : "", change_quoted(p, node));
+	return NULL;
 }
 
 static const char *command_of(struct page *p, const struct change_step *step)
 {
 	const struct admin_column *c = step->kind->columns;
 	struct names words = { .memory = p->memory }, keys = words;
+	const char *activation = activation_of(p, step);
 	bool like_option = false;
 
+	if (activation)
+		return activation;
 	for (size_t i = 0; c[i].name; i++) {
 		const char *key = step->key[i] ? step->key[i] : "";
 

@@ -156,7 +156,7 @@ int sim_do_cdr(struct sim_call *call)
 		sim_cdr_print(call->host, call->out);
 	} else if (!is_enabled(call->host)) {
 		fputs("No node writes call detail records. Run this, then restart the nodes:\n"
-		      "rehome admin change parameter callmanager 'CDR Enabled Flag' --paramvalue "
+		      "rehome admin change parameter callmanager 'CDR Enabled Flag' --value "
 		      "True\n",
 		      call->out);
 	} else {

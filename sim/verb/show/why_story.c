@@ -12,6 +12,7 @@
 #include "sim/host/process_types.h"
 #include "sim/state/effects.h"
 #include "sim/topology/trunk_place.h"
+#include "sim/admin/object.h"
 
 #define CULPRITS_MAX 4 /* whose present state is explained */
 #define KEY_SIZE     (DB_DN + DB_NAME)
@@ -77,7 +78,7 @@ static void fix_scope(struct sim_why *w, const struct call *c, const struct call
 	const struct call_step *forward =
 		by && !by->note->own_css ? call_forward_step(c, by) : NULL;
 	const CallNote *n = step->note, *owner = forward ? forward->note : by ? by->note : NULL;
-	const char *type = "number", *option = "--callingsearchspace-sharedlineappear";
+	const char *type = "number", *option = "--css";
 	char members[4000], key[KEY_SIZE];
 	struct sdl_text list = sdl_text_in(members, sizeof(members));
 	struct space space = { .partition = n->partition };
@@ -87,24 +88,25 @@ static void fix_scope(struct sim_why *w, const struct call *c, const struct call
 		if (db_each_reachable(o->db, n->css[0], add_member, &list, &unread) < 0)
 			return;
 		sdl_text_put(&list, "%s", n->partition);
-		say_change(w, "allow it", "searchspace", n->css[0], "--members", members);
+		say_change(w, "allow it", "searchspace", n->css[0], "--partitions", members);
 		return;
 	}
 	if (owner)
 		key_of(key, *owner->pattern ? owner->pattern : owner->number, owner->partition);
 	if (!owner) {
 		type = type_of(o->topology, caller);
-		option = "--callingsearchspace";
+		option = sim_topology_device(o->topology, caller) ? "--device-css" : "--css";
 	} else if (owner->own_css) {
 		type = "translation";
-		option = "--callingsearchspace-translation";
 	} else if (owner->kind == NOTED(HUNT_OVER)) {
 		type = "huntpilot";
-		option = owner->forward == FORWARD(HUNT_BUSY) ? "--callingsearchspace-cfb"
-							      : "--callingsearchspace-cfna";
+		option = owner->forward == FORWARD(HUNT_BUSY) ? "--cfb-css" : "--cfna-css";
 	}
 	db_each_search_space(o->db, find_space, &space, &unread);
 	find_space(&space, "", "");
+	/* With a value such as "on", a translation pattern's --css is the flag --caller-css. */
+	if (owner && owner->own_css && *space.name && admin_flag(space.name) >= 0)
+		option = "--fkcallingsearchspace_translation";
 	if (*space.name) {
 		say_change(w, "allow it", type, owner ? key : caller, option, space.name);
 		return;
@@ -120,8 +122,7 @@ static void fix_scope(struct sim_why *w, const struct call *c, const struct call
 static void fix(struct sim_why *w, const struct call *c, const struct call_step *step,
 		const char *caller)
 {
-	static const char *const options[] = { "--huntalgorithm-notavailable",
-					       "--huntalgorithm-busy", "--huntalgorithm-noanswer" };
+	static const char *const options[] = { "--not-available", "--busy", "--no-answer" };
 	const CallNote *n = step->note;
 	const struct call_step *last = step;
 	char key[KEY_SIZE];
@@ -140,11 +141,11 @@ static void fix(struct sim_why *w, const struct call *c, const struct call_step 
 			   n->value == DB_USAGE_TRANSLATION  ? "translation"
 			   : n->value == DB_USAGE_HUNT_PILOT ? "huntpilot"
 							     : "routepattern",
-			   key, "--blockenable", "f");
+			   key, "--block", "f");
 	else if (n->kind == NOTED(HUNT_LIST_DISABLED) || n->kind == NOTED(ROUTE_LIST_DISABLED))
 		say_change(w, "enable it",
 			   n->kind == NOTED(HUNT_LIST_DISABLED) ? "huntlist" : "routelist",
-			   n->group, "--routelistenabled", "t");
+			   n->group, "--enabled", "t");
 	else if (n->kind == NOTED(HUNT_OPTION))
 		say_change(w, "hunt on", "linegroup", n->group, options[n->cause % 3],
 			   "next-member");
@@ -170,8 +171,7 @@ static void fix(struct sim_why *w, const struct call *c, const struct call_step 
 		last = last->prev;
 	if (last != step && last->note->forward == FORWARD(ALL))
 		say_change(w, "end the loop", "number",
-			   key_of(key, last->note->pattern, last->note->partition),
-			   "--cfadestination", "");
+			   key_of(key, last->note->pattern, last->note->partition), "--cfa", "");
 }
 
 /* A fix for an earlier configuration could undo the user's own. */

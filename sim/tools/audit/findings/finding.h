@@ -96,6 +96,8 @@ void audit_fix_menu(struct audit *a, struct audit_finding *finding, const char *
 		    const char *object, const char *field);
 void audit_menu_of_command(struct audit *a, struct audit_finding *finding,
 			   const char *const *words);
+#define AUDIT_MENU(a, finding, ...)                                                                \
+	audit_menu_of_command(a, finding, (const char *const[]){ __VA_ARGS__, NULL })
 
 /* ---- finding_dial.c ------------------------------------------------------------------ */
 

@@ -161,9 +161,9 @@ void audit_fix_route(struct audit *a, struct audit_finding *finding, const struc
 		finding->advice = "Add a gateway or trunk on other hardware to the route.";
 	if (list && !list->all_nodes && healthy->way && !f->host &&
 	    (f->wan || !(sim_route_list_nodes(a->topology, list) & left)))
-		AUDIT_FIX(a, finding, "change", "routelist", list->name, "--runonallnodes", "t");
+		AUDIT_FIX(a, finding, "change", "routelist", list->name, "--all-nodes", "t");
 	if (trunk && !trunk->all_nodes && !f->wan && !(sim_trunk_nodes(a->topology, trunk) & left))
-		AUDIT_FIX(a, finding, "change", "siptrunk", trunk->name, "--runonallnodes", "t");
+		AUDIT_FIX(a, finding, "change", "siptrunk", trunk->name, "--all-nodes", "t");
 	if (json_array_size(finding->commands))
 		finding->advice =
 			audit_format(a, "Run the route on all nodes. If that is not enough: %s",

@@ -105,7 +105,7 @@ struct audit_outcome audit_check_hindrances(struct audit *a, const struct audit_
 	audit_add_name(k->objects, d.caller->site->name);
 	if (!d.call->captured && !code)
 		AUDIT_FIX(a, k, "change", p->translation ? "translation" : "routepattern",
-			  audit_key(a, p->pattern, p->partition), "--patternurgency", "t");
+			  audit_key(a, p->pattern, p->partition), "--urgent", "t");
 	return audit_failed(k);
 }
 

@@ -278,7 +278,7 @@ static void add_member(struct audit *a, struct capacity *c, struct audit_finding
 	if (!g->nodes_n && node && (second = roomiest(a, c, g, scope, 1u << node)))
 		name = audit_format(a, "%s,%s", name, audit_node(a, second));
 	if (!inactive)
-		AUDIT_FIX(a, finding, "change", "group", g->name, "--members",
+		AUDIT_FIX(a, finding, "change", "group", g->name, "--nodes",
 			  audit_format(a, "%s%s", members, name));
 	node = node ? node : (unsigned)sim_topology_node(a->topology, name);
 	if (node && g->nodes_n == 1)

@@ -163,40 +163,55 @@ static void fix(struct audit *a, struct audit_finding *finding, const struct aud
 
 	if (*n->cfa) { /* it comes before the other forwards */
 		to = repair(a, finding, n, n->cfa, later ? later : waiting);
-		set(&c, "--cfadestination", to.number);
+		set(&c, "--cfa", to.number);
 		if (*to.partition)
-			set(&c, "--callingsearchspace-cfa", search_space(a, finding, to.partition));
+			set(&c, "--cfa-css", search_space(a, finding, to.partition));
 		later = waiting = NULL;
 	}
 	if (later) {
 		to = repair(a, finding, n, n->cfna, later);
 		if (strcmp(to.number, n->cfna) != 0 || !*to.partition) {
-			set(&c, "--cfnadestination", to.number);
-			set(&c, "--cfnaintdestination", to.number);
+			set(&c, "--cfna", to.number);
+			set(&c, "--cfna-int", to.number);
 		}
 		if (*to.partition) {
 			css = search_space(a, finding, to.partition);
-			set(&c, "--callingsearchspace-cfna", css);
-			set(&c, "--callingsearchspace-cfnaint", css);
+			set(&c, "--cfna-css", css);
+			set(&c, "--cfna-int-css", css);
 		}
 	}
 	/* Without a destination of its own, forward on failure follows forward on no answer. */
 	if (waiting && (*n->cfof || !later)) {
 		to = repair(a, finding, n, n->cfof, waiting);
 		if (strcmp(to.number, n->cfof) != 0 || !*to.partition)
-			set(&c, "--devicefailuredn", to.number);
+			set(&c, "--cfof", to.number);
 		if (*to.partition)
-			set(&c, "--callingsearchspace-devicefailure",
-			    search_space(a, finding, to.partition));
+			set(&c, "--cfof-css", search_space(a, finding, to.partition));
 	}
 	audit_fix(a, finding, c.words);
 }
 
+static const char *internal_search_space(struct audit *a, const struct audit_number *number)
+{
+	size_t n;
+	const char **row =
+		audit_query(a,
+			    "SELECT s.name FROM numplan n JOIN callingsearchspace s "
+			    "ON s.pkid = n.fkcallingsearchspace_cfnaint "
+			    "LEFT JOIN routepartition p ON p.pkid = n.fkroutepartition "
+			    "WHERE n.dnorpattern || '/' || coalesce(p.name, '') = ?1",
+			    audit_format(a, "%s/%s", number->pattern, number->partition), &n);
+
+	return n ? row[0] : "";
+}
+
 /* Keeps the external destination if only its search space is wrong. */
 static void fix_external(struct audit *a, struct audit_finding *finding, struct change *c,
-			 const struct audit_number *n, const struct audit_call *call,
-			 const char *instead)
+			 const struct audit_number *n, const struct audit_forwarding *calls,
+			 bool alone)
 {
+	const struct audit_call *call = &calls->external;
+	const char *instead = calls->later.forwards[0];
 	struct destination to = { 0 };
 
 	if (*n->cfna_external && call->unmatched && call->forwards_n == 1)
@@ -206,12 +221,18 @@ static void fix_external(struct audit *a, struct audit_finding *finding, struct 
 			a, "Give the forward a search space that includes partition %s.",
 			to.partition);
 	} else {
-		set(c, "--cfnadestination", instead);
+		set(c, "--cfna", instead);
 		to = locate(a, instead);
 	}
+	/* --cfna-css also sets the internal search space, so the command repeats the current one. That
+	 * would undo the fix of another finding about this forward. */
 	if (to.number)
-		set(c, "--callingsearchspace-cfna", search_space(a, finding, to.partition));
-	audit_fix(a, finding, c->words);
+		set(c, alone ? "--cfna-css" : "--fkcallingsearchspace_cfna",
+		    search_space(a, finding, to.partition));
+	audit_menu_of_command(a, finding, c->words);
+	if (to.number && alone)
+		set(c, "--cfna-int-css", internal_search_space(a, n));
+	json_array_append_new(finding->commands, audit_admin_command(a, c->words));
 }
 
 /* ---- the findings -------------------------------------------------------------------- */
@@ -299,7 +320,8 @@ static struct audit_finding *check_server_failures(struct audit *a, const struct
 	return finding;
 }
 
-static struct audit_finding *check_external_calls(struct audit *a, const struct audit_number *n)
+static struct audit_finding *check_external_calls(struct audit *a, const struct audit_number *n,
+						  bool alone)
 {
 	const struct audit_forwarding *calls = &a->forwarding[n - a->numbers];
 	struct change c = { { "change", "number", audit_key(a, n->pattern, n->partition) }, 3 };
@@ -321,7 +343,7 @@ static struct audit_finding *check_external_calls(struct audit *a, const struct 
 						  n->device->is->name, n->dial);
 	finding->advice = "Forward external calls to the same number as internal ones.";
 	if (calls->later.forwards_n)
-		fix_external(a, finding, &c, n, &calls->external, calls->later.forwards[0]);
+		fix_external(a, finding, &c, n, calls, alone);
 	else
 		audit_fix_menu(a, finding, "number", c.words[2], "cfnadestination");
 	audit_scenario_external_call(a, finding, n, c.words[2]);
@@ -337,7 +359,7 @@ struct audit_outcome audit_check_route_point(struct audit *a, const struct audit
 
 	if (!finding) {
 		finding = check_server_failures(a, n, !external);
-		finding = external ? check_external_calls(a, n) : finding;
+		finding = external ? check_external_calls(a, n, !finding) : finding;
 	}
 	return audit_outcome(finding, calls->later.unchecked	  ? calls->later.unchecked
 				      : calls->external.unchecked ? calls->external.unchecked

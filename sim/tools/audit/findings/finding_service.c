@@ -313,8 +313,7 @@ struct audit_outcome audit_check_pilot(struct audit *a, const struct audit_subje
 			"Let it try the next one.",
 			option->outcome ? "Busy" : "Not Available", option->group);
 		AUDIT_FIX(a, finding, "change", "linegroup", option->group,
-			  option->outcome ? "--huntalgorithm-busy" : "--huntalgorithm-notavailable",
-			  "next-member");
+			  option->outcome ? "--busy" : "--not-available", "next-member");
 	} else if (n->hunt_list->enabled) {
 		finding->advice =
 			"Add a member that stays in service, or forward the pilot's calls.";
@@ -322,8 +321,7 @@ struct audit_outcome audit_check_pilot(struct audit *a, const struct audit_subje
 		audit_fix_menu(a, finding, "huntpilot", finding->subject, "Forward Hunt No Answer");
 	} else {
 		finding->advice = "Enable its hunt list, unless that is intended.";
-		AUDIT_FIX(a, finding, "change", "huntlist", n->hunt_list->name,
-			  "--routelistenabled", "t");
+		AUDIT_FIX(a, finding, "change", "huntlist", n->hunt_list->name, "--enabled", "t");
 	}
 	if (audit_is_inside(f))
 		audit_scenario_call(a, finding, f, n);

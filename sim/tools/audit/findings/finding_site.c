@@ -104,7 +104,7 @@ static void fix_srst(struct audit *a, struct audit_finding *finding, const struc
 		if (pools[i] && a->topology->sites_declared && !a->on_database)
 			audit_fix_menu(a, finding, "devicepool", a->pools[i].name, "fksrst");
 		else if (pools[i])
-			AUDIT_FIX(a, finding, "change", "devicepool", a->pools[i].name, "--srst",
+			AUDIT_FIX(a, finding, "change", "pool", a->pools[i].name, "--srst",
 				  reference);
 }
 
@@ -203,11 +203,10 @@ static bool fix_group(struct audit *a, struct audit_finding *finding, const stru
 			}
 		}
 	AUDIT_FIX(a, finding, shared ? "add" : "change", "group", shared ? name : g->name,
-		  "--members", members);
+		  "--nodes", members);
 	for (size_t i = 0; shared && i < a->pools_n; i++)
 		if (pools[i])
-			AUDIT_FIX(a, finding, "change", "devicepool", a->pools[i].name, "--group",
-				  name);
+			AUDIT_FIX(a, finding, "change", "pool", a->pools[i].name, "--group", name);
 	return shared;
 }
 

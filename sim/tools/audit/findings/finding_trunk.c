@@ -64,7 +64,7 @@ static void fix_gateway(struct audit *a, struct audit_finding *finding, const st
 	spare = spare & serving ? spare & serving : spare;
 	spare = spare & a->sites->nodes ? spare & a->sites->nodes : spare;
 	if (spare && !finding->cause)
-		AUDIT_FIX(a, finding, "change", "group", p->group, "--members",
+		AUDIT_FIX(a, finding, "change", "group", p->group, "--nodes",
 			  audit_format(a, "%s%s", members,
 				       audit_node(a, (unsigned)__builtin_ctz(spare))));
 	else
@@ -83,7 +83,7 @@ static void fix_nodes(struct audit *a, struct audit_finding *finding, const stru
 			a, "Activate CallManager on %s, and run it on all active nodes.",
 			node ? node : "another node");
 	}
-	AUDIT_FIX(a, finding, "change", p->type, p->name, "--runonallnodes", "t");
+	AUDIT_FIX(a, finding, "change", p->type, p->name, "--all-nodes", "t");
 }
 
 /* Reports the mildest failure that leaves it without a node. */
@@ -197,15 +197,18 @@ static void mention_lists(struct audit *a, struct audit_finding *finding,
 			n > 1 ? audit_format(a, " and %zu more", n - 1) : "");
 }
 
+/* CUCM has the ping in a SIP profile. */
 static void fix_ping(struct audit *a, struct audit_finding *finding, const struct db_trunk *trunk)
 {
 	const char *profile = audit_format(a, "%.44s-ping", trunk->name);
 	size_t exists;
 
 	audit_query(a, "SELECT 1 FROM sipprofile WHERE name = ?1", profile, &exists);
-	AUDIT_FIX(a, finding, exists ? "change" : "add", "sipprofile", profile,
-		  "--enableoutboundoptionsping", "t");
-	AUDIT_FIX(a, finding, "change", "siptrunk", trunk->name, "--fksipprofile", profile);
+	AUDIT_MENU(a, finding, exists ? "change" : "add", "sipprofile", profile,
+		   "--enableoutboundoptionsping", "t");
+	AUDIT_MENU(a, finding, "change", "siptrunk", trunk->name, "--sipprofile", profile);
+	json_array_append_new(finding->commands,
+			      AUDIT_COMMAND(a, "change", "siptrunk", trunk->name, "--ping", "t"));
 }
 
 /* An export omits CUCM's stock SIP profiles, so their settings are not known. */
@@ -323,7 +326,7 @@ struct audit_outcome audit_check_route_list(struct audit *a, const struct audit_
 		finding->summary = audit_format(
 			a, "Route list %s is disabled, so calls through it fail.", list->name);
 		finding->advice = "Enable it, unless that is intended.";
-		AUDIT_FIX(a, finding, "change", "routelist", list->name, "--routelistenabled", "t");
+		AUDIT_FIX(a, finding, "change", "routelist", list->name, "--enabled", "t");
 		return audit_failed(finding);
 	}
 	if (count_members(a, list))

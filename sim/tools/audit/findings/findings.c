@@ -174,12 +174,12 @@ void audit_fix_limit(struct audit *a, struct audit_finding *finding, enum param_
 	for (size_t i = 0; i < n; i++)
 		if (!strcmp(own[i], audit_node(a, node))) {
 			AUDIT_FIX(a, finding, "change", "parameter", service, def->name, own[i],
-				  "--paramvalue", audit_format(a, "%lld", (long long)needed[node]));
+				  "--value", audit_format(a, "%lld", (long long)needed[node]));
 			return;
 		}
 	for (size_t i = 0; i < AUDIT_NODES; i++)
 		most = needed[i] > most ? needed[i] : most;
-	AUDIT_FIX(a, finding, "change", "parameter", service, def->name, "--paramvalue",
+	AUDIT_FIX(a, finding, "change", "parameter", service, def->name, "--value",
 		  audit_format(a, "%lld", (long long)most));
 }
 
@@ -202,7 +202,7 @@ const char *audit_fix_service(struct audit *a, struct audit_finding *finding, co
 		while (sim_topology_node(a->topology, name));
 		AUDIT_FIX(a, finding, "add", "node", name);
 	}
-	AUDIT_FIX(a, finding, "change", "service", name, service, "--isactive", "t");
+	AUDIT_FIX(a, finding, "change", "node", name, audit_format(a, "--%s", service), "t");
 	return name;
 }
 

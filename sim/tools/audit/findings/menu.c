@@ -148,13 +148,14 @@ static const char *service_name(const char *service)
 
 void audit_menu_of_command(struct audit *a, struct audit_finding *finding, const char *const *words)
 {
-	const char *kind = words[1], *object = words[2], *settings = "";
+	const char *kind = admin_kind(words[1])->name, *object = words[2], *settings = "";
 	const char *const *word = words + 3;
 	bool adds = !strcmp(words[0], "add");
 
-	if (!strcmp(kind, "service")) { /* NODE SERVICE --isactive t */
-		settings = audit_format(a, "%s = checked", service_name(words[3]));
-	} else if (!strcmp(kind, "parameter")) { /* SERVICE NAME [NODE] --paramvalue VALUE */
+	if (!strcmp(kind, "node") && !adds) { /* NODE --SERVICE t */
+		kind = "service";
+		settings = audit_format(a, "%s = checked", service_name(words[3] + strlen("--")));
+	} else if (!strcmp(kind, "parameter")) { /* SERVICE NAME [NODE] --value VALUE */
 		bool own = *words[4] != '-';
 
 		object = audit_format(a, "%s > %s", own ? words[4] : "each server",

@@ -252,13 +252,13 @@ static void write_caller(struct audit *a, FILE *out, const struct audit_number *
 	fputs("\n-- A phone that can reach the number.\n", out);
 	sim_lua_print(out, "c:administer \"add group " AUDIT_NAME " $\"\n",
 		      audit_quoted(a, audit_node(a, (unsigned)__builtin_ctz(nodes))));
-	fputs("c:administer \"add devicepool " AUDIT_NAME " " AUDIT_NAME "\"\n"
+	fputs("c:administer \"add pool " AUDIT_NAME " " AUDIT_NAME "\"\n"
 	      "c:administer \"add partition " AUDIT_NAME "\"\n",
 	      out);
 	sim_lua_print(out, "c:administer \"add searchspace " AUDIT_NAME " $\"\n",
 		      audit_quoted(a, *n->partition ? n->partition : AUDIT_NAME));
 	fputs("c:administer(\"add phone " CALLER " --model 7935 --pool " AUDIT_NAME "\" ..\n"
-	      "\t\" --callingsearchspace " AUDIT_NAME "\")\n"
+	      "\t\" --device-css " AUDIT_NAME "\")\n"
 	      "c:administer \"add line " CALLER " 1 00000000/" AUDIT_NAME "\"\n"
 	      "local caller = c:phone \"" CALLER "\"\n"
 	      "expect(caller, \"StationRegisterAck\", within \"15s\")\n"
@@ -336,7 +336,7 @@ void audit_scenario_external_call(struct audit *a, struct audit_finding *finding
 	sim_lua_print(out,
 		      "\n-- Simulated calls are internal; without this forward, they go the "
 		      "external way.\n"
-		      "c:administer \"change number $ --cfnaintdestination ''\"\n",
+		      "c:administer \"change number $ --cfna-int ''\"\n",
 		      audit_quoted(a, key));
 	write_caller(a, out, n, audit_callmanagers(a));
 	fputc('\n', out);
@@ -351,9 +351,9 @@ static void write_similar_phone(struct audit *a, FILE *out, const struct audit_c
 		      "\n-- A phone with the same pool and search spaces.\n"
 		      "c:administer \"add partition " AUDIT_NAME "\"\n"
 		      "c:administer(\"add number 00000000/" AUDIT_NAME "\" ..\n"
-		      "\t\" --fkcallingsearchspace_sharedlineappear $\")\n"
+		      "\t\" --css $\")\n"
 		      "c:administer(\"add phone " CALLER " --model 7935 --pool $\" ..\n"
-		      "\t\" --callingsearchspace $\")\n"
+		      "\t\" --device-css $\")\n"
 		      "c:administer \"add line " CALLER " 1 00000000/" AUDIT_NAME "\"\n"
 		      "local caller = c:phone \"" CALLER "\"\n"
 		      "expect(caller, \"StationRegisterAck\", within \"15s\")\n"

@@ -174,7 +174,7 @@ static void offer_to_store(struct audit *a, const struct audit_site *site, uint3
 	if (!a->on_database || !nodes || (strchr(name, ',') && !strcmp(site->from, "option")))
 		return;
 	if (strcmp(site->from, "location") != 0)
-		json_array_append_new(a->site_commands, AUDIT_COMMAND(a, "add", "location", name));
+		json_array_append_new(a->site_commands, AUDIT_COMMAND(a, "add", "site", name));
 	for (unsigned node = 1; node <= a->topology->nodes_n; node++)
 		if (audit_has(nodes, node))
 			json_array_append_new(a->site_commands,

@@ -168,7 +168,7 @@ static const char *doubt_about(const struct audit *a, const struct audit_site *s
 		       "SRST router's dial plan, which an export does not hold";
 	return "they depend on the SRST router's dial plan, which an export does not hold; "
 	       "state it with srst_patterns in a topology, or with rehome admin change "
-	       "gateway NAME --gatewaysrstpatterns LIST";
+	       "gateway NAME --srst-patterns LIST";
 }
 
 /* A finding covers only the failures that are like the mildest. */
