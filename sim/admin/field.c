@@ -57,7 +57,7 @@ static const struct text_field *field_at(const struct admin_kind *kind, size_t i
 	for (size_t t = 0; t < 2 && types[t]; t++)
 		for (const struct text_field *f = types[t]->fields + 1;
 		     f < types[t]->fields + types[t]->n; f++)
-			if ((*column = column_named(kind, f->column)) >= 0 && is_column(kind, f) &&
+			if ((*column = column_named(kind, f->column)) > 0 && is_column(kind, f) &&
 			    i-- == 0)
 				return f;
 	return NULL;

@@ -236,6 +236,7 @@ START_TEST(a_number_stands_for_its_device_and_a_site_lists_its_members)
 	refuses(db, "remove controlled u 1002", "is on several devices (SEP1, SEP2)");
 	admin(db, "add site far --nodes a --pools p");
 	admin(db, "change site far --nodes b");
+	refuses(db, "change site far --assumed t", "There is no location column");
 	saves(db, "far = { nodes = { \"b\" }, pools = { \"p\" } }");
 	db_close(&db);
 }
