@@ -135,7 +135,12 @@ static size_t quoted_length(const char *text, enum sim_syntax syntax)
 size_t sim_blank_normalize(char *text, size_t n, enum sim_syntax syntax)
 {
 	size_t from = 0, to = 0;
+	unsigned char bits = 0;
 
+	for (size_t i = 0; i < n; i++)
+		bits |= (unsigned char)text[i];
+	if (bits < 0x80)
+		from = to = n;
 	while (from < n) {
 		const struct blank *blank = unicode_blank(text + from, n - from);
 		size_t end = from + quoted_length(text + from, syntax);

@@ -160,6 +160,7 @@ struct text_index {
 		struct text_object *object;
 	} * slots;
 	size_t n, size;
+	size_t wanted; /* how many of the objects are */
 	struct text_object *last;
 };
 

@@ -1,6 +1,7 @@
 /* The options, transaction and output of `rehome save FILE.lua` and `rehome apply`. */
 #include "sim/tools/text/save.h"
 
+#include <malloc.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -308,6 +309,8 @@ int text_apply_command(struct sim_command *command, struct sim_error *err)
 	struct applying a = { .command = command, .file = sim_command_value(command, "topology") };
 	int rc;
 
+	/* A heap that grows in small steps makes the two reading threads wait for each other. */
+	mallopt(M_TOP_PAD, 16 << 20);
 	a.dry_run = has(&a, "dry-run") || has(&a, "check");
 	rc = find_target(command, &a.target, err) < 0 || open_target(&a, err) < 0
 		     ? -1

@@ -93,11 +93,17 @@ void plan_compare(struct plan *p)
 {
 	plan_forget(p);
 	for (enum text_id id = 0; id < TEXT_TYPES; id++) {
-		TEXT_EACH (o, &p->wanted, id) {
-			struct text_object *have = text_find(&p->stored, id, o->key);
+		struct text_object *have = NULL;
 
-			if (have)
+		TEXT_EACH (o, &p->wanted, id) {
+			/* A saved file often has the order of the database. */
+			have = have && have->next && !strcmp(have->next->key, o->key)
+				       ? have->next
+				       : text_find(&p->stored, id, o->key);
+			if (have) {
 				have->wanted = true;
+				p->stored.index[id].wanted++;
+			}
 
 			respell(p, have, o);
 			/* Naming a built-in object does not define it. */
@@ -115,7 +121,7 @@ void plan_compare(struct plan *p)
 		}
 	}
 	for (enum text_id id = 0; id < TEXT_TYPES; id++)
-		for (const struct text_object *o = p->stored.objects[id];
+		for (const struct text_object *o = if_any_unwanted(p, id);
 		     o && (p->prune || id == TEXT_LINE); o = o->next)
 			if (is_dropped_line(p, o) || plan_is_extra(p, o))
 				add_change(p, o, NULL);

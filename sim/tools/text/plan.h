@@ -50,6 +50,12 @@ static inline const char *title_of(const struct text_object *o)
 	return text_id(o->type) == TEXT_SITE ? "site" : o->type->kind->title;
 }
 
+/* The first stored object of a type, or NULL if the topology has them all. */
+static inline struct text_object *if_any_unwanted(const struct plan *p, enum text_id id)
+{
+	return p->stored.index[id].wanted < p->stored.index[id].n ? p->stored.objects[id] : NULL;
+}
+
 /* plan.c: lists the changes, in the order in which to try them. */
 void plan_compare(struct plan *p);
 void plan_forget(struct plan *p);

@@ -122,11 +122,11 @@ static void count_others(const struct plan *p)
 	struct text_changes *total = p->total;
 
 	for (enum text_id id = 0; id < TEXT_TYPES; id++)
-		TEXT_EACH (o, &p->stored, id)
+		for (const struct text_object *o = if_any_unwanted(p, id); o; o = o->next)
 			total->skipped += o->omitted && id != TEXT_LINE && !o->wanted &&
 					  !text_find(&p->fresh, id, o->key);
 	for (enum text_id id = 0; id < TEXT_TYPES && !p->prune; id++)
-		TEXT_EACH (o, &p->stored, id)
+		for (const struct text_object *o = if_any_unwanted(p, id); o; o = o->next)
 			if (!o->printed && plan_is_extra(p, o) && total->kept++ < EXAMPLES)
 				snprintf(total->examples + strlen(total->examples),
 					 sizeof(total->examples) - strlen(total->examples),
@@ -154,7 +154,8 @@ void plan_report(struct plan *p, bool first)
 		text_link_lines(&p->wanted);
 		mark_implied(&p->wanted, &p->stored);
 	}
-	mark_implied(&p->stored, &p->wanted);
+	if (if_any_unwanted(p, TEXT_LINE))
+		mark_implied(&p->stored, &p->wanted);
 	for (size_t i = 0, n = 1; i < p->n; i += n) {
 		const struct change *c = &p->changes[i];
 		char *details;

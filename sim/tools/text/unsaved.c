@@ -106,6 +106,7 @@ static void report_objects(const struct text_model *m, const struct text_model *
 /* ---- the database --------------------------------------------------------------------------- */
 
 struct scan {
+	const struct text_model *model;
 	struct admin *a, *fresh;
 	FILE *out;
 	struct db_error *e;
@@ -297,7 +298,12 @@ static void report_columns(const struct scan *s, const struct rows *r)
 	}
 	if (!strstr(sql.text, "FILTER"))
 		return;
-	add_from(&sql, r);
+	/* The joins only leave out rows, and cost more than that saves if the objects are many. */
+	if (s->model->index[text_id(r->type)].n > 1000 &&
+	    (r->part ? !strstr(sql.text, " t.") : text_id(r->type) == TEXT_LINE))
+		sentence_add(&sql, " FROM %s AS %c", r->table, r->alias);
+	else
+		add_from(&sql, r);
 	counts[0] = admin_sql(s->a, sql.text, 0, NULL, s->e);
 	counts[1] = admin_sql(s->fresh, sql.text, 0, NULL, s->e);
 	if (next_row(s, counts[0]) && next_row(s, counts[1]))
@@ -362,7 +368,7 @@ int text_unsaved(const struct text_model *m, const struct text_model *fresh, str
 		 FILE *out, struct db_error *e)
 {
 	struct admin empty;
-	const struct scan s = { a, &empty, out, e };
+	const struct scan s = { m, a, &empty, out, e };
 	struct db *db;
 	bool managed = false;
 
