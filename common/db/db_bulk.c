@@ -50,23 +50,22 @@ int db_index_sites(struct db *db, bool on, struct db_error *err)
 	return q.rc;
 }
 
+/* Triggers check the references that have no foreign key, so the names of the columns decide. */
+#define REFERRING                                                                                  \
+	"SELECT printf('CREATE INDEX IF NOT EXISTS referring_%%s_%%s ON %%s (%%s) WHERE %%s NOT "  \
+	"NULL', m.name, c.name, m.name, c.name, c.name)"                                           \
+	" FROM sqlite_master AS m, pragma_table_info(m.name) AS c WHERE m.type = 'table' AND "     \
+	"c.name || '_' GLOB '[fi]k%q_*'"                                                           \
+	" AND c.name NOT IN (SELECT k.name FROM pragma_index_list(m.name) AS i, "                  \
+	"pragma_index_info(i.name) AS k WHERE k.seqno = 0 AND k.name NOT NULL AND NOT i.partial)"
+#define INDEXED                                                                                    \
+	"SELECT 'DROP INDEX ' || name FROM sqlite_master WHERE type = 'index' AND name GLOB "      \
+	"'referring_*'"
+
 int db_index_references(struct db *db, const char *table, struct db_error *err)
 {
 	struct db_query q = { db, "Indexing the references", err, 0 };
-	char *sql = table ? db_query_join(
-				    &q, ";",
-				    "SELECT printf('CREATE INDEX IF NOT EXISTS referring_%%s_%%s "
-				    "ON %%s (%%s) WHERE %%s NOT NULL', m.name, f.\"from\", m.name, "
-				    "f.\"from\", f.\"from\")"
-				    " FROM sqlite_master AS m, pragma_foreign_key_list(m.name) AS "
-				    "f WHERE m.type = 'table' AND f.\"table\" = %Q"
-				    " AND f.\"from\" NOT IN (SELECT c.name FROM "
-				    "pragma_index_list(m.name) AS i, pragma_index_info(i.name) AS "
-				    "c WHERE c.seqno = 0 AND c.name NOT NULL AND NOT i.partial)",
-				    table)
-			  : db_query_join(&q, ";",
-					  "SELECT 'DROP INDEX ' || name FROM sqlite_master WHERE "
-					  "type = 'index' AND name GLOB 'referring_*'");
+	char *sql = db_query_join(&q, ";", table ? REFERRING : INDEXED, table);
 
 	/* Without the reset, every ROLLBACK TO in this transaction would parse the schema again. */
 	if (sql)

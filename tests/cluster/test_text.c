@@ -463,6 +463,44 @@ START_TEST(a_change_that_is_not_listed_is_refused_and_named)
 }
 END_TEST
 
+static int count_step(void *steps)
+{
+	++*(long *)steps;
+	return 0;
+}
+
+/* In hundreds of SQLite's instructions. */
+static long cost_of_pruning(int owners)
+{
+	char text[400];
+	long steps = 0;
+	struct db *db;
+
+	snprintf(text, sizeof(text),
+		 "local t = (function() " LAB(
+			 "", "users = {}") " end)() for i = 1, %d do t.users['u' .. i] = { "
+					   "password = false }"
+					   " t.phones[i] = { 'SEP' .. i, dn = '1' .. i, pool = "
+					   "'p', owner = 'u' .. i } end return t",
+		 owners);
+	db = create(text);
+	sqlite3_progress_handler(db_sqlite(db), 100, count_step, &steps);
+	apply(db, LAB("", ""), true);
+	sqlite3_progress_handler(db_sqlite(db), 0, NULL, NULL);
+	ck_assert_str_eq(
+		value(db, "SELECT count(*) FROM sqlite_master WHERE name GLOB 'referring*'"), "0");
+	db_close(&db);
+	return steps;
+}
+
+START_TEST(pruning_costs_in_proportion_to_what_it_removes)
+{
+	const long small = cost_of_pruning(100), large = cost_of_pruning(800);
+
+	ck_assert_int_lt(large, 9 * small);
+}
+END_TEST
+
 /* ---- the commands ---------------------------------------------------------------------------- */
 
 static int rows_to_live;
@@ -608,6 +646,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(a_trunk_leaves_a_sip_profile_alone_that_is_not_its_own),
 		SUITE_CASE(a_change_that_follows_from_another_is_listed_too),
 		SUITE_CASE(a_change_that_is_not_listed_is_refused_and_named),
+		SUITE_CASE(pruning_costs_in_proportion_to_what_it_removes),
 		SUITE_CASE_WITH(saved_text_is_laid_out_for_people_and_private_if_it_has_a_hash,
 				rehome_set_up, rehome_tear_down),
 		SUITE_CASE_WITH(a_kill_during_apply_leaves_the_old_or_the_new_cluster,

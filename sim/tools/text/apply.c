@@ -306,15 +306,21 @@ static int read_models(struct plan *p, struct loading *l)
 	return l->rc || !rc ? l->rc : sim_fail_db(l->err, NULL, &e);
 }
 
-/* Without an index, each removal searches all the rows that could refer to it. */
+/* Without an index, each removal searches all the rows that could refer to it, and each change of a trunk
+ * those that could share its SIP profile. */
 static int index_references(struct plan *p, struct db_error *e)
 {
-	size_t removals[TEXT_TYPES] = { 0 };
+	size_t n[TEXT_TYPES] = { 0 };
 
-	for (size_t i = 0; i < p->n && !p->changes[i].want; i++)
-		if (++removals[text_id(p->changes[i].have->type)] == MANY_REMOVALS &&
-		    db_index_references(p->a->db, p->changes[i].have->type->kind->table, e))
+	for (const struct change *c = p->changes; c && c < p->changes + p->n; c++) {
+		const struct text_type *type = object_of(c)->type;
+		const bool trunk = text_id(type) == TEXT_TRUNK;
+
+		if ((!c->want || trunk) && ++n[text_id(type)] == MANY_REMOVALS &&
+		    (db_index_references(p->a->db, type->kind->table, e) ||
+		     (trunk && db_index_references(p->a->db, "sipprofile", e))))
 			return e->code;
+	}
 	return 0;
 }
 
@@ -329,11 +335,10 @@ static int make_changes(struct plan *p, const char *name, struct sim_error *err)
 		return sim_fail_db(err, NULL, &e);
 	p->total->changed = (size_t)renamed;
 	plan_report(p, true);
-	if (p->wanted.has_duplicates ? refused(p, err) : write_all(p, err))
+	if ((p->wanted.has_duplicates ? refused(p, err) : write_all(p, err)) ||
+	    ledger_check(p->ledger, name, err))
 		return -1;
-	if (db_index_references(p->a->db, NULL, &e))
-		return sim_fail_db(err, NULL, &e);
-	return ledger_check(p->ledger, name, err);
+	return db_index_references(p->a->db, NULL, &e) ? sim_fail_db(err, NULL, &e) : 0;
 }
 
 int text_apply(struct admin *a, const char *name, const char *text, bool prune, FILE *out,

@@ -143,7 +143,9 @@ static void allow_part(struct ledger *l, const struct entry *c, const struct tex
 	sqlite3_stmt *row;
 
 	text_select_part(&s, "z.*", type, part);
-	row = admin_sql(l->a, s.text, 1, (const char *[]){ c->pkid }, &l->e);
+	row = rows || owned || (*part->columns && c->want)
+		      ? admin_sql(l->a, s.text, 1, (const char *[]){ c->pkid }, &l->e)
+		      : NULL;
 	while (row && sqlite3_step(row) == SQLITE_ROW) {
 		const char *id = (const char *)sqlite3_column_text(row, 0);
 		const char *name =

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/db/db_bulk.h"
 #include "common/db/db_sip_statements.h"
 #include "common/db/db_stock.h"
 #include "sim/admin/search.h"
@@ -376,9 +377,11 @@ int text_unsaved(const struct text_model *m, const struct text_model *fresh, str
 		return e->code;
 	TEXT_EACH (node, m, TEXT_NODE)
 		managed |= text_get(node, "management") != NULL;
-	/* The service adds these when it starts, also to a copy. */
-	if (managed && !db_add_stock(db, e) && !db_begin(a->db, e))
+	/* The service adds the stock objects when it starts, also to a copy. All this is rolled back. */
+	if (!db_begin(a->db, e) && managed && !db_add_stock(db, e))
 		db_add_stock(a->db, e);
+	if (m->index[TEXT_TRUNK].n > 20 && !e->code)
+		db_index_references(a->db, "sipprofile", e);
 	admin_open(&empty, db);
 	for (enum text_id id = 0; id < TEXT_TYPES; id++) {
 		report_objects(m, fresh, id, out);
@@ -391,8 +394,7 @@ int text_unsaved(const struct text_model *m, const struct text_model *fresh, str
 	for (size_t i = 0; i < COUNT(leftovers); i++)
 		report_query(&s, leftovers[i].what, leftovers[i].sql);
 	report_others(&s);
-	if (managed)
-		db_rollback(a->db);
+	db_rollback(a->db);
 	admin_close(&empty);
 	db_close(&db);
 	return e->code;
