@@ -152,6 +152,8 @@ static const char *contradiction(const struct text_object *o, uint64_t changed, 
 		if (changed & TEXT_BIT(i) && o->type->fields[i].write == text_write_ping &&
 		    o->values[i] && !text_get(o, "ping"))
 			return "its ping is off; add --ping t";
+	if (text_get(o, "dial_rules") && !text_get(o, "sip"))
+		return "dial rules are for SIP phones; clear them first with --dial-rules ''";
 	if (model && text_get(o, "transport") && (!text_get(o, "sip") || text_get(o, "encrypted")))
 		return "only a SIP phone that is not encrypted can use UDP";
 	return known && !phone_model_allows(known, text_get(o, "sip"), 0, why, size) ? why : NULL;
@@ -183,8 +185,8 @@ static int store_values(struct admin *a, const struct admin_object *o, struct db
 				  wrong);
 	if (!rc)
 		rc = text_write(&w, false);
-	if (!rc && *w.also)
-		admin_warn(a, "%s", strchr(w.also, ' ') + 1);
+	for (size_t i = 0; !rc && i < w.also_n; i++)
+		admin_warn(a, "%s", w.also[i] + strlen("change "));
 	text_free(&m);
 	return rc;
 }

@@ -55,8 +55,8 @@ static void help_of_options(const struct admin_kind *kind, FILE *out)
 		fprintf(out, "%s\n", option.help);
 	}
 	if (admin_series_applies(kind))
-		fputs("\nA device with one line also takes the options of 'rehome admin change "
-		      "line --help'.\n",
+		fputs("\nA device with one line also takes its options, with the meanings that "
+		      "they have in a topology; 'rehome admin change line --help' lists them.\n",
 		      out);
 	if (kind == admin_kind("line"))
 		fputs("\nIt also takes --dn-description and --pickup-group for its number.\n", out);

@@ -6,6 +6,7 @@
 
 #include "common/db/db_site.h"
 #include "sim/admin/update.h"
+#include "sim/topology/site.h"
 
 int admin_node_add(struct admin *a, struct admin_object *o, struct db_error *err)
 {
@@ -93,6 +94,39 @@ int admin_group_check(struct admin *a, struct admin_object *o, struct db_error *
 		err, DB_EINPUT,
 		"CallManager group '%s' would have no members; specify one to three nodes.",
 		admin_text(o, "name"));
+}
+
+/* As in a topology, the SRST reference can be true or false, unless one has that name. */
+int admin_pool_check(struct admin *a, struct admin_object *o, struct db_error *err)
+{
+	const char **srst = &o->text[admin_column(o->kind, "fksrst", strlen("fksrst"))];
+	const char *texts[] = { o->pkid, admin_text(o, "fklocation") };
+	char *router = o->room[0], pkid[DB_PKID];
+
+	if (!*srst || !a->names_fields || admin_flag(*srst) < 0 ||
+	    !admin_refer(a, ADMIN_REF_SRST, *srst, pkid, sizeof(pkid), NULL))
+		return 0;
+	if (!admin_flag(*srst)) {
+		*srst = "";
+		return 0;
+	}
+	if (admin_look(a,
+		       "SELECT replace(name, ' ', '_') || '" SIM_ROUTER_SUFFIX
+		       "' FROM location WHERE name <> 'Hub_None' AND iif(?2 IS NULL, pkid = "
+		       "(SELECT fklocation FROM devicepool WHERE pkid = ?1), name = ?2)",
+		       2, texts, router, sizeof(o->room[0]), err))
+		return err->code;
+	if (!*router)
+		return db_error_set(err, DB_EINPUT,
+				    "Device pool '%s' needs a --site to have its router.",
+				    admin_text(o, "name"));
+	*srst = router;
+	return admin_refer(a, ADMIN_REF_SRST, router, pkid, sizeof(pkid), NULL)
+		       ? admin_add(a,
+				   &(struct admin_object){ .kind = admin_kind("srst"),
+							   .text = { router } },
+				   err)
+		       : 0;
 }
 
 int admin_set_login_url(struct admin *a, const char *service, const char *url, struct db_error *err)

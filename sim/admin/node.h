@@ -9,6 +9,7 @@ int admin_node_add(struct admin *a, struct admin_object *o, struct db_error *err
 int admin_node_place(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_node_remove(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_service_change(struct admin *a, struct admin_object *o, struct db_error *err);
+int admin_pool_check(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_group_check(struct admin *a, struct admin_object *o, struct db_error *err);
 
 /* parameter.c. The parameters that there are, with presets and ranges, as a table of this connection:

@@ -9,6 +9,7 @@
 #include "sim/admin/work.h"
 #include "sim/base/json_text.h"
 #include "sim/base/table.h"
+#include "sim/base/wrap.h"
 
 #define CELL_MAX 60 /* bytes of a cell in a list; show has all */
 
@@ -30,7 +31,8 @@ static struct admin_option title_of(const struct work *w, size_t column)
 	struct admin_option option = { .inverted = false };
 
 	snprintf(option.name, sizeof(option.name), "%s", w->kind->columns[column].name);
-	return isatty(fileno(w->out)) ? admin_option(w->kind, column) : option;
+	return sim_wrap_width(w->out) || isatty(fileno(w->out)) ? admin_option(w->kind, column)
+								: option;
 }
 
 static const char *cell_of(const struct admin_option *title, const char *value)

@@ -9,6 +9,7 @@
 #include "common/msg/messages.h"
 #include "sim/topology/topology.h"
 #include "sim/topology/trunk_place.h"
+#include "sim/topology/topology_field.h"
 
 bool sim_park_range_is_usable(const char *pattern)
 {
@@ -63,6 +64,11 @@ static const char *unused_of_gateway(const struct db_gateway *g)
 	return NULL;
 }
 
+static int usual(const char *trunk_field)
+{
+	return topology_field("sip_trunk", trunk_field)->default_value;
+}
+
 static void warn(FILE *out, const struct sim_topology *t, const char *what, const char *why)
 {
 	fprintf(out, "warning: %s: %s: a setting has no effect: %s\n", t->path, what, why);
@@ -82,6 +88,13 @@ static void warn_of_all(FILE *out, const struct sim_topology *t)
 	for (size_t i = 0; i < t->gateways_n; i++)
 		if (unused_of_gateway(&t->gateways[i]))
 			warn(out, t, t->gateways[i].name, unused_of_gateway(&t->gateways[i]));
+	for (const struct db_trunk *s = t->sip_trunks; s && s < t->sip_trunks + t->sip_trunks_n;
+	     s++)
+		if (!s->ping.enabled &&
+		    (s->ping.up_s != usual("ping_up") || s->ping.down_s != usual("ping_down") ||
+		     s->ping.retry_ms != usual("ping_retry_ms") ||
+		     s->ping.retries != usual("ping_retries")))
+			warn(out, t, s->name, "the settings of the ping need ping = true");
 	if (t->route_pattern_with_css)
 		warn(out, t, t->route_pattern_with_css, "css is only for translations");
 	for (size_t i = 0; i < t->park_numbers_n; i++)

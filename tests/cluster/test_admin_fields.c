@@ -237,6 +237,9 @@ START_TEST(a_number_stands_for_its_device_and_a_site_lists_its_members)
 	admin(db, "add site far --nodes a --pools p");
 	admin(db, "change site far --nodes b");
 	refuses(db, "change site far --assumed t", "There is no location column");
+	admin(db, "change pool p --srst true");
+	saves(db, "far = { nodes = { \"b\" }, pools = { { \"p\", srst = true } } }");
+	admin(db, "change pool p --srst false");
 	saves(db, "far = { nodes = { \"b\" }, pools = { \"p\" } }");
 	db_close(&db);
 }

@@ -274,7 +274,8 @@ START_TEST(apply_reports_its_changes_and_removes_only_with_prune)
 	ck_assert_uint_eq(changes.kept, 40);
 	changes_nothing(db, edited, false);
 	apply(db, edited, true);
-	ck_assert_str_eq(printed, "  remove phone SEP011 to SEP050 (40)\n");
+	ck_assert_str_eq(printed, "  remove directory number 1011 to 1050 (40)\n  remove phone "
+				  "SEP011 to SEP050 (40)\n");
 	db_close(&db);
 }
 END_TEST
@@ -351,22 +352,27 @@ START_TEST(all_refusals_are_reported_with_their_lines_and_nothing_changes)
 }
 END_TEST
 
-START_TEST(two_lines_can_exchange_their_numbers)
-{
-	static const char swapped[] =
-		LAB("{ 'SEP1', pool = 'p', lines = { { dn = '2' }, { dn = '1' } } }", "");
-	struct db *db =
-		create(LAB("{ 'SEP1', pool = 'p', lines = { { dn = '1' }, { dn = '2' } } }", ""));
+#define LINES(lines) LAB("{ 'SEP1', pool = 'p', lines = { " lines " } }", "")
 
-	admin(db, "change line SEP1 1 --e164mask 555X");
-	apply(db, swapped, false);
-	ck_assert_str_eq(
-		printed,
-		"  change line 1 of SEP1: dn 1 -> 2\n  change line 2 of SEP1: dn 2 -> 1\n");
-	changes_nothing(db, swapped, true);
-	ck_assert_str_eq(
-		value(db, "SELECT numplanindex FROM devicenumplanmap WHERE e164mask = '555X'"),
-		"1");
+START_TEST(a_line_moves_to_another_button_with_its_settings)
+{
+	static const char masks[] = "SELECT group_concat(x) FROM (SELECT dnorpattern || "
+				    "coalesce(e164mask, '') AS x FROM devicenumplanmap JOIN "
+				    "numplan AS n ON n.pkid = fknumplan ORDER BY numplanindex)";
+	struct db *db = create(LINES("{ dn = '1' }, { dn = '2' }, { dn = '3' }"));
+
+	value(db, "UPDATE devicenumplanmap SET e164mask = char(64 + numplanindex)");
+	apply(db, LINES("{ dn = '2' }, { dn = '3' }, { dn = '1' }"), false);
+	has(printed, "  change line 1 of SEP1: index 2 -> 1\n");
+	ck_assert_str_eq(value(db, masks), "2B,3C,1A");
+	apply(db, LINES("{ dn = '3' }, { dn = '1' }"), false);
+	has(printed, "  remove line 1 of SEP1\n");
+	ck_assert_str_eq(value(db, masks), "3C,1A");
+	apply(db, LINES("{ dn = '4' }, { dn = '3' }, { dn = '1' }"), false);
+	ck_assert_str_eq(value(db, masks), "4,3C,1A");
+	apply(db, LINES("{ dn = '4' }, { dn = '5' }, { dn = '1' }"), false);
+	has(printed, "  change line 2 of SEP1: dn 3 -> 5\n");
+	ck_assert_str_eq(value(db, masks), "4,5C,1A");
 	db_close(&db);
 }
 END_TEST
@@ -423,6 +429,9 @@ START_TEST(a_trunk_leaves_a_sip_profile_alone_that_is_not_its_own)
 }
 END_TEST
 
+#define BOB                                                                                        \
+	"users = { bob = { password = false } }, device_profiles = { { 'Desk', users = { 'bob' } " \
+	"} }"
 #define BRANCH(phones, pools) LAB(phones, "sites = { far = { pools = { " pools " } } }")
 
 START_TEST(a_change_that_follows_from_another_is_listed_too)
@@ -438,6 +447,19 @@ START_TEST(a_change_that_follows_from_another_is_listed_too)
 	ck_assert_str_eq(
 		printed,
 		"  add phone SEP2 to SEP3 (2)\n  then change device pool q: site main -> far\n");
+	db_close(&db);
+	db = create(LAB("{ 'SEP1', dn = '1', pool = 'p', extension_mobility = true }", BOB));
+	value(db,
+	      "INSERT INTO securityprofile (pkid, name, tkdeviceprotocol, tktransport) VALUES "
+	      "('ffffffff-0000-0000-0000-000000000000', 'Mine', 0, 1);"
+	      "UPDATE device SET fksecurityprofile = 'ffffffff-0000-0000-0000-000000000000' "
+	      "WHERE name = 'SEP1';"
+	      "INSERT INTO extensionmobilitydynamic (rehomenode, pkid, fkdevice, fkenduser, "
+	      "fkdevice_currentloginprofile) SELECT 1, d.pkid, d.pkid, u.pkid, p.pkid FROM device "
+	      "AS d, enduser AS u, device AS p WHERE d.name = 'SEP1' AND p.name = 'Desk'");
+	apply(db, LAB("{ 'SEP1', dn = '1', pool = 'p', encrypted = true }", BOB), false);
+	has(printed, "\n  then change phone SEP1: it leaves the security profile Mine\n  then log "
+		     "out bob from SEP1\n");
 	db_close(&db);
 }
 END_TEST
@@ -641,7 +663,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(apply_reports_its_changes_and_removes_only_with_prune),
 		SUITE_CASE(what_text_cannot_express_is_named_and_left_alone),
 		SUITE_CASE(all_refusals_are_reported_with_their_lines_and_nothing_changes),
-		SUITE_CASE(two_lines_can_exchange_their_numbers),
+		SUITE_CASE(a_line_moves_to_another_button_with_its_settings),
 		SUITE_CASE(a_member_that_stays_in_a_list_keeps_its_settings),
 		SUITE_CASE(a_trunk_leaves_a_sip_profile_alone_that_is_not_its_own),
 		SUITE_CASE(a_change_that_follows_from_another_is_listed_too),

@@ -281,20 +281,13 @@ static void print_value(FILE *out, const json_t *rows, const char *value);
 static void print_identity(FILE *out, const json_t *rows, const json_t *row)
 {
 	const char *table = text_in(row, "_table"), *column;
-	/* A phone's line is its button, and a profile's line is its number. */
-	const bool button =
-		!strcmp(table, "devicenumplanmap") &&
-		among(" 1 8 10 ",
-		      text_in(json_object_get(rows, text_in(row, "fkdevice")), "tkclass"));
 	json_t *c;
 
 	fprintf(out, "%s(", table);
 	json_object_foreach(json_object_get(schema, table), column,
-			    c) if (identifies(table, column) && text_in(row, column) &&
-				   !(button && !strcmp(column, "fknumplan")))
+			    c) if (identifies(table, column) && text_in(row, column))
 		print_value(out, rows, text_in(row, column));
-	if (button)
-		print_value(out, rows, text_in(row, "numplanindex"));
+
 	fputc(')', out);
 }
 
@@ -485,6 +478,8 @@ static bool may_change(const json_t *copy, const json_t *wanted, const char *ide
 			return true;
 	return !text_same(fact(copy, identity, column), fact(wanted, identity, column)) ||
 	       (!json_object_get(copy, identity) && json_object_get(wanted, identity)) ||
+	       (strstr(identity, "><7>)") && strstr(column, "int") &&
+		strstr(printed, "change hunt pilot")) ||
 	       (strstr(identity, "><4>)") && strstr(printed, "remove pickup group"));
 }
 
@@ -523,13 +518,13 @@ static bool check_apply(struct db *db, json_t *before, const json_t *copy, const
 	return accepted;
 }
 
-/* Returns how many of the two applies were accepted. */
-static int check_seed(int seed, json_t *set)
+/* Returns whether the cluster could also be replaced by that of the next seed. */
+static bool check_seed(int seed, json_t *set)
 {
 	char *text, *saved, *edited, *other, prefix[64];
 	struct db *db, *copy;
 	json_t *before, *copied;
-	int accepted;
+	bool accepted;
 
 	snprintf(label, sizeof(label), "local SEED = %d", seed);
 	prng_key(&prng, (uint64_t)seed, "test", "columns");
@@ -552,10 +547,11 @@ static int check_seed(int seed, json_t *set)
 	free(text);
 	ck_assert_int_gt(asprintf(&text, "%s local t = (function() %s end)()", label, saved), 0);
 	edited = source_of("tests/cluster/stored/edit.lua", text);
-	accepted = check_apply(db, before, copied, edited, seed % 4 < 2);
+	ck_assert_msg(check_apply(db, before, copied, edited, seed % 4 < 2), "%s: %s", label,
+		      problem.text);
 	snprintf(prefix, sizeof(prefix), "local SEED = %d", seed + 1);
 	other = source_of("tests/cluster/stored/random.lua", prefix);
-	accepted += check_apply(db, before, copied, other, true);
+	accepted = check_apply(db, before, copied, other, true);
 	json_decref(before);
 	json_decref(copied);
 	db_recycle(&copy);
@@ -576,7 +572,7 @@ START_TEST(every_value_is_saved_or_named_and_apply_changes_nothing_else)
 
 	for (int seed = 1; seed <= seeds; seed++)
 		accepted += check_seed(seed, set);
-	ck_assert_int_ge(accepted, seeds);
+	ck_assert_int_ge(accepted, seeds / 6);
 	/* The type of a partition's usage has only one value. */
 	json_object_foreach(schema, table, columns) json_object_foreach(columns, column, c)
 		ck_assert_msg(!is_free(table, column) || !strcmp(column, "tkpartitionusage") ||

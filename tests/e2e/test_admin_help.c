@@ -1,6 +1,7 @@
 /* The help, spellings and "unknown name" errors of `rehome admin`. */
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
+#include "tests/lib/terminal.h"
 
 #include <string.h>
 
@@ -78,9 +79,31 @@ START_TEST(spellings_are_accepted_and_unknown_names_list_the_choices)
 }
 END_TEST
 
+START_TEST(a_terminal_gets_the_names_of_a_topology_and_a_pipe_those_of_the_columns)
+{
+	char line[3 * PATH_MAX];
+
+	ck_assert_int_eq(rehome_run("admin create %s/a.db --topology three-nodes", rehome_place),
+			 0);
+	snprintf(line, sizeof(line),
+		 "%s admin --database %s/a.db list phone --columns pool,cti_restricted",
+		 rehome_program, rehome_place);
+	ck_assert_int_eq(terminal_run(line), 0);
+	rehome_says("POOL     CTI_RESTRICTED\ndevices  f\n");
+	ck_assert_int_eq(
+		rehome_run("admin --database %s/a.db list phone --columns pool,cti_restricted",
+			   rehome_place),
+		0);
+	rehome_says("FKDEVICEPOOL  ALLOWCTICONTROLFLAG\ndevices       t\n");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
+		SUITE_CASE_WITH(
+			a_terminal_gets_the_names_of_a_topology_and_a_pipe_those_of_the_columns,
+			rehome_set_up, rehome_tear_down),
 		SUITE_CASE_WITH(help_explains_every_option_within_100_columns, rehome_set_up,
 				rehome_tear_down),
 		SUITE_CASE_WITH(spellings_are_accepted_and_unknown_names_list_the_choices,

@@ -266,8 +266,10 @@ struct text_writing {
 	const struct text_model *wanted;
 	const struct text_object *have, *want; /* NULL for an addition, and for a removal */
 	struct db_error *e;
-	bool recheck;	/* set by a write that can affect other objects */
-	char also[400]; /* a change to another object that the write needed, for the report */
+	bool recheck; /* set by a write that can affect other objects */
+	/* What else the write had to change, for the report. A trunk can leave two profiles. */
+	char also[3][400];
+	size_t also_n;
 };
 /* The key of an object as `rehome admin` takes it. */
 struct admin_object text_key(const struct text_object *o);

@@ -69,8 +69,7 @@ static void select_objects(struct sentence *s, const struct text_type *type, boo
 		     one ? " AND t.pkid = ?1" : "",
 		     text_id(type) == TEXT_NODE ? " ORDER BY c.ctiid" : "");
 	if (text_id(type) == TEXT_LINE) /* a device profile lists its numbers itself */
-		sentence_add(s,
-			     " AND (d.tkclass <> 254 OR coalesce(t.display, t.label, '') <> '')");
+		sentence_add(s, " AND d.tkclass <> 254");
 }
 
 static int read_members(struct text_model *m, struct text_object *o, int field, sqlite3_stmt *rows,

@@ -55,10 +55,9 @@ static struct text_type types[TEXT_TYPES] = {
 	[TEXT_VOICE_MAIL_PORT] = { DEVICES("voice_mail_ports", "voicemailport") },
 	[TEXT_NUMBER] = { KIND("numbers", "number", "line"), .referred_as = AS(NUMBER) },
 	[TEXT_LINE] = { KIND("lines", "line", "line"),
-			.unless =
-				"iif(n.tkpatternusage = 2 AND t.numplanindex BETWEEN 1 AND 255 "
-				"AND d.tkclass <> 254 AND (d.tkclass <> 8 OR t.numplanindex = 1), "
-				"NULL, 'it is not an ordinary line')" },
+			.unless = "iif(n.tkpatternusage = 2 AND t.numplanindex BETWEEN 1 AND 255 "
+				  "AND (d.tkclass <> 8 OR t.numplanindex = 1), "
+				  "NULL, 'it is not an ordinary line')" },
 	[TEXT_LINE_GROUP] = { RECORD(LINE_GROUP), .referred_as = AS(LINEGROUP) },
 	[TEXT_HUNT_LIST] = { RECORD(HUNT_LIST), .referred_as = AS(HUNTLIST) },
 	[TEXT_HUNT_PILOT] = { RECORD(HUNT_PILOT) },

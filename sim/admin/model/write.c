@@ -2,10 +2,12 @@
 #include "sim/admin/model/model.h"
 
 #include <sqlite3.h>
+#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/base/e164.h"
 #include "common/db/db_sip.h"
 #include "common/db/db_site.h"
 #include "sim/admin/sentence.h"
@@ -41,6 +43,17 @@ static int run(struct text_writing *w, const char *sql, size_t n, const char *co
 	for (size_t i = 0; i < n; i++)
 		texts[i + 1] = more[i];
 	return admin_run(w->a, &key, "Changing", sql, n + 1, texts, w->e);
+}
+
+__attribute__((format(printf, 2, 3))) static void also(struct text_writing *w, const char *format,
+						       ...)
+{
+	va_list ap;
+
+	va_start(ap, format);
+	vsnprintf(w->also[w->also_n], sizeof(w->also[0]), format, ap);
+	va_end(ap);
+	w->also_n += !w->also_n || strcmp(w->also[0], w->also[1]) != 0;
 }
 
 static const char *wanted(const struct text_writing *w, const char *key)
@@ -150,9 +163,8 @@ int text_write_pool_site(struct text_writing *w)
 		return w->e->code;
 	moved = sqlite3_changes(db_sqlite(w->a->db));
 	if (moved)
-		snprintf(w->also, sizeof(w->also),
-			 "change %d device%s of pool %.130s: location -> Hub_None", moved,
-			 moved == 1 ? "" : "s", w->want->key);
+		also(w, "change %d device%s of pool %.130s: location -> Hub_None", moved,
+		     moved == 1 ? "" : "s", w->want->key);
 	return 0;
 }
 
@@ -202,10 +214,8 @@ static int replace_profile(struct text_writing *w, char pkid[DB_PKID])
 		2, (const char *[]){ pkid, wanted(w, "ping") ? "1" : "0" }))
 		return w->e->code;
 	if (*custom)
-		snprintf(
-			w->also, sizeof(w->also),
-			"change SIP trunk %.128s: it leaves the SIP profile %s, which others share",
-			w->want->key, custom);
+		also(w, "change SIP trunk %.128s: it leaves the SIP profile %s, which others share",
+		     w->want->key, custom);
 	return run(w,
 		   "UPDATE device SET fksipprofile = (SELECT pkid FROM sipprofile WHERE pkid = ?2 "
 		   "OR name = " STANDARD " ORDER BY pkid <> ?2) WHERE name = ?1",
@@ -427,44 +437,41 @@ static int add_object(struct text_writing *w, struct admin_object *o)
 	return admin_add(w->a, o, w->e) ? w->e->code : run_writers(w, false);
 }
 
-/* A device cannot have a number twice. So a line that takes the number of another one gives it its own,
- * by way of a number that exists only meanwhile. */
-static int exchange_numbers(struct text_writing *w)
+/* A line moves to another button with its settings. The line that is there moves on later, and meanwhile
+ * takes the place of this one. */
+static int move_line(struct text_writing *w)
 {
 	static const char *const steps[] = {
-		"INSERT INTO numplan (pkid, dnorpattern) VALUES (?4, '*#*#*#*#*#*#*#*#*#*#')",
-		"UPDATE devicenumplanmap SET fknumplan = ?4" OF_DEVICE " AND fknumplan = ?3",
-		"UPDATE devicenumplanmap SET fknumplan = ?3" OF_DEVICE " AND fknumplan = ?2",
-		"UPDATE devicenumplanmap SET fknumplan = ?2" OF_DEVICE " AND fknumplan = ?4",
-		"DELETE FROM numplan WHERE pkid = ?4",
+		"UPDATE devicenumplanmap SET numplanindex = 1000000" OF_DEVICE
+		" AND numplanindex = ?3",
+		"UPDATE devicenumplanmap SET numplanindex = ?3" OF_DEVICE " AND numplanindex = ?2",
+		"UPDATE devicenumplanmap SET numplanindex = ?2" OF_DEVICE
+		" AND numplanindex = 1000000",
 	};
-	const char *partition = wanted(w, "partition");
-	char name[DB_DN + DB_NAME], own[DB_PKID], other[DB_PKID], spare[DB_PKID];
-	int rc;
+	char now[16];
+	int rc = admin_look(
+		w->a,
+		"SELECT numplanindex FROM devicenumplanmap JOIN numplan AS n ON n.pkid = "
+		"fknumplan" OF_DEVICE " AND " E164_SQL_PLAIN(
+			"n.dnorpattern") " = ?2 AND (SELECT name FROM routepartition WHERE pkid = "
+					 "n.fkroutepartition) IS ?3",
+		3, (const char *[]){ w->want->values[0], wanted(w, "dn"), wanted(w, "partition") },
+		now, sizeof(now), w->e);
 
-	snprintf(name, sizeof(name), "%s%s%s", wanted(w, "dn"), partition ? "/" : "",
-		 partition ? partition : "");
-	rc = admin_refer(w->a, ADMIN_REF_NUMBER, name, other, sizeof(other), w->e);
-	if (!rc)
-		rc = admin_look(
-			w->a,
-			"SELECT fknumplan FROM devicenumplanmap AS m" OF_DEVICE
-			" AND numplanindex = ?2 AND fknumplan <> ?3 AND EXISTS (SELECT 1 FROM "
-			"devicenumplanmap WHERE fkdevice = m.fkdevice AND fknumplan = ?3)",
-			3, (const char *[]){ w->want->values[0], wanted(w, "index"), other }, own,
-			sizeof(own), w->e);
-	db_pkid(w->a->db, spare);
-	for (size_t i = 0; !rc && *own && i < sizeof(steps) / sizeof(steps[0]); i++)
-		rc = run(w, steps[i], 3, (const char *[]){ own, other, spare });
+	for (size_t i = 0; !rc && i < 3 && strcmp(now, wanted(w, "index")) != 0; i++)
+		rc = run(w, steps[i], 2, (const char *[]){ now, wanted(w, "index") });
 	return rc;
 }
 
 static int change_object(struct text_writing *w, struct admin_object *to, bool late)
 {
 	const struct text_type *type = w->want->type;
-	const struct admin_object key = text_key(w->have ? w->have : w->want);
+	const bool moves = text_id(type) == TEXT_LINE && !text_same(w->have->key, w->want->key);
+	const struct admin_object key = text_key(w->have && !moves ? w->have : w->want);
 	int rc;
 
+	if (moves && move_line(w))
+		return w->e->code;
 	/* Only the built-in group can be empty, and `rehome admin` never makes it so. */
 	if (text_id(type) == TEXT_GROUP && !w->want->values[1])
 		return run(w,
@@ -477,14 +484,29 @@ static int change_object(struct text_writing *w, struct admin_object *to, bool l
 		set_column(to, "dnorpattern", wanted(w, "dn"));
 		set_column(to, "fkroutepartition",
 			   wanted(w, "partition") ? wanted(w, "partition") : "");
-		if (exchange_numbers(w))
-			return w->e->code;
 	}
 	rc = admin_change(w->a, &key, to, w->e);
 	for (size_t i = 0; i < type->n && !rc; i++)
 		if (type->fields[i].also && due(w, late) & TEXT_BIT(i))
 			rc = admin_run(w->a, to, "Changing", type->fields[i].also, 1,
 				       (const char *[]){ to->pkid }, w->e);
+	return rc;
+}
+
+/* A transport is that of a built-in security profile, which replaces any other. */
+static int note_security_profile(struct text_writing *w)
+{
+	char name[DB_NAME];
+	const int rc = admin_look(w->a,
+				  "SELECT s.name FROM device AS d JOIN securityprofile AS s ON "
+				  "s.pkid = d.fksecurityprofile WHERE d.name = ?1"
+				  " AND s.pkid NOT IN (SELECT min(pkid) FROM securityprofile GROUP "
+				  "BY tkmodel IS 131, tkdeviceprotocol, tktransport)",
+				  1, w->have->values, name, sizeof(name), w->e);
+
+	if (*name)
+		also(w, "change %s %.128s: it leaves the security profile %s",
+		     w->have->type->kind->title, w->have->key, name);
 	return rc;
 }
 
@@ -510,6 +532,10 @@ int text_write(struct text_writing *w, bool late)
 	for (size_t i = 0; i < type->n; i++) {
 		const struct text_field *f = &type->fields[i];
 
+		if (w->have && fields & TEXT_BIT(i) &&
+		    (f->write == text_write_protocol || !strcmp(f->key, "transport")) &&
+		    note_security_profile(w))
+			return w->e->code;
 		if (f->write || !(fields & TEXT_BIT(i)))
 			continue;
 		to.text[column_of(w->want, f)] = admin_value(w, i, buffers[i]);

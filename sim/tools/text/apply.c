@@ -89,8 +89,11 @@ static long write_round(struct plan *p, bool *recheck, struct db_error *e)
 				  p->n);
 		rc = write_change(p, &w, late);
 		if (rc && c->have && !late && !sqlite3_get_autocommit(db_sqlite(p->a->db)) &&
-		    text_step_aside(&(struct text_writing){ p->a, &p->wanted, c->have, c->want,
-							    &(struct db_error){ 0 }, false, "" })) {
+		    text_step_aside(&(struct text_writing){ .a = p->a,
+							    .wanted = &p->wanted,
+							    .have = c->have,
+							    .want = c->want,
+							    .e = &(struct db_error){ 0 } })) {
 			made++;
 			rc = c->want ? rc : write_change(p, &w, false);
 		}
@@ -98,8 +101,8 @@ static long write_round(struct plan *p, bool *recheck, struct db_error *e)
 			return rc;
 		if (rc && c->have && !c->want)
 			name_list_add(&p->pending[text_id(c->have->type)], c->have->key);
-		if (!rc && *w.also)
-			fprintf(p->out, "  then %s\n", w.also);
+		for (size_t k = 0; !rc && k < w.also_n; k++)
+			fprintf(p->out, "  then %s\n", w.also[k]);
 		c->code = rc;
 		c->refusal = rc ? checked_strdup(e->text) : NULL;
 		made += !rc && !late;
@@ -324,6 +327,25 @@ static int index_references(struct plan *p, struct db_error *e)
 	return 0;
 }
 
+/* A login ends with its user or profile, or when its phone no longer allows it. Call it before the
+ * changes, and again afterward. */
+static int report_logouts(struct plan *p, bool after, struct db_error *e)
+{
+	struct name_list *before = &p->logins;
+	sqlite3_stmt *row =
+		admin_sql(p->a,
+			  "SELECT u.userid || ' from ' || d.name FROM rehomelogin AS l JOIN device "
+			  "AS d ON d.pkid = l.pkid JOIN enduser AS u ON u.pkid = l.fkenduser",
+			  0, NULL, e);
+
+	while (row && sqlite3_step(row) == SQLITE_ROW)
+		(after ? name_list_remove
+		       : name_list_add)(before, (const char *)sqlite3_column_text(row, 0));
+	for (size_t i = 0; after && i < before->n; i++)
+		fprintf(p->out, "  then log out %s\n", before->name[i]);
+	return !row || sqlite3_reset(row) ? db_last_error(p->a->db, "Reading the logins", e) : 0;
+}
+
 static int make_changes(struct plan *p, const char *name, struct sim_error *err)
 {
 	struct db_error e = { 0 };
@@ -331,14 +353,17 @@ static int make_changes(struct plan *p, const char *name, struct sim_error *err)
 
 	plan_compare(p);
 	renamed = rename_devices(p, &e);
-	if (renamed < 0 || (renamed && plan_again(p, &e)) || index_references(p, &e))
+	if (renamed < 0 || (renamed && plan_again(p, &e)) || index_references(p, &e) ||
+	    report_logouts(p, false, &e))
 		return sim_fail_db(err, NULL, &e);
 	p->total->changed = (size_t)renamed;
 	plan_report(p, true);
 	if ((p->wanted.has_duplicates ? refused(p, err) : write_all(p, err)) ||
 	    ledger_check(p->ledger, name, err))
 		return -1;
-	return db_index_references(p->a->db, NULL, &e) ? sim_fail_db(err, NULL, &e) : 0;
+	return report_logouts(p, true, &e) || db_index_references(p->a->db, NULL, &e)
+		       ? sim_fail_db(err, NULL, &e)
+		       : 0;
 }
 
 int text_apply(struct admin *a, const char *name, const char *text, bool prune, FILE *out,
@@ -363,6 +388,7 @@ int text_apply(struct admin *a, const char *name, const char *text, bool prune, 
 			"\nThe objects that are not in the file stay, unless you add --prune.");
 	sim_progress_clear(&p.progress);
 	ledger_destroy(&p.ledger);
+	name_list_free(&p.logins);
 	while (p.earlier_n)
 		sim_memory_free(&p.earlier[--p.earlier_n]);
 	plan_forget(&p);

@@ -377,7 +377,10 @@ static bool describe(struct ledger *l, const json_t *c, FILE *out)
 		!was || !is || is_unlisted(l, c, column, json_string_value(usual));
 	if (!n || !out)
 		return n;
-	own = text_name_of(l->a, text_in(is, "pkid"), name);
+	own = text_in(is, "name") || text_in(is, "dnorpattern") || !strcmp(table, "enduser") ||
+			      !strcmp(table, "devicenumplanmap")
+		      ? text_name_of(l->a, text_in(is, "pkid"), name)
+		      : NULL;
 	fprintf(out, "\n  %s %s",
 		!was ? "add"
 		: is ? "change"

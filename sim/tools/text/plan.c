@@ -89,27 +89,67 @@ static int by_order(const void *left, const void *right)
 	return order ? order : strcmp(object_of(a)->key, object_of(b)->key);
 }
 
+static bool same_number(const struct text_object *a, const struct text_object *b)
+{
+	return text_same(text_get(a, "dn"), text_get(b, "dn")) &&
+	       text_same(text_get(a, "partition"), text_get(b, "partition"));
+}
+
+/* The stored line of the device that has the number, on whichever button. */
+static struct text_object *line_with_number(const struct plan *p, const struct text_object *want)
+{
+	const struct text_object *device =
+		text_referred(&p->stored, ADMIN_REF_DEVICE, want->values[0]);
+	struct text_object *line = device ? device->line : NULL;
+
+	while (line && !same_number(line, want))
+		line = line->line;
+	return line;
+}
+
+static void pair(struct plan *p, struct text_object *have, struct text_object *want)
+{
+	const enum text_id id = text_id(want->type);
+
+	if (have) {
+		have->wanted = true;
+		p->stored.index[id].wanted++;
+	}
+	respell(p, have, want);
+	/* Naming a built-in object does not define it. */
+	if (want->entry || !have || !text_find(&p->fresh, id, want->key))
+		add_change(p, have, want);
+}
+
+/* A line is the one with its number, or else the one on its button if no other line is that. */
+static void compare_type(struct plan *p, enum text_id id)
+{
+	struct text_object *have = NULL;
+	bool renumbered = false;
+
+	TEXT_EACH (o, &p->wanted, id) {
+		/* A saved file often has the order of the database. */
+		have = have && have->next && !strcmp(have->next->key, o->key)
+			       ? have->next
+			       : text_find(&p->stored, id, o->key);
+		if (id != TEXT_LINE || (have && same_number(have, o)) ||
+		    (have = line_with_number(p, o)))
+			pair(p, have, o);
+		else
+			renumbered = true;
+	}
+	for (struct text_object *o = renumbered ? p->wanted.objects[id] : NULL; o; o = o->next) {
+		have = text_find(&p->stored, id, o->key);
+		if (!(have && same_number(have, o)) && !line_with_number(p, o))
+			pair(p, have && !have->wanted ? have : NULL, o);
+	}
+}
+
 void plan_compare(struct plan *p)
 {
 	plan_forget(p);
 	for (enum text_id id = 0; id < TEXT_TYPES; id++) {
-		struct text_object *have = NULL;
-
-		TEXT_EACH (o, &p->wanted, id) {
-			/* A saved file often has the order of the database. */
-			have = have && have->next && !strcmp(have->next->key, o->key)
-				       ? have->next
-				       : text_find(&p->stored, id, o->key);
-			if (have) {
-				have->wanted = true;
-				p->stored.index[id].wanted++;
-			}
-
-			respell(p, have, o);
-			/* Naming a built-in object does not define it. */
-			if (o->entry || !have || !text_find(&p->fresh, id, o->key))
-				add_change(p, have, o);
-		}
+		compare_type(p, id);
 		if (p->prune && (id == TEXT_GROUP || id == TEXT_POOL) &&
 		    !text_find(&p->wanted, id, TEXT_DEFAULT) &&
 		    text_referred(&p->stored, id == TEXT_POOL ? ADMIN_REF_POOL : ADMIN_REF_GROUP,

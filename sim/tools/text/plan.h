@@ -26,6 +26,7 @@ struct plan {
 	struct sim_memory *earlier[PLAN_ROUNDS_MAX + 1];
 	size_t earlier_n;
 	struct ledger *ledger;
+	struct name_list logins; /* of Extension Mobility, before the changes */
 	FILE *out;
 	struct text_changes *total;
 	struct change *changes;

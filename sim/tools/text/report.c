@@ -60,6 +60,8 @@ char *plan_details(const struct change *c)
 		const int like = f->like ? text_field(c->want->type, f->like) : -1;
 
 		if (!(c->fields & TEXT_BIT(i)) ||
+		    (f->write == text_write_ping && f->holds == TOPOLOGY_INTEGER &&
+		     !text_get(c->want, "ping")) ||
 		    (!hidden && text_same(c->have->values[i], c->want->values[i])) ||
 		    (like >= 0 && text_same(c->have->values[i], c->have->values[like]) &&
 		     text_same(c->want->values[i], c->want->values[like])))
@@ -89,14 +91,16 @@ static void print_name(FILE *out, const struct text_object *o)
 		fputs(*o->key ? o->key : "\"\"", out);
 }
 
-/* The lines and numbers of a device that comes or goes are not reported by themselves. */
-static void mark_implied(struct text_model *m, const struct text_model *other)
+/* The lines of a device that comes or goes are not reported by themselves, nor are its numbers unless
+ * they are removed. */
+static void mark_implied(struct text_model *m, const struct text_model *other, bool numbers)
 {
 	TEXT_EACH (line, m, TEXT_LINE)
 		if (line->device && line->number && !line->device->wanted &&
 		    !text_find(other, text_id(line->device->type), line->device->key)) {
 			line->printed = true;
-			line->number->printed = !text_find(other, TEXT_NUMBER, line->number->key);
+			line->number->printed =
+				numbers && !text_find(other, TEXT_NUMBER, line->number->key);
 		}
 }
 
@@ -152,10 +156,10 @@ void plan_report(struct plan *p, bool first)
 	}
 	if (first && adds) {
 		text_link_lines(&p->wanted);
-		mark_implied(&p->wanted, &p->stored);
+		mark_implied(&p->wanted, &p->stored, true);
 	}
 	if (if_any_unwanted(p, TEXT_LINE))
-		mark_implied(&p->stored, &p->wanted);
+		mark_implied(&p->stored, &p->wanted, !p->prune);
 	for (size_t i = 0, n = 1; i < p->n; i += n) {
 		const struct change *c = &p->changes[i];
 		char *details;

@@ -69,6 +69,8 @@ const char *text_table_words(const char *table, char words[TEXT_WORDS_SIZE])
 	static const char *const others[][2] = {
 		{ "callmanager", "CallManager" },
 		{ "credential", "password" },
+		{ "dialrulespattern", "SIP dial rule" },
+		{ "siptrunkdestination", "trunk destination" },
 		{ "devicenumplanmapendusermap", "user of a line" },
 		{ "enduserdevicemap", "device of a user" },
 		{ "endusernumplanmap", "primary or IPCC extension" },
@@ -135,6 +137,30 @@ const char *text_column_words(const char *column, char words[TEXT_WORDS_SIZE])
 	return words;
 }
 
+/* A row that `rehome admin` has no type for is known by its name, or else by its device. */
+static const char *name_of_row(struct admin *a, const char *pkid, char words[TEXT_WORDS_SIZE])
+{
+	char sql[16000], table[DB_NAME], found[DB_NAME], what[TEXT_WORDS_SIZE];
+
+	if (admin_look(
+		    a,
+		    "SELECT group_concat(printf('SELECT %Q FROM \"%w\" WHERE pkid = ?1', m.name, "
+		    "m.name), ' UNION ALL ') FROM sqlite_master AS m, pragma_table_info(m.name) AS "
+		    "c WHERE m.type = 'table' AND c.name = 'pkid' AND m.name NOT GLOB '*dynamic'",
+		    0, NULL, sql, sizeof(sql), NULL) ||
+	    admin_look(a, sql, 1, &pkid, table, sizeof(table), NULL) || !*table)
+		return NULL;
+	snprintf(sql, sizeof(sql), "SELECT name FROM \"%s\" WHERE pkid = ?1", table);
+	if (!admin_look(a, sql, 1, &pkid, found, sizeof(found), NULL)) {
+		snprintf(words, TEXT_WORDS_SIZE, "%.60s %s", text_table_words(table, what), found);
+		return words;
+	}
+	snprintf(sql, sizeof(sql), "SELECT fkdevice FROM \"%s\" WHERE pkid = ?1", table);
+	return admin_look(a, sql, 1, &pkid, found, sizeof(found), NULL) || !*found
+		       ? NULL
+		       : text_name_of(a, found, words);
+}
+
 const char *text_name_of(struct admin *a, const char *pkid, char words[TEXT_WORDS_SIZE])
 {
 	const struct admin_kind *kind;
@@ -156,5 +182,5 @@ const char *text_name_of(struct admin *a, const char *pkid, char words[TEXT_WORD
 		if (!admin_look(a, s.text, 1, &pkid, words, TEXT_WORDS_SIZE, NULL) && *words)
 			return words;
 	}
-	return NULL;
+	return pkid ? name_of_row(a, pkid, words) : NULL;
 }

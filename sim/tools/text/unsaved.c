@@ -253,7 +253,8 @@ static void add_from(struct sentence *sql, const struct rows *r)
 	sentence_add(sql, " FROM %s", kind->from);
 	if (r->part)
 		sentence_add(sql, " CROSS JOIN %s AS z ON %s", r->table, r->part->of);
-	sentence_add(sql, " WHERE %s", kind->where ? kind->where : "1");
+	sentence_add(sql, " WHERE %s%s", kind->where ? kind->where : "1",
+		     text_id(r->type) == TEXT_LINE ? " AND d.tkclass <> 254" : "");
 }
 
 static void report_column(const struct scan *s, const struct rows *r, const char *column,
