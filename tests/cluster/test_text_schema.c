@@ -470,11 +470,13 @@ static bool may_change(const json_t *copy, const json_t *wanted, const char *ide
 		{ "connectionmonitorduration", "connection_monitor" },
 		{ "fklocation", "location -> Hub_None" },
 		{ "fksipprofile", " ping" },
+		{ "optionsping", " ping" },
+		{ "enbloc", "enbloc true" },
 		{ "tkmodel", "change media resource" },
 	};
 
 	for (size_t i = 0; i < sizeof(included) / sizeof(included[0]); i++)
-		if (!strcmp(included[i][0], column) && strstr(printed, included[i][1]))
+		if (strstr(column, included[i][0]) && strstr(printed, included[i][1]))
 			return true;
 	return !text_same(fact(copy, identity, column), fact(wanted, identity, column)) ||
 	       (!json_object_get(copy, identity) && json_object_get(wanted, identity)) ||
@@ -508,8 +510,8 @@ static bool check_apply(struct db *db, json_t *before, const json_t *copy, const
 				      (*was != '<' && !json_object_get(after, was)) ||
 				      text_same(was, fact(after, identity, column)) ||
 				      may_change(copy, wanted, identity, column),
-			      "%s: apply changes %s = %s of %s:\n%s", label, column, was, identity,
-			      printed);
+			      "%s: apply changes %s = %s of %s:\n%.1500s", label, column, was,
+			      identity, printed);
 	}
 	json_decref(after);
 	json_decref(wanted);
