@@ -480,6 +480,8 @@ static bool may_change(const json_t *copy, const json_t *wanted, const char *ide
 			return true;
 	return !text_same(fact(copy, identity, column), fact(wanted, identity, column)) ||
 	       (!json_object_get(copy, identity) && json_object_get(wanted, identity)) ||
+	       (!strcmp(identity, "devicepool(<Default>)") &&
+		strstr(unsaved, "device pool, because it is built in")) ||
 	       (strstr(identity, "><7>)") && strstr(column, "int") &&
 		strstr(printed, "change hunt pilot")) ||
 	       (strstr(identity, "><4>)") && strstr(printed, "remove pickup group"));

@@ -247,7 +247,8 @@ static const char *const misspelt[][2] = {
 	{ "change number 1001 --callingsearchspace Sales", "'callingsearchspace' is ambiguous" },
 	{ "add phone x --colour red", "There is no phone column 'colour'" },
 	{ "add translation 77 --transformationmask 1001",
-	  "'transformationmask' is ambiguous; use one of calledpartytransformationmask, callingparty" },
+	  "'transformationmask' is ambiguous; use one of calledpartytransformationmask, "
+	  "callingparty" },
 	{ "list number --columns cfn", "'cfn' is ambiguous" },
 	{ "add phone x --model", "--model needs a value" },
 	{ "show phone x --model 7960", "There is no option --model here" },

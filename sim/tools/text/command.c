@@ -309,8 +309,10 @@ int text_apply_command(struct sim_command *command, struct sim_error *err)
 	struct applying a = { .command = command, .file = sim_command_value(command, "topology") };
 	int rc;
 
+#ifdef M_TOP_PAD
 	/* A heap that grows in small steps makes the two reading threads wait for each other. */
 	mallopt(M_TOP_PAD, 16 << 20);
+#endif
 	a.dry_run = has(&a, "dry-run") || has(&a, "check");
 	rc = find_target(command, &a.target, err) < 0 || open_target(&a, err) < 0
 		     ? -1

@@ -62,7 +62,7 @@ char *plan_details(const struct change *c)
 		if (!(c->fields & TEXT_BIT(i)) ||
 		    (f->write == text_write_ping && f->holds == TOPOLOGY_INTEGER &&
 		     !text_get(c->want, "ping")) ||
-		    (!hidden && text_same(c->have->values[i], c->want->values[i])) ||
+		    text_same(hidden ? hidden : c->have->values[i], c->want->values[i]) ||
 		    (like >= 0 && text_same(c->have->values[i], c->have->values[like]) &&
 		     text_same(c->want->values[i], c->want->values[like])))
 			continue;
