@@ -10,6 +10,7 @@
 #include "sim/script/script.h"
 #include "sim/tools/audit/audit.h"
 #include "sim/tools/import/import.h"
+#include "sim/tools/text/text.h"
 
 /* Runs the scenarios in this process, and prints a line of JSON for each. */
 static int run_scenarios(struct sim_command *command, struct sim_error *err)
@@ -49,7 +50,8 @@ static int dispatch(struct sim_command *command, struct sim_error *err)
 		int (*run)(struct sim_command *command, struct sim_error *err);
 	} commands[] = { { "console", browser_console }, { "run", run_scenarios },
 			 { "import", import_command },	 { "audit", audit_command },
-			 { "admin", administer },	 { "new", sim_new_command } };
+			 { "admin", administer },	 { "new", sim_new_command },
+			 { "apply", text_apply_command } };
 
 	for (size_t i = 0; i < sizeof(commands) / sizeof(commands[0]); i++)
 		if (!strcmp(commands[i].name, command->verb->name))

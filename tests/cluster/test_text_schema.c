@@ -441,7 +441,8 @@ static bool is_reported(struct admin *a, const json_t *facts, const char *identi
 			has_row);
 }
 
-#define EACH_LOST(before, copy, identity, column, row)                                             \
+/* Sets identity, row, column and value to each fact that the copy lacks. */
+#define EACH_LOST(before, copy)                                                                    \
 	json_object_foreach(before, identity, row) json_object_foreach(                            \
 		row, column,                                                                       \
 		value) if (*column != '_' &&                                                       \
@@ -454,7 +455,7 @@ static void check_save(struct db *db, json_t *before, const json_t *copy)
 	struct admin a;
 
 	admin_open(&a, db);
-	EACH_LOST(before, copy, identity, column, row)
+	EACH_LOST(before, copy)
 	ck_assert_msg(is_reported(&a, before, identity, column, json_object_get(copy, identity)),
 		      "%s: save loses %s = %s of %s in silence", label, column,
 		      json_string_value(value), identity);
@@ -504,7 +505,7 @@ static bool check_apply(struct db *db, json_t *before, const json_t *copy, const
 	ck_assert_msg(accepted || !strstr(problem.text, "was not applied"), "%s: %s", label,
 		      problem.text);
 	after = facts_of(target);
-	EACH_LOST(before, copy, identity, column, row)
+	EACH_LOST(before, copy)
 	{
 		const char *was = json_string_value(value);
 

@@ -443,6 +443,22 @@ static size_t compare_trace_hashes(const char *arguments)
 	return size;
 }
 
+START_TEST(the_engine_applies_a_topology_with_a_loop)
+{
+	define("text",
+	       json_string(
+		       "local t = { nodes = {}, groups = { g = { 'a' } }, pools = { p = 'g' } }\n"
+		       "for i, name in ipairs { 'a', 'b' } do t.nodes[i] = name end\nreturn t"));
+	browser_ask("runCommand(['admin', 'create', 'a.db', '--topology', './t.lua'], [['t.lua', "
+		    "text]]).result.then(made =>"
+		    " runCommand(['apply', 't.lua', '--database', 'a.db'], [['a.db', new "
+		    "Map(made.files).get('a.db')],"
+		    " ['t.lua', text.replace(`{ 'a' }`, `{ 'b', 'a' }`)]]).result).then(r => "
+		    "window.applied = r.output + r.error, e => window.applied = e.message), 0");
+	web_page_says("(window.applied || '')", "  change CallManager group g: nodes a -> b,a");
+}
+END_TEST
+
 START_TEST(every_lesson_has_the_native_trace_hash)
 {
 	glob_t all;
@@ -479,6 +495,7 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(a_dropped_topology_is_shown_and_a_damaged_file_is_explained, set_up,
 				tear_down),
 		SUITE_CASE_WITH(a_link_stays_text_and_replaces_nothing, set_up, tear_down),
+		SUITE_CASE_WITH(the_engine_applies_a_topology_with_a_loop, set_up, tear_down),
 		SUITE_CASE_WITH(every_lesson_has_the_native_trace_hash, set_up, tear_down),
 		SUITE_CASE_WITH(virtual_scenarios_have_the_native_trace_hash, set_up, tear_down),
 	};

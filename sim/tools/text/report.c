@@ -144,7 +144,9 @@ void plan_report(struct plan *p, bool first)
 	FILE *out = p->out;
 	bool adds = false;
 
-	for (const struct change *c = p->changes; c && c < p->changes + p->n; c++) {
+	for (size_t i = 0; i < p->n; i++) {
+		const struct change *c = &p->changes[i];
+
 		adds |= !c->have;
 		if (c->listed)
 			continue;
