@@ -2,13 +2,14 @@
 #include "sim/tools/text/save.h"
 
 #include <malloc.h>
+#include <sqlite3.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "common/base/checked.h"
 #include "common/base/shell_text.h"
-#include "common/db/db_bulk.h"
+
 #include "common/db/db_snapshot.h"
 #include "sdl/database.h"
 #include "sim/admin/impact.h"
@@ -179,7 +180,8 @@ static int open_target(struct applying *a, struct sim_error *err)
 		return -1;
 	if (db_open(&a->db, t->path, DB_READ_WRITE, &e))
 		return sim_fail_db(err, NULL, &e);
-	db_map(a->db, true);
+	/* All rows are read, many of them more than once. */
+	sqlite3_exec(db_sqlite(a->db), "PRAGMA cache_size = -262144", NULL, NULL, NULL);
 	return 0;
 }
 
