@@ -15,6 +15,7 @@
 
 #define INSTRUCTIONS_MAX 20000000
 #define MEMORY_MAX	 (512u << 20)
+#define LARGE_FILE	 (1u << 20)
 #define FILE_MAX_BYTES	 (16u << 20)
 
 #define CHUNK "data" /* what Lua calls the file in its errors, which have no room for a path */
@@ -123,12 +124,15 @@ static int failed(const struct sim_data *d)
 
 static bool compile(const struct sim_data *d, const char *code)
 {
+	const size_t size = strlen(code);
 	int status;
 
-	/* The compiler makes little garbage, and at the limit on memory Lua collects it anyway. */
+	/* The compiler makes little garbage, and so does a large file, which is plain data. At the limit on
+ * memory, Lua collects it anyway. */
 	lua_gc(d->L, LUA_GCSTOP);
-	status = luaL_loadbufferx(d->L, code, strlen(code), "=" CHUNK, "t");
-	lua_gc(d->L, LUA_GCRESTART);
+	status = luaL_loadbufferx(d->L, code, size, "=" CHUNK, "t");
+	if (size < LARGE_FILE)
+		lua_gc(d->L, LUA_GCRESTART);
 	return status == LUA_OK;
 }
 

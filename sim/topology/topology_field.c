@@ -173,8 +173,14 @@ bool topology_is_false(struct loader *l, const char *name)
 
 void topology_read_members(struct loader *l, const char *what, const char *table, void *entry)
 {
-	for (const struct topology_field *f = topology_fields; f->name; f++) {
-		if (!f->holds || *f->table != *table || strcmp(f->table, table) != 0)
+	const struct topology_field *first = topology_fields;
+
+	/* The fields of a table are neighbors. */
+	while (*first->table != *table || strcmp(first->table, table) != 0)
+		first++;
+	for (const struct topology_field *f = first;
+	     f->name && (f->table == first->table || !strcmp(f->table, table)); f++) {
+		if (!f->holds)
 			continue;
 		if (f->holds == TOPOLOGY_STRING)
 			*DB_SET(const char *, entry, f) = topology_string(l, what, f->name);

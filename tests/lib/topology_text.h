@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "common/base/checked.h"
+#include "sim/admin/impact.h"
 #include "sim/admin/object.h"
 #include "sim/base/data.h"
 #include "sim/tools/text/text.h"
@@ -62,6 +63,7 @@ static inline int try_apply(struct db *db, const char *text, bool prune)
 	admin_open(&a, db);
 	ck_assert_int_eq(db_begin(db, NULL), 0);
 	rc = text_apply(&a, "t.lua", text, prune, out, &changes, &problem);
+	admin_placement_destroy(&changes.before);
 	fclose(out);
 	if (rc)
 		db_rollback(db);

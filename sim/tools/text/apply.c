@@ -15,6 +15,7 @@
 #include "common/base/checked.h"
 #include "common/base/e164.h"
 #include "common/db/db_bulk.h"
+#include "sim/admin/impact.h"
 #include "sim/base/data.h"
 #include "sim/topology/topology_mistake.h"
 #include "sim/topology/topology_private.h"
@@ -297,11 +298,10 @@ static int read_models(struct plan *p, struct loading *l)
 	bool threaded;
 	int rc;
 
-	if (text_from_new_db(&p->fresh, &e))
-		return sim_fail_db(l->err, NULL, &e);
 	sim_progress_show(&p->progress, "Reading the topology and the database");
 	threaded = !pthread_create(&thread, NULL, load, l);
-	rc = text_from_db(&p->stored, p->a, &e);
+	*p->total = (struct text_changes){ .before = admin_placement_read(p->a->db) };
+	rc = text_from_new_db(&p->fresh, &e) || text_from_db(&p->stored, p->a, &e);
 	if (threaded)
 		pthread_join(thread, NULL);
 	else
@@ -377,7 +377,6 @@ int text_apply(struct admin *a, const char *name, const char *text, bool prune, 
 			  .progress = sim_progress_on(STDERR_FILENO) };
 	int rc = read_models(&p, &(struct loading){ name, text, &p.wanted, err, 0 });
 
-	*changes = (struct text_changes){ 0 };
 	if (!rc)
 		rc = make_changes(&p, name, err);
 	if (!rc && changes->nodes)

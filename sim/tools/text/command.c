@@ -199,7 +199,7 @@ static int keep_for_audit(struct applying *a, int which, struct sim_error *err)
 static int change(struct applying *a, struct sim_error *err)
 {
 	const struct target *t = &a->target;
-	struct admin_placement *before = admin_placement_read(a->db);
+
 	struct public_addresses listen = { 0 };
 	FILE *out = checked_memstream(&a->lines, &a->size);
 	char options[1300] = "";
@@ -216,8 +216,8 @@ static int change(struct applying *a, struct sim_error *err)
 	if (!rc && listen.n)
 		rc = sim_listen_check_passwords(a->db, "apply", true, err);
 	if (!rc && changes_of(a))
-		admin_impact_find(&a->impact, &before, a->db, options, *t->dir != '\0');
-	admin_placement_destroy(&before);
+		admin_impact_find(&a->impact, &a->changes.before, a->db, options, *t->dir != '\0');
+	admin_placement_destroy(&a->changes.before);
 	return rc;
 }
 

@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 struct admin;
+struct admin_placement;
 struct db;
 struct sim_command;
 struct sim_error;
@@ -15,6 +16,8 @@ struct sim_error;
 int text_save(struct db *db, FILE *out, FILE *unsaved, struct sim_error *err);
 
 struct text_changes {
+	struct admin_placement
+		*before; /* the CallManagers of the devices; the caller destroys it */
 	size_t added, changed, removed;
 	bool nodes, parameters; /* one was added; one was set or removed */
 	size_t skipped; /* objects that a topology cannot express, and that this one does not define */
