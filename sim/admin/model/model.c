@@ -95,7 +95,7 @@ struct db_names text_members(const struct text_object *o, size_t field)
 	return o && o->lists ? o->lists[field].members : (struct db_names){ NULL, 0 };
 }
 
-static const char *value_of(struct text_model *m, const struct text_field *f, const char *raw)
+const char *text_value(const struct text_field *f, const char *raw)
 {
 	if (f->holds == TOPOLOGY_FLAG) {
 		const bool on = raw && (*raw == 't' || *raw == '1');
@@ -115,7 +115,7 @@ static const char *value_of(struct text_model *m, const struct text_field *f, co
 	}
 	if (f->preset && !strcasecmp(raw, f->preset))
 		return NULL;
-	return sim_memory_text(m->memory, f->admin->digits ? e164_plain(raw) : raw);
+	return f->admin->digits ? e164_plain(raw) : raw;
 }
 
 void text_put(struct text_model *m, struct text_object *o, int field, const char *raw)
@@ -130,7 +130,8 @@ void text_put(struct text_model *m, struct text_object *o, int field, const char
 		free(copy);
 		return;
 	}
-	o->values[field] = value_of(m, &o->type->fields[field], raw);
+	raw = text_value(&o->type->fields[field], raw);
+	o->values[field] = raw ? sim_memory_text(m->memory, raw) : NULL;
 	if (!field && !o->values[0])
 		o->values[0] = "";
 }

@@ -219,6 +219,8 @@ bool text_same(const char *a, const char *b);
 
 /* Makes an object, for text_put and then text_enter. */
 struct text_object *text_new(struct text_model *m, enum text_id id, const void *entry);
+/* The one spelling of a value that is no list. It can point into `raw`. */
+const char *text_value(const struct text_field *f, const char *raw);
 /* Sets a value from the way that a database or struct has it. A list is split at its commas. */
 void text_put(struct text_model *m, struct text_object *o, int field, const char *raw);
 void text_set(struct text_model *m, struct text_object *o, const char *key, const char *raw);

@@ -46,7 +46,10 @@ static void put_members(struct text_model *m, struct text_object *o, const void 
 			if (!text && f->like)
 				text = *DB_GET(const char *, entry,
 					       &o->type->fields[text_field(o->type, f->like)]);
-			if (text && (*text || !f->reference))
+			if (text && *text && f->holds == TOPOLOGY_STRING && i)
+				o->values[i] =
+					text_value(f, text); /* the topology outlasts the model */
+			else if (text && (*text || !f->reference))
 				text_put(m, o, i, text);
 		}
 	}
