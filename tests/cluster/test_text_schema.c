@@ -516,6 +516,10 @@ static bool check_apply(struct db *db, json_t *before, const json_t *copy, const
 			      "%s: apply changes %s = %s of %s:\n%.1500s", label, column, was,
 			      identity, printed);
 	}
+	if (accepted) {
+		apply(target, text, prune);
+		ck_assert_msg(!*printed, "%s: a second apply changes:\n%.1500s", label, printed);
+	}
 	json_decref(after);
 	json_decref(wanted);
 	db_close(&target);
@@ -537,8 +541,10 @@ static bool check_seed(int seed, json_t *set)
 	db = create(text);
 	if (!schema)
 		read_schema(db);
-	before = query(db, "SELECT 1 FROM numplan WHERE dnorpattern = '3000' AND description <> "
-			   "cfbintdestination");
+	before = query(
+		db,
+		"SELECT 1 FROM numplan WHERE dnorpattern IN ('3000', '3100') AND description <> "
+		"cfbintdestination");
 	ck_assert_msg(!json_array_size(before), "%s: the shared line has lost cfb_int", label);
 	json_decref(before);
 	fill_columns(db, seed % 2, set);

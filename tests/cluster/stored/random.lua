@@ -175,4 +175,7 @@ add("directory_servers", maybe { "ldap1", tls = maybe(true) })
 t.apps.desk = maybe({ user = "ivr", kind = maybe("TAPI"), ctimanagers = some(nodes, 1, 2), password = maybe("x") }, 2)
 t.apps.soft = maybe { kind = "softphone", user = "ivr", ctimanagers = { "hq" }, config = { phone = one { "SEP100", "SEP01" } } }
 place("apps", one { "desk", "later" })
+each(some({ "1002", false }, 2, 2), function(internal, i)
+	add("phones", { "SHARER" .. i, pool = pools[1], dn = "3100", cfb = "1001", cfb_int = internal or nil, dn_description = "1002" })
+end)
 return t
