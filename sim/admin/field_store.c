@@ -36,7 +36,7 @@ static int store_digest(struct admin *a, struct admin_object *o, struct db_error
 	struct admin_object key = { .kind = admin_kind("enduser"),
 				    .text = { *column(o, "digestuser") } },
 			    user = key;
-	char name[DB_NAME];
+	char name[DB_NAME] = "";
 
 	if (!key.text[0] &&
 	    admin_look(a,

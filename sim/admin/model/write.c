@@ -524,14 +524,15 @@ int text_write(struct text_writing *w, bool late)
 	if (!w->want)
 		return remove_object(w);
 	fields = due(w, late);
-	/* Devices and an SRST reference can decide the site of a pool. */
-	w->recheck |=
-		text_id(type) == TEXT_POOL ||
-		(w->wanted->objects[TEXT_SITE] && text_field(type, "pool") >= 0 &&
-		 (fields & TEXT_BIT(text_field(type, "pool")) || text_get(w->want, "location")));
+	w->recheck |= !w->have;
 	for (size_t i = 0; i < type->n; i++) {
 		const struct text_field *f = &type->fields[i];
 
+		/* Other rows have a say in these values, such as the devices in the site of a pool. */
+		w->recheck |=
+			fields & TEXT_BIT(i) &&
+			(f->write || f->sql || f->reference == ADMIN_REF_POOL ||
+			 f->reference == ADMIN_REF_LOCATION || f->reference == ADMIN_REF_SRST);
 		if (w->have && fields & TEXT_BIT(i) &&
 		    (f->write == text_write_protocol || !strcmp(f->key, "transport")) &&
 		    note_security_profile(w))

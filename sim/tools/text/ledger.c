@@ -182,12 +182,14 @@ static void allow(struct ledger *l, const struct entry *c, bool after)
 void ledger_list(struct ledger *l, const struct text_object *have, const struct text_object *want,
 		 uint64_t fields)
 {
-	struct entry c = { have, want, have ? fields : UINT64_MAX, "" };
+	struct entry c = { have, want, fields, "" };
 
 	if ((want ? want : have)->type->kind->without_pkid)
 		return;
 	if (have)
 		find(l, have, c.pkid);
+	else
+		c.fields = UINT64_MAX;
 	if (*c.pkid)
 		allow(l, &c, false);
 	if (!want) {
