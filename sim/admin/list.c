@@ -144,6 +144,15 @@ static int store(struct admin *a, const struct admin_object *o, size_t column, s
 				 sizeof(members[i].key), err);
 	if (!rc)
 		rc = admin_keep_rows(a, o, list, members, names->n, names != &split, err);
+	/* The database tells a route group's rows apart by their ports, which a list does not give. */
+	for (size_t i = 0; list->reference == ADMIN_REF_WAYOUT && i < names->n && !rc; i++)
+		for (size_t k = 0; k < i && !rc; k++)
+			if (*members[k].row && !*members[i].row &&
+			    !strcmp(members[k].key, members[i].key))
+				rc = db_error_set(
+					err, DB_ECONSTRAINT,
+					"Route group '%.128s' cannot list '%.128s' twice.",
+					admin_text(o, "name"), names->names[i]);
 	/* An empty list of subscribers means every phone, so undo the trigger login_unsubscribe. */
 	if (!rc && !strcmp(list->table, "rehomeloginphone"))
 		rc = admin_run(a, o, DOING,

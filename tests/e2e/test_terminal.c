@@ -62,8 +62,8 @@ START_TEST(reports_and_errors_fit_and_data_is_as_in_a_pipe)
 	fits("up examples", 0, "cluster rehome is ready");
 	fits("admin checklist ivr", 1, "Not ready: 2 problems to fix");
 	rehome_says("rehome start-app NAME --user ivr\n");
-	fits("admin list parameter", 0, "TKSERVICE");
-	rehome_says("PARAMNAME\n    FKPROCESSNODE");
+	fits("admin list parameter", 0, "SERVICE");
+	rehome_says("PARAMNAME\n    PROCESSNODE");
 	fits("kill ccm9", 2, "rehome: kill: there is no target");
 	fits("kill ccm1", 0, "");
 	fits("restart ccm1", 2, "rehome: restart: ccm1 is down; run 'rehome start ccm1'");

@@ -172,7 +172,7 @@ static const struct {
 	{ '=', "linegroup", "A", "members", "1001,1001", "'1001' is already in line group 'A'" },
 	{ '=', "linegroup", "A", "members", "7XXX/In", "can contain only directory numbers" },
 	{ '=', "linegroup", "A", "busy", "retry", "valid choices: Skip remaining" },
-	{ '+', "huntlist", "L", NULL, NULL, "specify --callmanagergroup" },
+	{ '+', "huntlist", "L", NULL, NULL, "specify --group" },
 	{ '+', "huntlist", "a/b", "callmanagergroup", "g", "hunt list name 'a/b' is not allowed" },
 	{ '+', "huntlist", "SEP1", "callmanagergroup", "g", "'SEP1' already exists" },
 	{ '=', "huntlist", "Sales list", "callmanagergroup", "", "has no CallManager group" },

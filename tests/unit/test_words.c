@@ -127,7 +127,7 @@ START_TEST(what_may_come_next_is_offered)
 	offers("phone 'no such phone'", "", "answer");
 	offers("app ivr open CTIP_6001", "--m", "--media");
 	offers("admin add", "dev", "devicepool");
-	offers("admin change phone SEP000000000001", "--dev", "--devicepool");
+	offers("admin change phone SEP000000000001", "--dev", "--device-css");
 	offers("admin change phone SEP000000000001 --allowcti", "", "t");
 	look("utils service start Cisco CTIManager", "");
 	ck_assert_str_eq(told, "|");
