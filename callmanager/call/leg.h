@@ -19,6 +19,7 @@
 #define CALLMANAGER_LEG_H
 
 #include "callmanager/route/forwarding.h"
+#include "callmanager/base/answers.h"
 #include "callmanager/base/party.h"
 #include "callmanager/base/rtp_format.h"
 #include "callmanager/base/srtp.h"
@@ -122,6 +123,7 @@ struct leg {
 	int64_t rings_until_ns;
 	struct leg_media media;
 	struct sdl_pid coordinator;  /* who has locked this leg */
+	struct cm_answers answers;   /* from the peer, for a coordinator */
 	CcTransfer *transfer;	     /* who is to be the peer; own copy */
 	uint32_t new_peer_gone;	     /* it has ended already, with that cause */
 	struct leg_consult *consult; /* NULL: none */

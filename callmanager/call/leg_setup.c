@@ -108,6 +108,7 @@ void leg_set_peer(struct sdl_process *self, struct sdl_pid peer)
 	struct leg *leg = sdl_data(self);
 
 	leg->peer = peer;
+	leg->answers = (struct cm_answers){ 0 };
 	leg->target = 0;
 	leg_media_new_peer(leg);
 	leg_set_members(leg, NULL, 0);

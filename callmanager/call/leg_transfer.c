@@ -55,19 +55,21 @@ int leg_on_lock_refused(struct sdl_process *self, const struct sdl_signal *sig)
  * its way. */
 int leg_on_transfer_locked(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	const struct leg *leg = sdl_data(self);
+	struct leg *leg = sdl_data(self);
 
 	if (!sdl_pid_equal(sig->from, leg->coordinator))
 		return leg_on_transfer_refused(self, sig);
+	leg->answers.due++;
 	sdl_forward(self, leg->peer, sig);
 	return sdl_state(self);
 }
 
 int leg_on_transfer_res(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	const struct leg *leg = sdl_data(self);
+	struct leg *leg = sdl_data(self);
 
-	if (leg_from_peer(leg, sig))
+	if (leg_from_peer(leg, sig) && cm_answers_take(&leg->answers) &&
+	    sdl_state(self) == LEG_TRANSFER_REQUEST)
 		sdl_forward(self, leg->coordinator, sig);
 	return sdl_state(self);
 }
@@ -79,6 +81,7 @@ int leg_on_transfer_undone(struct sdl_process *self, const struct sdl_signal *si
 	if (!sdl_pid_equal(sig->from, leg->coordinator))
 		return sdl_state(self);
 	sdl_forward(self, leg->peer, sig);
+	cm_answers_cancel(&leg->answers);
 	leg->coordinator = (struct sdl_pid){ 0 };
 	return (int)leg->before;
 }

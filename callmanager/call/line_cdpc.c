@@ -164,7 +164,6 @@ static const struct sdl_row rows[] = {
 	{ LEG_HOLD, SIG_CcTransferReq, leg_on_transfer_by_peer, TO(LEG_TRANSFERRING) },
 	/* What the other side says counts if nothing comes of the transfer. */
 	{ LEG_TRANSFER_REQUEST, SIG_CcTransferReq, leg_on_transfer_locked, 0 },
-	{ LEG_TRANSFER_REQUEST, SIG_CcTransferRes, leg_on_transfer_res, 0 },
 	{ LEG_TRANSFER_REQUEST, SIG_CcTransferCommit, leg_on_transfer_done,
 	  TO_CONNECTED | TO_RELEASE },
 	{ LEG_TRANSFER_REQUEST, SIG_CcTransferCancel, leg_on_transfer_undone, TO_BEFORE },
@@ -287,7 +286,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CcTakeInd, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_CcRedirectReq, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_CcRedirectRes, sdl_ignore, 0 },
-	{ SDL_ANY, SIG_CcTransferRes, sdl_ignore, 0 },
+	{ SDL_ANY, SIG_CcTransferRes, leg_on_transfer_res, 0 },
 	{ SDL_ANY, SIG_CcTransferCommit, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_CcTransferCancel, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_CcDtmfInd, sdl_ignore, 0 },

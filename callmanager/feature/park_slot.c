@@ -34,8 +34,8 @@ static const struct sdl_state states[] = {
 };
 
 static sdl_handler on_init, on_locked, on_gone_numbering, on_number, on_prepared,
-	on_party_gone_preparing, on_setup, on_busy, on_reversion, on_retrieval, on_reverted,
-	on_party_gone, on_gone_retrieving, on_link_down, on_redirect, on_end;
+	on_party_gone_preparing, on_setup, on_busy, on_reversion, on_late_answer, on_retrieval,
+	on_reverted, on_party_gone, on_gone_retrieving, on_link_down, on_redirect, on_end;
 
 static const struct sdl_row rows[] = {
 	{ SLOT_LOCKING, SIG_CcParkInit, on_init, 0 },
@@ -86,7 +86,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CcTransferCommit, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_CcTransferCancel, sdl_ignore, 0 },
 	/* Of legs that were left out, or that have gone already. */
-	{ SDL_ANY, SIG_CcTransferRes, sdl_ignore, 0 },
+	{ SDL_ANY, SIG_CcTransferRes, on_late_answer, 0 },
 	{ SDL_ANY, SIG_CcReleaseInd, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_CcPeerLostInd, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_CcRedirectRes, sdl_ignore, 0 },
@@ -306,7 +306,7 @@ void park_slot_release(struct sdl_process *self, const struct park_party *party,
 	sdl_send(self, party->leg, SIG_CcReleaseInd, &rel);
 }
 
-static void ask(struct sdl_process *self, const struct park_party *party, struct park_party *other)
+static void ask(struct sdl_process *self, struct park_party *party, struct park_party *other)
 {
 	const struct park_slot *s = sdl_data(self);
 	CcTransfer req = CC_TRANSFER__INIT;
@@ -317,6 +317,7 @@ static void ask(struct sdl_process *self, const struct park_party *party, struct
 	req.party = cm_party_message(&other->id);
 	req.from = (char *)s->number;
 	req.reason = FEATURE_REASON__UNPARK;
+	party->answers.due++;
 	sdl_send(self, party->leg, SIG_CcTransferReq, &req);
 }
 
@@ -368,15 +369,34 @@ bool park_slot_from(const struct sdl_signal *sig, const struct park_party *party
 	return sdl_pid_equal(sig->from, party->leg);
 }
 
+static int cancel_retrieval(struct sdl_process *self)
+{
+	struct park_slot *s = sdl_data(self);
+
+	sdl_send(self, s->parked.leg, SIG_CcTransferCancel, NULL);
+	cm_answers_cancel(&s->parked.answers);
+	s->caller = (struct park_party){ .agreed = false };
+	return SLOT_PARKED;
+}
+
+static int on_late_answer(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct park_slot *s = sdl_data(self);
+
+	if (park_slot_from(sig, &s->parked))
+		cm_answers_take(&s->parked.answers);
+	return sdl_state(self);
+}
+
 /* The caller does not get it; the other side stays where it is. */
 static int still_parked(struct sdl_process *self, uint32_t cause)
 {
 	struct park_slot *s = sdl_data(self);
+	const struct park_party caller = s->caller;
 
 	CM_NOTE(self, s->caller_gci, IN_USE, .number = s->parked.id.number);
-	sdl_send(self, s->parked.leg, SIG_CcTransferCancel, NULL);
-	park_slot_release(self, &s->caller, cause);
-	s->caller = (struct park_party){ .agreed = false };
+	cancel_retrieval(self);
+	park_slot_release(self, &caller, cause);
 	return SLOT_PARKED;
 }
 
@@ -397,6 +417,8 @@ static int on_retrieval(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (!park_slot_from(sig, party))
 		return cm_stranger(self, sig);
+	if (!cm_answers_take(&party->answers))
+		return SLOT_RETRIEVING;
 	if (res->cause)
 		return still_parked(self, CAUSE_CALL_SWITCHINGEQUIPMENTCONGESTION);
 	party->agreed = true;
@@ -415,11 +437,8 @@ static int on_gone_retrieving(struct sdl_process *self, const struct sdl_signal 
 {
 	struct park_slot *s = sdl_data(self);
 
-	if (park_slot_from(sig, &s->caller)) {
-		sdl_send(self, s->parked.leg, SIG_CcTransferCancel, NULL);
-		s->caller = (struct park_party){ .agreed = false };
-		return SLOT_PARKED;
-	}
+	if (park_slot_from(sig, &s->caller))
+		return cancel_retrieval(self);
 	if (!park_slot_from(sig, &s->parked))
 		return cm_stranger(self, sig);
 	CM_NOTE(self, s->caller_gci, NOTHING_PARKED, .number = s->number);
@@ -495,11 +514,8 @@ static int on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
 		s->lost = true;
 		return park_slot_over(self);
 	}
-	if (state == SLOT_RETRIEVING && status->node == s->caller.leg.node) {
-		sdl_send(self, s->parked.leg, SIG_CcTransferCancel, NULL);
-		s->caller = (struct park_party){ .agreed = false };
-		return SLOT_PARKED;
-	}
+	if (state == SLOT_RETRIEVING && status->node == s->caller.leg.node)
+		return cancel_retrieval(self);
 	return state;
 }
 

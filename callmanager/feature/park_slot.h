@@ -5,6 +5,7 @@
 #ifndef CALLMANAGER_PARK_SLOT_H
 #define CALLMANAGER_PARK_SLOT_H
 
+#include "callmanager/base/answers.h"
 #include "callmanager/base/party.h"
 
 enum {
@@ -21,6 +22,7 @@ enum {
 struct park_party {
 	struct sdl_pid leg;
 	bool agreed;
+	struct cm_answers answers;
 	LegStand stand;
 	struct cm_party id;
 };

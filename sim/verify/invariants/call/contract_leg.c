@@ -63,6 +63,7 @@ void must_pair(struct call_leg *l, struct sdl_pid peer)
 {
 	must_stop_media(l);
 	l->peer = peer;
+	l->asked = l->answered = l->canceled = 0;
 	l->members.n_members = l->holds_sent = l->holds_seen = l->holds = l->is_held = false;
 	l->plain = l->hold_refused = false;
 }
@@ -309,9 +310,12 @@ static void coordinated(struct call_leg *l, const struct turn *t)
 	const CcTransferCommit *m = t->msg;
 
 	contract_claim(l, true, l->peer, t->signal, t->msg);
-	if (t->signal == SIG_CcTransferReq)
+	if (t->signal == SIG_CcTransferReq) {
+		l->asked++;
 		return;
+	}
 	if (t->signal == SIG_CcTransferCancel) {
+		l->canceled = l->asked;
 		l->state = l->resumes;
 	} else if (m->own) {
 		moved(l, m->own, m->stand);
@@ -353,8 +357,9 @@ static bool judge_transfer(struct call_leg *l, const struct turn *t)
 		coordinated(l, t);
 	} else if (s == SIG_CcTransferReq) {
 		asked_to_move(l, t, t->msg);
-	} else if (s == SIG_CcTransferRes && by_peer && l->state == LEG_TRANSFER_REQUEST) {
-		SENDS_AS(l, l->coordinator, CcTransferRes, t->msg);
+	} else if (s == SIG_CcTransferRes && by_peer) {
+		if (++l->answered > l->canceled && l->state == LEG_TRANSFER_REQUEST)
+			SENDS_AS(l, l->coordinator, CcTransferRes, t->msg);
 	} else if (s == SIG_CcTransferCommit && by_peer && l->next && l->next_gone) {
 		l->peer = NO_PID;
 		must_clear(l, l->next_gone);

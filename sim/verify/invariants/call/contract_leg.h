@@ -23,8 +23,9 @@ struct call_leg {
 	int state, resumes; /* where it must be after the turn, and after an operation that fails */
 	struct sdl_pid peer, coordinator;
 	const struct turn *request, *unpark, *consult_request; /* without a response so far */
-	CcTransfer *next;   /* the peer after a transfer in progress */
-	uint32_t next_gone; /* the cause with which that one has ended */
+	CcTransfer *next;		    /* the peer after a transfer in progress */
+	uint32_t asked, answered, canceled; /* numbers of the last CcTransferReq to the peer */
+	uint32_t next_gone;		    /* the cause with which that one has ended */
 
 	/* What its device sees. */
 	uint32_t ci, shown, withheld;

@@ -16,6 +16,7 @@ struct slot {
 	CcTransfer parked,
 		other; /* new_peer is the leg; other retrieves or replaces the parked party */
 	const CcTransferResult *parked_says, *other_says;
+	unsigned unanswered; /* requests to the parked party */
 	bool gone, rings;
 };
 
@@ -116,6 +117,7 @@ static void dialed(struct slot *s, const struct turn *t, const CcSetup *m)
 	must_introduce(s, &s->parked, &s->other);
 	must_introduce(s, &s->other, &s->parked);
 	s->parked_says = s->other_says = NULL;
+	s->unanswered++;
 	s->state = SLOT_RETRIEVING;
 }
 
@@ -124,7 +126,8 @@ static void retrieving(struct slot *s, const struct turn *t, struct sdl_pid park
 {
 	const bool by_parked = sdl_pid_equal(t->from, parked);
 	const CcTransferResult *m =
-		t->signal == SIG_CcTransferRes && (by_parked || sdl_pid_equal(t->from, other))
+		t->signal == SIG_CcTransferRes &&
+				(by_parked ? !s->unanswered : sdl_pid_equal(t->from, other))
 			? t->msg
 			: NULL;
 
@@ -192,6 +195,8 @@ static void judge_slot(void *contract, const struct turn *t)
 	const uint32_t cause = t->signal == SIG_SdlLinkOutOfService ? CAUSE_CALL_CALLMANAGER_FAILURE
 								    : CAUSE_CALL_NORMALCALLCLEARING;
 
+	s->unanswered -=
+		t->signal == SIG_CcTransferRes && sdl_pid_equal(t->from, parked) && s->unanswered;
 	s->rings &= t->signal != SIG_CcConnectInd || !sdl_pid_equal(t->from, parked);
 	if (t->signal == SIG_CcSetupReq && s->state == SLOT_PARKED) {
 		dialed(s, t, t->msg);
