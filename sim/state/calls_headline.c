@@ -1,0 +1,108 @@
+/* The first sentence of a story: who called whom, and the outcome. */
+#include "sim/state/calls_text.h"
+
+#include <string.h>
+
+#include "common/base/cause.h"
+
+#define DAY_S 86400
+
+static void put_time(const struct telling *t, int64_t at_ns)
+{
+	const int s = (int)((t->names->day_ns + at_ns) / 1000000000 % DAY_S);
+
+	PUT("%02d:%02d:%02d", s / 3600, s / 60 % 60, s % 60);
+}
+
+static void put_failure(const struct telling *t)
+{
+	const uint32_t cause = t->call->cause;
+
+	if (!cause)
+		return;
+	PUT(" with %s tone (",
+	    cause == CAUSE_CALL_USERBUSY || cause == CAUSE_CALL_CALLREJECTED ? "busy" : "reorder");
+	tell_cause(t, cause);
+	PUT(")");
+}
+
+static unsigned put_parties(const struct telling *t, const char *words, CtiCallState state)
+{
+	unsigned n = 0;
+	const char *last = "";
+
+	for (const struct call_party *p = t->call->parties; p; p = p->next)
+		if (!p->gone && p->role && p->role != ROLE_GATEWAY_CALL && p->state == state &&
+		    strcmp(last, p->line) != 0)
+			PUT("%s%s", n++ ? " and " : words, last = p->line);
+	return n;
+}
+
+static void put_trial(const struct telling *t)
+{
+	const struct call *c = t->call;
+	const char *last = "";
+
+	PUT("A call %s%s%sto %s would ", *c->calling ? "from " : "", c->calling,
+	    *c->calling ? " " : "", c->dialed);
+	if (c->outcome == CALL_FAILED) {
+		PUT("fail");
+		put_failure(t);
+	} else if (!c->over) {
+		PUT("wait for a node that does not respond");
+	}
+	for (const struct call_step *s = c->steps; s && c->over && !c->cause; s = s->next) {
+		const struct telling offer = { t->names, c, s, s->note, t->text };
+
+		if (s->note->kind != NOTED(OFFERED) || !strcmp(last, s->note->number))
+			continue;
+		if (tell_is_way(&offer))
+			PUT("leave through the %s %s", tell_way_noun(&offer), s->note->device);
+		else if (s->note->feature)
+			PUT("retrieve the call with %s", s->note->calling);
+		else
+			PUT("%s%s", *last ? " and " : "be offered to ", s->note->number);
+		last = s->note->number;
+	}
+	PUT(".");
+}
+
+void call_headline(const struct call_names *names, const struct call *c, struct sdl_text *text)
+{
+	const struct telling telling = { names, c, .text = text }, *t = &telling;
+
+	if (c->trial) {
+		put_trial(t);
+		return;
+	}
+	if (!*c->calling)
+		PUT("The story begins");
+	else
+		PUT(*c->dialed ? "%s called %s" : "%s began a call%s", c->calling, c->dialed);
+	PUT(" at ");
+	put_time(t, c->began_ns);
+	if (c->gci)
+		PUT(". Call %u|%u ", (unsigned)(c->gci >> 32), (unsigned)c->gci);
+	else
+		PUT(". The call ");
+	if (c->outcome == CALL_NOT_KNOWN) {
+		PUT("could not be followed to its end, because an event log overflowed");
+	} else if (c->outcome == CALL_FAILED) {
+		PUT("failed");
+		put_failure(t);
+	} else if (c->over) {
+		PUT(c->outcome == CALL_DROPPED ? "was dropped at "
+		    : c->answered	       ? "ended at "
+					       : "ended unanswered at ");
+		put_time(t, c->ended_ns);
+	} else if (c->lost) {
+		PUT("was dropped at one end");
+	} else if (!put_parties(t, "rings at ", CTI_CALL_STATE__ACCEPTED) &&
+		   !put_parties(t, "is being offered to ", CTI_CALL_STATE__OFFERING) &&
+		   !put_parties(t, "is held by ", CTI_CALL_STATE__ONHOLD) &&
+		   !put_parties(t, "connects ", CTI_CALL_STATE__CONNECTED)) {
+		PUT(c->steps ? "is being set up"
+			     : "waits for more digits, or for the T302 Timer to end the number");
+	}
+	PUT(c->silenced && !c->over ? ", without audio." : ".");
+}
