@@ -55,6 +55,13 @@ void sim_why_story(struct sim_why *w, const struct call *c, const char *caller);
 void sim_why_last_call(struct sim_why *w);
 void sim_why_checked_call(struct sim_why *w, const struct sim_checked *checked);
 
+/* ---- why_fix.c ---- */
+/* Prints the commands that would fix a failed call. caller: the calling device, or NULL. */
+void sim_why_advise(struct sim_why *w, const struct call *c, const char *caller);
+
+/* ---- why_json.c ---- */
+json_t *sim_why_story_json(const struct call_names *names, const struct call *c);
+
 /* ---- the questions ---- */
 /* why_from.c */
 bool sim_why_is_number(const char *name);
