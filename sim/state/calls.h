@@ -193,6 +193,28 @@ uint32_t calls_try(struct sim_host *host, uint8_t node, CcTestCall *call, struct
 struct call *calls_trial(const struct calls *all, uint32_t id);
 bool calls_is_trial(const struct sdl_record_entry *entry);
 
+/* ---- calls_route.c ---- */
+
+enum call_audio {
+	CALL_AUDIO_UNKNOWN, /* it is not an answered call that has two parties now */
+	CALL_AUDIO_NONE,
+	CALL_AUDIO_ONE_WAY,
+	CALL_AUDIO_BOTH,
+};
+
+/* Where a call went. The strings belong to the call, and are NULL if they do not apply. A trial has
+ * only `gateway` and `sent`, which tell what the CallManager would try first. */
+struct call_route {
+	const char *gateway; /* or trunk, through which it last left; NULL if that refused it */
+	bool is_trunk;
+	const char *sent, *sent_calling;	 /* the numbers that the gateway or trunk got */
+	const char *answered_by, *answered_line; /* the device that last answered, and its number */
+	enum call_audio audio;
+	const char *audio_from, *audio_to; /* the numbers, if it is one-way */
+};
+
+struct call_route call_route(const struct call *c);
+
 /* ---- calls_text.c ---- */
 
 /* What the sentences can look up. If the state has no host, lines have no devices. */

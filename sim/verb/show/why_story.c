@@ -127,22 +127,15 @@ static void explain_culprits(struct sim_why *w, const struct call *c)
 
 static void say_audio(struct sim_why *w, const struct call *c)
 {
-	const struct call_party *ends[2] = { NULL, NULL };
-	size_t n = 0;
-	bool there, back;
+	const struct call_route route = call_route(c);
 
-	for (const struct call_party *p = c->parties; p; p = p->next)
-		if (!p->gone && p->role != ROLE_GATEWAY && n++ < 2)
-			ends[n - 1] = p;
-	if (n != 2 || !c->answered)
-		return;
-	there = !c->silenced && call_audio_flows(ends[0], ends[1]);
-	back = !c->silenced && call_audio_flows(ends[1], ends[0]);
-	if (there == back)
-		sim_why_say(w, there ? "  Audio flows in both directions." : "  No audio flows.");
-	else
-		sim_why_say(w, "  Audio flows only from %s to %s.", ends[back]->line,
-			    ends[there]->line);
+	if (route.audio == CALL_AUDIO_BOTH)
+		sim_why_say(w, "  Audio flows in both directions.");
+	else if (route.audio == CALL_AUDIO_NONE)
+		sim_why_say(w, "  No audio flows.");
+	else if (route.audio == CALL_AUDIO_ONE_WAY)
+		sim_why_say(w, "  Audio flows only from %s to %s.", route.audio_from,
+			    route.audio_to);
 }
 
 void sim_why_story(struct sim_why *w, const struct call *c, const char *caller)
