@@ -131,7 +131,7 @@ static void make_room(struct calls *all)
 		if (oldest->kept) {
 			DL_DELETE(all->ended, oldest);
 			DL_APPEND(all->kept, oldest);
-			oldest->archived = true;
+			oldest->stage = CALL_ARCHIVED;
 		} else {
 			drop(all, &all->ended, oldest);
 			all->dropped++;
@@ -160,13 +160,13 @@ struct call *calls_get(struct calls *all, uint64_t gci, bool fresh)
 {
 	struct call *c = fresh || !gci ? NULL : find(all->by_id, gci);
 
-	if (!c || c->archived)
+	if (!c || c->stage == CALL_ARCHIVED)
 		return begin(all, gci, 0);
-	if (c->over) { /* a called party is told of it after the caller has left */
+	if (call_is_over(c)) { /* a called party is told of it after the caller has left */
 		DL_DELETE(all->ended, c);
 		DL_APPEND(all->live, c);
 		all->ended_n--;
-		c->over = false;
+		c->stage = CALL_LIVE;
 	}
 	return c;
 }
@@ -182,17 +182,19 @@ void calls_fail(struct calls *all, struct call *c, uint32_t cause)
 
 void calls_end(struct calls *all, struct call *c)
 {
-	if (c->over)
+	if (call_is_over(c))
 		return;
-	c->over = true;
+	c->stage = CALL_OVER;
 	c->ended_ns = all->now_ns;
-	if ((c->lost || ((c->failed || c->silenced) && !c->hung_up)) && c->outcome < CALL_FAILED)
+	if ((call_is_lost(c) ||
+	     ((call_has_failed_party(c) || c->silenced) && !call_is_hung_up(c))) &&
+	    c->outcome < CALL_FAILED)
 		c->outcome = c->answered ? CALL_DROPPED : CALL_FAILED;
 	else if (c->outcome < CALL_FAILED && !c->trial)
 		c->outcome = CALL_ENDED;
 	/* A leg that is being transferred does not log the loss of its device. */
 	for (const struct call_party *p = c->parties; p; p = p->next)
-		if (p->given_up && !call_reason(c))
+		if (p->standing == PARTY_GIVEN_UP && !call_reason(c))
 			calls_add_step(all, c, p->node,
 				       &(CallNote){ .kind = NOTED(DEVICE_LOST),
 						    .number = (char *)p->line,
@@ -383,14 +385,16 @@ static void on_note(struct calls *all, const struct sdl_record_entry *e, const C
 	/* These can name the call by one of its legs, and can arrive after its end. */
 	if (note->kind >= NOTED(RESOURCE_USED) && note->kind <= NOTED(RESOURCE_CUT_OFF)) {
 		c = c ? c : calls_with_id(all, note->gci);
-		if (!c || c->over)
+		if (!c || call_is_over(c))
 			return;
 	}
 	/* A leg logs its first notes before its device has handled the CcCallInd that announces it. */
 	if (!c || (trial_of(e) && c->trial != trial_of(e)))
 		c = begin(all, note->gci, trial_of(e));
-	c->failed |= note->kind == NOTED(RESOURCE_REQUIRED);
-	c->hung_up |= note->kind == NOTED(LEFT) && !c->over && !c->lost;
+	if (note->kind == NOTED(RESOURCE_REQUIRED))
+		calls_impair(c);
+	if (note->kind == NOTED(LEFT) && !call_is_over(c) && !call_is_lost(c))
+		calls_hang_up(c);
 	if (old)
 		calls_add_step(all, old, e->node, note);
 	if (note->kind != NOTED(TRIAL_OVER))
@@ -412,7 +416,7 @@ void calls_follow(struct calls *all, const struct sdl_record_entry *e)
 
 	all->now_ns = e->time_ns;
 	if (e->kind != SDL_REC_CALL) {
-		calls_follow_party(all, e);
+		calls_follow_device(all, e);
 		return;
 	}
 	m = sdl_fields_unpack(SIG_CallNote, e->payload, e->payload_len);

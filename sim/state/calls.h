@@ -28,6 +28,46 @@ enum call_outcome {
 	CALL_NOT_KNOWN, /* log entries were lost */
 };
 
+/* The states of a party and of a call. calls_party.c has their transitions. */
+
+enum party_presence {
+	PARTY_PRESENT,
+	PARTY_LEFT,   /* it is out of the call, but may still hear a tone */
+	PARTY_CLOSED, /* its device no longer has it */
+};
+
+enum party_control {
+	PARTY_CONTROLLED,	 /* by a CallManager */
+	PARTY_ORPHANED,		 /* no CallManager has it any more */
+	PARTY_PHONE_PRESERVES,	 /* an orphan whose phone has noticed that, and keeps the call */
+	PARTY_GATEWAY_PRESERVES, /* a channel that has lost its node; its gateway still reports it */
+};
+
+enum party_standing {
+	PARTY_EXPOSED,	/* it shares the fate of the call */
+	PARTY_SPARED,	/* it left before anything failed */
+	PARTY_GIVEN_UP, /* its CallManager unregistered its device during the call */
+};
+
+enum call_stage {
+	CALL_LIVE,
+	CALL_OVER,
+	CALL_ARCHIVED, /* it is over, and exists only because it is kept */
+};
+
+enum call_damage {
+	CALL_INTACT,
+	CALL_IMPAIRED, /* a party has failed, but the others may go on */
+	CALL_STRANDED, /* a device has dropped it, and the only party that remains does not know */
+	CALL_BROKEN,   /* a party has failed, and nobody is left to talk to */
+};
+
+enum call_release {
+	CALL_WANTED,
+	CALL_HANGING_UP, /* somebody has hung up, but the party has yet to leave */
+	CALL_HUNG_UP,
+};
+
 struct call_step {
 	CallNote *note; /* no string is NULL */
 	int64_t at_ns;
@@ -63,14 +103,11 @@ struct call_party {
 	CtiCallState state;
 	uint32_t cause;
 	bool outgoing;
-	bool sends;	/* audio */
-	bool deaf;	/* the device has reported that no audio arrives */
-	bool preserved; /* a channel that has lost its node */
-	bool orphan;	/* no CallManager has it any more */
-	bool given_up;	/* by its CallManager, which has unregistered its device */
-	bool gone;	/* it has left the call, but may still hear a tone */
-	bool spared;	/* it has left before anything failed */
-	bool closed;	/* its device no longer has it */
+	bool sends; /* audio */
+	bool deaf;  /* the device has reported that no audio arrives */
+	enum party_presence presence;
+	enum party_control control;
+	enum party_standing standing;
 	struct call_party *next;
 	/* private */
 	struct call_party *device_prev, *device_next;
@@ -88,12 +125,12 @@ struct call {
 	enum call_outcome outcome;
 	uint32_t cause; /* of a failure */
 	int64_t began_ns, ended_ns;
-	bool over, answered;
-	bool hung_up;	       /* before any party lost it; the observer may clear it */
-	int64_t left_ns;       /* when a party last left; 0 while a hangup is under way */
-	bool failed;	       /* a party has lost it, but the others may go on */
-	bool lost;	       /* and there is nobody left for them to talk to */
-	bool silenced;	       /* its audio has stopped at a media resource */
+	enum call_stage stage;
+	enum call_damage damage;
+	enum call_release release; /* the observer may reset it */
+	int64_t left_ns;	   /* when a party last left; 0 = none has */
+	bool answered;		   /* at any time, whatever its outcome */
+	bool silenced;		   /* its audio has stopped at a media resource */
 	uint8_t unrecorded_at; /* the node that ended before it wrote the call's detail records */
 	unsigned unrecorded;   /* how many */
 	int64_t unrecorded_ns; /* when the first of those began */
@@ -101,7 +138,6 @@ struct call {
 	void *mark;	       /* the observer's; the model frees it */
 	struct call *prev, *next;
 	/* private */
-	bool archived;
 	struct call_key keys[2];
 };
 
@@ -145,6 +181,42 @@ struct calls {
 	struct call_device *devices;
 	struct json_t *peers;
 };
+
+static inline bool call_party_is_present(const struct call_party *p)
+{
+	return p->presence == PARTY_PRESENT;
+}
+
+static inline bool call_party_is_orphan(const struct call_party *p)
+{
+	return p->control == PARTY_ORPHANED || p->control == PARTY_PHONE_PRESERVES;
+}
+
+static inline bool call_party_is_preserved(const struct call_party *p)
+{
+	return p->control == PARTY_PHONE_PRESERVES || p->control == PARTY_GATEWAY_PRESERVES;
+}
+
+static inline bool call_is_over(const struct call *c)
+{
+	return c->stage != CALL_LIVE;
+}
+
+static inline bool call_has_failed_party(const struct call *c)
+{
+	return c->damage == CALL_IMPAIRED || c->damage == CALL_BROKEN;
+}
+
+/* Whether it was answered, and a failure has left nobody to talk to. */
+static inline bool call_is_lost(const struct call *c)
+{
+	return c->damage == CALL_STRANDED || c->damage == CALL_BROKEN;
+}
+
+static inline bool call_is_hung_up(const struct call *c)
+{
+	return c->release != CALL_WANTED;
+}
 
 /* ---- calls.c, calls_party.c ---- */
 

@@ -32,8 +32,8 @@ static unsigned put_parties(const struct telling *t, const char *words, CtiCallS
 	const char *last = "";
 
 	for (const struct call_party *p = t->call->parties; p; p = p->next)
-		if (!p->gone && p->role && p->role != ROLE_GATEWAY_CALL && p->state == state &&
-		    strcmp(last, p->line) != 0)
+		if (call_party_is_present(p) && p->role && p->role != ROLE_GATEWAY_CALL &&
+		    p->state == state && strcmp(last, p->line) != 0)
 			PUT("%s%s", n++ ? " and " : words, last = p->line);
 	return n;
 }
@@ -48,10 +48,10 @@ static void put_trial(const struct telling *t)
 	if (c->outcome == CALL_FAILED) {
 		PUT("fail");
 		put_failure(t);
-	} else if (!c->over) {
+	} else if (!call_is_over(c)) {
 		PUT("wait for a node that does not respond");
 	}
-	for (const struct call_step *s = c->steps; s && c->over && !c->cause; s = s->next) {
+	for (const struct call_step *s = c->steps; s && call_is_over(c) && !c->cause; s = s->next) {
 		const struct telling offer = { t->names, c, s, s->note, t->text };
 
 		if (s->note->kind != NOTED(OFFERED) || !strcmp(last, s->note->number))
@@ -90,12 +90,12 @@ void call_headline(const struct call_names *names, const struct call *c, struct 
 	} else if (c->outcome == CALL_FAILED) {
 		PUT("failed");
 		put_failure(t);
-	} else if (c->over) {
+	} else if (call_is_over(c)) {
 		PUT(c->outcome == CALL_DROPPED ? "was dropped at "
 		    : c->answered	       ? "ended at "
 					       : "ended unanswered at ");
 		put_time(t, c->ended_ns);
-	} else if (c->lost) {
+	} else if (call_is_lost(c)) {
 		PUT("was dropped at one end");
 	} else if (!put_parties(t, "rings at ", CTI_CALL_STATE__ACCEPTED) &&
 		   !put_parties(t, "is being offered to ", CTI_CALL_STATE__OFFERING) &&
@@ -104,5 +104,5 @@ void call_headline(const struct call_names *names, const struct call *c, struct 
 		PUT(c->steps ? "is being set up"
 			     : "waits for more digits, or for the T302 Timer to end the number");
 	}
-	PUT(c->silenced && !c->over ? ", without audio." : ".");
+	PUT(c->silenced && !call_is_over(c) ? ", without audio." : ".");
 }

@@ -1,51 +1,43 @@
-/* The parties of the model's calls.
+/*
+ * The states of the model's parties and calls (see calls.h), and their transitions.
  *
  * A party whose CallManager is gone is an orphan, and lasts as long as its phone keeps the call. No
- * log tells what becomes of other orphans. A gateway reports its own channels. */
+ * log tells what becomes of other orphans. A gateway reports its own channels.
+ *
+ * Party      From                  To                 When
+ * presence   PRESENT               LEFT               it is told that the call is over
+ *            PRESENT, LEFT         CLOSED             its device closes it, or it moves to another call
+ * control    CONTROLLED            ORPHANED           its node ends or unregisters its device, or its
+ *                                                     phone goes out of service and drops it
+ *            CONTROLLED, ORPHANED  PHONE_PRESERVES    its phone goes out of service and keeps it
+ *            CONTROLLED            GATEWAY_PRESERVES  its gateway says so; this one can go back
+ * standing   EXPOSED               SPARED             it leaves under control, and no party has failed
+ *            EXPOSED               GIVEN_UP           its node unregisters its device while it is present
+ *
+ * Call
+ * damage     INTACT                IMPAIRED           a party fails: calls_impair()
+ *            STRANDED              BROKEN
+ *            INTACT                STRANDED           a device drops the answered call, and fewer than
+ *            IMPAIRED              BROKEN             two parties remain: strand()
+ * release    any                   HANGING_UP         a user presses the key
+ *            WANTED                HUNG_UP            a party ends it normally: calls_hang_up()
+ *            HANGING_UP            HUNG_UP            a party leaves
+ *            HUNG_UP               WANTED             the observer finds that the others went on
+ * stage      LIVE                  OVER               no party that can be followed remains: review()
+ *            OVER                  LIVE               a called party is told of it late: calls_get()
+ *            OVER                  ARCHIVED           it is kept beyond CALLS_ENDED_MAX
+ *
+ * calls_end() derives the final outcome from the damage and the release.
+ */
 #include "sim/state/calls_private.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <utlist.h>
 
 #include "common/base/cause.h"
 #include "common/base/checked.h"
 #include "common/base/quick_text.h"
-#include "sdl/view/fields.h"
-#include "sim/base/json_text.h"
-#include "sim/phone/gateway.h"
 #include "sim/topology/topology.h"
-
-struct call_device *calls_device(const struct calls *all, const char *name)
-{
-	struct call_device *d;
-
-	HASH_FIND_STR(all->devices, name, d);
-	return d;
-}
-
-struct call_device *calls_make_device(struct calls *all, const char *name)
-{
-	struct call_device *d = calls_device(all, name);
-	const size_t len = strlen(name);
-
-	if (!d) {
-		d = checked_calloc(1, sizeof(*d) + len + 1);
-		memcpy(d->name, name, len);
-		HASH_ADD_KEYPTR(hh, all->devices, d->name, len, d);
-	}
-	return d;
-}
-
-static const struct state_process *phone_named(const struct calls *all, const char *name)
-{
-	return all->state ? state_next(all->state, NULL, name, ROLE_PHONE) : NULL;
-}
-
-bool call_party_is_phone(const struct calls *all, const struct call_party *p)
-{
-	return phone_named(all, p->device->name);
-}
 
 /* A conference and the leg of a simulated gateway do not decide the fate of a call. */
 static bool counts(const struct call_party *p)
@@ -66,24 +58,50 @@ static void add_step(struct calls *all, const struct call_party *p, NoteKind kin
 								       : 0 });
 }
 
+/* ---- the call ---- */
+
+void calls_impair(struct call *c)
+{
+	c->damage = call_is_lost(c) ? CALL_BROKEN : CALL_IMPAIRED;
+}
+
+static void strand(struct call *c)
+{
+	c->damage = call_has_failed_party(c) ? CALL_BROKEN : CALL_STRANDED;
+}
+
+void calls_hang_up(struct call *c)
+{
+	if (c->release == CALL_WANTED)
+		c->release = c->left_ns ? CALL_HUNG_UP : CALL_HANGING_UP;
+}
+
+static void note_departure(const struct calls *all, struct call *c)
+{
+	c->left_ns = all->now_ns;
+	if (c->release == CALL_HANGING_UP)
+		c->release = CALL_HUNG_UP;
+}
+
 /* ---- leaving ---- */
 
 static void leave(struct calls *all, struct call_party *p)
 {
-	if (p->gone)
+	if (!call_party_is_present(p))
 		return;
-	p->gone = true;
-	p->spared = !p->call->failed && !p->orphan;
+	p->presence = PARTY_LEFT;
+	if (!call_has_failed_party(p->call) && !call_party_is_orphan(p))
+		p->standing = PARTY_SPARED;
 	p->sends = false;
 	calls_tell(all, (struct call_event){ CALL_PARTY_LEAVES, p->call, .party = p });
 }
 
 void calls_close_party(struct calls *all, struct call_party *p)
 {
-	if (p->closed)
+	if (p->presence == PARTY_CLOSED)
 		return;
 	leave(all, p);
-	p->closed = true;
+	p->presence = PARTY_CLOSED;
 	DL_DELETE2(p->device->parties, p, device_prev, device_next);
 	calls_tell(all, (struct call_event){ CALL_PARTY_CHANGES, p->call, .party = p });
 }
@@ -95,22 +113,27 @@ static void review(struct calls *all, struct call *c, bool lost)
 	unsigned left = 0;
 
 	for (const struct call_party *p = c->parties; p; p = p->next) {
-		const bool seen = !p->orphan || call_party_is_phone(all, p) || p->device->simulated;
+		const bool seen = !call_party_is_orphan(p) || call_party_is_phone(all, p) ||
+				  p->device->simulated;
 
-		legs |= !p->gone && !p->orphan;
-		known |= counts(p) && (seen || p->gone);
-		live |= counts(p) && seen && !p->gone;
-		left += counts(p) && !p->gone;
+		legs |= call_party_is_present(p) && !call_party_is_orphan(p);
+		known |= counts(p) && (seen || !call_party_is_present(p));
+		live |= counts(p) && seen && call_party_is_present(p);
+		left += counts(p) && call_party_is_present(p);
 	}
-	if (lost && !c->hung_up && !c->over) {
+	if (lost && !call_is_hung_up(c) && !call_is_over(c)) {
 		calls_tell(all, (struct call_event){ CALL_IS_LOST, .call = c });
-		c->failed |= !live;
-		c->lost |= c->answered && left < 2;
+		if (!live)
+			calls_impair(c);
+		if (c->answered && left < 2)
+			strand(c);
 	}
-	if (live || legs || (!known && c->parties && c->parties->orphan && !c->parties->gone))
+	if (live || legs ||
+	    (!known && c->parties && call_party_is_orphan(c->parties) &&
+	     call_party_is_present(c->parties)))
 		return;
 	for (struct call_party *p = c->parties; p; p = p->next)
-		if (p->orphan)
+		if (call_party_is_orphan(p))
 			calls_close_party(all, p);
 	calls_end(all, c);
 }
@@ -125,7 +148,7 @@ bool call_cause_is_failure(uint32_t cause)
 static bool has_phone(const struct calls *all, const struct call *c)
 {
 	for (const struct call_party *p = c->parties; p; p = p->next)
-		if (!p->gone && call_party_is_phone(all, p))
+		if (call_party_is_present(p) && call_party_is_phone(all, p))
 			return true;
 	return false;
 }
@@ -139,10 +162,12 @@ static void on_over(struct calls *all, struct call_party *p, bool was_connected)
 	const bool failed = call_cause_is_failure(p->cause) && counts(p) &&
 			    (p->role == ROLE_STATION || was_connected || (p->outgoing && !channel));
 
-	c->hung_up |= normal && counts(p) && !c->silenced &&
-		      (!c->failed || (channel && has_phone(all, c)));
-	c->failed |= failed;
-	c->left_ns = all->now_ns;
+	if (normal && counts(p) && !c->silenced &&
+	    (!call_has_failed_party(c) || (channel && has_phone(all, c))))
+		calls_hang_up(c);
+	if (failed)
+		calls_impair(c);
+	note_departure(all, c);
 	if (failed && channel)
 		add_step(all, p, NOTED(DROPPED));
 	leave(all, p);
@@ -154,15 +179,20 @@ static void on_over(struct calls *all, struct call_party *p, bool was_connected)
 /* Its CallManager has ended, or has given its device up. */
 static void orphan(struct calls *all, struct call_party *p, bool node_ended)
 {
-	const bool connected = p->state == CTI_CALL_STATE__CONNECTED && !p->gone;
-	const bool phone = call_party_is_phone(all, p), lost = !connected && !p->gone;
+	const bool connected = p->state == CTI_CALL_STATE__CONNECTED && call_party_is_present(p);
+	const bool phone = call_party_is_phone(all, p),
+		   lost = !connected && call_party_is_present(p);
 
-	p->orphan = true;
-	p->given_up = !node_ended && !p->gone;
-	if (node_ended && !p->gone)
-		add_step(all, p, NOTED(NODE_ENDED));
-	p->call->failed |= counts(p) && !p->gone && (!connected || !node_ended) &&
-			   (p->role == ROLE_STATION || p->outgoing);
+	p->control = PARTY_ORPHANED;
+	if (call_party_is_present(p)) {
+		if (node_ended)
+			add_step(all, p, NOTED(NODE_ENDED));
+		else
+			p->standing = PARTY_GIVEN_UP;
+		if (counts(p) && (!connected || !node_ended) &&
+		    (p->role == ROLE_STATION || p->outgoing))
+			calls_impair(p->call);
+	}
 	if (!connected || !counts(p) || (!node_ended && !phone))
 		calls_close_party(all, p);
 	else
@@ -176,7 +206,8 @@ void calls_node_ended(struct calls *all, uint8_t node)
 	calls_forget_records(all, node);
 	for (struct call_device *d = all->devices; d; d = d->hh.next)
 		for (struct call_party *p = d->parties; p;)
-			if (p->node == node && p->role != ROLE_GATEWAY && !p->orphan) {
+			if (p->node == node && p->role != ROLE_GATEWAY &&
+			    !call_party_is_orphan(p)) {
 				orphan(all, p, true);
 				p = d->parties;
 			} else {
@@ -184,30 +215,39 @@ void calls_node_ended(struct calls *all, uint8_t node)
 			}
 }
 
+/* Whether a party is present whose end of a preserved call no log would tell. */
+static bool has_application(const struct calls *all, const struct call *c)
+{
+	for (const struct call_party *p = c->parties; p; p = p->next)
+		if (call_party_is_present(p) && counts(p) && p->role != ROLE_GATEWAY &&
+		    !call_party_is_phone(all, p))
+			return true;
+	return false;
+}
+
 /* The phone has lost its CallManager or, if it had preserved a call, that call. */
 static void on_phone_out(struct calls *all, struct call_device *d, bool keeps)
 {
 	for (struct call_party *p = d->parties; p;) {
 		struct call *c = p->call;
-		const bool lost = !p->gone;
+		const bool lost = call_party_is_present(p);
 
 		if (keeps && p->state == CTI_CALL_STATE__CONNECTED) {
-			if (!p->preserved)
+			if (!call_party_is_preserved(p))
 				add_step(all, p, NOTED(PRESERVED));
-			p->orphan = p->preserved = true;
+			p->control = PARTY_PHONE_PRESERVES;
 			calls_tell(all, (struct call_event){ CALL_PARTY_CHANGES, c, .party = p });
 			p = p->device_next;
 			continue;
 		}
 		/* After an application has ended a preserved call, the phone sees only its stream end. */
-		for (const struct call_party *other = c->parties; other && p->preserved;
-		     other = other->next)
-			c->hung_up |= other != p && !call_party_is_phone(all, other) &&
-				      counts(other) && other->role != ROLE_GATEWAY &&
-				      !other->gone && !c->failed;
+		if (p->control == PARTY_PHONE_PRESERVES && !call_has_failed_party(c) &&
+		    has_application(all, c))
+			calls_hang_up(c);
 		if (lost)
-			add_step(all, p, c->hung_up ? NOTED(STREAM_LOST) : NOTED(DROPPED));
-		p->orphan = true;
+			add_step(all, p, call_is_hung_up(c) ? NOTED(STREAM_LOST) : NOTED(DROPPED));
+		if (p->control == PARTY_CONTROLLED)
+			p->control = PARTY_ORPHANED;
 		calls_close_party(all, p);
 		review(all, c, lost);
 		p = d->parties;
@@ -224,7 +264,7 @@ void calls_process_changed(struct calls *all, const struct state_process *is)
 	if (d && out)
 		on_phone_out(all, d, is->phase == PHASE_PRESERVED);
 	for (struct call_party *p = d && !out ? d->parties : NULL; p;) {
-		if (p->orphan || p->role == ROLE_TRUNK_CALL ||
+		if (call_party_is_orphan(p) || p->role == ROLE_TRUNK_CALL ||
 		    !sdl_pid_equal(p->process, is->pid)) {
 			p = p->device_next;
 			continue;
@@ -252,9 +292,11 @@ static struct call_party *join(struct calls *all, const struct call_party *is, u
 	/* A CallManager that has restarted may use its IDs again. */
 	struct call *c = calls_get(all, gci,
 				   first && old && old->gci == gci && old->parties &&
-					   (old->parties->orphan || (old->over && *old->calling)));
+					   (call_party_is_orphan(old->parties) ||
+					    (call_is_over(old) && *old->calling)));
 
 	p->call = c;
+	p->presence = PARTY_PRESENT;
 	p->state = CTI_CALL_STATE__UNKNOWN_CALL_STATE;
 	p->device = calls_make_device(all, device);
 	p->device->last_call = c->number;
@@ -288,21 +330,20 @@ static void on_new_state(struct calls *all, struct call_party *p, CtiCallState b
 		add_step(all, p, NOTED(ANSWERED));
 }
 
-/* `is` has the party's public members. Returns the party, or NULL if the report does not count. */
-static struct call_party *take(struct calls *all, const struct call_party *is, uint64_t gci,
-			       const char *device, const CcCallInd *told)
+struct call_party *calls_update_party(struct calls *all, const struct call_party *is, uint64_t gci,
+				      const char *device, const CcCallInd *told)
 {
 	const uint8_t node = is->role == ROLE_GATEWAY ? SIM_NODE_PHONES : is->node;
 	struct call_party *p = calls_party(all, (uint64_t)node << 32 | is->id), *moved = NULL;
-	const bool over = is->closed || is->state == CTI_CALL_STATE__IDLE ||
+	const bool over = is->presence == PARTY_CLOSED || is->state == CTI_CALL_STATE__IDLE ||
 			  is->state == CTI_CALL_STATE__REORDER ||
 			  is->state == CTI_CALL_STATE__BUSY ||
 			  is->state == CTI_CALL_STATE__DISCONNECTED;
 	CtiCallState before;
 
-	if (p && (told ? told->kind == CALL_IND_KIND__CALL_NEW : p->closed))
+	if (p && (told ? told->kind == CALL_IND_KIND__CALL_NEW : p->presence == PARTY_CLOSED))
 		p = NULL;
-	if (p ? p->orphan || p->closed : over)
+	if (p ? !calls_party_is_told(p) : over)
 		return NULL;
 	if (p && p->call->gci != gci) {
 		moved = p;
@@ -314,105 +355,41 @@ static struct call_party *take(struct calls *all, const struct call_party *is, u
 	memcpy(p->far, is->far, sizeof(p->far));
 	p->state = is->state;
 	p->cause = is->cause;
-	p->preserved = is->preserved;
+	p->control = is->control;
 	if (p->outgoing && p->call->parties == p && !p->call->steps)
 		memcpy(p->call->dialed, p->far, sizeof(p->far));
 	on_new_state(all, p, before);
 	calls_tell(all, (struct call_event){ CALL_PARTY_CHANGES, p->call, p, .told = told,
 					     .before = before });
 	if (moved) {
-		moved->call->left_ns = all->now_ns;
+		note_departure(all, moved->call);
 		calls_close_party(all, moved);
 		review(all, moved->call, false);
 	}
-	if (over && !p->gone)
+	if (over && call_party_is_present(p))
 		on_over(all, p, before == CTI_CALL_STATE__CONNECTED);
-	if (is->closed)
+	if (is->presence == PARTY_CLOSED)
 		calls_close_party(all, p);
 	return p;
 }
 
-static void on_call(struct calls *all, const struct sdl_record_entry *e, const ProtobufCMessage *m)
-{
-	const CcCallInd *ind = (const CcCallInd *)m;
-	const CtiCallNotify *n = ind->call;
-	struct call_party is = { .role = state_role_of(e->to),
-				 .process = e->to,
-				 .id = n->ci,
-				 .node = e->node,
-				 .state = n->state,
-				 .cause = n->cause,
-				 .outgoing = n->outgoing,
-				 .closed = ind->kind == CALL_IND_KIND__CALL_CLOSED },
-			  *p;
-
-	text_copy(is.line, sizeof(is.line), n->dn);
-	text_copy(is.far, sizeof(is.far), n->outgoing ? n->called : n->calling);
-	p = take(all, &is, n->gci, n->device, ind);
-	if (!p || p->keys[1].key)
-		return;
-	calls_index(&all->parties, &p->keys[1], sdl_pid_pack(e->from), p);
-	if (p->role == ROLE_TRUNK_CALL)
-		calls_index(&all->parties, &p->keys[2], sdl_pid_pack(e->to), p);
-}
-
-static void on_channel(struct calls *all, const struct sdl_record_entry *e,
-		       const ProtobufCMessage *m)
-{
-	const GatewayCall *call = (const GatewayCall *)m;
-	const struct state_process *gateway =
-		all->state ? state_find(all->state, state_program_at(all->state, e->node, e->app),
-					sdl_pid_pack(e->to))
-			   : NULL;
-	struct call_party is = { .role = ROLE_GATEWAY,
-				 .process = e->to,
-				 .id = e->from.inst,
-				 .node = (uint8_t)call->node,
-				 .state = gateway_cti_state(call->state),
-				 .cause = call->cause,
-				 .outgoing = call->inbound,
-				 .preserved = call->state == GATEWAY_CALL__STATE__Preserved,
-				 .closed = call->state == GATEWAY_CALL__STATE__Ended };
-
-	text_copy(is.line, sizeof(is.line), call->inbound ? call->calling : call->called);
-	text_copy(is.far, sizeof(is.far), call->inbound ? call->called : call->calling);
-	if (gateway && call->has_gci)
-		take(all, &is, call->gci, gateway->label, NULL);
-}
-
-static void on_stream(struct calls *all, const struct sdl_record_entry *e,
-		      const ProtobufCMessage *m)
-{
-	const CcMediaSend *to = e->number == SIG_CcMediaSendReq ? (const CcMediaSend *)m : NULL;
-	struct call_party *p = calls_party(
-		all, (uint64_t)e->node << 32 | (to ? to->ci : ((const CcMediaEnd *)m)->ci));
-
-	if (!p || p->orphan || p->closed)
-		return;
-	p->sends = to != NULL;
-	p->deaf = false; /* the streams are being replaced */
-	calls_tell(all, (struct call_event){ CALL_PARTY_CHANGES, p->call, p, .stream = to,
-					     .before = p->state });
-}
-
 /* ---- what a device does by itself ---- */
 
-static void on_hung_up(struct calls *all, const struct call_device *d)
+void calls_device_hangs_up(struct calls *all, const struct call_device *d)
 {
 	struct call_party *p = NULL;
 
 	/* The key ends the active call, or else the newest. */
 	for (struct call_party *other = d ? d->parties : NULL; other; other = other->device_next)
-		if (!other->gone &&
+		if (call_party_is_present(other) &&
 		    (other->role == ROLE_STATION || other->role == ROLE_TRUNK_CALL) &&
 		    (!p || p->state != CTI_CALL_STATE__CONNECTED ||
 		     other->state == CTI_CALL_STATE__CONNECTED))
 			p = other;
 	if (!p)
 		return;
-	p->call->hung_up = true;
-	p->call->left_ns = 0;
-	if (!p->orphan)
+	p->call->release = CALL_HANGING_UP;
+	if (!call_party_is_orphan(p))
 		return;
 	add_step(all, p, NOTED(HUNG_UP));
 	if (!call_party_is_phone(all, p)) {
@@ -421,166 +398,9 @@ static void on_hung_up(struct calls *all, const struct call_device *d)
 	}
 }
 
-static void on_command(struct calls *all, const struct sdl_record_entry *e,
-		       const ProtobufCMessage *m)
+void calls_peer_ends(struct calls *all, struct call_party *p)
 {
-	const PhoneCommand *command = (const PhoneCommand *)m;
-	const struct state_process *phone = phone_named(all, command->phone);
-	const struct sim_device *configured;
-	struct call *c;
-
-	if (!strcmp(command->verb, "hangup") || !strcmp(command->verb, "onhook"))
-		on_hung_up(all, calls_device(all, command->phone));
-	if (strcmp(command->verb, "call") != 0 || !phone || state_is_registered(phone) ||
-	    !sdl_pid_equal(e->to, phone->pid) || !all->state->host)
-		return;
-	configured =
-		sim_topology_device(sim_host_options(all->state->host)->topology, phone->label);
-	c = calls_get(all, 0, true);
-	text_copy(c->calling, sizeof(c->calling),
-		  configured && configured->lines_n ? configured->lines[0].dn : phone->label);
-	text_copy(c->dialed, sizeof(c->dialed), command->number);
-	calls_make_device(all, phone->label)->last_call = c->number;
-	calls_add_step(all, c, 0,
-		       &(CallNote){ .kind = NOTED(NO_SERVICE),
-				    .number = c->calling,
-				    .device = command->phone });
-	calls_fail(all, c, 0);
-	calls_end(all, c);
-}
-
-/* A simulated outside phone logs its own calls, under the label of its process. */
-static const char *peer_key(const struct sdl_record_entry *e, char key[16])
-{
-	snprintf(key, 16, "%u", (unsigned)e->to.inst);
-	return key;
-}
-
-static void on_peer_label(struct calls *all, const struct sdl_record_entry *e)
-{
-	char key[16], label[SIM_NAME_SIZE];
-
-	snprintf(label, sizeof(label), "%.*s", (int)e->payload_len, e->payload);
-	all->peers = all->peers ? all->peers : json_object();
-	json_object_set_new(all->peers, peer_key(e, key), sim_json_text(label));
-	calls_make_device(all, label)->simulated = true;
-}
-
-static void on_peer(struct calls *all, const struct sdl_record_entry *e, const ProtobufCMessage *m)
-{
-	char key[16];
-	const struct call_device *d =
-		calls_device(all, sim_json_string(all->peers, peer_key(e, key)));
-	struct call_party *p = d ? d->parties : NULL;
-
-	while (p && !p->orphan)
-		p = p->device_next;
-	if (!p || ((const OutsideCall *)m)->state != OUTSIDE_CALL__STATE__Ended)
-		return;
 	add_step(all, p, NOTED(STREAM_LOST));
 	calls_close_party(all, p);
 	review(all, p->call, false);
-}
-
-/* The event names no call, so it is ignored if the device could mean several. */
-static struct call_party *listener_of(struct calls *all, const struct sdl_record_entry *e,
-				      const ProtobufCMessage *m)
-{
-	char key[16];
-	const struct call_device *d = calls_device(
-		all, e->number == SIG_RtpPeerChanged ? sim_json_string(all->peers, peer_key(e, key))
-						     : ((const MediaStreamEvent *)m)->device);
-	struct call_party *found = NULL;
-
-	for (struct call_party *p = d ? d->parties : NULL; p; p = p->device_next) {
-		if (p->gone || p->role == ROLE_GATEWAY || p->state != CTI_CALL_STATE__CONNECTED)
-			continue;
-		if (found)
-			return NULL;
-		found = p;
-	}
-	return found;
-}
-
-static void on_heard(struct calls *all, const struct sdl_record_entry *e, const ProtobufCMessage *m)
-{
-	const bool deaf = e->number == SIG_RtpPeerChanged
-				  ? ((const RtpPeerChanged *)m)->state != RTP_PEER_STATE__RTP_HEARD
-				  : e->number == SIG_MediaStreamStopped;
-	struct call_party *p = listener_of(all, e, m);
-
-	if (!p || p->deaf == deaf)
-		return;
-	p->deaf = deaf;
-	p->call->silenced &= deaf;
-	calls_tell(all, (struct call_event){ CALL_PARTY_HEARS, p->call, .party = p });
-}
-
-static bool reports_hearing(const struct sdl_record_entry *e)
-{
-	return e->number == SIG_MediaStreamStarted || e->number == SIG_MediaStreamStopped ||
-	       (e->number == SIG_RtpPeerChanged && state_role_of(e->to) == ROLE_OUTSIDE_PEER);
-}
-
-void calls_follow_party(struct calls *all, const struct sdl_record_entry *e)
-{
-	void (*handler)(struct calls *, const struct sdl_record_entry *, const ProtobufCMessage *);
-	ProtobufCMessage *m;
-
-	if (e->kind == SDL_REC_LABEL && state_role_of(e->to) == ROLE_OUTSIDE_PEER)
-		on_peer_label(all, e);
-	if (e->kind != SDL_REC_SIGNAL && e->kind != SDL_REC_IN)
-		return;
-	handler = e->number == SIG_CcCallInd	  ? on_call
-		  : e->number == SIG_GatewayCall  ? on_channel
-		  : e->number == SIG_PhoneCommand ? on_command
-		  : e->number == SIG_OutsideCall  ? on_peer
-		  : reports_hearing(e)		  ? on_heard
-		  : e->number == SIG_CcMediaSendReq || e->number == SIG_CcMediaSendStopReq
-			  ? on_stream
-			  : NULL;
-	m = handler ? sdl_fields_unpack(e->number, e->payload, e->payload_len) : NULL;
-	if (m)
-		handler(all, e, m);
-	sdl_fields_free(&m);
-}
-
-/* ---- after lost entries ---- */
-
-static uint64_t id_of(const char *text)
-{
-	char *end;
-	const uint64_t node = strtoull(text, &end, 10);
-
-	return *end == '|' ? node << 32 | strtoull(end + 1, NULL, 10) : 0;
-}
-
-void calls_replace(struct calls *all, const struct cluster_state *answers)
-{
-	all->now_ns = answers->now_ns;
-	calls_forget_records(all, 0);
-	while (all->live) {
-		all->live->outcome = CALL_NOT_KNOWN;
-		for (struct call_party *p = all->live->parties; p; p = p->next)
-			calls_close_party(all, p);
-		calls_end(all, all->live);
-	}
-	for (const struct call_device *d = all->devices; d; d = d->hh.next)
-		while (d->parties)
-			calls_close_party(all, d->parties);
-	STATE_EACH (p, answers, NULL, ROLE_ANY)
-		for (const struct state_call *c = p->calls;
-		     c && (p->role == ROLE_STATION || p->role == ROLE_TRUNK_CALL); c = c->next) {
-			struct call_party is = { .role = p->role,
-						 .process = p->pid,
-						 .id = (uint32_t)id_of(c->id),
-						 .node = p->program->node,
-						 .state = c->state,
-						 .sends = c->state == CTI_CALL_STATE__CONNECTED,
-						 .outgoing = !strcmp(c->id, c->gci) };
-
-			text_copy(is.line, sizeof(is.line), c->line);
-			text_copy(is.far, sizeof(is.far), c->party);
-			take(all, &is, id_of(c->gci), p->label, NULL);
-		}
 }

@@ -1,4 +1,4 @@
-/* calls_private.h - what calls.c, calls_party.c and the state share. */
+/* calls_private.h - what the parts of the call model and the state share. */
 #ifndef SIM_STATE_CALLS_PRIVATE_H
 #define SIM_STATE_CALLS_PRIVATE_H
 
@@ -20,12 +20,30 @@ void calls_forget_records(struct calls *all, uint8_t node);
 
 /* ---- calls_party.c ---- */
 
-struct call_device *calls_make_device(struct calls *all, const char *name);
-void calls_follow_party(struct calls *all, const struct sdl_record_entry *e);
+/* Whether a CallManager or its gateway still reports on the party. */
+static inline bool calls_party_is_told(const struct call_party *p)
+{
+	return !call_party_is_orphan(p) && p->presence != PARTY_CLOSED;
+}
+
+/* `is` has the party's public members. Returns the party, or NULL if the report does not count. */
+struct call_party *calls_update_party(struct calls *all, const struct call_party *is, uint64_t gci,
+				      const char *device, const CcCallInd *told);
+void calls_close_party(struct calls *all, struct call_party *p);
+void calls_impair(struct call *c);
+void calls_hang_up(struct call *c);
 void calls_process_changed(struct calls *all, const struct state_process *is);
 void calls_node_ended(struct calls *all, uint8_t node);
+/* d may be NULL. */
+void calls_device_hangs_up(struct calls *all, const struct call_device *d);
+/* A simulated outside phone has ended the call of that orphan. */
+void calls_peer_ends(struct calls *all, struct call_party *p);
+
+/* ---- calls_device.c ---- */
+
+struct call_device *calls_make_device(struct calls *all, const char *name);
+void calls_follow_device(struct calls *all, const struct sdl_record_entry *e);
 /* Forgets what has become of all calls, and takes those of the processes of `answers`. */
 void calls_replace(struct calls *all, const struct cluster_state *answers);
-void calls_close_party(struct calls *all, struct call_party *p);
 
 #endif

@@ -19,7 +19,7 @@ static bool has_refused(const struct call *c, const struct call_party *way)
 		}
 		refused |= offered && kind != NOTED(NO_ANSWER) && call_step_is_obstacle(s);
 	}
-	return refused && way->gone;
+	return refused && !call_party_is_present(way);
 }
 
 /* Of a gateway, this takes the channel and not the CallManager's leg, which also exists if the
@@ -46,7 +46,7 @@ static void find_audio(const struct call *c, struct call_route *route)
 	bool there, back;
 
 	for (const struct call_party *p = c->parties; p; p = p->next)
-		if (!p->gone && p->role != ROLE_GATEWAY && n++ < 2)
+		if (call_party_is_present(p) && p->role != ROLE_GATEWAY && n++ < 2)
 			ends[n - 1] = p;
 	if (n != 2 || !c->answered)
 		return;

@@ -313,7 +313,7 @@ static void put_step(const struct telling *t)
 		break;
 	case NOTED(PRESERVED):
 		tell_party(t);
-		PUT((t->call->lost && earlier(t, NOTED(DROPPED))) || t->call->silenced
+		PUT((call_is_lost(t->call) && earlier(t, NOTED(DROPPED))) || t->call->silenced
 			    ? " stayed in the call, without audio."
 			    : " preserved the call: the audio went on, without features.");
 		break;

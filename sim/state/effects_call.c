@@ -84,7 +84,7 @@ static bool may_fall_back(struct effects *all, const struct call_party *p)
 	const struct view *v = device_of(all, p)->views;
 	struct uses u = { 0 };
 
-	if (p->gone || !v || !restarts(all, p) || srst_is_router(v->is.at))
+	if (!call_party_is_present(p) || !v || !restarts(all, p) || srst_is_router(v->is.at))
 		return false;
 	view_uses(all, v, v->is.at, &u);
 	for (size_t i = all->n; i-- > 0 && all->list[i]->at_ns >= v->is.since_ns;)
@@ -109,7 +109,8 @@ static bool is_unnoticed(struct effects *all, const struct call *c)
 	    !effect_concerns(all, fault, &whole, false, true))
 		return false;
 	EACH_PARTY(p, c)
-	for (const struct view *v = device_of(all, p)->views; v && !p->gone; v = v->next) {
+	for (const struct view *v = device_of(all, p)->views; v && call_party_is_present(p);
+	     v = v->next) {
 		const bool gateway = p->role == ROLE_GATEWAY;
 		struct uses u = { 0 };
 
@@ -118,7 +119,8 @@ static bool is_unnoticed(struct effects *all, const struct call *c)
 		    view_noun(v) == NOUN_NONE || v->program->state == SIM_FROZEN ||
 		    !effect_concerns(all, fault, &u, false, true))
 			continue;
-		if (gateway ? !p->preserved || v->is.at == p->node : v->is.left_ns < fault->at_ns)
+		if (gateway ? !call_party_is_preserved(p) || v->is.at == p->node
+			    : v->is.left_ns < fault->at_ns)
 			return true;
 		direct = true;
 	}
@@ -228,7 +230,7 @@ static void settle(struct effects *all, const struct call *c, enum effect_outcom
 
 		if (outcome == FATE_DROPPED)
 			calls->dropped_ns = all->state->now_ns;
-		if (!p->gone) {
+		if (call_party_is_present(p)) {
 			calls->live--;
 			calls->ended_ns = all->state->now_ns;
 		}
@@ -419,15 +421,16 @@ void effects_on_call(void *arg, const struct call_event *event)
 	} else if (event->kind == CALL_PARTY_LEAVES && counts) {
 		device_of(all, p)->calls.live--;
 		device_of(all, p)->calls.ended_ns = all->state->now_ns;
-	} else if (event->kind == CALL_FAILS && b->obstacle && !(b->fault && c->failed)) {
+	} else if (event->kind == CALL_FAILS && b->obstacle &&
+		   !(b->fault && call_has_failed_party(c))) {
 		count(c, &b->obstacle->failed);
 	} else if (event->kind == CALL_IS_LOST && b->fault) {
 		settle(all, c, FATE_DROPPED);
 	} else if (event->kind == CALL_ENDS) {
 		settle(all, c,
-		       c->outcome == CALL_NOT_KNOWN	      ? FATE_NOT_KNOWN
-		       : b->fault && c->failed && !c->hung_up ? FATE_DROPPED
-							      : FATE_ENDED);
+		       c->outcome == CALL_NOT_KNOWN ? FATE_NOT_KNOWN
+		       : b->fault && call_has_failed_party(c) && !call_is_hung_up(c) ? FATE_DROPPED
+										     : FATE_ENDED);
 	}
 }
 
@@ -439,10 +442,10 @@ static void forget_leaver(const struct effects *all, struct call *c)
 	unsigned live = 0;
 
 	EACH_PARTY(p, c)
-	live += !p->gone;
-	if (c->hung_up && c->left_ns && !blame_of(c)->fault && !c->failed &&
+	live += call_party_is_present(p);
+	if (c->release == CALL_HUNG_UP && !blame_of(c)->fault && !call_has_failed_party(c) &&
 	    (live > 1 || all->state->now_ns > c->left_ns + RELEASE_NS)) {
-		c->hung_up = false;
+		c->release = CALL_WANTED;
 		blame_of(c)->changed = c->kept;
 	}
 }
@@ -454,7 +457,7 @@ static void touch(struct effects *all, struct call *c, struct effect *e)
 	if (b->outcome != FATE_GOES_ON)
 		return;
 	forget_leaver(all, c);
-	if (c->hung_up || (b->fault && b->fault->index >= e->index))
+	if (call_is_hung_up(c) || (b->fault && b->fault->index >= e->index))
 		return;
 	if (b->fault)
 		b->fault->preserved += b->was_answered;
@@ -480,7 +483,7 @@ void calls_gateway_moves(struct effects *all, const struct view *v, uint8_t to, 
 
 	for (const struct call_party *p = d ? d->parties : NULL; p; p = p->device_next)
 		if (p->role == ROLE_GATEWAY && (srst_is_router(from) || srst_is_router(to) ||
-						(p->node == from && !p->preserved)))
+						(p->node == from && !call_party_is_preserved(p))))
 			touch(all, p->call, e);
 }
 
@@ -501,7 +504,7 @@ void calls_count_preserved(struct effects *all, unsigned *counts)
 static bool has_party(const struct call *c, const char *device)
 {
 	EACH_PARTY(p, c)
-	if (!p->gone && !strcmp(p->device->name, device))
+	if (call_party_is_present(p) && !strcmp(p->device->name, device))
 		return true;
 	return false;
 }
@@ -512,7 +515,8 @@ static struct call *newest_call(struct effects *all, const char *device, const c
 	struct call *newest = NULL;
 
 	for (const struct call_party *p = d ? d->parties : NULL; p; p = p->device_next)
-		if (!p->gone && p == next_party(p) && blame_of(p->call)->outcome == FATE_GOES_ON &&
+		if (call_party_is_present(p) && p == next_party(p) &&
+		    blame_of(p->call)->outcome == FATE_GOES_ON &&
 		    (!other || has_party(p->call, other)))
 			newest = p->call;
 	return newest;
@@ -534,7 +538,8 @@ const char *effects_gateway(struct effects *all, const char *device, uint64_t *i
 	const struct call *c = newest_call(all, device, NULL);
 
 	for (const struct call_party *p = c ? c->parties : NULL; p; p = p->next)
-		if (p->role == ROLE_GATEWAY && !p->gone && strcmp(p->device->name, device) != 0) {
+		if (p->role == ROLE_GATEWAY && call_party_is_present(p) &&
+		    strcmp(p->device->name, device) != 0) {
 			*id = p->id;
 			return p->device->name;
 		}
@@ -550,8 +555,9 @@ bool effects_fate(struct effects *all, unsigned call, struct effect_fate *fate)
 
 	if (!c || !c->kept)
 		return false;
-	fate->outcome =
-		b->changed || (b->outcome == FATE_GOES_ON && c->hung_up) ? FATE_ENDED : b->outcome;
+	fate->outcome = b->changed || (b->outcome == FATE_GOES_ON && call_is_hung_up(c))
+				? FATE_ENDED
+				: b->outcome;
 	fate->fault = b->fault ? b->fault->text : NULL;
 	fate->unnoticed = b->fault && b->outcome == FATE_GOES_ON && is_unnoticed(all, c);
 	u = call_uses(all, c);

@@ -81,7 +81,8 @@ static const struct call_party *audio_party(const struct call_party *p)
 {
 	for (const struct call_party *leg = p->call->parties; leg && p->role == ROLE_GATEWAY;
 	     leg = leg->next)
-		if (leg->device == p->device && leg->role == ROLE_GATEWAY_CALL && !leg->gone)
+		if (leg->device == p->device && leg->role == ROLE_GATEWAY_CALL &&
+		    call_party_is_present(leg))
 			return leg;
 	return p;
 }
@@ -100,14 +101,15 @@ static bool is_parked(const struct call_party *p)
 static json_t *leg_json(const struct call_party *p)
 {
 	const struct call_party *own = audio_party(p), *far = NULL;
-	const bool talks = p->state == CTI_CALL_STATE__CONNECTED, lost = p->orphan || p->preserved;
+	const bool talks = p->state == CTI_CALL_STATE__CONNECTED,
+		   lost = p->control != PARTY_CONTROLLED;
 	const bool parked = talks && is_parked(p);
 	json_t *path = path_json(p->call);
 	unsigned others = 0;
 	bool deaf;
 
 	for (const struct call_party *o = p->call->parties; o; o = o->next)
-		if (!o->gone && o->device != p->device && o == audio_party(o)) {
+		if (call_party_is_present(o) && o->device != p->device && o == audio_party(o)) {
 			far = o;
 			others++;
 		}
@@ -130,9 +132,10 @@ static bool was_dropped(const struct call *c, const struct call_device *d,
 	bool affected = false;
 
 	for (const struct call_party *p = c->parties; p; p = p->next)
-		affected |= p->device == d && !p->spared;
-	return affected && (c->outcome == CALL_DROPPED || c->lost ||
-			    (c->answered && c->over && reason && call_step_is_obstacle(reason)));
+		affected |= p->device == d && p->standing != PARTY_SPARED;
+	return affected &&
+	       (c->outcome == CALL_DROPPED || call_is_lost(c) ||
+		(c->answered && call_is_over(c) && reason && call_step_is_obstacle(reason)));
 }
 
 /* The device's newest call if it was dropped, or if the device has placed it in vain; else NULL. */
@@ -142,7 +145,7 @@ static json_t *failure_json(const struct sim_film *f, const struct call_device *
 	const struct call_step *reason;
 	bool dropped;
 
-	if (!c || !(c->failed || c->lost || c->outcome == CALL_FAILED))
+	if (!c || (c->damage == CALL_INTACT && c->outcome != CALL_FAILED))
 		return NULL;
 	reason = call_reason(c);
 	dropped = was_dropped(c, d, reason);
@@ -201,12 +204,14 @@ static bool describe(const struct film_thing *device, const struct call_party *p
 	const bool tells = device->device == FILM_PHONE || p->device->simulated;
 
 	if (p->state == CTI_CALL_STATE__IDLE || p->role == ROLE_GATEWAY_CALL ||
-	    (p->orphan ? !tells && d->at
-		       : p->role == ROLE_STATION && p->node != d->at && !(d->twice >> p->node & 1)))
+	    (call_party_is_orphan(p)
+		     ? !tells && d->at
+		     : p->role == ROLE_STATION && p->node != d->at && !(d->twice >> p->node & 1)))
 		return false;
 	*leg = (struct film_call){ .state = (uint8_t)p->state };
-	if (p->orphan || p->preserved)
-		leg->state = tells || p->preserved ? FILM_CALL_PRESERVED : FILM_CALL_UNKNOWN;
+	if (p->control != PARTY_CONTROLLED)
+		leg->state = tells || call_party_is_preserved(p) ? FILM_CALL_PRESERVED
+								 : FILM_CALL_UNKNOWN;
 	snprintf(leg->gci, sizeof(leg->gci), "%u|%u", (unsigned)(p->call->gci >> 32),
 		 (unsigned)p->call->gci);
 	memcpy(leg->line, p->line, strnlen(p->line, sizeof(leg->line) - 1));

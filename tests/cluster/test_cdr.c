@@ -375,7 +375,8 @@ START_TEST(a_trial_has_no_record)
 	trial = calls_try(verbs.host, 2, &call, &verbs.err);
 	verbs_advance(1);
 	has_records(0);
-	ck_assert(calls_trial(effects_state(effects_of(verbs.host, false))->calls, trial)->over);
+	ck_assert(call_is_over(
+		calls_trial(effects_state(effects_of(verbs.host, false))->calls, trial)));
 }
 END_TEST
 

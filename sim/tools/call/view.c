@@ -190,7 +190,7 @@ static void on_party(struct call_view *v, const struct call_event *event, const 
 	}
 	if (event->told ? kind == CALL_IND_KIND__CALL_PARTY ||
 				  (kind != CALL_IND_KIND__CALL_CLOSED && event->before != p->state)
-			: !p->closed)
+			: p->presence != PARTY_CLOSED)
 		show(v, v->calls->now_ns, who, what);
 }
 

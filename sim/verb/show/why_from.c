@@ -34,7 +34,7 @@ static bool is_over(void *arg)
 {
 	const struct call *c = call_of(arg);
 
-	return c && c->over;
+	return c && call_is_over(c);
 }
 
 /* The node at which a call from the device or gateway arrives, or 0. */
@@ -91,7 +91,7 @@ static struct call *try_call(struct sim_why *w, uint8_t node, CcTestCall *reques
 		       sim_host_now(host) + sim_host_slack(host, NULL) +
 			       (sim_host_is_virtual(host) ? VIRTUAL_WAIT_NS : STATE_ANSWER_NS));
 	c = call_of(&t);
-	if (c && c->over && c->outcome == CALL_OFFERED && w->call->interactive &&
+	if (c && call_is_over(c) && c->outcome == CALL_OFFERED && w->call->interactive &&
 	    !w->call->compared) {
 		say_if_none_rings(w, c);
 		c = call_of(&t);

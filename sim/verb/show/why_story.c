@@ -81,7 +81,7 @@ static void explain_culprits(struct sim_why *w, const struct call *c)
 	const struct sim_host_options *o = sim_host_options(w->call->host);
 	char names[CULPRITS_MAX][SIM_NAME_SIZE];
 	struct state_explanation x = { 0 };
-	uint64_t nodes = c->trial && !c->over ? UINT64_MAX : 0;
+	uint64_t nodes = c->trial && !call_is_over(c) ? UINT64_MAX : 0;
 	size_t n = 0;
 
 	for (const struct call_step *s = c->steps; s; s = s->next) {
@@ -161,7 +161,7 @@ void sim_why_story(struct sim_why *w, const struct call *c, const char *caller)
 	}
 	if (w->json)
 		json_object_set_new(w->json, "story", sim_why_story_json(&names, c));
-	if (!c->over)
+	if (!call_is_over(c))
 		say_audio(w, c);
 	if (!caller && c->parties)
 		caller = c->parties->device->name;
@@ -169,7 +169,7 @@ void sim_why_story(struct sim_why *w, const struct call *c, const char *caller)
 		sim_why_advise(w, c, caller);
 	for (const struct call_step *s = c->steps; s; s = s->next)
 		lacks |= call_step_has_resource(s) && call_step_is_obstacle(s);
-	if (lacks || c->lost || (c->outcome != CALL_ENDED && c->outcome != CALL_ANSWERED))
+	if (lacks || call_is_lost(c) || (c->outcome != CALL_ENDED && c->outcome != CALL_ANSWERED))
 		explain_culprits(w, c);
 }
 
@@ -177,9 +177,9 @@ void sim_why_story(struct sim_why *w, const struct call *c, const char *caller)
 static bool went_wrong(const struct call *c)
 {
 	for (const struct call_step *s = c->steps; s; s = s->next)
-		if (call_step_has_resource(s) && (!c->over || call_step_is_obstacle(s)))
+		if (call_step_has_resource(s) && (!call_is_over(c) || call_step_is_obstacle(s)))
 			return true;
-	return c->outcome == CALL_FAILED || c->outcome == CALL_DROPPED || c->lost;
+	return c->outcome == CALL_FAILED || c->outcome == CALL_DROPPED || call_is_lost(c);
 }
 
 static const struct call *last_call(const struct calls *all, const char *device)
@@ -201,7 +201,9 @@ void sim_why_last_call(struct sim_why *w)
 	/* The last call of a conference's controller is its consult call. */
 	for (const struct call_party *p = c ? calls_device(all, w->name)->parties : NULL;
 	     p && !went_wrong(c); p = p->device_next)
-		c = p->gone || p->call->lost || !went_wrong(p->call) ? c : p->call;
+		c = !call_party_is_present(p) || call_is_lost(p->call) || !went_wrong(p->call)
+			    ? c
+			    : p->call;
 	if (c && went_wrong(c))
 		sim_why_story(w, c, NULL);
 	else if (!c && calls_device(all, w->name) && calls_device(all, w->name)->last_call)
@@ -239,7 +241,7 @@ void sim_why_checked_call(struct sim_why *w, const struct sim_checked *checked)
 			explain_caller(w, checked->caller);
 		return;
 	}
-	if (c && own != w->told && (checked->caller || !c->over || own == all->made))
+	if (c && own != w->told && (checked->caller || !call_is_over(c) || own == all->made))
 		sim_why_story(w, c, NULL);
 	/* The call that the subject was waiting for may never have reached it. */
 	newest = calls_numbered(all, all->made);

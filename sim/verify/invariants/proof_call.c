@@ -300,7 +300,8 @@ static bool rings(struct proof_call *c)
 	const struct call *call = story(c);
 
 	for (const struct call_party *p = call ? call->parties : NULL; p; p = p->next)
-		if (!p->outgoing && !p->gone && p->state == CTI_CALL_STATE__ACCEPTED &&
+		if (!p->outgoing && call_party_is_present(p) &&
+		    p->state == CTI_CALL_STATE__ACCEPTED &&
 		    (!c->device || !strcmp(p->device->name, c->callee))) {
 			c->callee = p->device->name;
 			return true;
@@ -357,7 +358,7 @@ static bool has_media(struct proof_call *c)
 static bool has_ended(struct proof_call *c)
 {
 	if (c->tentative) /* a node that is out of reach may keep other calls */
-		return !story(c) || story(c)->over;
+		return !story(c) || call_is_over(story(c));
 	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
 		if (watch_legs(c->watch, node))
 			return false;

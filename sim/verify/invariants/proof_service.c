@@ -81,7 +81,7 @@ static bool is_busy(const struct watch *w, const struct party *p)
 	const struct call_device *d = calls_device(w->story->calls, p->name);
 
 	for (const struct call_party *leg = d ? d->parties : NULL; leg; leg = leg->device_next)
-		if (!leg->orphan && leg->node == p->node)
+		if (!call_party_is_orphan(leg) && leg->node == p->node)
 			return true;
 	return false;
 }

@@ -94,7 +94,7 @@ static bool is_tried(void *arg)
 
 	watch_look(x->w);
 	c = calls_trial(x->w->story->calls, x->trial);
-	return x->w->breach.broken || (c && c->over);
+	return x->w->breach.broken || (c && call_is_over(c));
 }
 
 static const struct call *placed(const struct comparison *x)
@@ -199,7 +199,7 @@ bool watch_trial(struct watch *w)
 	/* A crash point may still have been set. */
 	if (w->ends == ends)
 		watch_check(w, WATCH_WHY_FROM,
-			    trial && trial->over && placed(&x) && agree(trial, placed(&x)),
+			    trial && call_is_over(trial) && placed(&x) && agree(trial, placed(&x)),
 			    "%s calls %s: %s But: %s", caller->name, x.number,
 			    trial ? story_of(w, trial, said[0], sizeof(said[0])) : "no trial.",
 			    placed(&x) ? story_of(w, placed(&x), said[1], sizeof(said[1]))
