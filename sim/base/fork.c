@@ -47,6 +47,14 @@ int sim_fork_wait(struct sim_fork *copy)
 	return 0;
 }
 
+bool sim_fork_has_ended(const struct sim_fork *copy)
+{
+	siginfo_t info = { 0 };
+
+	return waitid(P_PID, (id_t)copy->pid, &info, WEXITED | WNOHANG | WNOWAIT) < 0 ||
+	       info.si_pid;
+}
+
 void sim_fork_cancel(struct sim_fork *copy)
 {
 	kill(copy->pid, SIGKILL);

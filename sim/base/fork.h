@@ -7,6 +7,7 @@
 #ifndef SIM_BASE_FORK_H
 #define SIM_BASE_FORK_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
 
@@ -23,6 +24,8 @@ void sim_shared_free(void *shared, size_t size);
 /* The copy ends with this process. Both return 0, or -1 with errno. */
 int sim_fork_start(struct sim_fork *copy, int (*run)(void *arg), void *arg);
 int sim_fork_wait(struct sim_fork *copy);
+/* Whether sim_fork_wait would return at once. */
+bool sim_fork_has_ended(const struct sim_fork *copy);
 /* Ends the copy, in place of sim_fork_wait. */
 void sim_fork_cancel(struct sim_fork *copy);
 

@@ -45,6 +45,12 @@ int sim_fork_wait(struct sim_fork *copy)
 	return 0;
 }
 
+bool sim_fork_has_ended(const struct sim_fork *copy)
+{
+	(void)copy;
+	return true;
+}
+
 void sim_fork_cancel(struct sim_fork *copy)
 {
 	(void)copy;

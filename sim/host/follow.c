@@ -23,7 +23,7 @@
 /* What has changed since the last look. */
 struct changes {
 	int64_t last;
-	bool nodes, groups, users, trunks, pools, sites, auto_restart;
+	bool nodes, groups, users, trunks, pools, sites, parameters, auto_restart;
 	struct name *devices, *apps;
 };
 
@@ -54,6 +54,7 @@ static int collect(void *arg, const struct db_change *c)
 	struct changes *all = arg;
 
 	all->last = c->id;
+	all->parameters |= !strcmp(c->table, "processconfig");
 	if (!strcmp(c->table, "processnode"))
 		all->nodes = true;
 	else if (!strncmp(c->table, "callmanagergroup", 16))
@@ -399,6 +400,10 @@ static int follow(struct sim_host *host, struct sim_error *err)
 	if (!rc && changes.last != host->change)
 		rc = follow_objects(host, &before, &changes, err);
 	if (!rc) {
+		if (changes.last != host->change)
+			host->changed_ns = sim_host_now(host);
+		if (changes.parameters)
+			host->parameters_changed_ns = host->changed_ns;
 		host->change = changes.last;
 		rc = sim_host_follow_services(host, err);
 		if (changes.nodes)

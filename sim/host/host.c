@@ -64,6 +64,7 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 	host->cdr = checked_calloc(1, sizeof(*host->cdr));
 	host->login_due_ns = t->from_database && t->device_profiles_n; /* at once */
 	host->groupless = json_object();
+	host->journal = ops->is_virtual ? NULL : json_array();
 	host->options.realistic |= t->realistic;
 	if (host->options.speed < 1)
 		host->options.speed = 1;
@@ -110,6 +111,7 @@ void sim_host_free(struct sim_host *host)
 	free(host->network.barriers);
 	sim_wiring_free(host);
 	json_decref(host->groupless);
+	json_decref(host->journal);
 	sim_host_points_free(host);
 	sim_host_outside_free(host);
 	sim_topology_destroy(&host->live);
@@ -168,6 +170,14 @@ int64_t sim_host_now(const struct sim_host *host)
 int sim_host_fd(const struct sim_host *host)
 {
 	return host->ops->fd ? host->ops->fd(host) : -1;
+}
+
+void sim_host_journal(struct sim_host *host, json_t *entry)
+{
+	json_object_set_new(entry, "at", json_integer(sim_host_now(host)));
+	if (host->journal && json_array_size(host->journal) < SIM_JOURNAL_MAX)
+		json_array_append(host->journal, entry);
+	json_decref(entry);
 }
 
 void sim_host_poke(struct sim_host *host)

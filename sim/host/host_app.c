@@ -9,6 +9,7 @@
 #include "common/base/shell_text.h"
 #include "common/db/db.h"
 #include "sim/apps/framework/kind.h"
+#include "sim/base/json_text.h"
 #include "sim/clock/rate.h"
 #include "sim/host/activation.h"
 #include "sim/host/fault/wan.h"
@@ -255,9 +256,29 @@ int sim_host_app(struct sim_host *host, const struct sim_app_spec *spec,
 		site = (int)sim_wan_site_of(host, app->ctimanagers[0]);
 	sim_wan_place(host, p->node, (unsigned)site);
 	*program = p;
+	if (!app->command)
+		sim_host_journal(host, json_pack("{s:o}", "name", sim_json_text(name)));
 	result = sim_host_start(host, p, err);
 	app->connection = 0;
 	return result;
+}
+
+/* A twin has its own process, so it can take the application's settings as they are. */
+void sim_host_adopt_app(struct sim_host *twin, struct sim_host *real, const char *name)
+{
+	const struct sim_program *original = sim_host_program(real, name);
+	struct sim_app *app = original ? sim_host_app_of(real, original) : NULL;
+	struct sim_program *p = sim_host_program(twin, name);
+	struct sim_error unread;
+
+	if (app && !app->command && !p)
+		p = sim_host_declare(twin, original->node, SDL_APP_CTI, name, "");
+	if (!app || app->command || !p)
+		return;
+	app->key = app->key ? app->user : NULL;
+	twin->apps[p - twin->programs] = app;
+	sim_wan_place(twin, p->node, sim_wan_site_of(real, p->node));
+	sim_host_start(twin, p, &unread);
 }
 
 /* ---- services of nodes ---------------------------------------------------------------- */

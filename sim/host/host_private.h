@@ -197,6 +197,10 @@ struct sim_host {
 	uint64_t fault_seq;
 	uint32_t command; /* identifies the fault or configuration command that is running, or 0 */
 	uint32_t trials;  /* see calls_try() */
+	/* Real host, for a twin (sim/verb/twin.h): what it must repeat, when the cluster became ready, and
+	 * when the database and its parameters last changed. */
+	struct json_t *journal;
+	int64_t up_ns, changed_ns, parameters_changed_ns;
 	struct sim_outside_cut outside_cuts[SIM_OUTSIDE_CUTS_MAX];
 	bool gateway_was_cut;
 	const struct sim_program *leaked_close; /* see sim_host_leaked_close() */
@@ -229,6 +233,10 @@ void sim_host_free(struct sim_host *host);
 /* A program that does not run yet; NULL: there are too many. */
 struct sim_program *sim_host_declare(struct sim_host *host, uint8_t node, uint16_t app,
 				     const char *name, const char *suffix);
+
+#define SIM_JOURNAL_MAX 10000
+/* Takes the entry, and adds the time as "at". A full journal stays as it is. */
+void sim_host_journal(struct sim_host *host, struct json_t *entry);
 
 /* When the host itself has something to do next, such as ending a boot; INT64_MAX = never. */
 int64_t sim_host_deadline(const struct sim_host *host);
@@ -270,6 +278,8 @@ int sim_host_make_administrator(struct sim_host *host, struct sim_error *err);
 struct sim_application;
 int sim_host_stored_app(struct sim_host *host, const struct sim_application *app,
 			struct sim_program **program, struct sim_error *err);
+/* Starts an application of `real` in its twin, unless it is an external program. */
+void sim_host_adopt_app(struct sim_host *twin, struct sim_host *real, const char *name);
 /* Starts the applications of the topology, and waits until they run. */
 int sim_host_start_apps(struct sim_host *host, int64_t deadline_ns, struct sim_error *err);
 

@@ -160,6 +160,11 @@ void sim_tasks_end(struct sim_host *host)
 		sim_tasks_run(host);
 }
 
+void sim_tasks_forget(void)
+{
+	tasks = current = NULL;
+}
+
 void sim_tasks_hear(struct sim_program *program, const struct sdl_envelope *e)
 {
 	for (const struct task *t = tasks; t; t = t->next)

@@ -29,6 +29,9 @@ void sim_task_unlock(void);
 /* What the running task was waiting for when it was interrupted, or NULL if it was not. */
 const char *sim_task_interrupted(const struct sim_host *host);
 
+/* For a fork of the supervisor, which runs only the code that has made it. */
+void sim_tasks_forget(void);
+
 /* ---- in the supervisor ---- */
 
 /* Called with the subject of the wait whenever a task is resumed. False interrupts the task. */

@@ -27,6 +27,8 @@
 extern const struct sdl_type sim_rtp;
 /* Type number ENDPOINT_SOUND_FILES: the worker that reads and writes files for the engine. */
 extern const struct sdl_type sim_sound_files;
+/* From now on, the workers of this process discard what they should write. */
+void sim_sound_files_mute(void);
 
 /* Codec numbers, as in CTI. */
 enum { SIM_RTP_ALAW = 2, SIM_RTP_ULAW = 4 };

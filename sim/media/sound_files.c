@@ -9,6 +9,13 @@
 
 enum { PART_SAMPLES = 16000 };
 
+static bool muted;
+
+void sim_sound_files_mute(void)
+{
+	muted = true;
+}
+
 static void answer_samples(struct sdl_answer *a, SoundJob part, const struct sim_wav *wav)
 {
 	part.text = "";
@@ -34,9 +41,9 @@ static void serve(void *resource, const struct sdl_signal *request, struct sdl_a
 		wav = sim_speech(job.text);
 	else if (request->number == SIG_SoundRead)
 		result = sim_wav_read(&wav, job.text, &err);
-	else if (request->number == SIG_SoundCreate)
+	else if (request->number == SIG_SoundCreate && !muted)
 		result = sim_wav_create(job.text, &err);
-	else if (job.samples.len)
+	else if (job.samples.len && !muted)
 		result = sim_wav_append(job.text, (const int16_t *)(const void *)job.samples.data,
 					job.samples.len / sizeof(int16_t), &err);
 	answer_samples(a, job, &wav);

@@ -16,6 +16,7 @@
 #define CALLS_ENDED_MAX	 1000 /* older ones are dropped */
 #define CALL_STEPS_MAX	 200  /* the first and the last half are kept */
 #define CALL_NUMBER_SIZE 52
+#define CALL_FORETOLD	 1 /* as call.trial: it was placed in a copy, and is told like a trial */
 
 /* The outcomes from CALL_FAILED on are final. */
 enum call_outcome {
@@ -117,7 +118,7 @@ struct call_party {
 struct call {
 	uint64_t gci;	 /* 0 if it was refused before it had a leg */
 	unsigned number; /* in the order of their beginning, from 1 */
-	uint32_t trial;	 /* see calls_try() */
+	uint32_t trial;	 /* see calls_try(); or CALL_FORETOLD */
 	char calling[CALL_NUMBER_SIZE], dialed[CALL_NUMBER_SIZE]; /* "" if not known */
 	struct call_party *parties;
 	struct call_step *steps;

@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "common/base/cause.h"
+#include "sim/state/calls_place.h"
 
-#define DAY_S 86400
+#define DAY_S	   86400
+#define NOTABLE_NS INT64_C(2000000000) /* a delay that a caller notices */
 
 static void put_time(const struct telling *t, int64_t at_ns)
 {
@@ -38,13 +40,20 @@ static unsigned put_parties(const struct telling *t, const char *words, CtiCallS
 	return n;
 }
 
+static void put_question(const struct telling *t)
+{
+	const struct call *c = t->call;
+
+	PUT("A call %s%s%sto %s would ", *c->calling ? "from " : "", c->calling,
+	    *c->calling ? " " : "", c->dialed);
+}
+
 static void put_trial(const struct telling *t)
 {
 	const struct call *c = t->call;
 	const char *last = "";
 
-	PUT("A call %s%s%sto %s would ", *c->calling ? "from " : "", c->calling,
-	    *c->calling ? " " : "", c->dialed);
+	put_question(t);
 	if (c->outcome == CALL_FAILED) {
 		PUT("fail");
 		put_failure(t);
@@ -65,6 +74,61 @@ static void put_trial(const struct telling *t)
 		last = s->note->number;
 	}
 	PUT(".");
+}
+
+static const struct call_step *step_of(const struct call *c, NoteKind kind)
+{
+	const struct call_step *s = c->steps;
+
+	while (s && s->note->kind != kind)
+		s = s->next;
+	return s;
+}
+
+static void put_delay(const struct telling *t, const struct call_placed *r)
+{
+	if (r->arrived_ns - r->dialed_ns >= NOTABLE_NS)
+		PUT(" after %s", state_duration(r->arrived_ns - r->dialed_ns).text);
+}
+
+static void put_destination(const struct telling *t, const struct call_placed *r)
+{
+	const struct call_route route = call_route(t->call);
+
+	if (route.gateway && !strcmp(route.gateway, r->device))
+		PUT("leave through the %s %s as %s", route.is_trunk ? "trunk" : "gateway",
+		    route.gateway, route.sent);
+	else if (step_of(t->call, NOTED(JOINED)) && step_of(t->call, NOTED(PARK_NUMBER)))
+		PUT("retrieve the call with %s", r->number);
+	else
+		PUT("be offered to %s", r->number);
+	put_delay(t, r);
+}
+
+void call_forecast(const struct call_names *names, const struct call_placed *r,
+		   struct sdl_text *text)
+{
+	const struct telling telling = { names, r->call, .text = text }, *t = &telling;
+	const struct call *c = r->call;
+
+	put_question(t);
+	if (r->works || r->reach) {
+		put_destination(t, r);
+		PUT(!r->works	   ? ""
+		    : r->answers_n ? ", and connect with audio when answered"
+				   : ", and connect with audio");
+	} else if (c->answered || r->answers_n) {
+		PUT(call_is_over(c) || call_is_lost(c) || c->outcome == CALL_FAILED
+			    ? "fail: it would be dropped when answered"
+		    : r->connected ? "fail: it would connect, but without audio in both directions"
+				   : "fail: it would ring, but an answer would not connect it");
+	} else if (r->ended_ns - r->dialed_ns >= CALL_PATIENCE_S * INT64_C(1000000000)) {
+		PUT("fail: nothing would ring within %d" STATE_NBSP "s", CALL_PATIENCE_S);
+	} else {
+		PUT("fail");
+		put_failure(t);
+		put_delay(t, r);
+	}
 }
 
 void call_headline(const struct call_names *names, const struct call *c, struct sdl_text *text)

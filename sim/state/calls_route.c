@@ -71,7 +71,7 @@ struct call_route call_route(const struct call *c)
 		if (n->kind == NOTED(ANSWERED)) {
 			route.answered_by = n->device;
 			route.answered_line = n->number;
-		} else if (c->trial && n->kind == NOTED(OFFERED) &&
+		} else if (c->trial > CALL_FORETOLD && n->kind == NOTED(OFFERED) &&
 			   n->device_kind == DEVICE_KIND__DEVICE_SIP_TRUNK) {
 			route.gateway = n->device;
 			route.sent = n->number;

@@ -157,7 +157,8 @@ int sim_host_up(struct sim_host *host, int64_t deadline_ns, struct sim_error *er
 	sdl_prepared_end(&numbers);
 	if (large && until == SIM_DONE)
 		sim_host_plug_phones(host);
-	host->pace.ready_ns = sim_host_now(host) - begun;
+	host->up_ns = sim_host_now(host);
+	host->pace.ready_ns = host->up_ns - begun;
 	if (until == SIM_DONE && sim_host_start_apps(host, deadline_ns, err) < 0)
 		return -1;
 	if (until == SIM_DONE)

@@ -21,6 +21,7 @@
 #include "sim/verb/device_number.h"
 #include "sim/verb/outside.h"
 #include "sim/verb/rerun.h"
+#include "sim/verb/twin.h"
 
 #define DOOR_NS 2000000000LL
 
@@ -228,8 +229,10 @@ static int run_gated(struct sim_call *call)
 			own[i], given[i], call->err);
 		call->args[i] = *own[i] ? own[i] : NULL;
 	}
-	if (!result)
+	if (!result) {
+		sim_twin_note(call);
 		result = run_tracked(call);
+	}
 	for (unsigned i = 0; i < SIM_ARGS_MAX; i++) {
 		call->args[i] = own[i] ? given[i] : call->args[i];
 		free(own[i]);

@@ -45,7 +45,7 @@ void sim_why_say(struct sim_why *w, const char *format, ...)
 		abort();
 	va_end(ap);
 	if (w->json) {
-		for (char *c = text; (c = strstr(c, STATE_NBSP)); *c = ' ')
+		for (char *c = text; !w->gathers && (c = strstr(c, STATE_NBSP)); *c = ' ')
 			memmove(c, c + 1, strlen(c));
 		json_array_append_new(json_object_get(w->json, "says"), sim_json_text(text));
 	} else {
@@ -56,6 +56,23 @@ void sim_why_say(struct sim_why *w, const char *format, ...)
 	}
 	free(text);
 	w->said = true;
+}
+
+struct sim_why sim_why_gather(struct sim_call *call, const char *name)
+{
+	return (struct sim_why){ call, name, .json = json_pack("{s:[]}", "says"), .gathers = true };
+}
+
+void sim_why_repeat(struct sim_why *w, json_t *gathered)
+{
+	const json_t *sentence;
+	size_t i;
+
+	json_array_foreach(json_object_get(gathered, "says"), i, sentence)
+		sim_why_say(w, "%s", json_string_value(sentence));
+	json_object_del(gathered, "says");
+	json_object_update(w->json, gathered);
+	json_decref(gathered);
 }
 
 void sim_why_show(struct sim_why *w, const char *key, struct sim_table **table, const char *types)

@@ -1,131 +1,45 @@
-/* rehome why NUMBER [--from DEVICE]: a CallManager routes a trial call, and its story is the answer. */
+/* rehome why NUMBER --from DEVICE: places the call in a copy or a twin, or else makes a trial. */
 #include "sim/verb/show/why_private.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/e164.h"
 #include "common/base/quick_text.h"
-#include "common/base/shell_text.h"
-#include "common/base/srst.h"
-#include "common/db/db.h"
-#include "sim/host/fault/wan.h"
+#include "sim/base/json_text.h"
 #include "sim/state/effects.h"
 #include "sim/topology/nearest.h"
 #include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"
-#include "sim/verb/expectation.h"
+#include "sim/verb/twin.h"
 
-/* A trial takes a few signals, unless a node that it needs is silent. */
-#define VIRTUAL_WAIT_NS INT64_C(250000000)
-#define OFFERS_MAX	4
+#define ANSWER_SIZE (1u << 20) /* of the JSON of one call */
 
-struct trial {
-	struct effects *effects;
-	uint32_t id;
+struct question {
+	struct sim_call *call;
+	const char *number;
+	struct sim_caller caller;
+	bool stays_inside; /* see struct call_order */
 };
 
-static struct call *call_of(const struct trial *t)
-{
-	effects_update(t->effects);
-	return calls_trial(effects_state(t->effects)->calls, t->id);
-}
+struct questions {
+	struct question *of;
+	size_t n;
+};
 
-static bool is_over(void *arg)
-{
-	const struct call *c = call_of(arg);
-
-	return c && call_is_over(c);
-}
-
-/* The node at which a call from the device or gateway arrives, or 0. */
-static uint8_t node_of(struct sim_host *host, const char *name, bool gateway)
-{
-	struct state_explanation x = { .state = state_read(host, name) };
-	uint8_t node;
-
-	(gateway ? state_explain_gateway : state_explain_device)(&x, name);
-	node = x.server && x.standing != STANDING_OUT ? x.server->node : 0;
-	state_explanation_free(&x);
-	state_destroy(&x.state);
-	return node;
-}
-
-/* A CallManager still offers calls to a device whose loss it has not noticed. If that holds for all
- * devices of the trial, it is the result, and so comes before the story. Time may pass. */
-static void say_if_none_rings(struct sim_why *w, const struct call *c)
-{
-	const struct sim_topology *t = sim_host_options(w->call->host)->topology;
-	char names[OFFERS_MAX][DB_NAME];
-	size_t n = 0;
-
-	for (const struct call_step *s = c->steps; s; s = s->next) {
-		if (s->note->kind != NOTED(OFFERED))
-			continue;
-		if (n == OFFERS_MAX || !sim_topology_device(t, s->note->device))
-			return;
-		text_copy(names[n++], DB_NAME, s->note->device);
-	}
-	for (size_t i = 0; i < n; i++)
-		if (node_of(w->call->host, names[i], false))
-			return;
-	if (n)
-		sim_why_say(w,
-			    "Nothing would ring, because %s %s out of service. The CallManager has "
-			    "not noticed that yet:",
-			    names[0], n > 1 ? "and the other devices are" : "is");
-}
-
-/* NULL with an error. */
-static struct call *try_call(struct sim_why *w, uint8_t node, CcTestCall *request,
-			     const char *calling)
-{
-	struct sim_host *host = w->call->host;
-	struct trial t = { effects_of(host, false), 0 };
-	struct call *c;
-
-	request->called = (char *)w->name;
-	t.id = calls_try(host, node, request, w->call->err);
-	if (!t.id)
-		return NULL;
-	sim_host_until(host, is_over, &t,
-		       sim_host_now(host) + sim_host_slack(host, NULL) +
-			       (sim_host_is_virtual(host) ? VIRTUAL_WAIT_NS : STATE_ANSWER_NS));
-	c = call_of(&t);
-	if (c && call_is_over(c) && c->outcome == CALL_OFFERED && w->call->interactive &&
-	    !w->call->compared) {
-		say_if_none_rings(w, c);
-		c = call_of(&t);
-	}
-	if (!c) {
-		sim_fail(w->call->err, SIM_UNKNOWN, "why: the CallManager on %s does not answer",
-			 state_node_name(w->state, node).text);
-		return NULL;
-	}
-	text_copy(c->calling, sizeof(c->calling), calling);
-	text_copy(c->dialed, sizeof(c->dialed), w->name);
-	return c;
-}
-
-static uint8_t first_ready(struct sim_host *host, uint32_t nodes)
-{
-	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++) {
-		const struct sim_program *p = sim_host_program_at(host, node, SDL_APP_CALLMANAGER);
-
-		if (nodes >> node & 1 && p && p->state == SIM_READY)
-			return node;
-	}
-	return 0;
-}
+/* ---- the caller ---- */
 
 /* The caller's line is the one that was named, or else its first. */
-static int find_line(struct sim_why *w, const char *device, const char *named, struct db_line *line)
+static int find_line(struct sim_call *call, const char *device, const char *named,
+		     struct db_line *line)
 {
 	struct db_device d;
 	size_t i = 0;
 	bool found;
 
-	if (!state_configured(sim_host_options(w->call->host)->db, device, &d))
-		return sim_fail(w->call->err, SIM_UNKNOWN, "why: cannot read %s from the database",
+	if (!state_configured(sim_host_options(call->host)->db, device, &d))
+		return sim_fail(call->err, SIM_UNKNOWN, "why: cannot read %s from the database",
 				device);
 	while (i < d.n_lines && !e164_same(d.lines[i].dn, named))
 		i++;
@@ -133,23 +47,7 @@ static int find_line(struct sim_why *w, const char *device, const char *named, s
 	if (found)
 		*line = d.lines[i < d.n_lines ? i : 0];
 	db_device_free(&d);
-	return found ? 0 : sim_fail(w->call->err, SIM_USAGE, "why: --from: %s has no line", device);
-}
-
-/* Whether a call can still fail at its answer, for lack of an MTP or transcoder. */
-static bool may_need_resource(struct sim_host *host, uint8_t node)
-{
-	const struct sim_topology *t = sim_host_options(host)->topology;
-	struct param_set params;
-	bool may;
-
-	sim_host_params(host, node, &params);
-	may = param_value(&params, PARAM_FAIL_CALL_WITHOUT_MTP) || t->media_resources_n;
-	for (size_t i = 0; i < t->sip_trunks_n; i++)
-		may |= t->sip_trunks[i].codecs > DB_CODECS_ANY;
-	for (size_t i = 0; i < t->gateways_n; i++)
-		may |= t->gateways[i].codecs > DB_CODECS_ANY;
-	return may;
+	return found ? 0 : sim_fail(call->err, SIM_USAGE, "why: --from: %s has no line", device);
 }
 
 bool sim_why_is_number(const char *name)
@@ -157,109 +55,266 @@ bool sim_why_is_number(const char *name)
 	return *name && !name[strspn(name, "0123456789*#+")] && strlen(name) < CALL_NUMBER_SIZE - 1;
 }
 
-int sim_why_from(struct sim_why *w, const char *from)
+static int prepare(struct question *q, struct sim_call *call, const struct sim_question *asked)
 {
-	const struct sim_host_options *o = sim_host_options(w->call->host);
-	const struct db_trunk *trunk = sim_topology_trunk(o->topology, from);
-	const struct db_gateway *gateway = sim_topology_gateway(o->topology, from);
-	const char *name = trunk ? trunk->name : gateway ? gateway->name : e164_plain(from);
-	CcTestCall request = CC_TEST_CALL__INIT;
-	char device[DB_NAME];
-	struct db_line line = { 0 };
+	const struct sim_host_options *o = sim_host_options(call->host);
+	const struct db_trunk *trunk = sim_topology_trunk(o->topology, asked->from);
+	const struct db_gateway *gateway = sim_topology_gateway(o->topology, asked->from);
+	const char *name = trunk ? trunk->name : gateway ? gateway->name : e164_plain(asked->from);
 	struct sim_nearest near;
-	const struct call *c;
-	uint8_t node;
 
-	if (!sim_why_is_number(w->name))
-		return sim_fail(w->call->err, SIM_USAGE,
+	*q = (struct question){ call,
+				asked->number,
+				{ .name = asked->from },
+				call->compared || !sim_host_is_virtual(call->host) };
+	if (!sim_why_is_number(q->number))
+		return sim_fail(call->err, SIM_USAGE,
 				"why: with --from, give the number that is dialed: up to 50 of "
 				"0-9, *, # and +");
-	request.complete = request.external = trunk || gateway;
-	if (!request.external && sim_device_resolve(o->topology, o->db, &name, w->call->err) < 0)
+	if (!trunk && !gateway && sim_device_resolve(o->topology, o->db, &name, call->err) < 0)
 		return -1;
-	if (!request.external && !sim_topology_device(o->topology, name))
-		return sim_fail(w->call->err, SIM_USAGE,
-				"why: --from: there is no device, trunk or gateway '%s'%s", from,
-				sim_nearest_device(&near, o->topology, from));
-	text_copy(request.device = device, sizeof(device), name);
-	if (!request.external && find_line(w, device, e164_plain(from), &line) < 0)
-		return -1;
-	if (!request.external) {
-		request.dn = (char *)e164_plain(line.dn);
-		request.partition = *line.partition ? line.partition : NULL;
-	}
-	node = trunk ? first_ready(w->call->host, sim_trunk_nodes(o->topology, trunk))
-		     : node_of(w->call->host, device, gateway != NULL);
-	if (srst_is_router(node) &&
-	    !request.external) { /* which has partitions only for its sites */
-		snprintf(line.partition, sizeof(line.partition), SRST_PARTITION,
-			 sim_wan_site_of_device(w->call->host,
-						sim_topology_device(o->topology, device), NULL));
-		request.partition = node == SRST_NODE_SHARED ? line.partition : NULL;
-	}
-	if (!node) {
-		sim_why_say(w,
-			    "A call from %s to %s would fail, because no CallManager serves the "
-			    "caller.",
-			    from, w->name);
-		text_copy(w->subject, sizeof(w->subject), device);
-		w->name = w->subject;
-		w->no_last_call = true;
-		return sim_why_name(w);
-	}
-	c = try_call(w, node, &request, from);
-	if (c)
-		sim_why_story(w, c, device);
-	if (c && c->outcome != CALL_FAILED && !srst_is_router(node) &&
-	    may_need_resource(w->call->host, node))
-		sim_why_say(w, "Not checked: an MTP or transcoder, which is chosen only when a "
-			       "call is answered.");
-	return c ? 0 : -1;
+	if (!trunk && !gateway && !sim_topology_device(o->topology, name))
+		return sim_fail(call->err, SIM_USAGE,
+				"why: --from: there is no device, trunk or gateway '%s'%s",
+				asked->from, sim_nearest_device(&near, o->topology, asked->from));
+	text_copy(q->caller.device, sizeof(q->caller.device), name);
+	return trunk || gateway ? 0
+				: find_line(call, name, e164_plain(asked->from), &q->caller.line);
 }
 
-int sim_why_number(struct sim_why *w)
+uint8_t sim_why_server(struct sim_host *host, const char *name)
 {
-	const struct sim_topology *t = sim_host_options(w->call->host)->topology;
-	const uint8_t node = first_ready(w->call->host, UINT32_MAX);
-	CcTestCall request = CC_TEST_CALL__INIT;
-	char partition[DB_NAME] = "";
-	const struct call *c;
-	struct sim_nearest near;
+	struct state_explanation x = { .state = state_read(host, name) };
+	uint8_t node;
 
-	for (size_t i = 0; i < t->pickup_groups_n; i++)
-		if (!strcmp(t->pickup_groups[i].number, w->name)) {
-			sim_why_say(
-				w, "%s is the number of the pickup group %s, and cannot be called.",
-				w->name, t->pickup_groups[i].name);
-			return 0;
-		}
-	if (!node)
-		return sim_fail(w->call->err, SIM_UNKNOWN,
-				"why: no CallManager is running to analyze %s", w->name);
-	request.device = (char *)"rehome why";
-	request.complete = true;
-	c = try_call(w, node, &request, "");
-	/* The caller is not known, so it is one that reaches the number. */
-	if (c && c->steps && c->steps->note->kind == NOTED(NO_MATCH) &&
-	    *c->steps->note->partition && !c->steps->note->prefix) {
-		text_copy(request.partition = partition, sizeof(partition),
-			  c->steps->note->partition);
-		c = try_call(w, node, &request, "");
+	(sim_topology_gateway(sim_host_options(host)->topology, name)
+		 ? state_explain_gateway
+		 : state_explain_device)(&x, name);
+	node = x.server && x.standing != STANDING_OUT ? x.server->node : 0;
+	state_explanation_free(&x);
+	state_destroy(&x.state);
+	return node;
+}
+
+/* ---- the answers ---- */
+
+void sim_why_followed(struct sim_why *w, enum call_reach reach, const char *outcome)
+{
+	static const char *const names[] = { "end", "callmanager", "application", "far end" };
+	json_t *story = json_object_get(w->json, "story");
+
+	json_object_set_new(story, "partial", json_boolean(reach != REACH_END));
+	json_object_set_new(story, "followed", json_string(names[reach]));
+	if (outcome)
+		json_object_set_new(story, "outcome", json_string(outcome));
+}
+
+/* The present state of the caller tells why. */
+static int tell_stranded(struct sim_why *w, const struct question *q)
+{
+	struct sim_host *host = q->call->host;
+	const bool served =
+		call_has_keys(host, q->caller.device) &&
+		!sim_topology_trunk(sim_host_options(host)->topology, q->caller.device) &&
+		sim_why_server(host, q->caller.device);
+	struct call c = { .outcome = CALL_FAILED };
+	json_t *suspects = json_pack("{s:{s:b}}", "names", q->caller.device, true);
+	int result;
+
+	text_copy(c.calling, sizeof(c.calling), q->caller.name);
+	text_copy(c.dialed, sizeof(c.dialed), q->number);
+	json_object_set_new(w->json, "story", sim_why_story_json(NULL, &c));
+	sim_why_followed(w, REACH_END, NULL);
+	sim_why_say(w, "A call from %s to %s would fail, because %s.", q->caller.name, q->number,
+		    served ? "it would reach no CallManager" : "no CallManager serves the caller");
+	if (served)
+		sim_why_now(w, sim_why_present(w, suspects));
+	json_decref(suspects);
+	w->name = q->caller.device;
+	w->no_last_call = true;
+	w->state = state_new(host);
+	result = sim_why_name(w);
+	state_destroy(&w->state);
+	return result;
+}
+
+/* Runs in a copy. Without a story, the call has reached no CallManager. */
+static json_t *place(struct sim_host *copy, void *arg)
+{
+	const struct question *q = arg;
+	const struct call_order order = { q->caller.device, (unsigned)q->caller.line.index,
+					  q->number, q->stays_inside };
+	struct sim_call call = *q->call;
+	struct sim_why w = sim_why_gather(&call, q->number);
+	char line[SIM_WHY_TEXT_SIZE];
+	struct sdl_text text = sdl_text_in(line, sizeof(line));
+	struct call_names names;
+	struct call_placed r;
+
+	call.host = copy;
+	calls_place(copy, &order, &r);
+	json_object_set_new(w.json, "uses", sim_twin_uses(copy, order.caller, r.call));
+	if (!r.call || (r.call->steps && r.call->steps->note->kind == NOTED(NO_SERVICE)))
+		return w.json;
+	r.call->trial = CALL_FORETOLD;
+	r.call->silenced |= !r.works && r.connected && call_route(r.call).audio == CALL_AUDIO_BOTH;
+	text_copy(r.call->calling, sizeof(r.call->calling), q->caller.name);
+	text_copy(r.call->dialed, sizeof(r.call->dialed), q->number);
+	names = sim_why_names(copy);
+	call_forecast(&names, &r, &text);
+	sim_why_say(&w, "%s%s.", line,
+		    r.reach == REACH_APPLICATION ? SIM_WHY_PARTIAL
+			    "an application decides what happens next"
+		    : r.reach ? SIM_WHY_PARTIAL "the far end is not simulated"
+			      : "");
+	if (r.hung_up)
+		sim_why_say(&w, "  The caller first hangs up its present call.");
+	sim_why_steps(&w, r.call, order.caller);
+	sim_why_followed(&w, r.reach, r.works || r.reach ? "offered" : "failed");
+	json_object_set_new(w.json, "suspects",
+			    sim_why_suspects(copy, r.call, order.caller, false));
+	return w.json;
+}
+
+/* Returns NULL with an error. Without a story, no CallManager serves the caller. */
+static json_t *try(const struct question *q, const char *because)
+{
+	struct sim_why w = sim_why_gather(q->call, q->number);
+
+	w.state = state_new(q->call->host);
+	if (sim_why_trial(&w, &q->caller, because) < 0) {
+		json_decref(w.json);
+		w.json = NULL;
 	}
-	if (!c)
+	state_destroy(&w.state);
+	return w.json;
+}
+
+static const char *without_keys(const struct question *q)
+{
+	return call_has_keys(q->call->host, q->caller.device)
+		       ? NULL
+		       : "Rehome does not simulate the caller";
+}
+
+static json_t *try_in_copy(struct sim_host *copy, void *arg)
+{
+	const struct question *q = arg;
+	json_t *answer = try(q, without_keys(q));
+
+	(void)copy;
+	return answer ? answer : json_pack("{s:o}", "error", sim_json_text(q->call->err->text));
+}
+
+/* Each element is an answer, or the reason why the twin has none. */
+static json_t *place_in_twin(struct sim_host *twin, const struct sim_host *real, void *arg)
+{
+	const struct questions *all = arg;
+	json_t *answers = json_array();
+
+	for (struct question *q = all->of; q < all->of + all->n; q++) {
+		struct sim_error err = { 0 };
+		json_t *answer = without_keys(q)
+					 ? NULL
+					 : sim_host_in_copy(twin, place, q, ANSWER_SIZE, &err);
+
+		if (!answer || !sim_twin_agrees(twin, real, json_object_get(answer, "uses"), &err))
+			answer = sim_json_text(err.text);
+		json_array_append_new(answers, answer);
+	}
+	return answers;
+}
+
+/* What has been found in the twin, or else why not. Returns NULL with an error. */
+static json_t *answer(struct question *q, json_t *of_twin, const char *no_twin)
+{
+	struct sim_call *call = q->call;
+	json_t *found;
+
+	if (json_is_object(of_twin))
+		return json_incref(of_twin);
+	if (!sim_host_is_virtual(call->host))
+		return try(q, without_keys(q) ? without_keys(q)
+			      : of_twin	      ? json_string_value(of_twin)
+					      : no_twin);
+	found = sim_host_in_copy(call->host, without_keys(q) ? try_in_copy : place, q, ANSWER_SIZE,
+				 call->err);
+	if (!json_object_get(found, "error"))
+		return found;
+	sim_fail(call->err, SIM_UNKNOWN, "%s", sim_json_string(found, "error"));
+	json_decref(found);
+	return NULL;
+}
+
+/* Adds what the cluster itself must tell: the copy's state is that after the call. */
+static int complete(const struct question *q, json_t *found)
+{
+	struct sim_why w = { .call = q->call, .name = q->number, .json = found, .gathers = true };
+
+	if (json_object_get(found, "suspects"))
+		sim_why_now(&w, sim_why_present(&w, json_object_get(found, "suspects")));
+	json_object_del(found, "suspects");
+	json_object_del(found, "uses");
+	return json_object_get(found, "story") ? 0 : tell_stranded(&w, q);
+}
+
+json_t *sim_predict(struct sim_call *call, const struct sim_question *asked, size_t n)
+{
+	struct questions all = { checked_calloc(n + 1, sizeof(*all.of)), n };
+	json_t *answers = json_array(), *of_twin = NULL;
+	struct sim_error no_twin = { 0 };
+	bool keys = false;
+	int result = 0;
+
+	for (size_t i = 0; i < n && !result; i++)
+		if ((result = prepare(&all.of[i], call, &asked[i])) == 0)
+			keys |= !without_keys(&all.of[i]);
+	effects_of(call->host, false);
+	if (!result && keys && !sim_host_is_virtual(call->host))
+		of_twin = sim_twin_ask(call->host, place_in_twin, &all, n * ANSWER_SIZE, &no_twin);
+	for (size_t i = 0; i < n && !result; i++) {
+		json_t *found = answer(&all.of[i], json_array_get(of_twin, i), no_twin.text);
+
+		result = found ? complete(&all.of[i], found) : -1;
+		json_array_append_new(answers, found);
+	}
+	json_decref(of_twin);
+	free(all.of);
+	if (result < 0)
+		json_decref(answers);
+	return result < 0 ? NULL : answers;
+}
+
+static bool fails(const json_t *found)
+{
+	return !strcmp(sim_json_string(json_object_get(found, "story"), "outcome"), "failed");
+}
+
+/* A transcript keeps the trial's wording and timing, unless the trial promises a call that fails. */
+static int compare(struct sim_why *w, const struct sim_question *asked, json_t *predicted)
+{
+	struct question q;
+	json_t *tried = prepare(&q, w->call, asked) < 0 ? NULL : try(&q, NULL);
+
+	if (!tried || complete(&q, tried) < 0) {
+		json_decref(tried);
 		return -1;
-	if (c->steps && c->steps->note->kind == NOTED(NO_MATCH)) {
-		sim_nearest_device(&near, sim_host_options(w->call->host)->topology, w->name);
-		sim_why_say(
-			w, "%s is not assigned: no number or pattern in any partition matches it%s",
-			w->name, *sim_nearest_hint(&near) ? near.says : ".");
-		return 0;
 	}
-	sim_why_story(w, c, NULL);
-	if (*partition)
-		sim_why_say(w,
-			    "That holds for callers who reach partition %s. To check one, run "
-			    "'rehome why %s --from DEVICE'.",
-			    partition, SHELL_WORD(w->name));
+	sim_why_repeat(w, json_incref(fails(predicted) && !fails(tried) ? predicted : tried));
+	json_decref(tried);
 	return 0;
+}
+
+int sim_why_from(struct sim_why *w, const char *from)
+{
+	const struct sim_question asked = { w->name, from };
+	json_t *answers = sim_predict(w->call, &asked, 1);
+	int result = answers ? 0 : -1;
+
+	if (answers && w->call->compared)
+		result = compare(w, &asked, json_array_get(answers, 0));
+	else if (answers)
+		sim_why_repeat(w, json_incref(json_array_get(answers, 0)));
+	json_decref(answers);
+	return result;
 }

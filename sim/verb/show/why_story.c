@@ -6,7 +6,10 @@
 #include <utlist.h>
 
 #include "common/base/checked.h"
+#include "common/base/srst.h"
 #include "common/db/db.h"
+#include "sim/base/json_text.h"
+#include "sim/host/fault/wan.h"
 #include "sim/host/process_types.h"
 #include "sim/state/effects.h"
 #include "sim/topology/trunk_place.h"
@@ -15,11 +18,12 @@
 
 /* ---- the present state of what stood in its way ---- */
 
-static void add_fact(struct state_explanation *x, const char *gateway, const char *fact)
+static void add_fact(struct state_explanation *x, const char *noun, const char *name,
+		     const char *fact)
 {
 	struct state_reason *r = checked_calloc(1, sizeof(*r));
 
-	if (asprintf(&r->text, "The gateway %s %s", gateway, fact) < 0)
+	if (asprintf(&r->text, "The %s %s %s", noun, name, fact) < 0)
 		abort();
 	LL_APPEND(x->reasons, r);
 }
@@ -36,7 +40,8 @@ static bool is_full(struct sim_host *host, const struct db_gateway *g)
 	return g->channels && used >= (int)g->channels;
 }
 
-static void explain_culprit(struct sim_why *w, struct state_explanation *x, const char *name)
+static void explain_culprit(struct sim_why *w, struct state_explanation *x, const char *name,
+			    bool in_srst)
 {
 	const struct sim_topology *t = sim_host_options(w->call->host)->topology;
 	const struct db_gateway *gateway = sim_topology_gateway(t, name);
@@ -46,16 +51,24 @@ static void explain_culprit(struct sim_why *w, struct state_explanation *x, cons
 		return;
 	if (sim_topology_trunk(t, name)) {
 		state_explain_trunk(x, name, sim_trunk_nodes(t, sim_topology_trunk(t, name)));
+		if (sim_host_is_virtual(w->call->host) && !w->call->compared &&
+		    !call_has_keys(w->call->host, name))
+			add_fact(x, "trunk", name,
+				 "has no far end in this simulation; 'start-outside' simulates "
+				 "one.");
 		return;
 	}
 	if (gateway)
 		state_explain_gateway(&own, name);
 	else if (sim_topology_device(t, name) || sim_topology_resource(t, name))
 		state_explain_device(&own, name);
+	if (own.server && srst_is_router(own.server->node) && !in_srst && !w->call->compared)
+		own.standing = STANDING_OUT;
 	if (gateway && own.standing == STANDING_OUT)
-		add_fact(x, name, "is out of service.");
+		add_fact(x, "gateway", name, "is out of service.");
 	else if (gateway && is_full(w->call->host, gateway))
-		add_fact(x, name, "has no free channel, so it refuses new calls with cause 34.");
+		add_fact(x, "gateway", name,
+			 "has no free channel, so it refuses new calls with cause 34.");
 	if (own.standing == STANDING_OUT || sim_topology_resource(t, name))
 		(gateway ? state_explain_gateway : state_explain_device)(x, name);
 	state_explanation_free(&own);
@@ -76,51 +89,104 @@ static void explain_nodes(struct state_explanation *x, uint64_t nodes)
 	}
 }
 
-static void explain_culprits(struct sim_why *w, const struct call *c)
+static unsigned site_of(const struct sim_host *host, const char *name)
 {
-	const struct sim_host_options *o = sim_host_options(w->call->host);
-	char names[CULPRITS_MAX][SIM_NAME_SIZE];
-	struct state_explanation x = { 0 };
-	uint64_t nodes = c->trial && !call_is_over(c) ? UINT64_MAX : 0;
-	size_t n = 0;
+	const struct sim_topology *t = sim_host_options(host)->topology;
+	const struct db_gateway *gateway = sim_topology_gateway(t, name);
+	const struct sim_device *d = sim_topology_device(t, name);
+
+	return gateway ? sim_site_of_pool(t, gateway->pool, NULL)
+	       : d     ? sim_wan_site_of_device(host, d, NULL)
+		       : 0;
+}
+
+/* Both ends can be in service, and still have no path for their audio. */
+static void explain_wan_between(struct state_explanation *x, const char *a, const char *b)
+{
+	const unsigned sites[] = { site_of(x->state->host, a), site_of(x->state->host, b) };
+
+	for (size_t i = 0; i < 2 && sites[0] != sites[1]; i++)
+		if (sites[i] && sim_wan_link(x->state->host, sites[i])->failed)
+			state_explain_site(x, sites[i]);
+}
+
+static void suspect(json_t *names, const char *name)
+{
+	if (json_object_size(names) < CULPRITS_MAX)
+		json_object_set_new(names, name, json_true());
+}
+
+json_t *sim_why_suspects(const struct sim_host *host, const struct call *c, const char *caller,
+			 bool only_offers)
+{
+	const struct sim_host_options *o = sim_host_options(host);
+	uint64_t nodes = c->trial && !call_is_over(c) && !c->answered && c->outcome != CALL_OFFERED
+				 ? UINT64_MAX
+				 : 0;
+	json_t *names = json_object();
 
 	for (const struct call_step *s = c->steps; s; s = s->next) {
 		const struct sim_device *d;
 
 		/* A CallManager still offers calls to a phone whose loss it has not noticed. */
-		if (!call_step_is_obstacle(s) && (s->note->kind != NOTED(OFFERED) || c->answered))
+		if ((only_offers || !call_step_is_obstacle(s)) &&
+		    (s->note->kind != NOTED(OFFERED) || (c->answered && !c->trial)))
 			continue;
 		nodes |= s->note->nodes;
 		for (size_t i = 0; call_step_has_resource(s) && i < o->topology->media_resources_n;
 		     i++) {
 			const struct db_media_resource *r = &o->topology->media_resources[i];
 
-			if (n < CULPRITS_MAX && (s->note->kind == NOTED(NO_RESOURCE)
-							 ? r->type == s->note->value
-							 : !strcmp(r->name, s->note->group)))
-				snprintf(names[n++], SIM_NAME_SIZE, "%s", r->name);
+			if (s->note->kind == NOTED(NO_RESOURCE) ? r->type == s->note->value
+								: !strcmp(r->name, s->note->group))
+				suspect(names, r->name);
 		}
-		if (n < CULPRITS_MAX &&
-		    (call_line_devices(o->topology, o->db, s->note, &d, 1) || *s->note->device))
-			snprintf(names[n++], SIM_NAME_SIZE, "%s",
-				 *s->note->device ? s->note->device : d->name);
-		for (size_t i = 0; i + 1 < n; i++)
-			n -= !strcmp(names[i], names[n - 1]);
+		if (*s->note->device)
+			suspect(names, s->note->device);
+		else if (json_object_size(names) < CULPRITS_MAX &&
+			 call_line_devices(o->topology, o->db, s->note, &d, 1))
+			suspect(names, d->name);
 	}
+	return json_pack("{s:o, s:I, s:s*, s:b}", "names", names, "nodes", (json_int_t)nodes,
+			 "caller", c->trial ? caller : NULL, "srst",
+			 c->steps && srst_is_router(c->steps->node));
+}
+
+json_t *sim_why_present(struct sim_why *w, const json_t *suspects)
+{
+	json_t *names = json_object_get(suspects, "names"), *facts = json_array(), *unread;
+	const uint64_t nodes = (uint64_t)json_integer_value(json_object_get(suspects, "nodes"));
+	const size_t n = json_object_size(names);
+	struct state_explanation x = { 0 };
+	const char *name;
+
 	if (!n && !nodes)
-		return;
-	x.state = state_read(w->call->host, n == 1 ? names[0]
+		return facts;
+	x.state = state_read(w->call->host, n == 1 ? json_object_iter_key(json_object_iter(names))
 					    : n	   ? NULL
-						   : "-"); /* c may be gone now */
+						   : "-");
 	explain_nodes(&x, nodes);
-	for (size_t i = 0; i < n; i++)
-		explain_culprit(w, &x, names[i]);
-	if (x.reasons)
-		sim_why_say(w, "Now:");
+	json_object_foreach(names, name, unread)
+		explain_culprit(w, &x, name, json_is_true(json_object_get(suspects, "srst")));
+	json_object_foreach(names, name,
+			    unread) if (!x.reasons && json_object_get(suspects, "caller"))
+		explain_wan_between(&x, sim_json_string(suspects, "caller"), name);
 	for (const struct state_reason *r = x.reasons; r; r = r->next)
-		sim_why_say(w, "  %s", r->text);
+		json_array_append_new(facts, sim_json_text(r->text));
 	state_explanation_free(&x);
 	state_destroy(&x.state);
+	return facts;
+}
+
+void sim_why_now(struct sim_why *w, json_t *facts)
+{
+	const json_t *fact;
+	size_t i;
+
+	if (json_array_size(facts))
+		sim_why_say(w, "Now:");
+	json_array_foreach(facts, i, fact) sim_why_say(w, "  %s", json_string_value(fact));
+	json_decref(facts);
 }
 
 /* ---- the story ---- */
@@ -138,23 +204,23 @@ static void say_audio(struct sim_why *w, const struct call *c)
 			    route.audio_to);
 }
 
-void sim_why_story(struct sim_why *w, const struct call *c, const char *caller)
+struct call_names sim_why_names(struct sim_host *host)
 {
-	struct sim_host *host = w->call->host;
-	const struct call_names names = { effects_state(effects_known(host)), sim_host_day_ns(host),
-					  NULL };
-	char line[SIM_WHY_TEXT_SIZE];
-	struct sdl_text text = sdl_text_in(line, sizeof(line));
-	unsigned i = 0;
-	bool lacks = false;
+	return (struct call_names){ effects_state(effects_known(host)), sim_host_day_ns(host),
+				    NULL };
+}
 
-	w->told = c->number;
-	call_headline(&names, c, &text);
-	sim_why_say(w, "%s", line);
+void sim_why_steps(struct sim_why *w, const struct call *c, const char *caller)
+{
+	const struct call_names names = sim_why_names(w->call->host);
+	char line[SIM_WHY_TEXT_SIZE];
+	unsigned i = 0;
+
 	for (const struct call_step *s = c->steps; s; s = s->next) {
+		struct sdl_text text = sdl_text_in(line, sizeof(line));
+
 		if (c->steps_omitted && i++ == CALL_STEPS_MAX / 2)
 			sim_why_say(w, "  (%u steps are left out.)", c->steps_omitted);
-		text = sdl_text_in(line, sizeof(line));
 		call_step_text(&names, c, s, &text);
 		if (*line && !call_step_repeats(c, s))
 			sim_why_say(w, "  %s", line);
@@ -167,10 +233,27 @@ void sim_why_story(struct sim_why *w, const struct call *c, const char *caller)
 		caller = c->parties->device->name;
 	if (c->outcome == CALL_FAILED)
 		sim_why_advise(w, c, caller);
+}
+
+void sim_why_story(struct sim_why *w, const struct call *c, const char *caller)
+{
+	const struct call_names names = sim_why_names(w->call->host);
+	char line[SIM_WHY_TEXT_SIZE];
+	struct sdl_text text = sdl_text_in(line, sizeof(line));
+	bool lacks = false;
+	json_t *suspects;
+
+	w->told = c->number;
+	call_headline(&names, c, &text);
+	sim_why_say(w, "%s", line);
+	sim_why_steps(w, c, caller);
 	for (const struct call_step *s = c->steps; s; s = s->next)
 		lacks |= call_step_has_resource(s) && call_step_is_obstacle(s);
-	if (lacks || call_is_lost(c) || (c->outcome != CALL_ENDED && c->outcome != CALL_ANSWERED))
-		explain_culprits(w, c);
+	if (!lacks && !call_is_lost(c) && (c->outcome == CALL_ENDED || c->outcome == CALL_ANSWERED))
+		return;
+	suspects = sim_why_suspects(w->call->host, c, NULL, false);
+	sim_why_now(w, sim_why_present(w, suspects));
+	json_decref(suspects);
 }
 
 /* A call that depends on a media resource is worth telling before anything goes wrong. */

@@ -1,0 +1,23 @@
+/*
+ * predict.h - what calls would do now, as `rehome why NUMBER --from DEVICE` tells it.
+ *
+ * Each call is placed by itself, in a copy of the simulation or in a twin of a real cluster, and the
+ * cluster does not change. Only where a twin cannot be trusted does a real CallManager route a trial.
+ */
+#ifndef SIM_VERB_PREDICT_H
+#define SIM_VERB_PREDICT_H
+
+#include <jansson.h>
+
+#include "sim/verb/verb.h"
+
+struct sim_question {
+	const char *number;
+	const char *from; /* a device, line, trunk or gateway */
+};
+
+/* Returns an array with the object of `rehome why --json` for each call, or NULL with *call->err. Its
+ * sentences have STATE_NBSP. */
+json_t *sim_predict(struct sim_call *call, const struct sim_question *questions, size_t n);
+
+#endif
