@@ -15,6 +15,7 @@ static void complete(CallNote *n)
 	n->has_device_kind = n->device_kind != 0;
 	n->has_own_css = n->own_css;
 	n->has_prefix = n->prefix;
+	n->has_hidden_usage = n->hidden_usage != 0;
 	n->has_old_gci = n->old_gci != 0;
 }
 

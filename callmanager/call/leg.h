@@ -260,6 +260,8 @@ void leg_rings(struct sdl_process *self);
 void leg_rings_on(struct sdl_process *self);
 /* Asks digit analysis where the digits lead. */
 void leg_analyse(struct sdl_process *self, bool complete);
+/* The same for digits that were sent singly, so that an urgent pattern can match their start. */
+void leg_analyse_keys(struct sdl_process *self, bool complete);
 /* The new party has taken the call: it is the peer from now on. */
 void leg_set_peer(struct sdl_process *self, struct sdl_pid peer);
 void leg_watch(struct sdl_process *self);

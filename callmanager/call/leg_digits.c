@@ -39,8 +39,8 @@ int leg_invalid_number(struct sdl_process *self, const char *digits)
 	return leg_fail(self, CAUSE_CALL_INVALIDNUMBERFORMAT);
 }
 
-/* Some more digits of the number, or with complete the last ones. */
-static int dial(struct sdl_process *self, const char *digits, bool complete)
+/* Some more digits of the number, or with complete the last ones. keyed: they were sent singly. */
+static int dial(struct sdl_process *self, const char *digits, bool complete, bool keyed)
 {
 	struct leg *leg = sdl_data(self);
 	size_t have = strlen(leg->digits), more = strlen(digits);
@@ -67,7 +67,7 @@ static int dial(struct sdl_process *self, const char *digits, bool complete)
 	    (leg->digits[0] || hotline(self) == CM_HOTLINE_NONE))
 		return leg_invalid_number(self, leg->digits);
 	cm_kept_party_set(&leg->called, leg->digits, NULL);
-	leg_analyse(self, complete);
+	(keyed ? leg_analyse_keys : leg_analyse)(self, complete);
 	if (complete)
 		return LEG_CALL_PROCEEDING;
 	return LEG_OVERLAP_SENDING | SDL_REENTER;
@@ -83,7 +83,7 @@ int leg_on_trial(struct sdl_process *self, const struct sdl_signal *sig)
 	if (cm_context(self)->code_yellow)
 		return leg_end(self, NOTED(CODE_YELLOW), CM_THROTTLED_CAUSE);
 	if (call->dn || !call->partition)
-		return dial(self, call->called, call->complete);
+		return dial(self, call->called, call->complete, !call->complete && !call->whole);
 	leg_route_in(self, call->called, &(struct cm_scope){ .partition = call->partition });
 	return LEG_CALL_PROCEEDING;
 }
@@ -105,14 +105,14 @@ int leg_on_digits(struct sdl_process *self, const struct sdl_signal *sig)
 	leg->withheld = (uint8_t)in->withheld;
 	cm_kept_party_withhold(&leg->calling, leg->withheld);
 	leg_media_set_offer(leg, in->offer);
-	return dial(self, in->digits, in->complete);
+	return dial(self, in->digits, in->complete, !in->complete || in->keyed);
 }
 
 int leg_on_no_digits(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	(void)sig;
 	if (hotline(self) != CM_HOTLINE_NONE)
-		return dial(self, "", true);
+		return dial(self, "", true, false);
 	return leg_invalid_number(self, "");
 }
 
@@ -144,7 +144,7 @@ int leg_on_dial(struct sdl_process *self, const struct sdl_signal *sig)
 		return sdl_state(self);
 	}
 	leg_answer(self, sig, CTIERR_SUCCESS);
-	return dial(self, req->digits, false);
+	return dial(self, req->digits, false, true);
 }
 
 /* ---- tones ---------------------------------------------------------------------------------- */

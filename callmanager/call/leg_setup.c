@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "callmanager/route/registry.h"
 #include "common/base/same_text.h"
 #include "common/base/srst.h"
 
@@ -17,7 +18,8 @@ bool leg_number_valid(const char *number)
 	return n > 0 && n < CM_DN_SIZE && number[n] == '\0';
 }
 
-static void analyse(struct sdl_process *self, bool complete, const struct cm_scope *scope)
+static void analyse(struct sdl_process *self, bool complete, const struct cm_scope *scope,
+		    size_t urgent)
 {
 	struct leg *leg = sdl_data(self);
 	DaReq req = DA_REQ__INIT;
@@ -28,6 +30,8 @@ static void analyse(struct sdl_process *self, bool complete, const struct cm_sco
 	req.has_external = req.external = leg_is_trunk(leg);
 	req.pool = leg->is->line->pool;
 	req.has_trial = req.trial = leg->trial;
+	req.has_urgent = urgent != 0;
+	req.urgent = (uint32_t)urgent;
 	req.scope = scope->n || scope->partition ? &msg : NULL;
 	req.calling = leg->presented[0] ? leg->presented : leg->is->line->dn;
 	sdl_send(self, sdl_local(self, CM_DA), SIG_DaReq, &req);
@@ -38,7 +42,17 @@ void leg_analyse(struct sdl_process *self, bool complete)
 	struct leg *leg = sdl_data(self);
 	struct cm_scope own = cm_scope(leg->is->line->css, leg->is->line->n_css);
 
-	analyse(self, complete, &own);
+	analyse(self, complete, &own, 0);
+}
+
+/* Keys can arrive faster than Da responds, and only the response to the last one counts. */
+void leg_analyse_keys(struct sdl_process *self, bool complete)
+{
+	struct leg *leg = sdl_data(self);
+	struct cm_scope own = cm_scope(leg->is->line->css, leg->is->line->n_css);
+
+	analyse(self, complete, &own,
+		cm_registry_urgent(cm_context(self)->registry, &own, leg->digits));
 }
 
 void leg_route(struct sdl_process *self, const char *number, bool complete)
@@ -54,7 +68,7 @@ void leg_route_in(struct sdl_process *self, const char *number, const struct cm_
 	struct leg *leg = sdl_data(self);
 
 	leg_text(leg->digits, number);
-	analyse(self, true, scope);
+	analyse(self, true, scope, 0);
 }
 
 static bool watches(const struct leg *leg, uint8_t node)

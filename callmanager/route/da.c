@@ -185,12 +185,11 @@ static void answer(struct sdl_process *self, const struct sdl_signal *sig,
 }
 
 /* What is nobody's number may be a park number, or become one: as dialed, or as patterns left it. */
-static void route_park(struct sdl_process *self, const DaReq *req, struct cm_route *route,
+static void route_park(struct sdl_process *self, const struct cm_query *req, struct cm_route *route,
 		       struct cm_notes *notes)
 {
 	const struct cm_park_numbers *park = cm_context(self)->park_numbers;
-	const struct cm_park_caller dialed = { cm_context(self)->registry,
-					       cm_scope_of(req->scope) };
+	const struct cm_park_caller dialed = { cm_context(self)->registry, req->scope };
 	struct cm_park_caller translated = { dialed.registry, route->scope };
 
 	if (route->result != DA_RESULT__DA_NONE || route->cause != CAUSE_CALL_UNALLOCATEDNUMBER)
@@ -230,7 +229,9 @@ static int on_digits(struct sdl_process *self, const struct sdl_signal *sig)
 	struct da *da = sdl_data(self);
 	const DaReq *req = sig->msg;
 	struct cm_notes notes;
-	const struct cm_query q = { .digits = req->digits,
+	char start[CM_DN_SIZE];
+	const struct cm_query q = { .digits = req->urgent ? start : req->digits,
+				    .keys = req->urgent ? req->digits : NULL,
 				    .complete = req->complete,
 				    .scope = cm_scope_of(req->scope),
 				    .calling = req->calling,
@@ -239,8 +240,10 @@ static int on_digits(struct sdl_process *self, const struct sdl_signal *sig)
 	struct cm_route route;
 
 	notes.n = 0;
+	if (req->urgent)
+		snprintf(start, sizeof(start), "%.*s", (int)req->urgent, req->digits);
 	route = cm_registry_route(da->registry, &q);
-	route_park(self, req, &route, &notes);
+	route_park(self, &q, &route, &notes);
 	if (route.result == DA_RESULT__DA_FORWARD && sdl_mutant(self, MUTANT_NO_CFNA_WHEN_CLOSED))
 		route = (struct cm_route){ .result = DA_RESULT__DA_NONE,
 					   .cause = CAUSE_CALL_UNALLOCATEDNUMBER };

@@ -40,6 +40,8 @@ struct cm_registration {
 
 struct cm_query {
 	const char *digits;
+	const char
+		*keys; /* what was dialed, if an urgent pattern has cut it to the digits; or NULL */
 	bool complete; /* no more will come */
 	bool external; /* the caller is on a trunk */
 	struct cm_scope scope;
@@ -105,6 +107,8 @@ unsigned cm_registry_rank(struct cm_registry *r, const struct cm_scope *scope,
 			  const char *partition);
 /* Whether the digits match a number or pattern in the scope, or the start of one. */
 bool cm_registry_expects(struct cm_registry *r, const struct cm_scope *scope, const char *digits);
+/* After how many of the keys an urgent pattern is the closest match, or 0 if not before the last. */
+size_t cm_registry_urgent(struct cm_registry *r, const struct cm_scope *scope, const char *keys);
 /* Whether a pattern in the scope matches before any digit is dialed. It is delayed until the first
  * digit timer expires if it is not urgent and the scope has other numbers. */
 enum cm_hotline { CM_HOTLINE_NONE, CM_HOTLINE_DELAYED, CM_HOTLINE_IMMEDIATE };

@@ -55,20 +55,23 @@ struct search {
 	const struct number *best;
 	unsigned looseness;
 	uint16_t rank;
+	unsigned skipped; /* so many of the caller's first partitions do not count */
 };
 
 /* Among the numbers with the digits of `first`, the one in the caller's first partition, or NULL.
  * A dial plan can have 911 in a partition for each site, so a long list is not read to its end. */
-static const struct number *best_of(const struct cm_registry *r, struct number *first)
+static const struct number *best_of(const struct search *s, struct number *first)
 {
+	const struct cm_registry *r = s->r;
 	const struct number *best = NULL, *n = first;
 
 	for (size_t left = 2 * r->reached_n + 2; n && left; n = n->next_of_dn, left--)
-		if (rank_of(r, n->partition) < (best ? rank_of(r, best->partition) : UNREACHABLE))
+		if (rank_of(r, n->partition) >= s->skipped &&
+		    rank_of(r, n->partition) < (best ? rank_of(r, best->partition) : UNREACHABLE))
 			best = n;
 	if (!n)
 		return best;
-	for (size_t i = 0; i < r->reached_n; i++)
+	for (size_t i = s->skipped; i < r->reached_n; i++)
 		if ((n = registry_in_partition(r, first, r->reached[i])))
 			return n;
 	return registry_in_partition(r, first, 0);
@@ -77,7 +80,7 @@ static const struct number *best_of(const struct cm_registry *r, struct number *
 static void match(void *arg, void *what, unsigned looseness)
 {
 	struct search *s = arg;
-	const struct number *n = best_of(s->r, what);
+	const struct number *n = best_of(s, what);
 	const uint16_t rank = n ? rank_of(s->r, n->partition) : UNREACHABLE;
 
 	if (n && (!s->best || looseness < s->looseness ||
@@ -90,7 +93,7 @@ static void match(void *arg, void *what, unsigned looseness)
 
 static bool counts(void *arg, void *what)
 {
-	return best_of(((struct search *)arg)->r, what) != NULL;
+	return best_of(arg, what) != NULL;
 }
 
 /* Does a longer number of the partition begin with these digits? */
@@ -118,11 +121,11 @@ static bool longer_exists(const struct cm_registry *r, const char *digits)
 }
 
 /* Needs only the trie. True if a pattern could match with more digits. */
-static bool closest(struct search *s, struct cm_registry *r, const char *digits)
+static bool closest(struct search *s, struct cm_registry *r, const char *digits, unsigned skipped)
 {
 	const struct cm_trie_walk walk = { match, counts, s };
 
-	*s = (struct search){ .r = r };
+	*s = (struct search){ .r = r, .skipped = skipped };
 	if (!cm_pattern_is_one(digits)) /* a pattern's own text is no number */
 		match(s, registry_first_of(r, digits), 0);
 	return cm_trie_find(&r->trie, digits, &walk);
@@ -131,7 +134,7 @@ static bool closest(struct search *s, struct cm_registry *r, const char *digits)
 /* True if more digits could make another number of it. */
 static bool search(struct search *s, struct cm_registry *r, const char *digits)
 {
-	return closest(s, r, digits) || longer_exists(r, digits);
+	return closest(s, r, digits, 0) || longer_exists(r, digits);
 }
 
 /* ---- where it is ---------------------------------------------------------------------------- */
@@ -198,17 +201,44 @@ static size_t devices_of(const struct number *n)
 	return devices;
 }
 
+/* What the call would reach without its match n, or NULL. */
+static const struct number *hidden_by(struct cm_registry *r, const struct cm_query *q,
+				      const struct number *n)
+{
+	struct search won, later;
+
+	if (q->keys) {
+		closest(&won, r, q->keys, 0);
+		return won.best == n ? NULL : won.best;
+	}
+	if (!n || rank_of(r, n->partition) >= LAST)
+		return NULL;
+	closest(&later, r, q->digits, rank_of(r, n->partition) + 1u);
+	if (!later.best)
+		return NULL;
+	closest(&won, r, q->digits, 0);
+	return later.looseness == won.looseness ? later.best : NULL;
+}
+
 /* Notes what the digits match. */
-static void note(const struct cm_registry *r, const struct cm_query *q, const struct number *n,
+static void note(struct cm_registry *r, const struct cm_query *q, const struct number *n,
 		 CallNote *is)
 {
+	const struct number *hidden = q->notes ? hidden_by(r, q, n) : NULL;
+
+	if (hidden) {
+		is->hidden = (char *)hidden->dn;
+		is->hidden_partition = (char *)registry_partition_name(r, hidden->partition);
+		is->hidden_usage = hidden->usage;
+	}
+	is->keys = (char *)q->keys;
 	is->number = (char *)q->digits;
 	is->pattern = n ? (char *)n->dn : NULL;
 	is->partition = n ? (char *)registry_partition_name(r, n->partition) : NULL;
 	cm_notes_add(q->notes, is);
 }
 
-static void found(struct cm_route *route, const struct cm_registry *r, const struct number *n,
+static void found(struct cm_route *route, struct cm_registry *r, const struct number *n,
 		  const struct cm_query *q)
 {
 	const struct cm_registration *best = NULL;
@@ -260,7 +290,7 @@ static bool begins_anywhere(void *arg, void *what)
 {
 	struct search *s = arg;
 
-	if (!best_of(s->r, what))
+	if (!best_of(s, what))
 		match_anywhere(s, what, UINT_MAX);
 	return s->best != NULL;
 }
@@ -343,8 +373,8 @@ static bool has_own_css(const struct number *n)
 	return n->usage == DB_USAGE_TRANSLATION && !n->pattern->use_originator_css;
 }
 
-static void note_pattern(const struct cm_registry *r, const struct cm_query *q,
-			 const struct number *n, struct cm_route *to)
+static void note_pattern(struct cm_registry *r, const struct cm_query *q, const struct number *n,
+			 struct cm_route *to)
 {
 	PatternConfig *p = n->pattern;
 
@@ -414,6 +444,7 @@ static struct cm_route route(struct cm_registry *r, const struct cm_query *q, in
 		return to;
 	}
 	next.digits = to.called;
+	next.keys = NULL;
 	next.calling = to.calling;
 	next.complete = true;
 	if (has_own_css(s.best))
@@ -450,6 +481,22 @@ bool cm_registry_expects(struct cm_registry *r, const struct cm_scope *scope, co
 	return search(&s, r, digits) || s.best;
 }
 
+size_t cm_registry_urgent(struct cm_registry *r, const struct cm_scope *scope, const char *keys)
+{
+	char start[CM_DN_SIZE] = "";
+	struct search s;
+
+	registry_refresh(r);
+	reach(r, scope);
+	for (size_t n = 1; n < CM_DN_SIZE && keys[n - 1] && keys[n]; n++) {
+		start[n - 1] = keys[n - 1];
+		closest(&s, r, start, 0);
+		if (s.best && urgent(s.best))
+			return n;
+	}
+	return 0;
+}
+
 enum cm_hotline cm_registry_hotline(struct cm_registry *r, const struct cm_scope *scope)
 {
 	struct search s;
@@ -458,7 +505,7 @@ enum cm_hotline cm_registry_hotline(struct cm_registry *r, const struct cm_scope
 	/* Each registration asks this, and at an SRST router each adds a number, so it does not sort. */
 	registry_refresh_trie(r);
 	reach(r, scope);
-	closest(&s, r, "");
+	closest(&s, r, "", 0);
 	if (!s.best)
 		return CM_HOTLINE_NONE;
 	registry_refresh(r);

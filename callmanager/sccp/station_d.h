@@ -12,7 +12,8 @@
 struct station_d {
 	struct cm_phone phone;
 	char enbloc[CM_DN_SIZE]; /* to be dialled when the line is there */
-	uint32_t answered_ci;	 /* the last call that an off hook answered */
+	bool keyed;	      /* that number came with the NewCall key, in place of single keys */
+	uint32_t answered_ci; /* the last call that an off hook answered */
 };
 
 /* ---- what it shows --------------------------------------------------------------------------- */

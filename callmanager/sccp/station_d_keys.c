@@ -5,7 +5,7 @@
 
 /* ---- keys ----------------------------------------------------------------------------------- */
 
-static int originate(struct sdl_process *self, uint32_t index, const char *number)
+static int originate(struct sdl_process *self, uint32_t index, const char *number, bool keyed)
 {
 	struct station_d *d = sdl_data(self);
 	struct cm_station_line *line = cm_station_line_at(&d->phone.station, index ? index : 1);
@@ -15,6 +15,7 @@ static int originate(struct sdl_process *self, uint32_t index, const char *numbe
 		return station_on_off_hook_rejected(self, NULL);
 	}
 	strncpy(d->enbloc, number ? number : "", CM_DN_SIZE - 1);
+	d->keyed = keyed;
 	cm_phone_make_way(self, NULL);
 	sdl_send(self, line->control, SIG_CcOffHookReq, NULL);
 	return STATION_ORIGINATING;
@@ -36,7 +37,7 @@ int station_on_off_hook(struct sdl_process *self, const struct sdl_signal *sig)
 		cm_phone_answer(self, call);
 		return STATION_REGISTERED;
 	}
-	return originate(self, hook->line, NULL);
+	return originate(self, hook->line, NULL, false);
 }
 
 int station_on_on_hook(struct sdl_process *self, const struct sdl_signal *sig)
@@ -55,8 +56,10 @@ int station_on_on_hook(struct sdl_process *self, const struct sdl_signal *sig)
 void station_dial(struct sdl_process *self, const struct cm_station_call *call, char *number,
 		  bool complete)
 {
+	const struct station_d *d = sdl_data(self);
 	CcDigits in = CC_DIGITS__INIT;
 
+	in.has_keyed = in.keyed = d->keyed && d->enbloc[0];
 	in.digits = number;
 	in.complete = complete;
 	sdl_send(self, call->leg, SIG_CcDigitsInd, &in);
@@ -91,7 +94,7 @@ int station_on_enbloc(struct sdl_process *self, const struct sdl_signal *sig)
 		station_dial(self, call, enbloc->called_party, true);
 		return STATION_REGISTERED;
 	}
-	return originate(self, enbloc->line, enbloc->called_party);
+	return originate(self, enbloc->line, enbloc->called_party, false);
 }
 
 int station_on_soft_key(struct sdl_process *self, const struct sdl_signal *sig)
@@ -101,7 +104,7 @@ int station_on_soft_key(struct sdl_process *self, const struct sdl_signal *sig)
 	StationDisplayPrompt prompt = STATION_DISPLAY_PROMPT__INIT;
 
 	if (key->key == STATION_SOFT_KEY__NewCall)
-		return originate(self, key->line, key->digits);
+		return originate(self, key->line, key->digits, true);
 	if (cm_phone_soft_key(self, key))
 		return STATION_REGISTERED;
 	prompt.text = "Key Is Not Active";

@@ -7,6 +7,7 @@
 #include <utlist.h>
 
 #include "common/base/checked.h"
+#include "common/base/phone_model.h"
 #include "common/base/quick_text.h"
 #include "common/msg/address.h"
 #include "common/msg/clone.h"
@@ -210,8 +211,10 @@ void calls_end(struct calls *all, struct call *c)
 static CallNote *keep_note(const CallNote *note)
 {
 	CallNote whole = *note;
-	char **const strings[] = { &whole.number, &whole.pattern, &whole.partition, &whole.device,
-				   &whole.group,  &whole.to,	  &whole.calling };
+	char **const strings[] = { &whole.number,	   &whole.pattern, &whole.partition,
+				   &whole.device,	   &whole.group,   &whole.to,
+				   &whole.calling,	   &whole.keys,	   &whole.hidden,
+				   &whole.hidden_partition };
 
 	whole.base = (ProtobufCMessage)PROTOBUF_C_MESSAGE_INIT(&call_note__descriptor);
 	for (size_t i = 0; i < sizeof(strings) / sizeof(strings[0]); i++)
@@ -438,7 +441,11 @@ struct calls *state_follow_calls(struct cluster_state *s, call_observer *observe
 uint32_t calls_try(struct sim_host *host, uint8_t node, CcTestCall *call, struct sim_error *err)
 {
 	const uint32_t id = TRIAL_BIT | ++host->trials;
+	const struct sim_device *d = sim_topology_device(host->options.topology, call->device);
+	const struct phone_model *model = d ? phone_model((uint32_t)d->model) : NULL;
 
+	call->has_whole = call->whole =
+		!model || !sim_device_simulated(d) || d->sip || d->enbloc || model->enbloc;
 	call->has_trial = call->trial = true;
 	return sim_host_post_action(host, sim_host_program_at(host, node, SDL_APP_CALLMANAGER),
 				    CM_DA, SIG_CcTestCallReq, call, id, err) < 0

@@ -354,6 +354,7 @@ void call_step_text(const struct call_names *names, const struct call *c,
 	if (n->forward && !*n->to && n->kind != NOTED(OFFERED))
 		PUT("%s%s %s no %s destination.", text->wanted > before ? " " : "", n->number, HAD,
 		    call_forward_name(n->forward));
+	tell_hidden(t);
 }
 
 bool call_step_repeats(const struct call *c, const struct call_step *step)

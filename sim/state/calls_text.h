@@ -35,6 +35,7 @@ bool tell_is_displaced(struct telling t, struct db_login *l);
 void tell_transformed(const struct telling *t);
 void tell_no_match(const struct telling *t);
 void tell_analysis(const struct telling *t);
+void tell_hidden(const struct telling *t);
 void tell_offered(const struct telling *t);
 
 /* ---- calls_text_route.c ---- */

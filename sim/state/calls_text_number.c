@@ -252,6 +252,24 @@ void tell_analysis(const struct telling *t)
 	}
 }
 
+void tell_hidden(const struct telling *t)
+{
+	const CallNote *n = t->n;
+
+	if (*n->keys)
+		PUT(" The pattern is urgent, so it %s before the remaining keys of %s.",
+		    TENSE("matched", "matches"), n->keys);
+	if (!*n->hidden)
+		return;
+	PUT(" It %s the %s %s", TENSE("hid", "hides"), usage_noun(n->hidden_usage), n->hidden);
+	if (*n->hidden_partition)
+		PUT(" in partition %s", n->hidden_partition);
+	else if (!*n->keys)
+		PUT(" without a partition");
+	PUT(*n->keys ? " from phones that send their keys singly."
+		     : ", which comes later in the search space.");
+}
+
 void tell_offered(const struct telling *t)
 {
 	const CallNote *n = t->n;

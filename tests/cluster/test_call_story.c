@@ -9,7 +9,7 @@
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-static const char *const scenarios[] = { "fixes", "trial", "stories", "many", "branch" };
+static const char *const scenarios[] = { "fixes", "trial", "stories", "many", "branch", "hidden" };
 
 START_TEST(why_explains_calls)
 {
