@@ -6,9 +6,11 @@
 #include <lualib.h>
 #include <string.h>
 
-#define PATTERN_WORK_MAX 100000000.0
-#define TEXT_MAX	 (16u << 20) /* bytes that string.rep makes */
-#define ELEMENTS_MAX	 1000000     /* that one call goes along */
+#define PATTERN_MAX	      1000	/* characters */
+#define PATTERN_STEPS_MAX     300000000 /* of one call */
+#define STEPS_PER_INSTRUCTION 20
+#define TEXT_MAX	      (16u << 20) /* bytes that string.rep makes */
+#define ELEMENTS_MAX	      1000000	  /* that one call goes along */
 
 static const char meter_key; /* in the registry */
 
@@ -48,43 +50,55 @@ int sim_lua_metered(lua_State *L)
 	return call(L, 0);
 }
 
-/* Each repetition may try every length at every place. `close` allows for the fact that the lengths
- * add up to no more than that of the string. */
-static double work_of(const char *pattern, size_t n, size_t length, bool close)
+/* The position in an optional argument, counted from 0. */
+static size_t start_at(lua_State *L, int i, size_t length)
 {
-	double work = (double)(length + 1) * (double)(n + 1), k = 1;
+	const lua_Integer at = luaL_optinteger(L, i, 1), n = (lua_Integer)length;
 
-	for (size_t i = 0; i < n; i++) {
-		bool escaped = i > 0 && pattern[i - 1] == '%';
+	return (size_t)(at > n ? n : at > 0 ? at - 1 : at == 0 || at < -n ? 0 : n + at);
+}
 
-		if (pattern[i] == '?') {
-			work *= 2;
-		} else if (escaped && pattern[i] && strchr("b123456789", pattern[i])) {
-			work *= (double)(length + 1);
-		} else if (pattern[i] && strchr("*+-", pattern[i])) {
-			k += close;
-			work *= ((double)length + k) / k;
-		}
-	}
-	return work;
+enum search_kind { FIRST_MATCH, EACH_MATCH, SUBSTITUTION };
+
+static int call_search(lua_State *L, enum search_kind kind)
+{
+	struct sim_lua_search s = { .matches_max = kind == FIRST_MATCH ? 1 : LUA_MAXINTEGER };
+	struct sim_lua_work work;
+	double steps;
+
+	s.text = luaL_checklstring(L, 1, &s.text_n);
+	s.pattern = luaL_checklstring(L, 2, &s.pattern_n);
+	s.anchored = kind != EACH_MATCH && *s.pattern == '^';
+	if (kind == SUBSTITUTION)
+		s.matches_max = luaL_optinteger(L, 4, s.matches_max);
+	else
+		s.from = start_at(L, 3, s.text_n);
+	if (s.pattern_n > PATTERN_MAX)
+		return luaL_error(L, "the pattern is too long: the limit is %d characters",
+				  PATTERN_MAX);
+	work = sim_lua_search_work(&s, PATTERN_STEPS_MAX);
+	steps = (double)work.steps;
+	if (kind == SUBSTITUTION && lua_type(L, 3) == LUA_TSTRING) /* it is read for each match */
+		steps += (double)work.matches * (double)lua_rawlen(L, 3);
+	if (steps <= PATTERN_STEPS_MAX)
+		return call(L, steps / STEPS_PER_INSTRUCTION);
+	/* A loop may catch the error, except in a topology. */
+	if (!meter_of(L)->strict)
+		sim_lua_charge(L, (double)work.steps / STEPS_PER_INSTRUCTION, 0);
+	return luaL_error(L,
+			  "the pattern may take too long on a string of %d characters; anchor it "
+			  "with ^, or use fewer .* and .-",
+			  (int)s.text_n);
 }
 
 static int safe_match(lua_State *L)
 {
-	const bool strict = meter_of(L)->strict;
-	size_t length, n;
-	const char *pattern;
-	double work;
+	return call_search(L, FIRST_MATCH);
+}
 
-	luaL_checklstring(L, 1, &length);
-	pattern = luaL_checklstring(L, 2, &n);
-	work = work_of(pattern, n, length, strict);
-	if (strict && lua_type(L, 3) == LUA_TSTRING) /* gsub reads it for each match */
-		work += (double)length * (double)lua_rawlen(L, 3);
-	if (n > 1000 || work > PATTERN_WORK_MAX * (strict ? 10 : 1))
-		return luaL_error(L, "the pattern may take too long on a string of %d characters",
-				  (int)length);
-	return call(L, work / (strict ? 100 : 1000));
+static int safe_gsub(lua_State *L)
+{
+	return call_search(L, SUBSTITUTION);
 }
 
 /* After its last match, Lua's iterator would search the rest of the string on every call. */
@@ -103,7 +117,7 @@ static int next_match(lua_State *L)
 
 static int safe_gmatch(lua_State *L)
 {
-	safe_match(L);
+	call_search(L, EACH_MATCH);
 	lua_pushcclosure(L, next_match, 1);
 	return 1;
 }
@@ -241,7 +255,7 @@ void sim_lua_open(lua_State *L, const struct sim_lua_meter *meter)
 	sim_lua_wrap(L, "string", "find", safe_find);
 	sim_lua_wrap(L, "string", "match", safe_match);
 	sim_lua_wrap(L, "string", "gmatch", safe_gmatch);
-	sim_lua_wrap(L, "string", "gsub", safe_match);
+	sim_lua_wrap(L, "string", "gsub", safe_gsub);
 	sim_lua_wrap(L, "string", "rep", safe_rep);
 	sim_lua_wrap(L, "table", "sort", sim_lua_sort);
 	sim_lua_wrap(L, "table", "insert", safe_insert);

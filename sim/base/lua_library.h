@@ -5,12 +5,12 @@
 
 #include <lua.h>
 #include <stdbool.h>
+#include <stdint.h>
 
 struct sim_lua_meter {
 	/* Counts work as instructions, and raises an error when there is too much. */
 	void (*charge)(lua_State *L, double steps);
-	/* Also counts the size of values, and estimates patterns more closely. Released scenarios
-	 * would reach their limit sooner with this. */
+	/* Also counts the size of values. Released scenarios would reach their limit sooner. */
 	bool strict;
 };
 
@@ -23,7 +23,28 @@ int sim_lua_metered(lua_State *L);
 /* Charges for the steps, and for that many values on top of the stack. */
 void sim_lua_charge(lua_State *L, double steps, int values);
 
-int sim_lua_pairs(lua_State *L); /* lua_order.c: by sorted keys */
+/* ---- lua_pattern.c ---- */
+
+struct sim_lua_search {
+	const char *text, *pattern; /* strings of Lua; a long pattern needs much stack */
+	size_t text_n, pattern_n;
+	size_t from;   /* counted from 0 */
+	bool anchored; /* by the pattern's first character */
+	lua_Integer matches_max;
+};
+
+struct sim_lua_work {
+	uint64_t steps; /* about one for each character that is examined */
+	lua_Integer matches;
+	size_t end; /* of the last match */
+};
+
+/* What Lua would do for that search. Stops when the steps exceed the limit. */
+struct sim_lua_work sim_lua_search_work(const struct sim_lua_search *query, uint64_t limit);
+
+/* ---- lua_order.c ---- */
+
+int sim_lua_pairs(lua_State *L); /* by sorted keys */
 int sim_lua_next(lua_State *L);
 int sim_lua_sort(lua_State *L); /* stable */
 

@@ -138,8 +138,17 @@ START_TEST(patterns_are_bounded)
 			 "too long");
 	scenario_refused("local n = 60\n(('a'):rep(n)):match(('a?'):rep(n) .. ('a'):rep(n))", 2,
 			 "too long");
-	scenario_refused("while true do pcall(string.find, ('a'):rep(400), '.-.-b') end", 1,
-			 "infinite loop");
+	scenario_refused("for _ = 1, 45e6 do end "
+			 "while true do pcall(string.find, ('a'):rep(400), '.-.-b') end",
+			 1, "infinite loop");
+	scenario_passes(
+		"local s = ('1001 called 911, and 12 heard it.\\n'):rep(3000) .. 'Call 2|17 '\n"
+		"assert(s:match '(%d+|%d+)' == '2|17' and not s:find '%d+|%d+|%d+')\n"
+		"assert(s:match '^%s*(.-)%s*$' == s:sub(1, -2))\n"
+		"assert(s:match '(%d+) called (%d+).-Call%s+%d+|(%d+)' == '1001')\n"
+		"assert(select(2, s:gsub('(%w+)%s+(%w+),', '%2 %1')) == 3000)\n"
+		"local n = 0 for _ in s:gmatch '(.-)\\n' do n = n + 1 end assert(n == 3000)\n"
+		"for _ = 1, 3000 do n = s:find('%s+%a+%.\\n', n - 2999) + 3000 end");
 	scenario_passes("local s = (\"a-\"):rep(5000)\nassert(s:find('-a', 1, true) == 2)\n"
 			"assert(('CTIRP_5000'):match('(%a+)_(%d+)') == 'CTIRP')\n"
 			"assert(('a,b,c'):gsub(',', ';') == 'a;b;c')");

@@ -234,6 +234,11 @@ START_TEST(a_topology_can_use_the_pure_functions_of_lua)
 	computes("for a, b, c, d in ('reno,1001,Alice Smith,second floor'):gmatch "
 		 "'(%a+),(%d+),(.-),(.+)' do s = d .. b end",
 		 "second floor1001");
+	computes(
+		"local t = ('reno, 1001, Alice Smith\\n'):rep(5000) local n = 0 "
+		"for _ in t:gmatch '(%a+),%s*(%d+),%s*(.-)\\n' do n = n + 1 end "
+		"s = n .. ' ' .. select(2, t:gsub('%s+%d+,%s+', '')) .. tostring(t:find '%d+|%d+')",
+		"5000 5000nil");
 	computes("local t = {} for i = 1, 40000 do table.insert(t, { i % 2, i }) end "
 		 "table.sort(t, function(a, b) return a[1] < b[1] end) s = t[1][2] .. ' ' .. "
 		 "t[40000][2]",
