@@ -17,6 +17,7 @@
 #include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"
 #include "sim/verb/outside.h"
+#include "sim/verb/show/cdr.h"
 #include "sim/base/wrap.h"
 #include "sim/script/warnings/account.h"
 #include "sim/script/fiber.h"
@@ -26,6 +27,7 @@
 #include "sim/script/names.h"
 #include "sim/script/option.h"
 #include "sim/script/refusal.h"
+#include "sim/script/result.h"
 #include "sim/state/film.h"
 
 #define ACTOR "rehome.actor"
@@ -299,7 +301,13 @@ static int call_verb(lua_State *L)
 		perform(L, a, &call);
 	if (returns_peer)
 		engine_push_actor(L, ACTOR_PHONE, engine_phone(L, call.args[0]));
-	return returns_peer;
+	else if (verb->run != sim_do_cdr)
+		return 0;
+	else if (e->mode == ENGINE_RUN)
+		result_push(L, sim_cdr_json(e->host));
+	else
+		result_push_guess(L, "$CallRecord[]");
+	return 1;
 }
 
 void engine_check_target(lua_State *L, const char *verb, const char *target)
@@ -333,7 +341,7 @@ const char *engine_nearest_command(struct sim_nearest *near, enum sim_subject su
 
 	sim_nearest_of(near,
 		       subject == SIM_ON_CLUSTER ? "app phone phones gateway outside spawn attach "
-						   "talk why node wait_for_apps"
+						   "talk why explain node wait_for_apps"
 						 : failover_methods(subject),
 		       word);
 	for (size_t i = 0; i < n; i++)

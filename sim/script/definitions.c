@@ -43,13 +43,14 @@ static bool begin_class(struct printer *p, const char *class, const char *first_
 static void put_language(struct printer *p)
 {
 	static const struct row {
-		enum { IS_ALIAS, IS_FUNCTION, IS_METHOD, IS_OPTION } kind;
+		enum { IS_ALIAS, IS_FUNCTION, IS_METHOD, IS_OPTION, IS_FIELD } kind;
 		const char *class, *name, *type, *help;
 	} rows[] = {
 #define ALIAS(name, type)		{ IS_ALIAS, "", name, type, "" },
 #define FUNCTION(name, type, help)	{ IS_FUNCTION, "", name, type, help },
 #define METHOD(class, name, type, help) { IS_METHOD, class, name, type, help },
 #define OPTION(class, name, type)	{ IS_OPTION, class, name, type, "" },
+#define FIELD(class, name, type)	{ IS_FIELD, class, name, type, "" },
 #include "sim/script/language.def"
 	};
 
@@ -66,7 +67,7 @@ static void put_language(struct printer *p)
 			fprintf(p->f, "---@field %s fun(self%s", r->name,
 				r->type[1] == ')' ? "" : ", ");
 		else
-			fprintf(p->f, "---@field %s? ", r->name);
+			fprintf(p->f, "---@field %s%s ", r->name, r->kind == IS_OPTION ? "?" : "");
 		put_type(p->f, r->type + (r->kind == IS_METHOD));
 		if (r->kind == IS_FUNCTION)
 			fprintf(p->f, "\n%s = nil", r->name);
@@ -120,7 +121,8 @@ static void put_command(struct printer *p, const struct sim_verb *verb)
 	}
 	if (end > verb->args)
 		fprintf(p->f, ", options?: rehome.%s", options);
-	fprintf(p->f, ") # %s\n", verb->help);
+	fprintf(p->f, ")%s # %s\n", verb->run == sim_do_cdr ? ": rehome.CallRecord[]" : "",
+		verb->help);
 	for (const struct sim_arg *a = verb->args; a < end; a++) {
 		begin_class(p, options, CLOSED);
 		fprintf(p->f, "---@field %s? ", sim_underscored(a->name).text);

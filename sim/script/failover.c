@@ -1,4 +1,4 @@
-/* The Lua side of sim/verb/expectation.h, and the questions c:why and c:node. */
+/* The Lua side of sim/verb/expectation.h, and the questions c:why, c:explain and c:node. */
 #include <lauxlib.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,6 +9,7 @@
 #include "sim/script/group.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"
+#include "sim/script/result.h"
 #include "sim/state/effects.h"
 #include "sim/topology/site.h"
 #include "sim/verb/expectation.h"
@@ -93,8 +94,12 @@ static int finish(lua_State *L, struct waiting *w)
 {
 	if (w->x.kind != EXPECT_TALK)
 		return 0;
-	*(struct sim_expectation *)lua_newuserdatauv(L, sizeof(w->x), 0) = w->x;
+	*(struct sim_expectation *)lua_newuserdatauv(L, sizeof(w->x), 1) = w->x;
 	luaL_setmetatable(L, CALL);
+	if (w->e->mode == ENGINE_RUN) {
+		result_push(L, sim_expectation_story(&w->x, w->e->host));
+		lua_setiuservalue(L, -2, 1);
+	}
 	return 1;
 }
 
@@ -212,6 +217,23 @@ static int look(lua_State *L, int status, lua_KContext ctx)
 	return finish(L, w);
 }
 
+static void read_route(lua_State *L, int table, struct sim_expectation *x)
+{
+	for (lua_pushnil(L); lua_next(L, table); lua_pop(L, 1)) {
+		const char *key = lua_type(L, -2) == LUA_TSTRING ? lua_tostring(L, -2) : "";
+		const char *value = name_at(L, lua_gettop(L));
+		size_t i = 0;
+
+		while (i < ROUTE_FACTS && strcmp(key, sim_route_facts[i]) != 0)
+			i++;
+		if (i == ROUTE_FACTS || !value || !*value)
+			engine_blame(L, *key ? key : "talk",
+				     "talk: write { gateway = \"hq-gw\", sent = \"911\", "
+				     "sent_calling = \"1001\" }, or a part of that");
+		snprintf(x->route[i], sizeof(x->route[i]), "%s", value);
+	}
+}
+
 static void read_options(lua_State *L, int first, int last, struct sim_expectation *x,
 			 struct sim_judged *j)
 {
@@ -223,6 +245,8 @@ static void read_options(lua_State *L, int first, int last, struct sim_expectati
 			x->within_ns = o->ns;
 		else if (o && o->kind == OPTION_CLAUSE)
 			snprintf(j->clause, sizeof(j->clause), "%s", o->text);
+		else if (x->kind == EXPECT_TALK && lua_istable(L, i))
+			read_route(L, i, x);
 		else
 			misuse(L, x->kind);
 	}
@@ -249,7 +273,7 @@ static void add_subject(lua_State *L, struct waiting *w, int list)
 }
 
 /* Unless list is 0, the subjects are in the list at that index. The arguments from `options` on are
- * within and clause. */
+ * within, clause and the route of a talk. */
 static int begin(lua_State *L, const struct sim_expectation *x, int list, int options)
 {
 	struct engine *e = engine_of(L);
@@ -406,7 +430,7 @@ static int ask_all(lua_State *L, int list, bool why)
 	return 1;
 }
 
-/* c:why(name), c:node(device), and the same for a phone or application without an argument. */
+/* c:why(name), c:explain(name), c:node(device); why and node also for an actor, without an argument. */
 static int do_question(lua_State *L)
 {
 	struct engine *e = engine_of(L);
@@ -416,41 +440,49 @@ static int do_question(lua_State *L)
 	struct sim_expectation x = { .kind = EXPECT_NODE };
 	struct sim_error err = { 0 };
 	struct actor device = { .kind = ACTOR_PHONE };
-	struct sim_why_query question = { name, .wrapped = true, .instant = e->looking };
+	const bool typed = !strcmp(method, "explain"), why = typed || !strcmp(method, "why");
+	struct sim_why_query question = { name, .wrapped = true, .instant = e->looking,
+					  .json = typed };
 	const int list = self && self->kind == ACTOR_CLUSTER ? 2 : 1;
 	uint8_t node;
 
+	if (typed && (list == 1 || lua_istable(L, 2)))
+		engine_blame(L, method, "write c:explain(\"1001\"), with one name");
 	if (group_at(L, list, list == 1))
-		return ask_all(L, list, !strcmp(method, "why"));
+		return ask_all(L, list, why);
 	/* Before the run, a name that is taken from an earlier answer is missing. */
 	if (!self || (!name && (e->mode != ENGINE_CHECK || !e->guessed)))
 		engine_blame(L, method, "write c:%s(\"1001\") or phone:%s()", method, method);
-	if (self->kind == ACTOR_CLUSTER && !strcmp(method, "why") && !lua_isnoneornil(L, 3) &&
+	if (self->kind == ACTOR_CLUSTER && why && !lua_isnoneornil(L, 3) &&
 	    (!lua_istable(L, 3) || !lua_getfield(L, 3, "from") || !(question.from = name_at(L, 4))))
-		engine_blame(L, method, "write c:why(\"1002\", { from = \"1001\" })");
+		engine_blame(L, method, "write c:%s(\"1002\", { from = \"1001\" })", method);
 	loops_step(L);
 	if (e->mode == ENGINE_CHECK) {
-		e->guessed = e->queried = true;
-		lua_pushstring(L, SIM_VALUE_ANY);
+		result_push_guess(L, typed ? "$Explanation" : "string");
 		return 1;
 	}
-	if (e->looking && e->run->options.real && !strcmp(method, "why"))
+	if (e->looking && e->run->options.real && why)
 		engine_raise(L, SIM_USAGE,
-			     "a condition of eventually or always cannot call why in real time");
+			     "a condition of eventually or always cannot call %s in real time",
+			     method);
 	if (e->looking && question.from)
 		engine_raise(L, SIM_USAGE,
-			     "a condition of eventually or always cannot call why with from");
+			     "a condition of eventually or always cannot call %s with from",
+			     method);
 	e->queries++;
-	if (!strcmp(method, "why")) {
+	if (why) {
 		char *text = engine_why(e, &question, &err);
+		json_t *answer = typed ? json_loads(text, 0, NULL) : NULL;
 
 		lua_pushstring(L, text);
 		free(text);
+		if (typed)
+			result_push(L, answer);
 		if (err.status && question.from)
 			engine_raise_error(L, &err);
 		if (err.status)
-			engine_blame(L, name,
-				     "why: '%s' is not a device, application, node or call", name);
+			engine_blame(L, name, "%s: '%s' is not a device, application, node or call",
+				     method, name);
 		account_checked(e, &(struct actor){ .kind = ACTOR_CLUSTER }, sim_host_now(e->host));
 		return 1;
 	}
@@ -468,7 +500,7 @@ static int do_question(lua_State *L)
 
 const char *failover_methods(enum sim_subject subject)
 {
-	return subject == SIM_ON_CLUSTER ? "talk why node wait_for_apps"
+	return subject == SIM_ON_CLUSTER ? "talk why explain node wait_for_apps"
 	       : subject == SIM_ON_PHONE ? "wait_for_state wait_for_node why node"
 					 : "why";
 }
@@ -505,9 +537,17 @@ static int call_index(lua_State *L)
 			lua_pushcclosure(L, do_fate, 1);
 			return 1;
 		}
+	if (!strcmp(key, "story")) {
+		if (engine_of(L)->mode == ENGINE_RUN)
+			lua_getiuservalue(L, 1, 1);
+		else
+			result_push_guess(L, "$Story");
+		return 1;
+	}
 	if (strcmp(key, "hangup") != 0)
 		engine_blame(L, key,
-			     "a call has expect_preserved, expect_dropped and hangup, but not '%s'",
+			     "a call has expect_preserved, expect_dropped, hangup and story, but "
+			     "not '%s'",
 			     key);
 	lua_pushcfunction(L, do_hangup);
 	return 1;

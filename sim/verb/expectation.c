@@ -260,6 +260,31 @@ static void find_channel(struct look *l, const struct state_process *gateway)
 			COPY(l->x->channel, p->calls->id);
 }
 
+static int look_route(struct look *l)
+{
+	const struct sim_expectation *x = l->x;
+	const struct call_route r =
+		call_route(calls_numbered(effects_state(l->effects)->calls, x->call));
+	const char *const facts[ROUTE_FACTS] = { r.gateway, r.sent, r.sent_calling };
+	bool met = true;
+
+	for (size_t i = 0; i < ROUTE_FACTS; i++)
+		met &= !*x->route[i] || (r.gateway && !strcmp(x->route[i], facts[i]));
+	if (met)
+		return say(l, EXPECTATION_MET, "", "both are connected, and audio flows");
+	if (!r.gateway)
+		return say(l, EXPECTATION_FAILED, "",
+			   "the call did not leave the cluster: %s answered it",
+			   r.answered_line ? r.answered_line : "another party");
+	/* The explanation of a gateway that was passed over tells why. */
+	return say(
+		l, EXPECTATION_FAILED,
+		strcmp(x->route[ROUTE_GATEWAY], r.gateway) != 0 ? x->route[ROUTE_GATEWAY] : "",
+		"the call left%s",
+		route_words(r.gateway, r.sent, *x->route[ROUTE_SENT_CALLING] ? r.sent_calling : "")
+			.text);
+}
+
 static int look_connected(struct look *l, const struct state_process *caller,
 			  const struct state_process *callee)
 {
@@ -294,7 +319,7 @@ static int look_connected(struct look *l, const struct state_process *caller,
 	if (!x->call)
 		return say(l, EXPECTATION_FAILED, x->subject, "%s is connected to another party",
 			   who);
-	return say(l, EXPECTATION_MET, "", "both are connected, and audio flows");
+	return look_route(l);
 }
 
 /* A gateway has many calls. Hides all but the newest one from `least` to `most`, or else its tone. */

@@ -29,10 +29,15 @@ enum sim_expectation_verdict {
 	EXPECTATION_TIMEOUT
 };
 
+/* What a talk can require of its call. The names are keys of the story's JSON. */
+enum { ROUTE_GATEWAY, ROUTE_SENT, ROUTE_SENT_CALLING, ROUTE_FACTS };
+extern const char *const sim_route_facts[ROUTE_FACTS];
+
 struct sim_expectation {
 	enum sim_expected kind;
 	char subject[SIM_NAME_SIZE], other[SIM_NAME_SIZE], wanted[SIM_NAME_SIZE];
 	int64_t within_ns;
+	char route[ROUTE_FACTS][SIM_NAME_SIZE]; /* "" = any */
 
 	/* Remembered between looks, and 0 at first. A talk also sets `other` to the device that it calls. */
 	int64_t began_ns, step_ns;
@@ -86,9 +91,12 @@ struct sim_why_query {
 	const struct sim_checked *checked; /* its story is added; may be NULL */
 	bool wrapped;			   /* otherwise each paragraph is one line */
 	bool instant;			   /* no time may pass in a simulation */
+	bool json;
 };
 /* Writes what `rehome why` says. */
 int sim_why_print(struct sim_host *host, const struct sim_why_query *question, FILE *out,
 		  struct sim_error *err);
+/* The "story" of that JSON, for the call of a talk that was met. */
+struct json_t *sim_expectation_story(const struct sim_expectation *x, struct sim_host *host);
 
 #endif

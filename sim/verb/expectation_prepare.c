@@ -9,6 +9,8 @@
 #include "sim/verb/device_number.h"
 #include "sim/verb/outside.h"
 
+const char *const sim_route_facts[ROUTE_FACTS] = { "gateway", "sent", "sent_calling" };
+
 const char *sim_expected_name(enum sim_expected kind)
 {
 	static const char *const names[EXPECTED_KINDS] = { "wait_for_state", "wait_for_node",
@@ -51,6 +53,25 @@ const char *sim_inbound_number(const struct db_gateway *g, const char *dialed,
 	return cm_trunk_inbound_number(&config, dialed, number) ? number : dialed;
 }
 
+static int prepare_gateway(char *name, const struct sim_topology *t, struct sim_error *err)
+{
+	const char *gateway = sim_gateway_named(t, name);
+	const char *known = gateway ? gateway : sim_outside_trunk(t, name);
+	struct sim_nearest near;
+
+	if (known)
+		snprintf(name, SIM_NAME_SIZE, "%s", known);
+	if (known || !*name || !strcmp(name, SIM_VALUE_ANY))
+		return 0;
+	sim_nearest_begin(&near, name);
+	for (size_t i = 0; i < t->gateways_n; i++)
+		sim_nearest_try(&near, t->gateways[i].name);
+	for (size_t i = 0; i < t->sip_trunks_n; i++)
+		sim_nearest_try(&near, t->sip_trunks[i].name);
+	return sim_blame(err, name, "talk: there is no gateway or trunk '%s'%s", name,
+			 sim_nearest_hint(&near));
+}
+
 /* A number that several devices share, or none has, is only dialed. */
 static int prepare_talk(struct sim_expectation *x, const struct sim_topology *t, struct db *db,
 			struct sim_error *err)
@@ -75,7 +96,7 @@ static int prepare_talk(struct sim_expectation *x, const struct sim_topology *t,
 	COPY(x->other, d ? d->name : "");
 	if (!is_number)
 		COPY(x->wanted, d->lines[0].dn);
-	return 0;
+	return prepare_gateway(x->route[ROUTE_GATEWAY], t, err);
 }
 
 int sim_expectation_prepare(struct sim_expectation *x, const struct sim_topology *t, struct db *db,
@@ -121,7 +142,10 @@ void sim_expectation_print(const struct sim_expectation *x, const struct sim_top
 	else if (x->kind == EXPECT_READY)
 		snprintf(text, size, "application %s is ready", x->subject);
 	else if (x->kind == EXPECT_TALK)
-		snprintf(text, size, "%s talks with %s", who, x->wanted);
+		snprintf(text, size, "%s talks with %s%s", who, x->wanted,
+			 route_words(x->route[ROUTE_GATEWAY], x->route[ROUTE_SENT],
+				     x->route[ROUTE_SENT_CALLING])
+				 .text);
 	else if (x->kind == EXPECT_FAILOVER)
 		snprintf(text, size, "%s of %s fails over to %s", x->subject, short_name(x->other),
 			 x->wanted);

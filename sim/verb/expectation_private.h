@@ -17,6 +17,21 @@ static inline const char *label(const struct sim_topology *t, const char *device
 	return d && d->kind == SIM_PHONE && d->lines_n ? d->lines[0].dn : device;
 }
 
+struct route_words {
+	char text[4 * SIM_NAME_SIZE];
+};
+
+/* " through hq-gw as 911 from 1001", without the parts that are "". */
+static inline struct route_words route_words(const char *gateway, const char *sent,
+					     const char *calling)
+{
+	struct route_words words;
+
+	snprintf(words.text, sizeof(words.text), "%s%s%s%s%s%s", *gateway ? " through " : "",
+		 gateway, *sent ? " as " : "", sent, *calling ? " from " : "", calling);
+	return words;
+}
+
 static inline const char *short_name(const char *app)
 {
 	return strncmp(app, "app:", 4) ? app : app + 4;

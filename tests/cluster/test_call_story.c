@@ -9,7 +9,8 @@
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-static const char *const scenarios[] = { "fixes", "trial", "stories", "many", "branch", "hidden" };
+static const char *const scenarios[] = { "fixes",  "trial",  "stories", "many",
+					 "branch", "hidden", "route" };
 
 START_TEST(why_explains_calls)
 {
@@ -40,6 +41,14 @@ static const struct {
 	{ "call('1001', '5000') expect(c:phone '2001', 'StationCallState', within '1s')",
 	  "Forward No Answer of 5000 sent the call to 1007" },
 	{ "c:fail_wan 'branch' c:talk('3001', '1001', within '2s')", "WAN link of branch" },
+	{ "c:talk('1001', '8100', { gateway = 'gw', sent = '100' })",
+	  "1001 talks with 8100 through gw as 100, but the call left through gw as 8100" },
+	{ "c:talk('1001', '8100', { sent_calling = 5551001 })", "through gw as 8100 from 1001" },
+	{ "c:talk('1001', '1007', { gateway = 'gw' })",
+	  "the call did not leave the cluster: 1007 answered it" },
+	{ "c:outside('spare', { respond = 'answer' }) "
+	  "c:talk('1001', '912125550100', { gateway = 'main' }, within '3m')",
+	  "but the call left through spare as 12125550100" },
 	/* The end of a long story is kept. */
 	{ "c:talk('1001', '1007') for _ = 1, 90 do c:phone('1007'):hold() advance '50ms' "
 	  "c:phone('1007'):resume() advance '50ms' end c:phone('1007'):unplug() "

@@ -72,7 +72,7 @@ static bool is_defined(const struct class *class, const char *method)
 	char heading[64], field[100];
 
 	snprintf(heading, sizeof(heading), "---@class rehome.%s\n", class->name);
-	snprintf(field, sizeof(field), "---@field %s fun(", method);
+	snprintf(field, sizeof(field), "---@field %s ", method);
 	for (const char *at = definitions; (at = strstr(at + 1, heading));)
 		if (memmem(at, (size_t)(strstr(at, "\n\n") - at), field, strlen(field)))
 			return true;
@@ -105,6 +105,7 @@ START_TEST(the_methods_are_those_of_a_scenario)
 #define ALIAS(...)
 #define FUNCTION(...)
 #define OPTION(...)
+#define FIELD(...)
 #define METHOD(class, name, ...) { class, name },
 #include "sim/script/language.def"
 	};

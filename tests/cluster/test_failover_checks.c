@@ -124,6 +124,42 @@ START_TEST(a_check_does_not_pass_vacuously)
 }
 END_TEST
 
+#define BRANCH                                                                                     \
+	"local c = cluster [[ return { nodes = { 'ccm1' }, groups = { g = { 'ccm1' } }, "          \
+	"pools = { hq = 'g', far = 'g' }, sites = { far = { pools = { { 'far', srst = true } } } " \
+	"}, "                                                                                      \
+	"gateways = { { 'gw', protocol = 'H.323', pool = 'far', srst_patterns = { '9.!' } } }, "   \
+	"route_patterns = { { '911', gateway = 'gw' } }, parameters = { ['CDR Enabled Flag'] = "   \
+	"true }, "                                                                                 \
+	"phones = { { 'SEP000000003101', count = 2, dn = '3101', pool = 'far' } } } ]] "
+
+START_TEST(talk_can_require_the_digits_that_a_gateway_gets_in_srst)
+{
+	scenario_ends(
+		BRANCH
+		"c:talk('3101', '911', { gateway = 'gw', sent = '911' }) c:fail_wan 'far' "
+		"c:phone('3102'):wait_for_node 'far:srst' local m = mark() "
+		"local call = c:talk('3102', '911', { gateway = 'gw' }) "
+		"expect(c:gateway 'gw', 'GatewayCall', { called = '11' }, from(m), within '1s') "
+		"assert(call.story.sent == '11') call:hangup()\n"
+		"c:talk('3102', '911', { sent = '911' })",
+		SIM_FAILED, 2, "3102 talks with 911 as 911, but the call left through gw as 11");
+}
+END_TEST
+
+START_TEST(cdr_returns_the_records)
+{
+	scenario_passes(
+		BRANCH "local call = c:talk('3101', '911') advance '3s' call:hangup() advance '1s' "
+		       "local all = c:cdr() local r = all[1] "
+		       "assert(#all == 1 and r.call == call.story.call and r.node == 'ccm1') "
+		       "assert(r.seconds == 3 and r.cause == 16 and r.time > 0) "
+		       "assert(r.calling == '3101' and r.calling_device == 'SEP000000003101') "
+		       "assert(r.original_called == '911' and r.final_called == '911') "
+		       "assert(r.called_device == 'gw')");
+}
+END_TEST
+
 START_TEST(mistakes_are_found_before_the_run)
 {
 	scenario_refused(THREE "c:phone('1001'):wait_for_state 'Ringing'", 1, "use IDLE, DIALING");
@@ -133,6 +169,16 @@ START_TEST(mistakes_are_found_before_the_run)
 	scenario_refused(THREE "c:talk('6001', '1001')", 1, "6001");
 	scenario_refused(THREE TALK "call:expect_preserved()", 1,
 			 "write call:expect_preserved(within");
+	scenario_refused(ON("gateways") "c:talk('1001', '911', { gateway = 'hq-gx' })", 1,
+			 "no gateway or trunk 'hq-gx'; did you mean 'hq-gw'?");
+	scenario_refused(THREE "c:talk('1001', '1002', { send = '911' })", 1, "write { gateway =");
+	scenario_refused(THREE "c:talk('1001', '1002', { sent = '' })", 1, "write { gateway =");
+	scenario_refused(THREE "c:explain { '1001', '1002' }", 1, "with one name");
+	/* The check goes on after a result is used. */
+	scenario_refused(THREE TALK "for _, r in ipairs(c:cdr()) do say(r.seconds + 1) end "
+				    "say(call.story.sent .. c:explain('1001').story.steps[1].text) "
+				    "advance '1s'\nc:kill 'ccm9'",
+			 2, "ccm9");
 	scenario_refused(THREE TALK "call:expect_kept()", 1, "but not 'expect_kept'");
 	scenario_refused(IVR "expect_failover('ivr', '6001', 'ccm2')", 1,
 			 "write expect_failover(app");
@@ -396,6 +442,8 @@ int main(int argc, char **argv)
 		EACH(all_phones_have_the_same_states, COUNT(pairs)),
 		EACH(a_held_call_is_dropped_with_its_callmanager, 2),
 		EACH(a_check_does_not_pass_vacuously, COUNT(failures)),
+		EACH(talk_can_require_the_digits_that_a_gateway_gets_in_srst, 1),
+		EACH(cdr_returns_the_records, 1),
 		SUITE_CASE_WITH(mistakes_are_found_before_the_run, scenario_set_up,
 				scenario_tear_down),
 		EACH(each_fault_has_a_line_and_an_unnoticed_one_a_note, COUNT(runs)),

@@ -5,6 +5,7 @@
 #include "common/base/checked.h"
 #include "common/base/srst.h"
 #include "sim/base/csv.h"
+#include "sim/base/json_text.h"
 #include "sim/base/table.h"
 #include "sim/host/cdr.h"
 #include "sim/host/host_private.h"
@@ -12,49 +13,89 @@
 #include "sim/state/calls.h"
 #include "sim/state/effects.h"
 #include "sim/state/explain.h"
+#include "sim/verb/show/cdr.h"
 #include "sim/verb/verb.h"
 
-static void add_row(struct sim_table *t, const struct sim_topology *topology, char *const *c)
+static json_t *record_json(const struct sim_topology *topology, char *const *c)
 {
-	const unsigned long s = strtoul(c[CDR_dateTimeOrigination], NULL, 10) % 86400;
+	static const struct {
+		const char *key;
+		enum cdr_column column;
+	} texts[] = { { "calling", CDR_callingPartyNumber },
+		      { "original_called", CDR_originalCalledPartyNumber },
+		      { "final_called", CDR_finalCalledPartyNumber },
+		      { "calling_device", CDR_origDeviceName },
+		      { "called_device", CDR_destDeviceName } };
 	const size_t node = strtoul(c[CDR_origNodeId], NULL, 10);
 	const char *cause =
 		c[*c[CDR_origCause_value] != '0' ? CDR_origCause_value : CDR_destCause_value];
+	json_t *record = json_pack(
+		"{s:o, s:o, s:I, s:I, s:I}", "call",
+		json_sprintf("%lu|%lu", strtoul(c[CDR_globalCallID_callManagerId], NULL, 10),
+			     strtoul(c[CDR_pkid], NULL, 16)),
+		"node",
+		sim_json_text(node - 1 < topology->nodes_n ? topology->nodes[node - 1].name : ""),
+		"time", strtoll(c[CDR_dateTimeOrigination], NULL, 10), "seconds",
+		strtoll(c[CDR_duration], NULL, 10), "cause", strtoll(cause, NULL, 10));
 
-	sim_table_row(t, "%02lu:%02lu:%02lu\t%s\t%s\t%s\t%s\t%s\t%s\t%s|%lu", s / 3600, s / 60 % 60,
-		      s % 60, c[CDR_callingPartyNumber], c[CDR_originalCalledPartyNumber],
-		      c[CDR_finalCalledPartyNumber], c[CDR_duration],
-		      strcmp(cause, "393216") != 0 ? cause : "split",
-		      node - 1 < topology->nodes_n ? topology->nodes[node - 1].name : "",
-		      c[CDR_globalCallID_callManagerId], strtoul(c[CDR_pkid], NULL, 16));
+	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++)
+		json_object_set_new(record, texts[i].key, sim_json_text(c[texts[i].column]));
+	return record;
 }
 
-static void print_records(struct sim_call *call)
+json_t *sim_cdr_json(struct sim_host *host)
 {
-	struct sim_table *t = sim_table_new();
+	json_t *records = json_array();
 	const char *why;
 	struct csv csv;
 	char *text;
 	size_t size;
 	FILE *f = checked_memstream(&text, &size);
 
-	sim_cdr_print(call->host, f);
+	sim_cdr_print(host, f);
 	if (fclose(f) != 0 || !(f = fmemopen(text, size, "r")))
 		abort();
-	sim_table_row(t, "UTC\tCALLING\tCALLED\tFINAL\tSECONDS\tCAUSE\tNODE\tCALL");
 	csv_open(&csv, f);
 	csv_widen(&csv);
 	while (csv_read(&csv, &why) > 0)
 		if (csv.rows > 2 && csv.n == CDR_COLUMNS)
-			add_row(t, call->host->options.topology, csv.cells);
+			json_array_append_new(records,
+					      record_json(host->options.topology, csv.cells));
+	csv_close(&csv);
+	fclose(f);
+	free(text);
+	return records;
+}
+
+static void add_row(struct sim_table *t, const json_t *r)
+{
+	const json_int_t s = json_integer_value(json_object_get(r, "time")) % 86400;
+	const json_int_t code = json_integer_value(json_object_get(r, "cause"));
+	char cause[24] = "split";
+
+	if (code != 393216)
+		snprintf(cause, sizeof(cause), "%lld", code);
+	sim_table_row(t, "%02lld:%02lld:%02lld\t%s\t%s\t%s\t%lld\t%s\t%s\t%s", s / 3600,
+		      s / 60 % 60, s % 60, sim_json_string(r, "calling"),
+		      sim_json_string(r, "original_called"), sim_json_string(r, "final_called"),
+		      json_integer_value(json_object_get(r, "seconds")), cause,
+		      sim_json_string(r, "node"), sim_json_string(r, "call"));
+}
+
+static void print_records(struct sim_call *call)
+{
+	struct sim_table *t = sim_table_new();
+	json_t *records = sim_cdr_json(call->host);
+
+	sim_table_row(t, "UTC\tCALLING\tCALLED\tFINAL\tSECONDS\tCAUSE\tNODE\tCALL");
+	for (size_t i = 0; i < json_array_size(records); i++)
+		add_row(t, json_array_get(records, i));
+	json_decref(records);
 	sim_table_print(&t, call->out);
 	if (!call->host->cdr->files)
 		fputs("No records yet. A CallManager reads CDR Enabled Flag when it starts. Calls\n"
 		      "of less than a second also need CDR Log Calls with Zero Duration Flag.\n",
 		      call->out);
-	csv_close(&csv);
-	fclose(f);
-	free(text);
 }
 
 static void print_files(struct sim_call *call)
@@ -152,8 +193,12 @@ static bool is_enabled(const struct sim_host *host)
 
 int sim_do_cdr(struct sim_call *call)
 {
+	if (call->args[0] && call->args[1])
+		return sim_fail(call->err, SIM_USAGE, "cdr: give either --csv or --json");
 	if (call->args[0]) {
 		sim_cdr_print(call->host, call->out);
+	} else if (call->args[1]) {
+		sim_json_print(call->out, json_pack("{s:o}", "records", sim_cdr_json(call->host)));
 	} else if (!is_enabled(call->host)) {
 		fputs("No node writes call detail records. Run this, then restart the nodes:\n"
 		      "rehome admin change parameter callmanager 'CDR Enabled Flag' --value "

@@ -527,6 +527,7 @@ int sim_why_print(struct sim_host *host, const struct sim_why_query *question, F
 {
 	return explain(&(struct sim_call){ .verb = sim_verb(SIM_ON_CLUSTER, "why"),
 					   .host = host,
+					   .args = { [1] = question->json ? "true" : NULL },
 					   .out = out,
 					   .interactive = true,
 					   .err = err },

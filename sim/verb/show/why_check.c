@@ -31,6 +31,15 @@ static int read_check(struct sim_expectation *x, json_t *request, struct sim_err
 	    began > INT64_MAX / 2 || step_ns > INT64_MAX / 2)
 		return sim_fail(err, SIM_USAGE, "%s: the time must be from 0 to %.0f seconds", kind,
 				SECONDS_MAX);
+	for (size_t i = 0; i < ROUTE_FACTS; i++) {
+		const json_t *fact = json_object_get(request, sim_route_facts[i]);
+
+		if (fact && !json_is_null(fact) && !json_string_length(fact))
+			return sim_fail(err, SIM_USAGE, "%s: %s must be a string that is not empty",
+					kind, sim_route_facts[i]);
+		snprintf(x->route[i], sizeof(x->route[i]), "%s",
+			 json_is_string(fact) ? json_string_value(fact) : "");
+	}
 	snprintf(x->wanted, sizeof(x->wanted), "%s", wanted);
 	snprintf(x->other, sizeof(x->other), "%s", other);
 	x->within_ns = (int64_t)(seconds * 1e9);
@@ -70,7 +79,8 @@ static json_t *message(struct sim_host *host, const struct sim_expectation *x)
 	return json;
 }
 
-static void write_check(struct sim_call *call, const struct sim_expectation *x)
+/* Clients pass each answer back as an argument, so only those that ask get the long story. */
+static void write_check(struct sim_call *call, const struct sim_expectation *x, bool story)
 {
 	static const char *const verdicts[] = { "pending", "met", "failed", "timeout" };
 	const struct sim_key *key = &x->key;
@@ -85,6 +95,9 @@ static void write_check(struct sim_call *call, const struct sim_expectation *x)
 			   sim_json_text(x->other), "began", (json_int_t)x->began_ns, "since",
 			   (json_int_t)x->step_ns, "step", (int)x->step, "call", (int)x->call,
 			   "ids", ids[0], ids[1]);
+	for (size_t i = 0; i < ROUTE_FACTS; i++)
+		if (*x->route[i])
+			json_object_set_new(answer, sim_route_facts[i], sim_json_text(x->route[i]));
 	if (*x->channel)
 		json_object_set_new(answer, "channel", json_string(x->channel));
 	if (key->verb)
@@ -95,6 +108,11 @@ static void write_check(struct sim_call *call, const struct sim_expectation *x)
 				  *key->argument ? sim_json_text(key->argument) : NULL));
 	if (x->verdict > EXPECTATION_MET)
 		json_object_set_new(answer, "message", message(call->host, x));
+	if (story && x->kind == EXPECT_TALK)
+		json_object_set_new(answer, "story",
+				    x->verdict == EXPECTATION_MET
+					    ? sim_expectation_story(x, call->host)
+					    : json_true());
 	json_dumpf(answer, call->out, JSON_COMPACT);
 	fputc('\n', call->out);
 	json_decref(answer);
@@ -108,6 +126,7 @@ int sim_why_check(struct sim_call *call, const char *text)
 	json_t *request = sim_json_parse(text, strlen(text), 0, &why);
 	int result = request ? read_check(&x, request, call->err)
 			     : sim_fail(call->err, SIM_USAGE, "why: --check: %s", why.text);
+	const bool story = json_is_true(json_object_get(request, "story"));
 
 	json_decref(request);
 	snprintf(x.subject, sizeof(x.subject), "%s", call->args[0]);
@@ -117,6 +136,6 @@ int sim_why_check(struct sim_call *call, const char *text)
 	/* A test may require that a check fails. */
 	if (x.verdict != EXPECTATION_PENDING)
 		sim_review_check(call->host, &x);
-	write_check(call, &x);
+	write_check(call, &x, story);
 	return 0;
 }

@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "sim/base/json_text.h"
+#include "sim/host/process_types.h"
+#include "sim/state/effects.h"
 
 static json_t *step_json(const struct call_names *names, const struct call *c,
 			 const struct call_step *s)
@@ -53,4 +55,13 @@ json_t *sim_why_story_json(const struct call_names *names, const struct call *c)
 			  "outcome", outcomes[c->outcome], "cause", (int)c->cause, "steps", steps);
 	add_route(story, c);
 	return story;
+}
+
+json_t *sim_expectation_story(const struct sim_expectation *x, struct sim_host *host)
+{
+	const struct call_names names = { effects_state(effects_known(host)), sim_host_day_ns(host),
+					  NULL };
+	const struct call *c = calls_numbered(names.state->calls, x->call);
+
+	return c ? sim_why_story_json(&names, c) : json_null();
 }
