@@ -91,6 +91,28 @@ def test_a_gateway_places_answers_and_preserves_calls(cluster):
     assert "unplugged" in cluster.why("hq-gw")
 
 
+@pytest.mark.rehome("gateways")
+def test_results_are_typed_and_a_route_can_be_required(cluster):
+    cluster.run("admin change parameter callmanager 'CDR Enabled Flag' --value True")
+    cluster.restart("ccm2:callmanager")
+    cluster.kill("ccm1:callmanager")
+    cluster.gateway("hq-gw").wait_for_node("ccm2")
+    call = cluster.talk("1002", "95550199", gateway=cluster.gateway("hq-gw"), sent="5550199")
+    assert (call.story.gateway, call.story.sent_calling) == ("hq-gw", "1002")
+    assert call.story.audio == "both" and call.story.steps[0].kind == "ROUTE_PATTERN"
+    assert cluster.explain(call.story.call).story.sent == "5550199"
+    assert cluster.explain("hq-gw").node == "ccm2" and cluster.explain("hq-gw").story is None
+    with pytest.raises(rehome.ExpectationFailed, match="as 9911, but .* through hq-gw as 911"):
+        cluster.talk("1003", "911", sent="9911")
+    assert cluster.explain("4999", caller="1001").story.outcome == "failed"
+    with pytest.raises(rehome.ExpectationFailed):
+        cluster.talk("1001", "4999")
+    cluster.phone("1001").hangup()
+    cluster.phone("1001").wait_for_state("IDLE")
+    [record] = cluster.cdr()
+    assert (record.calling, record.original_called, record.cause) == ("1001", "4999", 1)
+
+
 @pytest.mark.rehome("branch-office")
 def test_a_phone_can_be_awaited_at_its_srst_router(cluster):
     cluster.kill("ccm1")

@@ -90,14 +90,41 @@ def test_the_junit_example_passes_and_reports_a_failure(root, build, tmp_path):
                         cluster.run("status", "--programs").contains("killed"));
             }
         }""")
+    (tmp_path / "Route.java").write_text("""package example;
+        import static org.junit.jupiter.api.Assertions.*;
+        class Route {
+            @org.junit.jupiter.api.extension.RegisterExtension
+            RehomeCluster cluster = new RehomeCluster("gateways");
+            @org.junit.jupiter.api.Test
+            void isTyped() throws Exception {
+                cluster.run("admin", "change", "parameter", "callmanager", "CDR Enabled Flag",
+                        "--value=True");
+                cluster.run("restart", "ccm2:callmanager");
+                cluster.run("kill", "ccm1:callmanager");
+                cluster.phone("hq-gw").waitForNode("ccm2");
+                RehomeCluster.Conversation call =
+                        cluster.talk("1002", "95550199", "hq-gw", "5550199");
+                assertEquals("1002", call.story().sentCalling);
+                assertEquals("hq-gw", cluster.explain(call.story().call).story.gateway);
+                assertEquals("ccm2", cluster.node("1002"));
+                assertEquals(1, cluster.explain("4999", "1001").story.cause);
+                assertTrue(assertThrows(AssertionError.class,
+                        () -> cluster.talk("1003", "911", "branch-gw", null))
+                        .getMessage().contains("but the call left through hq-gw as 911"));
+                assertThrows(AssertionError.class, () -> cluster.talk("1001", "4999"));
+                cluster.run("phone", "1001", "hangup");
+                cluster.phone("1001").waitForState("IDLE");
+                assertEquals("4999", cluster.cdr().get(0).originalCalled);
+            }
+        }""")
     jars = [f"junit-platform-{name}" for name in ("commons", "console", "engine", "launcher",
                                                   "reporting")]
     jars += ["junit-jupiter-api", "junit-jupiter-engine", "opentest4j", "apiguardian-api",
              "picocli", "open-test-reporting-events", "open-test-reporting-schema"]
     path = ":".join([".", f"{build}/jtapi.jar", *(f"{JUNIT}/{name}.jar" for name in jars)])
     run("javac", *(f"-J{option}" for option in QUICK_JVM), "-proc:none", "-cp", path, "-d", ".",
-        "BrokenTest.java", "SlipTest.java", *(root / "docs/examples/junit/src").rglob("*.java"),
-        cwd=tmp_path)
+        "BrokenTest.java", "SlipTest.java", "Route.java",
+        *(root / "docs/examples/junit/src").rglob("*.java"), cwd=tmp_path)
     output = run("java", *QUICK_JVM, "-cp", path, "org.junit.platform.console.ConsoleLauncher",
                  "--select-package=example", cwd=tmp_path, status=1)
     assert " 2 tests successful" in output and " 1 tests failed" in output, output
@@ -110,6 +137,10 @@ def test_the_junit_example_passes_and_reports_a_failure(root, build, tmp_path):
     assert "note: no checked phone or application noticed 'kill ccm1:ctimanager'" in output, output
     assert "note: this test also passes without 'lock_database' (fault 1)" in output, output
     assert "depends on 1 of 2 faults" in output and " 1 tests successful" in output, output
+
+    output = run("java", *QUICK_JVM, "-cp", path, "org.junit.platform.console.ConsoleLauncher",
+                 "--select-class=example.Route", "--include-classname=.*", cwd=tmp_path)
+    assert " 1 tests successful" in output, output
 
     # Remotely, BrokenTest asks for another topology. Only the JVM's own directory is in PATH.
     name = ("--cluster", f"junit{os.getpid()}")

@@ -1,5 +1,5 @@
 """CTI applications and failover tests for Rehome. The manual page is python.md."""
-from . import events, status
+from . import events, results, status
 from .call import Call
 from .cluster import Cluster
 from .conversation import Conversation
@@ -15,5 +15,5 @@ __all__ = [
     "BridgeError", "Call", "Capability", "Cluster", "CommandError", "Conversation", "Device",
     "Error", "ExpectationFailed", "Gateway", "InvalidRequest", "Line", "LoginError", "Phone",
     "Program", "Provider", "RequestError", "Timeout", "Unreachable", "connect", "events",
-    "status",
+    "results", "status",
 ]

@@ -26,6 +26,7 @@ from .gateway import Gateway
 from .phone import Phone
 from .program import Program
 from .provider import Provider, host_list
+from .results import CallRecord, Explanation
 from .status import Status
 
 __tracebackhide__ = True  # for pytest
@@ -131,10 +132,13 @@ class Cluster:
         return Gateway(self, name, channel)
 
     def talk(self, caller: Phone | str, callee: Phone | Line | str, *,
-             timeout: float | None = None) -> Conversation:
+             timeout: float | None = None, gateway: Gateway | str | None = None,
+             sent: str | None = None, sent_calling: str | None = None) -> Conversation:
         """Makes a call, and returns once both parties are connected and audio flows.
 
         A phone or a `Line` is answered. Any other number must be answered by its application.
+        With the last three arguments, the call must leave through that gateway or trunk, and with
+        those called and calling numbers.
         """
         name = caller.name if isinstance(caller, Phone) else caller
         wanted = (callee.dn if isinstance(callee, Line) else
@@ -144,8 +148,13 @@ class Cluster:
             if isinstance(callee, Line):
                 callee.wait_for_call(timeout=timeout).answer()
 
-        return Conversation(self, name,
-                            check(self, name, {"check": "talk", "wanted": wanted}, timeout, answer))
+        route = {"gateway": gateway.name if isinstance(gateway, Gateway) else gateway,
+                 "sent": sent, "sent_calling": sent_calling}
+        state = check(self, name, {"check": "talk", "wanted": wanted, "story": True, **route},
+                      timeout, answer)
+        if any(route.values()) and "story" not in state:
+            raise CommandError("the cluster is of an older release, which cannot check a route")
+        return Conversation(self, name, state)
 
     def expect_failover(self, application: Provider | Program | str, device: str, node: str,
                         within: float | None = None) -> None:
@@ -161,6 +170,14 @@ class Cluster:
     def why(self, subject: Target, *, caller: str | None = None) -> str:
         """Explains a device, application, node or call, or what a call from `caller` would do."""
         return self.run("why", subject, **{"from": caller}).strip()
+
+    def explain(self, subject: Target, *, caller: str | None = None) -> Explanation:
+        """Like `why()`, but returns the JSON, which also has typed attributes."""
+        return Explanation(json.loads(self.run("why", subject, json=True, **{"from": caller})))
+
+    def cdr(self) -> list[CallRecord]:
+        """Returns the call detail records, on a remote cluster also those of earlier tests."""
+        return list(map(CallRecord, json.loads(self.run("cdr", json=True))["records"]))
 
     def effects(self) -> list[str]:
         """Returns a line for each fault so far: "kill ccm1: 8 phones moved to ccm2 in 4 ms"."""

@@ -5,6 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ._check import check
+from .errors import CommandError
+from .results import Story
 
 if TYPE_CHECKING:
     from .cluster import Cluster
@@ -17,6 +19,14 @@ class Conversation:
 
     def __init__(self, cluster: Cluster, caller: str, state: dict[str, Any]) -> None:
         self._cluster, self._caller, self._state = cluster, caller, state
+        self._story = state.pop("story", None)
+
+    @property
+    def story(self) -> Story:
+        """Where the call went, as of the moment when `talk()` returned."""
+        if not self._story:
+            raise CommandError("the cluster is of an older release, which reports no route")
+        return Story(self._story)
 
     def __repr__(self) -> str:
         return f"<Conversation from {self._caller} to {self._state['wanted']}>"

@@ -16,9 +16,10 @@ class _Record(Dict[str, Any]):
     def __init__(self, members: dict[str, Any]) -> None:
         super().__init__(members)
         for name, kind in _fields(type(self)).items():
-            element = get_args(kind)[0] if get_origin(kind) is list else object
-            if name in self and issubclass(element, _Record):
-                self[name] = [element(each) for each in self[name]]
+            element: Any = (get_args(kind) or [None])[0]  # of a list or an Optional
+            if self.get(name) is not None and element in _Record.__subclasses__():
+                self[name] = ([element(each) for each in self[name]] if get_origin(kind) is list
+                              else element(self[name]))
 
     if not TYPE_CHECKING:  # so that a type checker reports a misspelled attribute
         def __getattr__(self, name: str) -> object:

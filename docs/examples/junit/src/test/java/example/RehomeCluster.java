@@ -119,7 +119,23 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
     /** Makes a call, and returns once both parties are connected and audio flows. */
     public Conversation talk(String caller, String callee)
             throws IOException, InterruptedException {
-        return new Conversation(caller, check(caller, request("talk", callee, "", TIMEOUT)));
+        return talk(caller, callee, null, null);
+    }
+
+    /**
+     * Also requires that the call leaves through that gateway or trunk, and with that called
+     * number. Null accepts any.
+     */
+    public Conversation talk(String caller, String callee, String gateway, String sent)
+            throws IOException, InterruptedException {
+        String route = "{\"story\":true,\"gateway\":" + (gateway == null ? null : quote(gateway))
+                + ",\"sent\":" + (sent == null ? null : quote(sent)) + ",";
+        Conversation call = new Conversation(
+                caller, check(caller, route + request("talk", callee, "", TIMEOUT).substring(1)));
+        if (gateway != null || sent != null) {
+            call.story(); // fails if the cluster has ignored the route
+        }
+        return call;
     }
 
     /** Returns a simulated phone by number or device name. */
@@ -141,9 +157,27 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         return run("why", subject);
     }
 
+    /** Like {@link #why}, but typed. */
+    public Results.Explanation explain(String subject) throws IOException, InterruptedException {
+        return new Results.Explanation(Results.parse(run("why", subject, "--json")));
+    }
+
+    /** Tells what a call from the caller to that number would do. */
+    public Results.Explanation explain(String number, String caller)
+            throws IOException, InterruptedException {
+        return new Results.Explanation(
+                Results.parse(run("why", number, "--from=" + caller, "--json")));
+    }
+
+    /** Returns the call detail records, on a remote cluster also those of earlier tests. */
+    public List<Results.CallRecord> cdr() throws IOException, InterruptedException {
+        Object records = Results.parse(run("cdr", "--json")).get("records");
+        return Results.list(records, Results.CallRecord::new);
+    }
+
     /** Returns the node or router with which a device is registered, or null. */
     public String node(String device) throws IOException, InterruptedException {
-        return member(run("why", device, "--json"), "node");
+        return explain(device).node;
     }
 
     /** A simulated phone. Press its keys with {@link RehomeCluster#run}. */
@@ -169,10 +203,20 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
     public final class Conversation {
         private final String caller;
         private final String state;
+        private final Object story;
 
         private Conversation(String caller, String state) {
             this.caller = caller;
-            this.state = state;
+            this.state = state.replaceFirst(",\"story\":.*", "}"); // it is the last member
+            this.story = Results.parse(state).get("story");
+        }
+
+        /** Returns where the call went, as of the moment when talk returned. */
+        public Results.Story story() throws IOException {
+            if (story == null) {
+                throw new IOException("the cluster is of an older release, which reports no route");
+            }
+            return new Results.Story(story);
         }
 
         /** Watches the call for that long. It must outlast a fault that has touched it. */
