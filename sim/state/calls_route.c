@@ -71,12 +71,21 @@ struct call_route call_route(const struct call *c)
 		if (n->kind == NOTED(ANSWERED)) {
 			route.answered_by = n->device;
 			route.answered_line = n->number;
+		} else if (n->kind == NOTED(JOINED)) {
+			route.answered_by = route.answered_line = NULL;
 		} else if (c->trial > CALL_FORETOLD && n->kind == NOTED(OFFERED) &&
 			   n->device_kind == DEVICE_KIND__DEVICE_SIP_TRUNK) {
 			route.gateway = n->device;
 			route.sent = n->number;
 		}
 	}
+	/* A party that a transfer has brought in has answered in another call. */
+	for (const struct call_party *p = c->parties; p && !route.answered_by; p = p->next)
+		if (p->role && !p->outgoing && call_party_is_present(p) &&
+		    (p->state == CTI_CALL_STATE__CONNECTED || p->state == CTI_CALL_STATE__ONHOLD)) {
+			route.answered_by = p->device->name;
+			route.answered_line = p->line;
+		}
 	find_gateway(c, &route);
 	find_audio(c, &route);
 	return route;

@@ -42,7 +42,20 @@ s = inside.story
 assert(not s.gateway and s.answered_by == "SEP000000001007" and s.answered_line == "1007")
 inside:hangup()
 
+-- After a transfer, the call is where its new party is.
+inside = c:talk("1001", "1007")
+for _, keys in ipairs { { "8123" }, {} } do
+	c:phone("1007"):transfer(table.unpack(keys))
+	advance "1s"
+end
+s = story_of(inside)
+assert(s.gateway == "gw" and s.sent == "8123" and s.answered_by == "gw" and s.audio == "both")
+inside:hangup()
+
 local answer = c:explain("4999", { from = "1001" })
 assert(answer.story.outcome == "failed" and answer.story.steps[1].kind == "NO_MATCH")
+advance "1s"
+s = c:explain("8100", { from = "1001" }).story
+assert(s.partial == false and s.followed == "end" and s.gateway == "gw" and s.sent == "8100")
 assert(c:explain("1002").node == "ccm2" and #c:explain("1002").says > 0)
 assert(#c:cdr() == 0 and select("#", c:why "1002") == 1)
