@@ -81,6 +81,7 @@ void proof_run(struct sim_host *host, struct watch *w)
 
 	watch_look(w);
 	watch_replica_isolation(w);
+	watch_prediction(w);
 	w->partial = can_stay_degraded(w);
 	if (w->partial && quiesce(w))
 		call_all(w);

@@ -5,11 +5,12 @@
 
 #include "common/base/checked.h"
 #include "common/base/e164.h"
+#include "common/base/quick_text.h"
 #include "common/base/srst.h"
 #include "common/db/db.h"
-#include "common/msg/address.h"
+
 #include "sim/host/fault/clear.h"
-#include "sim/state/calls.h"
+#include "sim/state/calls_place.h"
 
 #define TRIAL_ONE_IN 4 /* a comparison adds 5% to the time of a seed */
 #define TRIAL_NS     INT64_C(1000000000)
@@ -63,16 +64,21 @@ void watch_reasons(struct watch *w)
 struct comparison {
 	struct watch *w;
 	const char *caller;
-	uint64_t dice;
-	unsigned numbers, before;
+	unsigned before;
 	char number[DB_DN];
 	uint32_t trial;
+};
+
+struct choice {
+	uint64_t dice;
+	unsigned numbers;
+	char *number;
 };
 
 /* Chooses among all numbers and patterns with equal chances, and makes digits of a pattern. */
 static int choose_number(void *arg, const struct db_number *n)
 {
-	struct comparison *x = arg;
+	struct choice *x = arg;
 	char *digit = x->number;
 
 	x->dice = x->dice * 6364136223846793005U + 1442695040888963407U;
@@ -85,6 +91,16 @@ static int choose_number(void *arg, const struct db_number *n)
 			*digit++ = '0';
 	*digit = '\0';
 	return 0;
+}
+
+bool watch_choose_number(const struct watch *w, uint64_t dice, char *number)
+{
+	struct db_error unread;
+
+	text_copy(number, DB_DN, "9999");
+	db_each_number(sim_host_options(w->host)->db, choose_number,
+		       &(struct choice){ dice, 1, number }, &unread);
+	return *number;
 }
 
 static bool is_tried(void *arg)
@@ -149,15 +165,9 @@ static const struct sim_device *choose_caller(const struct watch *w, uint64_t di
 static void place(struct comparison *x)
 {
 	struct sim_host *host = x->w->host;
-	PhoneCommand m = PHONE_COMMAND__INIT;
-	struct sim_error ignored;
 
-	m.phone = (char *)x->caller;
-	m.verb = (char *)"call";
-	m.number = x->number;
 	x->before = x->w->story->calls->made;
-	sim_host_post(host, sim_host_program(host, "phones"), PHONES_PHONE_INIT, SIG_PhoneCommand,
-		      &m, &ignored);
+	call_press(host, x->caller, "call", x->number, 0);
 	sim_host_until(host, is_routed, x, sim_host_now(host) + DIALED_NS);
 	sim_host_until(host, NULL, NULL, sim_host_now(host) + OFFERS_NS);
 	watch_look(x->w);
@@ -167,8 +177,8 @@ bool watch_trial(struct watch *w)
 {
 	struct db *db = sim_host_options(w->host)->db;
 	const struct sim_device *caller = choose_caller(w, sim_host_trace_hash(w->host));
-	struct comparison x = { w, caller ? caller->name : NULL, sim_host_trace_hash(w->host),
-				.numbers = 1, .number = "9999" };
+	struct comparison x = { w, .caller = caller ? caller->name : NULL };
+	const uint64_t dice = sim_host_trace_hash(w->host);
 	const unsigned ends = w->ends;
 	CcTestCall request = CC_TEST_CALL__INIT;
 	char said[2][sizeof(w->breach.text) / 2];
@@ -177,12 +187,12 @@ bool watch_trial(struct watch *w)
 	struct db_error unread;
 	struct db_device d;
 
-	if (!caller || (x.dice >> 16) % TRIAL_ONE_IN ||
+	if (!caller || (dice >> 16) % TRIAL_ONE_IN ||
 	    db_device_by_name(db, caller->name, &d, &unread) < 0)
 		return false;
-	db_each_number(db, choose_number, &x, &unread);
+
 	/* The other checkers know only the model that the phone had at the start. */
-	if (d.n_lines && *x.number && d.model == caller->model) {
+	if (d.n_lines && watch_choose_number(w, dice, x.number) && d.model == caller->model) {
 		request.device = (char *)caller->name;
 		request.called = x.number;
 		request.dn = (char *)e164_plain(d.lines[0].dn);
