@@ -35,7 +35,8 @@ return {
 		{ "SEP000000000001", dn = "1001", partition = "Staff", css = "Staff_CSS", pool = "west" },
 		{ "SEP000000000002", dn = "2001", partition = "Staff", device_css = "Staff_CSS", pool = "east" },
 		{ "SEP000000000003", dn = "2001", partition = "Guests", css = "Guest_CSS", pool = "east" },
-		{ "SEP000000000004", dn = "2004", partition = "Guests", css = "Guest_CSS", pool = "west" },
+		-- It sends whole numbers, so it reaches 3113 in spite of the urgent 311.
+		{ "SEP000000000004", dn = "2004", partition = "Guests", css = "Guest_CSS", pool = "west", enbloc = true },
 		{ "SEP000000000005", dn = "3005", pool = "west" },
 		-- To 3005 when busy, to 1001 when nobody answers: a number that Guest_CSS does not reach, cfna_css does.
 		{ "SEP000000000006", dn = "3006", css = "Guest_CSS", max_calls = 2, busy_trigger = 1, ring = 5,

@@ -36,10 +36,11 @@ fails(staff, "77#")
 
 -- 311 is urgent: the third digit is the last. After 0 more may always come, until T302 expires or # is pressed.
 local m = mark()
-guest:offhook()
-guest:dial "311"
+local keyed = c:phone "SEP000000000003"
+keyed:offhook()
+keyed:dial "3113"
 expect(staff, "StationCallState", { state = "RingIn" }, within "1s", from(m), clause "CAL-01")
-guest:hangup()
+keyed:hangup()
 expect(staff, "StationCallState", { state = "OnHook" }, within "2s", from(m))
 m = mark()
 staff:offhook()
