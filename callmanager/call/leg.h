@@ -71,7 +71,7 @@ struct leg_media {
 	MediaResource *resources[MEDIA_TYPES]; /* own copies */
 	uint8_t tried;			       /* a bit for each type that it has asked for */
 	uint8_t codecs, peer_codecs;	       /* as in CcMedia */
-	char *peer_list;		       /* own copy */
+	char *peer_list, *peer_device;	       /* own copies */
 	bool plain;	   /* it lacks an MTP, and therefore supplementary services */
 	bool hold_refused; /* for that reason, so another call can take the phone's audio from it */
 };

@@ -333,6 +333,8 @@ int leg_on_media_ind(struct sdl_process *self, const struct sdl_signal *sig)
 	m->peer_codecs = (uint8_t)ind->codecs;
 	free(m->peer_list);
 	m->peer_list = ind->media_list ? strdup(ind->media_list) : NULL;
+	free(m->peer_device);
+	m->peer_device = ind->media_device ? strdup(ind->media_device) : NULL;
 	m->peer_known = true;
 	return send_when_known(self);
 }

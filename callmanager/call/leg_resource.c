@@ -45,6 +45,7 @@ static bool allocate(struct sdl_process *self, MediaType type, char *list)
 	m->tried |= (uint8_t)(1 << type);
 	r = cm_media_choose(self, type, list, type == MEDIA_TYPE__MEDIA_MTP ? MTP_STREAMS : 1,
 			    &why_not);
+	why_not.calling = type == MEDIA_TYPE__MEDIA_TRANSCODER ? m->peer_device : NULL;
 	leg_note(self, r ? CM_RESOURCE_NOTE(RESOURCE_USED, r) : &why_not);
 	if (!r)
 		return false;
@@ -82,9 +83,12 @@ void leg_resources_offer(struct sdl_process *self, const CcMediaOpened *opened)
 
 void leg_resources_describe(struct sdl_process *self, CcMedia *media)
 {
-	media->codecs = ((const struct leg *)sdl_data(self))->media.codecs;
+	const struct leg *leg = sdl_data(self);
+
+	media->codecs = leg->media.codecs;
 	media->has_codecs = media->codecs != 0;
 	media->media_list = media->codecs == CM_ONLY_G711 ? settings(self)->list : NULL;
+	media->media_device = media->codecs == CM_ONLY_G711 ? leg->is->device : NULL;
 }
 
 void leg_resources_connect(struct sdl_process *self)

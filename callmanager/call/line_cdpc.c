@@ -341,6 +341,7 @@ static void stop(struct sdl_process *self)
 	for (size_t i = 0; i < MEDIA_TYPES; i++)
 		free(leg->media.resources[i]);
 	free(leg->media.peer_list);
+	free(leg->media.peer_device);
 	free(leg->transfer);
 	free(leg->record);
 }

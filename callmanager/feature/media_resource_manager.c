@@ -142,6 +142,7 @@ static struct sdl_pid make_on_resource(struct sdl_process *self, const CcConfere
 
 	if (r)
 		return make(self, r);
+	why_not.calling = req->name;
 	cm_note(self, (uint64_t)sdl_self(self).node << 32 | req->ci, &why_not);
 	return (struct sdl_pid){ 0 };
 }

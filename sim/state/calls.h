@@ -309,6 +309,9 @@ size_t call_line_devices(const struct sim_topology *t, struct db *db, const Call
 			 const struct sim_device **devices, size_t max);
 /* The step that chose the search spaces of an analysis, or NULL for those of the caller. */
 const struct call_step *call_scope_step(const struct call *c, const struct call_step *step);
+/* For a NOTE_TOO_MANY_FORWARDS or NOTE_TRANSLATION_LOOP, the forward or pattern that the call has
+ * reached for a second time. NULL if the chain is only too long. */
+const struct call_step *call_loop_step(const struct call *c, const struct call_step *limit);
 /* "Forward No Answer" */
 const char *call_forward_name(NoteForward forward);
 /* The step whose forward a NOTE_SENT_ON follows, or NULL. */

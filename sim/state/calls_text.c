@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "common/base/cause.h"
+#include "common/base/srst.h"
 #include "common/db/db_login.h"
 #include "sim/topology/trunk_place.h"
 
@@ -93,6 +94,37 @@ const struct call_step *call_scope_step(const struct call *c, const struct call_
 	return NULL;
 }
 
+/* A pattern that lengthens its own result never gets the same digits twice. */
+static bool comes_again(const CallNote *first, const CallNote *again)
+{
+	if (strcmp(first->pattern, again->pattern) != 0 ||
+	    strcmp(first->partition, again->partition) != 0)
+		return false;
+	return !strcmp(first->number, again->number) ||
+	       (!again->forward && strlen(again->number) > strlen(first->number));
+}
+
+const struct call_step *call_loop_step(const struct call *c, const struct call_step *limit)
+{
+	const bool forwards = limit->note->kind == NOTED(TOO_MANY_FORWARDS);
+	const struct call_step *last = forwards ? NULL : limit;
+
+	for (const struct call_step *s = limit; s != c->steps;) {
+		const CallNote *n = (s = s->prev)->note;
+
+		/* The count begins again with each analysis, or with each transfer or redirect. */
+		if (forwards ? n->kind == NOTED(SENT_ON) && !call_forward_step(c, s)
+			     : n->kind != NOTED(TRANSLATED) && n->kind != NOTED(ROUTE_PATTERN))
+			break;
+		if (forwards && !(n->forward && *n->to))
+			continue;
+		if (last && comes_again(n, last->note))
+			return last;
+		last = last ? last : s;
+	}
+	return NULL;
+}
+
 static void put_sent_on(const struct telling *t)
 {
 	const CallNote *n = t->n;
@@ -102,15 +134,17 @@ static void put_sent_on(const struct telling *t)
 		PUT("%s of %s %s the call to %s.", call_forward_name(forward->note->forward),
 		    n->number, TENSE("sent", "sends"), n->to);
 	else if (n->feature == FEATURE_REASON__CALLPICKUP)
-		PUT("%s picked up the call from %s.", n->to, n->number);
+		PUT("%s %s up the call from %s.", n->to, TENSE("picked", "picks"), n->number);
 	else if (n->feature == FEATURE_REASON__PARKREMINDER)
-		PUT("Nobody retrieved the call from %s in time, so it went back to %s.", n->number,
-		    n->to);
+		PUT("Nobody %s the call from %s in time, so it %s back to %s.",
+		    TENSE("retrieved", "retrieves"), n->number, TENSE("went", "goes"), n->to);
 	else if (*n->device)
-		PUT("%s resumed the call on %s.", n->to, n->device);
+		PUT("%s %s the call on %s.", n->to, TENSE("resumed", "resumes"), n->device);
 	else
 		PUT("%s %s the call to %s.", n->number,
-		    n->feature == FEATURE_REASON__REDIRECT ? "redirected" : "transferred", n->to);
+		    n->feature == FEATURE_REASON__REDIRECT ? TENSE("redirected", "redirects")
+							   : TENSE("transferred", "transfers"),
+		    n->to);
 }
 
 static void put_joined(const struct telling *t)
@@ -118,17 +152,19 @@ static void put_joined(const struct telling *t)
 	const CallNote *n = t->n;
 
 	if (n->feature == FEATURE_REASON__CONFERENCE && !strcmp(n->to, "Conference"))
-		PUT("%s joined a conference", n->number);
+		PUT("%s %s a conference", n->number, TENSE("joined", "joins"));
 	else if (n->feature == FEATURE_REASON__PARK)
-		PUT("%s parked %s at %s", n->calling, n->number, n->to);
+		PUT("%s %s %s at %s", n->calling, TENSE("parked", "parks"), n->number, n->to);
 	else if (n->feature == FEATURE_REASON__UNPARK)
-		PUT("%s and %s were connected through the park number %s", n->number, n->to,
-		    n->calling);
+		PUT("%s and %s %s connected through the park number %s", n->number, n->to,
+		    TENSE("were", "are"), n->calling);
 	else if (n->feature == FEATURE_REASON__TRANSFER)
-		PUT("%s transferred the call, which connected %s and %s", n->calling, n->number,
-		    n->to);
+		PUT("%s %s %s and %s", n->calling,
+		    TENSE("transferred the call, which connected",
+			  "transfers the call, which connects"),
+		    n->number, n->to);
 	else
-		PUT("%s was connected directly to %s", n->number, n->to);
+		PUT("%s %s connected directly to %s", n->number, WAS, n->to);
 	if (n->gci != t->call->gci)
 		PUT(", in call %u|%u", (unsigned)(n->gci >> 32), (unsigned)n->gci);
 	PUT(".");
@@ -148,10 +184,8 @@ static const struct phrase {
 		OF_GROUP,
 		OF_NODE
 	} subject;
-	const char *past, *present; /* the second is NULL if it is the same, or never in a trial */
+	const char *past, *present;
 } phrases[] = {
-	{ NOTED(TRANSLATION_LOOP), OF_NUMBER, "was translated too often: the patterns form a loop",
-	  "is translated too often: the patterns form a loop" },
 	{ NOTED(OWN_LINE), OF_NUMBER, "is the caller's own line, so it was busy",
 	  "is the caller's own line, so it is busy" },
 	{ NOTED(IN_USE), OF_NUMBER, "was busy with another call", "is busy with another call" },
@@ -159,9 +193,9 @@ static const struct phrase {
 	  "is logged out of hunt groups" },
 	{ NOTED(NOTHING_PARKED), OF_NUMBER, "had no parked call", "has no parked call" },
 	{ NOTED(RNA_TIMEOUT), OF_HUNT_LIST, "got no answer within the RNA reversion timeout",
-	  NULL },
+	  "gets no answer within the RNA reversion timeout" },
 	{ NOTED(MAX_HUNT), OF_HUNT_LIST, "got no answer within the pilot's maximum hunt time",
-	  NULL },
+	  "gets no answer within the pilot's maximum hunt time" },
 	{ NOTED(HUNT_EXHAUSTED), OF_HUNT_LIST, "had no member left to try",
 	  "has no member left to try" },
 	{ NOTED(HUNT_LIST_DISABLED), OF_HUNT_LIST, "was disabled", "is disabled" },
@@ -174,38 +208,47 @@ static const struct phrase {
 	  "is being reset, or not running" },
 	{ NOTED(GATEWAY_ABSENT), OF_WAY, "was not registered, or could not be reached",
 	  "is not registered, or cannot be reached" },
-	{ NOTED(HUNG_UP), OF_PARTY, "hung up", NULL },
-	{ NOTED(LEFT), OF_PARTY, "passed the call on, and left it", NULL },
-	{ NOTED(DECLINED), OF_PARTY, "declined the call", NULL },
-	{ NOTED(NO_ANSWER), OF_PARTY, "did not answer in time", NULL },
+	{ NOTED(HUNG_UP), OF_PARTY, "hung up", "hangs up" },
+	{ NOTED(LEFT), OF_PARTY, "passed the call on, and left it",
+	  "passes the call on, and leaves it" },
+	{ NOTED(DECLINED), OF_PARTY, "declined the call", "declines the call" },
+	{ NOTED(NO_ANSWER), OF_PARTY, "did not answer in time", "does not answer in time" },
 	{ NOTED(NOT_ACCEPTED), OF_PARTY,
-	  "was not accepted by its application within the CTI New Call Accept Timer", NULL },
+	  "was not accepted by its application within the CTI New Call Accept Timer",
+	  "is not accepted by its application within the CTI New Call Accept Timer" },
 	{ NOTED(APPLICATION_LOST), OF_PARTY, "lost the application that had its device open",
-	  NULL },
+	  "loses the application that has its device open" },
 	{ NOTED(CONSULT_LOST), OF_PARTY, "lost the other call of its transfer or conference",
-	  NULL },
-	{ NOTED(STREAM_LOST), OF_PARTY, "ended the preserved call", NULL },
-	{ NOTED(NOTHING_DIALED), OF_PARTY, "dialed nothing in time", NULL },
+	  "loses the other call of its transfer or conference" },
+	{ NOTED(STREAM_LOST), OF_PARTY, "ended the preserved call", "ends the preserved call" },
+	{ NOTED(NOTHING_DIALED), OF_PARTY, "dialed nothing in time", "dials nothing in time" },
 	{ NOTED(INVALID_NUMBER), OF_PARTY,
 	  "dialed a number that is too long or has invalid characters",
 	  "dials a number that is too long or has invalid characters" },
 	{ NOTED(CODE_YELLOW), OF_NODE, "was overloaded (Code Yellow), and refused new calls",
 	  "is overloaded (Code Yellow), and refuses new calls" },
-	{ NOTED(NO_MEDIA), OF_PARTY, "gave no media address in time", NULL },
-	{ NOTED(NO_COMMON_CODEC), OF_PARTY, "had no codec in common with the other party", NULL },
-	{ NOTED(RESOURCE_REQUIRED), OF_PARTY, "could not do without one, and lost the call", NULL },
+	{ NOTED(NO_MEDIA), OF_PARTY, "gave no media address in time",
+	  "gives no media address in time" },
+	{ NOTED(NO_COMMON_CODEC), OF_PARTY, "had no codec in common with the other party",
+	  "has no codec in common with the other party" },
+	{ NOTED(RESOURCE_REQUIRED), OF_PARTY, "could not do without one, and lost the call",
+	  "cannot do without one, and loses the call" },
 	{ NOTED(NO_FEATURES), OF_PARTY,
-	  "went on without one, so the call could not be held, transferred or conferenced", NULL },
+	  "went on without one, so the call could not be held, transferred or conferenced",
+	  "goes on without one, so the call cannot be held, transferred or conferenced" },
 	{ NOTED(NOT_HELD), OF_PARTY,
-	  "could not hold the call without an MTP, so it ended when its audio stopped", NULL },
-	{ NOTED(TOO_LONG), OF_PARTY, "reached the Maximum Call Duration Timer", NULL },
-	{ NOTED(HELD_TOO_LONG), OF_PARTY, "reached the Maximum Hold Duration Timer", NULL },
+	  "could not hold the call without an MTP, so it ended when its audio stopped",
+	  "cannot hold the call without an MTP, so it ends when its audio stops" },
+	{ NOTED(TOO_LONG), OF_PARTY, "reached the Maximum Call Duration Timer",
+	  "reaches the Maximum Call Duration Timer" },
+	{ NOTED(HELD_TOO_LONG), OF_PARTY, "reached the Maximum Hold Duration Timer",
+	  "reaches the Maximum Hold Duration Timer" },
 	{ NOTED(NO_SERVICE), OF_PARTY, "was not registered, so it could not call",
 	  "is not registered, so it cannot call" },
-	{ NOTED(HELD), OF_PARTY, "put the call on hold", NULL },
-	{ NOTED(RESUMED), OF_PARTY, "resumed the call", NULL },
+	{ NOTED(HELD), OF_PARTY, "put the call on hold", "puts the call on hold" },
+	{ NOTED(RESUMED), OF_PARTY, "resumed the call", "resumes the call" },
 	{ NOTED(DROPPED), OF_PARTY, "lost its CallManager or its audio, and dropped the call",
-	  NULL },
+	  "loses its CallManager or its audio, and drops the call" },
 };
 
 static void put_phrase(const struct telling *t)
@@ -230,7 +273,7 @@ static void put_phrase(const struct telling *t)
 		    : p->subject == OF_HUNT_LIST ? "hunt list"
 						 : "route list",
 		    t->n->group);
-	PUT(" %s.", p->present && t->call->trial ? p->present : p->past);
+	PUT(" %s.", TENSE(p->past, p->present));
 }
 
 static bool earlier(const struct telling *t, NoteKind kind)
@@ -277,8 +320,13 @@ static void put_step(const struct telling *t)
 		put_sent_on(t);
 		break;
 	case NOTED(TOO_MANY_FORWARDS):
-		PUT("The call %s forwarded more than %u times: the forwards form a loop.", WAS,
-		    n->value);
+		PUT("The call %s forwarded more than %u times%s.", WAS, n->value,
+		    call_loop_step(t->call, t->step) ? ": the forwards form a loop"
+						     : ", which is the limit");
+		break;
+	case NOTED(TRANSLATION_LOOP):
+		PUT("%s %s translated too often: the patterns form a %s.", n->number, WAS,
+		    call_loop_step(t->call, t->step) ? "loop" : "chain that is too long");
 		break;
 	case NOTED(JOINED):
 		put_joined(t);
@@ -303,46 +351,60 @@ static void put_step(const struct telling *t)
 		break;
 	case NOTED(RELEASED):
 		tell_party(t);
-		PUT(" released the call with ");
+		PUT(" %s the call with ", TENSE("released", "releases"));
 		tell_cause(t, n->cause);
 		PUT(".");
 		if (n->value)
-			PUT(" The parameter %s lists that cause, so the route list tried no other "
+			PUT(" The parameter %s lists that cause, so the route list %s no other "
 			    "member.",
-			    param_def(PARAM_STOP_ROUTING_ON_CAUSES)->name);
+			    param_def(PARAM_STOP_ROUTING_ON_CAUSES)->name, TENSE("tried", "tries"));
 		break;
 	case NOTED(PRESERVED):
 		tell_party(t);
-		PUT((call_is_lost(t->call) && earlier(t, NOTED(DROPPED))) || t->call->silenced
-			    ? " stayed in the call, without audio."
-			    : " preserved the call: the audio went on, without features.");
+		if ((call_is_lost(t->call) && earlier(t, NOTED(DROPPED))) || t->call->silenced)
+			PUT(" %s in the call, without audio.", TENSE("stayed", "stays"));
+		else
+			PUT(" %s the call: the audio %s on, without features.",
+			    TENSE("preserved", "preserves"), TENSE("went", "goes"));
 		break;
 	case NOTED(ANSWERED):
 		tell_party(t);
-		PUT(earlier(t, NOTED(SHARED_LINE)) ? " answered on %s." : " answered.", n->device);
+		PUT(earlier(t, NOTED(SHARED_LINE)) ? " %s on %s." : " %s.",
+		    TENSE("answered", "answers"), n->device);
 		break;
 	case NOTED(NOT_SENT_ON):
-		PUT("That failed, so the call stayed where it was.");
+		PUT(TENSE("That failed, so the call stayed where it was.",
+			  "That fails, so the call stays where it is."));
 		break;
 	case NOTED(DEVICE_LOST):
-		PUT("%s lost contact with %s, which had the call for %s.", NODE(t->step->node),
-		    n->device, n->number);
+		PUT("%s %s contact with %s, which %s the call for %s.", NODE(t->step->node),
+		    TENSE("lost", "loses"), n->device, HAD, n->number);
 		break;
 	case NOTED(NODE_ENDED):
-		PUT("The CallManager on %s, which had the call for %s, ended.", NODE(t->step->node),
-		    tell_is_way(t) ? n->device : n->number);
+		PUT("The CallManager on %s, which %s the call for %s, %s.", NODE(t->step->node),
+		    HAD, tell_is_way(t) ? n->device : n->number, TENSE("ended", "ends"));
 		break;
 	default:
 		put_phrase(t);
 	}
 }
 
+/* An SRST router makes up its partitions, route lists and route groups. */
+static CallNote without_internal_names(const struct call_step *step)
+{
+	CallNote n = *step->note;
+
+	if (srst_is_router(step->node) && !call_step_has_resource(step))
+		n.partition = n.hidden_partition = n.group = (char *)"";
+	return n;
+}
+
 void call_step_text(const struct call_names *names, const struct call *c,
 		    const struct call_step *step, struct sdl_text *text)
 {
-	const struct telling telling = { names, c, step, step->note, text }, *t = &telling;
+	const CallNote shown = without_internal_names(step), *n = &shown;
+	const struct telling telling = { names, c, step, n, text }, *t = &telling;
 	const size_t before = text->wanted;
-	const CallNote *n = step->note;
 	struct db_login l;
 	bool blamed = step->fault && n->kind == NOTED(UNREGISTERED) && tell_is_displaced(*t, &l);
 

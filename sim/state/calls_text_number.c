@@ -61,6 +61,8 @@ static size_t devices_of(const struct telling *t, const struct sim_device *devic
 
 static const char *noun_of(const struct sim_device *d)
 {
+	if (sim_device_is_voice_mail(d))
+		return "voice mail port";
 	return d->kind == SIM_PHONE ? "phone" : d->kind == SIM_PORT ? "CTI port" : "route point";
 }
 
@@ -201,11 +203,13 @@ void tell_transformed(const struct telling *t)
 	const CallNote *n = t->n;
 
 	PUT("%s %s ", n->number, TENSE("matched", "matches"));
-	put_pattern(t, usage_noun(n->value));
+	put_pattern(t, srst_is_router(t->step->node) ? "SRST pattern" : usage_noun(n->value));
 	if (n->kind == NOTED(BLOCKED))
 		PUT(", which is set to block calls");
 	else if (n->kind == NOTED(NO_DIGITS_LEFT))
 		PUT(", whose discard, mask and prefix leave no valid number");
+	else if (srst_is_router(t->step->node))
+		PUT(", which %s it to the site's gateways as %s", TENSE("sent", "sends"), n->to);
 	else if (*n->group)
 		PUT(", which %s it to the route list %s as %s", TENSE("sent", "sends"), n->group,
 		    n->to);

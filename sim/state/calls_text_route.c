@@ -3,6 +3,7 @@
 
 #include "common/base/cause.h"
 #include "common/base/media_type.h"
+#include "common/base/srst.h"
 #include "common/db/db_hunt.h"
 
 /* ---- hunting and trunks ---- */
@@ -59,9 +60,9 @@ void tell_routing(const struct telling *t)
 	case NOTED(DESTINATION_FAILED):
 		PUT("The destination %s of the trunk %s ", n->to, n->device);
 		if (n->cause == CAUSE_CALL_RECOVERYONTIMEREXPIRY)
-			PUT("did not respond in time.");
+			PUT("%s not respond in time.", TENSE("did", "does"));
 		else
-			PUT("failed with SIP status %u%s.", n->value,
+			PUT("%s with SIP status %u%s.", TENSE("failed", "fails"), n->value,
 			    n->value == 503 ? ": it is unavailable, or refuses connections" : "");
 		break;
 	case NOTED(NO_TRUNKS):
@@ -72,8 +73,11 @@ void tell_routing(const struct telling *t)
 			    n->device);
 		break;
 	default:
-		PUT("The route %s%s %s no trunk or gateway left to try.",
-		    *n->group ? "list " : "pattern", n->group, HAD);
+		if (srst_is_router(t->step->node))
+			PUT("The SRST router %s no gateway left to try.", HAD);
+		else
+			PUT("The route %s%s %s no trunk or gateway left to try.",
+			    *n->group ? "list " : "pattern", n->group, HAD);
 	}
 }
 
@@ -82,17 +86,23 @@ void tell_routing(const struct telling *t)
 static void put_no_resource(const struct telling *t, const char *noun)
 {
 	const CallNote *n = t->n;
+	const char *owner = *n->calling ? n->calling : n->device;
 
-	PUT("%s found no registered %s with free streams ", NODE(t->step->node), noun);
+	PUT("%s %s no registered %s with free streams ", NODE(t->step->node),
+	    TENSE("found", "finds"), noun);
 	if (*n->group)
 		PUT("in the list %s or outside all groups", n->group);
 	else
-		PUT("outside the groups, and the device has no media resource group list");
-	PUT(n->value == MEDIA_TYPE__MEDIA_MUSIC ? ", so %s heard a tone." : ".", n->number);
+		PUT("outside the groups, and %s has no media resource group list",
+		    *owner ? owner : "the device");
+	PUT(n->value == MEDIA_TYPE__MEDIA_MUSIC ? ", so %s %s a tone." : ".", n->number,
+	    TENSE("heard", "hears"));
+	if (n->value == MEDIA_TYPE__MEDIA_TRANSCODER && *n->calling)
+		PUT(" Only the list of %s counts, because that side uses G.711.", owner);
 	if (*n->pattern)
-		PUT(" %s was full.", n->pattern);
+		PUT(" %s %s full.", n->pattern, WAS);
 	if (*n->to)
-		PUT(" %s was registered, but only in other groups.", n->to);
+		PUT(" %s %s registered, but only in other groups.", n->to, WAS);
 }
 
 void tell_resource(const struct telling *t)
@@ -106,22 +116,22 @@ void tell_resource(const struct telling *t)
 		return;
 	}
 	if (n->kind == NOTED(RESOURCE_USED) && music)
-		PUT("%s heard the %s %s", n->number, noun, n->group);
+		PUT("%s %s the %s %s", n->number, TENSE("heard", "hears"), noun, n->group);
+	else if (n->kind == NOTED(RESOURCE_USED))
+		PUT("The audio %s through the %s %s", TENSE("went", "goes"), noun, n->group);
 	else
-		PUT(n->kind == NOTED(RESOURCE_USED) ? "The audio went through the %s %s"
-						    : "The %s %s",
-		    noun, n->group);
+		PUT("The %s %s", noun, n->group);
 	if (n->node)
 		PUT(" on %s", NODE(n->node));
 	if (n->kind == NOTED(RESOURCE_LOST)) {
-		PUT(" was no longer registered with ");
-		PUT(tell_nodes(t, n->nodes) ? ", as far as %s knew" : "a node",
-		    NODE(t->step->node));
+		PUT(" %s no longer registered with ", WAS);
+		PUT(tell_nodes(t, n->nodes) ? ", as far as %s %s" : "a node", NODE(t->step->node),
+		    TENSE("knew", "knows"));
 	} else if (n->kind != NOTED(RESOURCE_USED)) {
-		PUT(" %s, so the %s stopped",
-		    n->kind == NOTED(RESOURCE_OFF) ? n->cause ? "was removed" : "had no power"
-						   : "was cut off from a party",
-		    music ? "music" : "audio");
+		PUT(" %s %s, so the %s %s", n->kind == NOTED(RESOURCE_OFF) && !n->cause ? HAD : WAS,
+		    n->kind == NOTED(RESOURCE_OFF) ? n->cause ? "removed" : "no power"
+						   : "cut off from a party",
+		    music ? "music" : "audio", TENSE("stopped", "stops"));
 	}
 	PUT(".");
 }
