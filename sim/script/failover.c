@@ -13,6 +13,7 @@
 #include "sim/state/effects.h"
 #include "sim/topology/site.h"
 #include "sim/verb/expectation.h"
+#include "sim/verb/device_number.h"
 
 #define CALL		     "rehome.call"
 #define DEFAULT_NS	     INT64_C(30000000000)
@@ -478,7 +479,8 @@ static int do_question(lua_State *L)
 		free(text);
 		if (typed)
 			result_push(L, answer);
-		if (err.status && question.from)
+		if (err.status && (question.from ||
+				   sim_device_resolve(engine_topology(e), e->db, &name, &err) < 0))
 			engine_raise_error(L, &err);
 		if (err.status)
 			engine_blame(L, name, "%s: '%s' is not a device, application, node or call",
