@@ -10,7 +10,7 @@
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static const char *const scenarios[] = { "fixes",  "trial",  "stories", "many",
-					 "branch", "hidden", "route" };
+					 "branch", "hidden", "route",	"names" };
 
 START_TEST(why_explains_calls)
 {
@@ -18,18 +18,68 @@ START_TEST(why_explains_calls)
 }
 END_TEST
 
-static struct sim_run *run_after_setup(const char *text)
+static struct sim_run *run_file(const char *before, const char *path, const char *after)
 {
 	char all[8000];
-	FILE *f = fopen("tests/cluster/story/setup.lua", "r");
-	size_t n;
+	FILE *f = fopen(path, "r");
+	size_t n = (size_t)snprintf(all, sizeof(all), "%s", before);
 
 	ck_assert_ptr_nonnull(f);
-	n = fread(all, 1, sizeof(all) - 1, f);
+	n += fread(all + n, 1, sizeof(all) - n - 1, f);
+	ck_assert(feof(f));
 	fclose(f);
-	snprintf(all + n, sizeof(all) - n, "%s", text);
+	snprintf(all + n, sizeof(all) - n, "%s", after);
 	return scenario_run(all, 1);
 }
+
+static struct sim_run *run_after_setup(const char *text)
+{
+	return run_file("", "tests/cluster/story/setup.lua", text);
+}
+
+static const char *const callers[] = { "PHONE", "SIP",	"OUTSIDE", "DESK", "PORT",
+				       "POINT", "MAIL", "gateway", "trunk" };
+
+START_TEST(each_fix_works_for_each_kind_of_caller)
+{
+	char choice[40];
+	struct sim_run *run;
+
+	snprintf(choice, sizeof(choice), "local caller = '%s' ", callers[_i]);
+	run = run_file(choice, "tests/cluster/story/callers.lua", "");
+	ck_assert_msg(run->verdict == SIM_PASSED, "%s: %s", callers[_i], run->err.text);
+	scenario_done(run);
+}
+END_TEST
+
+static const struct {
+	const char *text, *says;
+} stories[] = {
+	{ "local c = cluster [[ return { nodes = { 'a' }, groups = { g = { 'a' } }, pools = { p = "
+	  "'g' },"
+	  "media_resources = { { 'XC', type = 'transcoder' } }, media_groups = { { 'mg', members = "
+	  "{ 'XC' } } },"
+	  "media_lists = { { 'ml', groups = { 'mg' } } }, route_patterns = { { '9XXX', gateway = "
+	  "'narrow' } },"
+	  "gateways = { { 'wide', protocol = 'MGCP', codecs = 'g711' },"
+	  "{ 'narrow', protocol = 'MGCP', codecs = 'g729', media_list = 'ml', answer = true } } } "
+	  "]] "
+	  "c:gateway('wide'):call '9000' advance '3s' error((c:why('narrow'):gsub('%s+', ' ')))",
+	  "wide has no media resource group list" },
+	{ "local c = cluster [[ return { nodes = { 'a' }, groups = { g = { 'a' } }, pools = { p = "
+	  "'g' },"
+	  "phones = { { 'SEPA', dn = '1001' }, { 'SEPB', dn = '1001' } } } ]] say(c:why '1001')",
+	  "SEPA, SEPB" },
+};
+
+START_TEST(why_names_the_right_devices)
+{
+	struct sim_run *run = scenario_run(stories[_i].text, 1);
+
+	ck_assert_msg(strstr(run->err.text, stories[_i].says), "%s", run->err.text);
+	scenario_done(run);
+}
+END_TEST
 
 static const struct {
 	const char *text, *says;
@@ -124,6 +174,8 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		EACH(why_explains_calls, COUNT(scenarios)),
+		EACH(each_fix_works_for_each_kind_of_caller, COUNT(callers)),
+		EACH(why_names_the_right_devices, COUNT(stories)),
 		EACH(a_failed_check_tells_the_story_of_its_call_once, COUNT(misses)),
 		EACH(an_effect_line_counts_new_calls_and_routes, COUNT(effects)),
 		EACH(each_node_has_its_own_range_of_call_ids, 1),

@@ -3,26 +3,140 @@
 
 #include <string.h>
 
+#include "common/base/e164.h"
+#include "common/base/same_text.h"
 #include "common/base/shell_text.h"
 #include "common/db/db.h"
+#include "common/db/db_login.h"
 #include "sim/admin/object.h"
+#include "sim/base/json_text.h"
 #include "sim/state/effects.h"
 #include "sim/topology/trunk_place.h"
 
 #define KEY_SIZE (DB_DN + DB_NAME)
 
-static const char *key_of(char key[KEY_SIZE], const char *pattern, const char *partition)
+#define COMMANDS_MAX 2
+#define WORDS_MAX    6
+
+struct fix {
+	const char *aim;			       /* "allow it" */
+	const char *commands[COMMANDS_MAX][WORDS_MAX]; /* the arguments of rehome admin */
+	/* It also affects the devices that have this search space, and those that can call this
+	 * number. Either may be NULL. */
+	const char *space;
+	const CallNote *number;
+};
+
+struct advice {
+	struct sim_why *w;
+	const struct sim_host_options *o;
+	const struct call *call;
+	const char *caller;
+};
+
+/* ---- whom a fix affects ---- */
+
+struct affected {
+	const struct fix *fix;
+	json_t *spaces, *devices; /* sets of names */
+};
+
+static int add_space(void *arg, const char *name, const char *partition)
 {
-	snprintf(key, KEY_SIZE, "%s%s%s", pattern, *partition ? "/" : "", partition);
+	const struct affected *a = arg;
+
+	if (same_text(name, a->fix->space) ||
+	    (a->fix->number && !strcmp(partition, a->fix->number->partition)))
+		json_object_set_new_nocheck(a->spaces, name, json_true());
+	return 0;
+}
+
+static void add_device(const struct affected *a, const char *device, const char *css)
+{
+	if (*device && ((a->fix->number && !*a->fix->number->partition) ||
+			(css && json_object_get(a->spaces, css))))
+		json_object_set_new_nocheck(a->devices, device, json_true());
+}
+
+static int add_line(void *arg, const struct db_number *n)
+{
+	add_device(arg, n->device, n->device_css);
+	add_device(arg, n->device, n->forwards.line_css);
+	return 0;
+}
+
+/* A device profile counts as a device. */
+static size_t count_others(const struct advice *v, const struct fix *fix)
+{
+	const struct sim_topology *t = v->o->topology;
+	struct affected a = { fix, json_object(), json_object() };
+	struct db_error unread;
+	struct db_login login;
+	size_t n;
+
+	db_each_search_space(v->o->db, add_space, &a, &unread);
+	db_each_number(v->o->db, add_line, &a, &unread);
+	for (size_t i = 0; i < t->sip_trunks_n; i++)
+		add_device(&a, t->sip_trunks[i].name, t->sip_trunks[i].css);
+	for (size_t i = 0; i < t->gateways_n; i++)
+		add_device(&a, t->gateways[i].name, t->gateways[i].css);
+	if (v->caller)
+		json_object_del(a.devices, v->caller);
+	if (v->caller && !db_login_of(v->o->db, v->caller, &login, &unread))
+		json_object_del(a.devices, login.profile);
+	n = json_object_size(a.devices);
+	json_decref(a.spaces);
+	json_decref(a.devices);
+	return n;
+}
+
+/* ---- printing ---- */
+
+static json_t *fix_json(const struct fix *fix, size_t others)
+{
+	json_t *commands = json_array();
+
+	for (size_t i = 0; i < COMMANDS_MAX && *fix->commands[i]; i++) {
+		json_t *words = json_pack("[s]", "admin");
+
+		for (size_t k = 0; k < WORDS_MAX && fix->commands[i][k]; k++)
+			json_array_append_new(words, sim_json_text(fix->commands[i][k]));
+		json_array_append_new(commands, words);
+	}
+	return json_pack("{s:s, s:o, s:I}", "aim", fix->aim, "commands", commands, "other_devices",
+			 (json_int_t)others);
+}
+
+static void offer(const struct advice *v, const struct fix *fix)
+{
+	const size_t others = count_others(v, fix);
+	json_t *json = v->w->json;
+	char lines[2 * SHELL_WORD_SIZE];
+	struct sdl_text text = sdl_text_in(lines, sizeof(lines));
+
+	for (size_t i = 0; i < COMMANDS_MAX; i++)
+		for (size_t k = 0; k < WORDS_MAX && fix->commands[i][k]; k++)
+			sdl_text_put(&text, k ? " %s" : "\n  rehome admin %s",
+				     SHELL_WORD(fix->commands[i][k]));
+	sim_why_say(v->w, "To %s, run:%s", fix->aim, lines);
+	if (others)
+		sim_why_say(v->w, "That also affects calls from %zu other device%s.", others,
+			    others > 1 ? "s" : "");
+	if (json && !json_object_get(json, "fixes"))
+		json_object_set_new(json, "fixes", json_array());
+	if (json)
+		json_array_append_new(json_object_get(json, "fixes"), fix_json(fix, others));
+}
+
+/* The number or pattern of a note, as a key of rehome admin. */
+static const char *key_of(char key[KEY_SIZE], const CallNote *n)
+{
+	snprintf(key, KEY_SIZE, "%s%s%s", *n->pattern || !*n->number ? n->pattern : n->number,
+		 *n->partition ? "/" : "", n->partition);
 	return key;
 }
 
-static void say_change(struct sim_why *w, const char *aim, const char *type, const char *key,
-		       const char *option, const char *value)
-{
-	sim_why_say(w, "To %s, run:\n  rehome admin change %s %s %s %s", aim, SHELL_WORD(type),
-		    SHELL_WORD(key), SHELL_WORD(option), SHELL_WORD(value));
-}
+/* ---- search spaces ---- */
 
 static int add_member(void *arg, const char *partition)
 {
@@ -59,99 +173,177 @@ static const char *type_of(const struct sim_topology *t, const char *device)
 
 	if (!d)
 		return sim_topology_gateway(t, device) ? "gateway" : "siptrunk";
+	if (sim_device_is_voice_mail(d))
+		return "voicemailport";
 	return d->kind == SIM_PHONE ? "phone" : d->kind == SIM_PORT ? "port" : "routepoint";
 }
 
-static void fix_scope(struct sim_why *w, const struct call *c, const struct call_step *step,
-		      const char *caller)
+static int stop_at_first(void *arg, const struct db_dependent *d)
 {
-	const struct sim_host_options *o = sim_host_options(w->call->host);
-	const struct call_step *by = call_scope_step(c, step);
+	(void)arg;
+	(void)d;
+	return 1;
+}
+
+/* 1 if something uses the object, 0 if nothing does, and negative if there is no such object. */
+static int use_of(const struct advice *v, enum db_kind kind, const char *name)
+{
+	struct db_error unread;
+
+	return db_each_dependent(v->o->db, kind, name, stop_at_first, NULL, &unread);
+}
+
+static void extend_space(const struct advice *v, const CallNote *n, const CallNote *owner)
+{
+	char members[4000];
+	struct sdl_text list = sdl_text_in(members, sizeof(members));
+	struct db_error unread;
+
+	if (db_each_reachable(v->o->db, n->css[0], add_member, &list, &unread) < 0)
+		return;
+	sdl_text_put(&list, "%s", n->partition);
+	offer(v, &(struct fix){ "allow it",
+				{ { "change", "searchspace", n->css[0], "--partitions", members } },
+				n->css[0],
+				owner });
+}
+
+static void fix_scope(const struct advice *v, const struct call_step *step)
+{
+	const struct call_step *by = call_scope_step(v->call, step);
 	const struct call_step *forward =
-		by && !by->note->own_css ? call_forward_step(c, by) : NULL;
+		by && !by->note->own_css ? call_forward_step(v->call, by) : NULL;
 	const CallNote *n = step->note, *owner = forward ? forward->note : by ? by->note : NULL;
 	const char *type = "number", *option = "--css";
-	char members[4000], key[KEY_SIZE];
-	struct sdl_text list = sdl_text_in(members, sizeof(members));
+	char key[KEY_SIZE];
+	const char *name = owner ? key_of(key, owner) : v->caller;
 	struct space space = { .partition = n->partition };
 	struct db_error unread;
 
 	if (n->n_css) {
-		if (db_each_reachable(o->db, n->css[0], add_member, &list, &unread) < 0)
-			return;
-		sdl_text_put(&list, "%s", n->partition);
-		say_change(w, "allow it", "searchspace", n->css[0], "--partitions", members);
+		extend_space(v, n, owner);
 		return;
 	}
-	if (owner)
-		key_of(key, *owner->pattern ? owner->pattern : owner->number, owner->partition);
 	if (!owner) {
-		type = type_of(o->topology, caller);
-		option = sim_topology_device(o->topology, caller) ? "--device-css" : "--css";
+		type = type_of(v->o->topology, name);
+		option = sim_topology_device(v->o->topology, name) ? "--device-css" : "--css";
 	} else if (owner->own_css) {
 		type = "translation";
 	} else if (owner->kind == NOTED(HUNT_OVER)) {
 		type = "huntpilot";
 		option = owner->forward == FORWARD(HUNT_BUSY) ? "--cfb-css" : "--cfna-css";
 	}
-	db_each_search_space(o->db, find_space, &space, &unread);
+	db_each_search_space(v->o->db, find_space, &space, &unread);
 	find_space(&space, "", "");
 	/* With a value such as "on", a translation pattern's --css is the flag --caller-css. */
 	if (owner && owner->own_css && *space.name && admin_flag(space.name) >= 0)
 		option = "--fkcallingsearchspace_translation";
 	if (*space.name) {
-		say_change(w, "allow it", type, owner ? key : caller, option, space.name);
+		offer(v, &(struct fix){ "allow it",
+					{ { "change", type, name, option, space.name } },
+					.number = owner });
 		return;
 	}
 	snprintf(space.name, sizeof(space.name), "%.44s-only", n->partition);
-	sim_why_say(w,
-		    "To allow it, run:\n  rehome admin add searchspace %s %s\n"
-		    "  rehome admin change %s %s %s %s",
-		    SHELL_WORD(space.name), SHELL_WORD(n->partition), SHELL_WORD(type),
-		    SHELL_WORD(owner ? key : caller), SHELL_WORD(option), SHELL_WORD(space.name));
+	for (unsigned i = 2; use_of(v, DB_KIND_SEARCH_SPACE, space.name) >= 0; i++)
+		snprintf(space.name, sizeof(space.name), "%.34s-only-%u", n->partition, i);
+	offer(v, &(struct fix){ "allow it",
+				{ { "add", "searchspace", space.name, n->partition },
+				  { "change", type, name, option, space.name } },
+				.number = owner });
 }
 
-static void fix(struct sim_why *w, const struct call *c, const struct call_step *step,
-		const char *caller)
-{
-	static const char *const options[] = { "--not-available", "--busy", "--no-answer" };
-	const CallNote *n = step->note;
-	const struct call_step *last = step;
-	char key[KEY_SIZE];
+/* ---- patterns and lists ---- */
 
-	key_of(key, n->pattern, n->partition);
-	if (n->kind == NOTED(NO_MATCH) && *n->partition && step->node <= SDL_NODES_MAX && caller)
-		fix_scope(w, c, step, caller);
-	else if (n->kind == NOTED(BLOCKED) && n->value == DB_USAGE_ROUTE && !*n->device &&
-		 !*n->group)
+static int changes_nothing(void *note, const struct db_pattern *p)
+{
+	const CallNote *n = note;
+
+	return e164_same(p->pattern, n->pattern) && !strcmp(p->partition, n->partition) &&
+	       !p->discard_predot && !*p->prefix && !*p->called_mask && !*p->css;
+}
+
+static void fix_block(const struct advice *v, CallNote *n)
+{
+	const char *type = n->value == DB_USAGE_TRANSLATION  ? "translation"
+			   : n->value == DB_USAGE_HUNT_PILOT ? "huntpilot"
+							     : "routepattern";
+	char key[KEY_SIZE];
+	struct db_error unread;
+
+	key_of(key, n);
+	if (n->value == DB_USAGE_ROUTE && !*n->device && !*n->group)
 		sim_why_say(
-			w,
+			v->w,
 			"The pattern also has no trunk, gateway or route list. To change it, see "
 			"'rehome admin change routepattern --help'.");
+	/* Without the block, such a pattern would match its own result, or nothing would. */
+	else if (n->value == DB_USAGE_TRANSLATION &&
+		 db_each_pattern(v->o->db, changes_nothing, n, &unread) > 0)
+		offer(v,
+		      &(struct fix){ "end the block", { { "remove", type, key } }, .number = n });
+	else
+		offer(v, &(struct fix){ "allow it",
+					{ { "change", type, key, "--block", "f" } },
+					.number = n });
+}
+
+/* The pilot or route pattern that has led to the step, or NULL. */
+static const CallNote *entry_of(const struct call *c, const struct call_step *step)
+{
+	while (step != c->steps)
+		if ((step = step->prev)->note->kind == NOTED(HUNT_PILOT) ||
+		    step->note->kind == NOTED(ROUTE_PATTERN))
+			return step->note;
+	return NULL;
+}
+
+static void fix_step(const struct advice *v, const struct call_step *step)
+{
+	static const char *const options[] = { "--not-available", "--busy", "--no-answer" };
+	const struct call *c = v->call;
+	const CallNote *n = step->note;
+	const struct call_step *loop =
+		n->kind == NOTED(TOO_MANY_FORWARDS) ? call_loop_step(c, step) : NULL;
+	struct sim_why *w = v->w;
+	char key[KEY_SIZE];
+
+	key_of(key, loop ? loop->note : n);
+	if (n->kind == NOTED(NO_MATCH) && *n->partition && step->node <= SDL_NODES_MAX && v->caller)
+		fix_scope(v, step);
 	else if (n->kind == NOTED(BLOCKED))
-		say_change(w, "allow it",
-			   n->value == DB_USAGE_TRANSLATION  ? "translation"
-			   : n->value == DB_USAGE_HUNT_PILOT ? "huntpilot"
-							     : "routepattern",
-			   key, "--block", "f");
+		fix_block(v, step->note);
 	else if (n->kind == NOTED(HUNT_LIST_DISABLED) || n->kind == NOTED(ROUTE_LIST_DISABLED))
-		say_change(w, "enable it",
-			   n->kind == NOTED(HUNT_LIST_DISABLED) ? "huntlist" : "routelist",
-			   n->group, "--enabled", "t");
+		offer(v, &(struct fix){ "enable it",
+					{ { "change",
+					    n->kind == NOTED(HUNT_LIST_DISABLED) ? "huntlist"
+										 : "routelist",
+					    n->group, "--enabled", "t" } },
+					.number = entry_of(c, step) });
 	else if (n->kind == NOTED(HUNT_OPTION))
-		say_change(w, "hunt on", "linegroup", n->group, options[n->cause % 3],
-			   "next-member");
+		offer(v, &(struct fix){ "hunt on",
+					{ { "change", "linegroup", n->group, options[n->cause % 3],
+					    "next-member" } },
+					.number = entry_of(c, step) });
+	else if (loop && loop->note->forward == FORWARD(ALL))
+		offer(v, &(struct fix){ "end the loop",
+					{ { "change", "number", key, "--cfa", "" } },
+					.number = loop->note });
+	else if (n->kind == NOTED(NO_DEVICE) && *n->hidden && !*n->to &&
+		 !use_of(v, DB_KIND_NUMBER, key))
+		offer(v, &(struct fix){ "reach the hidden number",
+					{ { "remove", "number", key } },
+					.number = n });
 	else if (n->kind == NOTED(TRANSLATION_LOOP) || n->kind == NOTED(NO_DIGITS_LEFT))
 		sim_why_say(w, "To see the pattern, run:\n  rehome admin show %s %s",
 			    SHELL_WORD(n->value == DB_USAGE_ROUTE ? "routepattern" : "translation"),
 			    SHELL_WORD(key));
-	else if (n->kind == NOTED(NO_MATCH) && step == c->steps && caller &&
-		 !sim_topology_device(sim_host_options(w->call->host)->topology, caller) &&
-		 *c->calling)
+	else if (n->kind == NOTED(NO_MATCH) && step == c->steps && v->caller &&
+		 !sim_topology_device(v->o->topology, v->caller) && *c->calling)
 		sim_why_say(w,
 			    "The call came in through %s, so that is the number after its "
 			    "significant_digits and prefix.",
-			    caller);
+			    v->caller);
 	else if (n->kind == NOTED(TRUNK_DOWN) &&
 		 (step == c->steps || step->prev->note->kind != n->kind))
 		sim_why_say(
@@ -159,24 +351,20 @@ static void fix(struct sim_why *w, const struct call *c, const struct call_step 
 			SHELL_WORD(n->device));
 	else if (n->kind == NOTED(NO_DEVICE))
 		sim_why_say(w, "To put it on a device, see 'rehome admin add line --help'.");
-	while (n->kind == NOTED(TOO_MANY_FORWARDS) && last != c->steps && !last->note->forward)
-		last = last->prev;
-	if (last != step && last->note->forward == FORWARD(ALL))
-		say_change(w, "end the loop", "number",
-			   key_of(key, last->note->pattern, last->note->partition), "--cfa", "");
 }
 
 /* A fix for an earlier configuration could undo the user's own. */
 void sim_why_advise(struct sim_why *w, const struct call *c, const char *caller)
 {
 	struct sim_host *host = w->call->host;
+	const struct advice v = { w, sim_host_options(host), c, caller };
 	const bool has_line = caller && *c->calling &&
 			      sim_topology_device(sim_host_options(host)->topology, caller);
 
 	if (c->trial || !w->call->interactive ||
 	    effects_configured_ns(effects_known(host)) <= c->began_ns)
 		for (const struct call_step *s = c->steps; s; s = s->next)
-			fix(w, c, s, caller);
+			fix_step(&v, s);
 	else if (caller && *c->dialed)
 		sim_why_say(w,
 			    "The configuration may have changed since this call. To check it, "

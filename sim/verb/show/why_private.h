@@ -71,7 +71,8 @@ void sim_why_last_call(struct sim_why *w);
 void sim_why_checked_call(struct sim_why *w, const struct sim_checked *checked);
 
 /* ---- why_fix.c ---- */
-/* Prints the commands that would fix a failed call. caller: the calling device, or NULL. */
+/* Prints the commands that would fix a failed call, and adds them to the JSON as "fixes". caller: the
+ * calling device, or NULL. */
 void sim_why_advise(struct sim_why *w, const struct call *c, const char *caller);
 
 /* ---- why_json.c ---- */
