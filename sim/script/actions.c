@@ -5,13 +5,13 @@
 #include <uthash.h>
 
 #include "callmanager/base/key_refused.h"
-#include "callmanager/call/throttle.h"
 #include "common/base/checked.h"
 #include "common/base/hash.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/phone/connection.h"
+#include "sim/verb/key_note.h"
 
 #define QUIET_NS 100000000LL /* most keys have no response; silence means success */
 
@@ -382,7 +382,8 @@ static char *split_note(const struct sdl_record_entry *e, const char *prefix, co
 /* The phone's station process turns keys into requests, and receives the responses to them. */
 static void in_callmanager(struct action *a, const struct sdl_record_entry *e)
 {
-	ProtobufCMessage *m;
+	const char *why;
+	uint32_t result;
 
 	a->arrived = true;
 	if (is_handled(e) && e->from.app == SDL_APP_PHONES) {
@@ -392,18 +393,9 @@ static void in_callmanager(struct action *a, const struct sdl_record_entry *e)
 	}
 	if (!sdl_pid_equal(e->to, a->handler))
 		return;
-	/* A disconnect fails only if the call is ending anyway. */
-	if (!is_handled(e) || e->number == SIG_CtiLineCallDisconnectRes)
-		return;
-	m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
-	if (m && e->number == SIG_CcOffHookRej)
-		take_result(a, CTIERR_RESOURCE_NOT_AVAILABLE,
-			    ((CcRelease *)m)->cause == CM_THROTTLED_CAUSE
-				    ? "the CallManager is in Code Yellow"
-				    : "the line cannot take another call");
-	if (m && m->descriptor == &cti_line_call_res__descriptor)
-		take_result(a, ((CtiLineCallRes *)m)->result, NULL);
-	sdl_fields_free(&m);
+	result = is_handled(e) ? sim_key_result(e, &why) : 0;
+	if (result)
+		take_result(a, result, why);
 }
 
 static bool is_note(const struct sdl_record_entry *e, const char *text)
@@ -534,7 +526,6 @@ uint32_t actions_observe(void *arg, const struct sdl_record_entry *e)
 		a->pending += e->to.app == SDL_APP_CALLMANAGER;
 	else if (e->app == SDL_APP_PHONES && e->kind == SDL_REC_IN &&
 		 sdl_pid_equal(e->from, a->handler))
-		a->confirmed = a->confirmed ||
-			       (e->number != SIG_SipReferRes && e->number != SIG_SipTrying);
+		a->confirmed = a->confirmed || sim_key_confirmed_by(e->number);
 	return *a->error ? number : 0;
 }

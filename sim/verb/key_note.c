@@ -3,11 +3,14 @@
 #include <string.h>
 
 #include "callmanager/base/key_refused.h"
+#include "callmanager/call/throttle.h"
 #include "common/base/shell_text.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/host/task.h"
+#include "sim/phone/connection.h"
+#include "sim/phone/keys.h"
 #include "sim/state/state.h"
 
 #define QUIET_NS 20000000LL  /* most keys have no response */
@@ -16,12 +19,35 @@
 struct key {
 	struct sim_call *call;
 	struct sim_reader *reader;
-	struct sdl_tag tag;   /* of all signals that the key causes */
-	struct sdl_pid phone; /* none until the command is found in the log */
-	int pending;	      /* signals on their way between phones and CallManagers */
+	struct sdl_tag tag;	/* of all signals that the key causes */
+	struct sdl_pid phone;	/* none until the command is found in the log */
+	struct sdl_pid station; /* none until the key has reached a CallManager */
+	int pending;		/* signals on their way between phones and CallManagers */
 	int64_t active_ns;
+	bool sent;	/* or held, if the phone has no network */
+	bool acted;	/* the station process has sent a signal */
+	bool confirmed; /* to the phone */
 	bool told;
 };
+
+uint32_t sim_key_result(const struct sdl_record_entry *e, const char **why)
+{
+	ProtobufCMessage *m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
+	uint32_t result = 0;
+
+	*why = NULL;
+	if (m && e->number == SIG_CcOffHookRej) {
+		result = CTIERR_RESOURCE_NOT_AVAILABLE;
+		*why = ((CcRelease *)m)->cause == CM_THROTTLED_CAUSE
+			       ? "the CallManager is in Code Yellow"
+			       : "the line cannot take another call";
+	} else if (m && m->descriptor == &cti_line_call_res__descriptor &&
+		   e->number != SIG_CtiLineCallDisconnectRes) { /* that call is ending anyway */
+		result = ((CtiLineCallRes *)m)->result;
+	}
+	sdl_fields_free(&m);
+	return result;
+}
 
 static void find_command(struct key *k, const struct sdl_record_entry *e)
 {
@@ -48,14 +74,38 @@ static void note_tone(struct key *k, const struct sdl_record_entry *e)
 	sdl_fields_free(&m);
 }
 
-static void note_refusal(struct key *k, const struct sdl_record_entry *e)
+static void tell_refusal(struct key *k, const char *error, const char *why)
+{
+	k->told = true;
+	fprintf(k->call->out, "note: the key was refused: %s (%s)\n", why, error);
+}
+
+static void read_info(struct key *k, const struct sdl_record_entry *e)
 {
 	char line[300], error[64], why[200];
 
 	snprintf(line, sizeof(line), "%.*s", (int)e->payload_len, (const char *)e->payload);
-	k->told = sscanf(line, CM_KEY_REFUSED "%63s %199[^\n]", error, why) == 2;
-	if (k->told)
-		fprintf(k->call->out, "note: the key was refused: %s (%s)\n", why, error);
+	k->sent |= !strcmp(line, PHONE_NOTE_HELD);
+	if (sscanf(line, CM_KEY_REFUSED "%63s %199[^\n]", error, why) == 2)
+		tell_refusal(k, error, why);
+}
+
+static void follow_signal(struct key *k, const struct sdl_record_entry *e)
+{
+	const bool from_station = !sdl_pid_none(k->station) && sdl_pid_equal(e->from, k->station);
+	const char *why;
+	uint32_t result;
+
+	if (e->app == SDL_APP_CALLMANAGER && sdl_pid_equal(e->from, k->phone))
+		k->station = e->to;
+	k->acted |= from_station;
+	if (sdl_pid_equal(e->to, k->station) && (result = sim_key_result(e, &why)))
+		tell_refusal(k, cti_error_name(result), why ? why : cti_error_text(result));
+	if (!sdl_pid_equal(e->to, k->phone))
+		return;
+	k->confirmed |= from_station && sim_key_confirmed_by(e->number);
+	if (e->number == SIG_StationStartTone || e->number == SIG_PhoneTone)
+		note_tone(k, e);
 }
 
 static void look_at(void *arg, const struct sdl_record_entry *e)
@@ -74,10 +124,11 @@ static void look_at(void *arg, const struct sdl_record_entry *e)
 	if (e->to.app == SDL_APP_CALLMANAGER || e->to.app == SDL_APP_PHONES)
 		k->pending += (e->kind == SDL_REC_OUT) - (e->kind == SDL_REC_IN);
 	if (e->kind == SDL_REC_INFO)
-		note_refusal(k, e);
-	else if (handled && sdl_pid_equal(e->to, k->phone) &&
-		 (e->number == SIG_StationStartTone || e->number == SIG_PhoneTone))
-		note_tone(k, e);
+		read_info(k, e);
+	else if (handled)
+		follow_signal(k, e);
+	else if (e->kind == SDL_REC_OUT && e->to.app == SDL_APP_CALLMANAGER)
+		k->sent = true;
 }
 
 static bool is_settled(void *arg)
@@ -89,10 +140,36 @@ static bool is_settled(void *arg)
 	       (k->pending <= 0 && sim_host_now(k->call->host) > k->active_ns + QUIET_NS);
 }
 
+static bool is_unanswered(const struct key *k)
+{
+	return !k->told && !k->confirmed && k->sent && (k->pending > 0 || sdl_pid_none(k->station));
+}
+
+static bool is_answered(void *arg)
+{
+	return is_settled(arg) || !is_unanswered(arg);
+}
+
 void sim_key_note(struct sim_call *call, struct sim_reader *reader)
 {
 	struct key k = { .call = call, .reader = reader, .active_ns = sim_host_now(call->host) };
+	const enum phone_key key = sim_phone_key(call->verb->name);
 
 	sim_host_await(call->host, is_settled, &k, k.active_ns + LIMIT_NS,
 		       "the CallManager to handle the key");
+	/* A phone can hang up without its CallManager. */
+	if (key == KEY_HANG_UP)
+		return;
+	if (is_unanswered(&k))
+		sim_host_await(call->host, is_answered, &k,
+			       sim_host_now(call->host) + sim_host_delay(call->host, NULL),
+			       "the CallManager to handle the key");
+	if (is_unanswered(&k))
+		fprintf(call->out,
+			"note: there is no response to the key yet; see 'rehome why %s'\n",
+			SHELL_WORD(call->subject));
+	/* The station process keeps a selection to itself, and a report if no application wants it. */
+	else if (!k.told && k.sent && !k.acted && key != KEY_SELECT && key != KEY_QRT)
+		fprintf(call->out, "note: the CallManager ignored the key; see 'rehome why %s'\n",
+			SHELL_WORD(call->subject));
 }

@@ -2,6 +2,7 @@
 #include "tests/lib/suite.h"
 #include "tests/lib/verbs.h"
 
+#include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -258,6 +259,88 @@ START_TEST(a_phone_command_notes_a_refused_key_and_a_failed_call)
 	ck_assert_ptr_nonnull(strstr(verbs.err.text, "a failed call also stays active"));
 	ck_assert_int_eq(press("1001", "call", "1002"), 0);
 	ck_assert_str_eq(verbs.text, "");
+}
+END_TEST
+
+static void refused(const char *phone, const char *key, const char *number, const char *note)
+{
+	ck_assert_int_eq(press(phone, key, number), 0);
+	verb_says(note);
+	verbs_advance(1);
+}
+
+static void works(const char *phone, const char *key, const char *number)
+{
+	ck_assert_int_eq(press(phone, key, number), 0);
+	ck_assert_str_eq(verbs.text, "");
+	verbs_advance(1);
+}
+
+START_TEST(a_key_that_has_no_effect_gives_a_note)
+{
+	const char *phone = _i ? "2001" : "1001";
+
+	verbs_up_as(
+		"return { nodes = { 'a' }, groups = { g = { 'a' } }, pools = { p = 'g' },"
+		"media_resources = { { 'CFB', type = 'bridge' } }, pickup_groups = { { 'all', "
+		"number = '7900' } },"
+		"phones = { { 'SEP000000001001', count = 4, dn = '1001', pickup_group = 'all' },"
+		"{ 'SEP000000002001', dn = '2001', model = 8845, pickup_group = 'all' } } }");
+	verbs_advance(5);
+	done(SIM_ON_CLUSTER, "unplug", "", "CFB");
+	refused(phone, "pickup", NULL, "the key was refused");
+	works(phone, "call", "1002");
+	works("1002", "answer", NULL);
+	works(phone, "dial", "5");
+	works(phone, "select", NULL);
+	works(phone, "select", NULL);
+	works(phone, "hold", NULL);
+	works(phone, "resume", NULL);
+	refused(phone, "park", NULL, "the key was refused");
+	refused(phone, "join", NULL, "select a second call");
+	works(phone, "conference", "1003");
+	works("1003", "answer", NULL);
+	refused(phone, "conference", NULL, "no conference bridge");
+	done(SIM_ON_CLUSTER, "overload", "", "a");
+	verbs_advance(1);
+	refused("1004", "call", "1002", "reorder tone");
+	done(SIM_ON_CLUSTER, "freeze", "", "a");
+	refused(phone, "conference", NULL, "no response to the key");
+	works("1003", "hangup", NULL);
+}
+END_TEST
+
+START_TEST(a_digit_that_the_callmanager_ignores_gives_a_note)
+{
+	verbs_up();
+	administer("add phone SEP000000000020 --model 8845 --pool devices --dn 1020");
+	verbs_advance(5);
+	works("1020", "call", "1002");
+	works("1002", "answer", NULL);
+	works("1002", "transfer", "1003");
+	works("1002", "transfer", NULL);
+	refused("1020", "dial", "5", "ignored the key");
+}
+END_TEST
+
+START_TEST(the_json_of_why_has_each_fix_as_arguments)
+{
+	json_t *why,
+		*fixes = json_loads(
+			"[{\"aim\": \"allow it\", \"other_devices\": 1, \"commands\": [[\"admin\", "
+			"\"change\", \"searchspace\", \"All staff\", \"--partitions\", \"A,B\"]]}]",
+			0, NULL);
+
+	verbs_up_as("return { nodes = { 'a' }, groups = { g = { 'a' } }, pools = { p = 'g' },"
+		    "partitions = { 'A', 'B' }, search_spaces = { ['All staff'] = { 'A' } },"
+		    "phones = { { 'SEP000000001001', count = 2, dn = '1001', css = 'All staff' },"
+		    "{ 'SEPB', dn = '2001', partition = 'B' } } }");
+	verbs_advance(5);
+	verb_typed(SIM_ON_CLUSTER, "why", "", "name", "2001", "from", "1001", "json", "true", NULL);
+	why = json_loads(verbs.text, 0, NULL);
+	ck_assert_msg(json_equal(json_object_get(why, "fixes"), fixes), "%s", verbs.text);
+	json_decref(why);
+	json_decref(fixes);
 }
 END_TEST
 
@@ -519,6 +602,11 @@ int main(int argc, char **argv)
 				NULL, verbs_down),
 		SUITE_CASE_WITH(hnt_06_why_shows_the_hunt_list_and_the_ringing_member_of_a_call,
 				NULL, verbs_down),
+		{ "a_key_that_has_no_effect_gives_a_note", a_key_that_has_no_effect_gives_a_note,
+		  NULL, verbs_down, .loop_to = 2 },
+		SUITE_CASE_WITH(a_digit_that_the_callmanager_ignores_gives_a_note, NULL,
+				verbs_down),
+		SUITE_CASE_WITH(the_json_of_why_has_each_fix_as_arguments, NULL, verbs_down),
 		SUITE_CASE_WITH(a_phone_command_notes_a_refused_key_and_a_failed_call, NULL,
 				verbs_down),
 		SUITE_CASE_WITH(why_gives_no_fix_for_a_call_from_before_a_change, NULL, verbs_down),
