@@ -265,7 +265,8 @@ void tell_hidden(const struct telling *t)
 		    TENSE("matched", "matches"), n->keys);
 	if (!*n->hidden)
 		return;
-	PUT(" It %s the %s %s", TENSE("hid", "hides"), usage_noun(n->hidden_usage), n->hidden);
+	PUT(" This match %s the %s %s", TENSE("hid", "hides"), usage_noun(n->hidden_usage),
+	    n->hidden);
 	if (*n->hidden_partition)
 		PUT(" in partition %s", n->hidden_partition);
 	else if (!*n->keys)
