@@ -11,13 +11,13 @@
 
 #include "sim/verb/verb.h"
 
-struct sim_question {
+struct sim_dialed {
 	const char *number;
 	const char *from; /* a device, line, trunk or gateway */
 };
 
 /* Returns an array with the object of `rehome why --json` for each call, or NULL with *call->err. Its
  * sentences have STATE_NBSP. */
-json_t *sim_predict(struct sim_call *call, const struct sim_question *questions, size_t n);
+json_t *sim_predict(struct sim_call *call, const struct sim_dialed *questions, size_t n);
 
 #endif

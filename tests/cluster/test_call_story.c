@@ -9,8 +9,8 @@
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-static const char *const scenarios[] = { "fixes",  "trial",  "stories", "many",
-					 "branch", "hidden", "route",	"names" };
+static const char *const scenarios[] = { "fixes",  "trial", "stories", "many", "branch",
+					 "hidden", "route", "predict", "names" };
 
 START_TEST(why_explains_calls)
 {

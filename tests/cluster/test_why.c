@@ -360,16 +360,17 @@ START_TEST(why_gives_no_fix_for_a_call_from_before_a_change)
 }
 END_TEST
 
-START_TEST(a_trial_first_says_that_nothing_would_ring)
+START_TEST(a_prediction_first_says_that_an_unplugged_phone_fails)
 {
 	verbs_up();
 	verbs_advance(1);
 	verb_typed(SIM_ON_CLUSTER, "why", "", "name", "1005", "from", "1006", NULL);
-	verb_says_not("Nothing would ring");
+	verb_says_not("would fail");
 	done(SIM_ON_PHONE, "unplug", "1005", NULL);
 	verbs_advance(1);
 	verb_typed(SIM_ON_CLUSTER, "why", "", "name", "1005", "from", "1006", NULL);
-	ck_assert_msg(strstr(verbs.text, "Nothing would ring") == verbs.text, "%s", verbs.text);
+	ck_assert_msg(strstr(verbs.text, "A call from 1006 to 1005 would fail") == verbs.text, "%s",
+		      verbs.text);
 }
 END_TEST
 
@@ -610,7 +611,8 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(a_phone_command_notes_a_refused_key_and_a_failed_call, NULL,
 				verbs_down),
 		SUITE_CASE_WITH(why_gives_no_fix_for_a_call_from_before_a_change, NULL, verbs_down),
-		SUITE_CASE_WITH(a_trial_first_says_that_nothing_would_ring, NULL, verbs_down),
+		SUITE_CASE_WITH(a_prediction_first_says_that_an_unplugged_phone_fails, NULL,
+				verbs_down),
 		SUITE_CASE_WITH(why_names_the_members_of_a_group_that_has_failed, NULL, verbs_down),
 		SUITE_CASE_WITH(why_names_the_empty_group_of_a_new_phone, NULL, verbs_down),
 		SUITE_CASE_WITH(why_names_what_keeps_an_application_from_a_registered_device,

@@ -81,6 +81,8 @@ START_TEST(play_opens_with_a_call_and_its_failover_can_be_shared)
 	browser_click_button("Kill the CallManager on ccm1");
 	says(CAPTION, "fail over to ccm2");
 	says("(await post('do', { verb: 'why', args: { name: '1001' } })).output", "preserved");
+	says("(await post('do', { verb: 'why', args: { name: '1004', from: '1003' } })).output",
+	     "1004 answers");
 	link = share();
 	open_page(link);
 	says("writing.editor.getValue()", "c:kill(\"ccm1:callmanager\")");

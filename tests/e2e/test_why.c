@@ -2,6 +2,7 @@
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 
+#include <signal.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -113,6 +114,41 @@ START_TEST(a_frozen_callmanager_is_described_from_its_log)
 }
 END_TEST
 
+START_TEST(a_twin_repeats_the_calls_and_faults_of_a_real_cluster)
+{
+	pid_t pid;
+
+	done("up company");
+	why_says("911 --from 1002",
+		 "leave through the gateway hq-gw1 as 911, and\nconnect with audio");
+	done("phone 1001 call 911");
+	why_says("911 --from 1002",
+		 "leave through the gateway hq-gw2 as 911, and\nconnect with audio");
+	done("unplug 3001");
+	why_says("3001 --from 1002", "Forward Unregistered of 3001 sends the call to 1001");
+	rehome_says("The phone is unplugged");
+
+	/* No command tells the twin of this. */
+	ck_assert_int_eq(rehome_processes("callmanager", "sub2", &pid), 1);
+	kill(pid, SIGKILL);
+	why_says("1003 --from 1002 --json", "could not reproduce the state of sub2:callmanager");
+	rehome_says("\"followed\": \"callmanager\"");
+}
+END_TEST
+
+START_TEST(a_twin_stops_at_an_application_and_at_a_real_far_end)
+{
+	done("up sip-lab");
+	why_says("5000 --from 1001 --json", "\"followed\": \"application\"");
+	why_says("91234 --from 1001 --json", "\"followed\": \"far end\"");
+	rehome_says("\"sent\": \"1234\"");
+	done("start-outside lab-trunk --respond 486");
+	why_says("91234 --from 1001", "would fail with busy tone");
+	done("trace ccm1");
+	ck_assert(!rehome_said("91234"));
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, rehome_set_up, rehome_tear_down)
@@ -121,6 +157,8 @@ int main(int argc, char **argv)
 		CASE(why_says_what_has_no_member_left_and_what_nobody_knows),
 		CASE(a_frozen_callmanager_is_described_from_its_log),
 		CASE(cmf_15_why_knows_sip_phones_and_their_calls),
+		CASE(a_twin_repeats_the_calls_and_faults_of_a_real_cluster),
+		CASE(a_twin_stops_at_an_application_and_at_a_real_far_end),
 	};
 
 	return suite_main(argc, argv, "e2e/test_why", cases, sizeof(cases) / sizeof(cases[0]));

@@ -55,7 +55,7 @@ bool sim_why_is_number(const char *name)
 	return *name && !name[strspn(name, "0123456789*#+")] && strlen(name) < CALL_NUMBER_SIZE - 1;
 }
 
-static int prepare(struct question *q, struct sim_call *call, const struct sim_question *asked)
+static int prepare(struct question *q, struct sim_call *call, const struct sim_dialed *asked)
 {
 	const struct sim_host_options *o = sim_host_options(call->host);
 	const struct db_trunk *trunk = sim_topology_trunk(o->topology, asked->from);
@@ -258,7 +258,7 @@ static int complete(const struct question *q, json_t *found)
 	return json_object_get(found, "story") ? 0 : tell_stranded(&w, q);
 }
 
-json_t *sim_predict(struct sim_call *call, const struct sim_question *asked, size_t n)
+json_t *sim_predict(struct sim_call *call, const struct sim_dialed *asked, size_t n)
 {
 	struct questions all = { checked_calloc(n + 1, sizeof(*all.of)), n };
 	json_t *answers = json_array(), *of_twin = NULL;
@@ -291,7 +291,7 @@ static bool fails(const json_t *found)
 }
 
 /* A transcript keeps the trial's wording and timing, unless the trial promises a call that fails. */
-static int compare(struct sim_why *w, const struct sim_question *asked, json_t *predicted)
+static int compare(struct sim_why *w, const struct sim_dialed *asked, json_t *predicted)
 {
 	struct question q;
 	json_t *tried = prepare(&q, w->call, asked) < 0 ? NULL : try(&q, NULL);
@@ -307,7 +307,7 @@ static int compare(struct sim_why *w, const struct sim_question *asked, json_t *
 
 int sim_why_from(struct sim_why *w, const char *from)
 {
-	const struct sim_question asked = { w->name, from };
+	const struct sim_dialed asked = { w->name, from };
 	json_t *answers = sim_predict(w->call, &asked, 1);
 	int result = answers ? 0 : -1;
 

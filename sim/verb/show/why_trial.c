@@ -113,14 +113,16 @@ static void tell_offer(struct sim_why *w, const struct call *c, const char *call
 	struct sim_why steps = sim_why_gather(w->call, w->name);
 	char line[SIM_WHY_TEXT_SIZE], from[CALL_NUMBER_SIZE + 8] = "";
 	struct sdl_text text = sdl_text_in(line, sizeof(line));
+	bool blocked = call_is_over(c); /* otherwise the headline says so */
 
 	call_headline(&names, c, &text);
 	if (*c->calling)
 		snprintf(from, sizeof(from), "from %s ", c->calling);
 	sim_why_steps(&steps, c, caller);
 	facts = sim_why_present(w, ahead); /* time may pass, which can free the call */
-	sim_why_followed(&steps, REACH_CALLMANAGER, json_array_size(facts) ? "unknown" : NULL);
-	if (json_array_size(facts))
+	blocked &= json_array_size(facts) > 0;
+	sim_why_followed(&steps, REACH_CALLMANAGER, blocked ? "unknown" : NULL);
+	if (blocked)
 		sim_why_say(w,
 			    "A call %sto %s may fail at an obstacle that the CallManager does not "
 			    "see; it was followed only until it is offered, because %s.",

@@ -40,6 +40,7 @@ static const struct bench_row rows[] = {
 	{ "database", "time to create an in-memory database", bench_row_database },
 	{ "import", "time to import the export of a cluster with 8 nodes", bench_row_import },
 	{ "up", "time to start that cluster with rehome up, and to save it", bench_row_up },
+	{ "why", "time to predict a call on real processes", bench_row_why },
 	{ "sites", "time per site to store a topology with few and many sites", bench_row_sites },
 	{ "audit", "time and memory to audit the single failures of that cluster",
 	  bench_row_audit },

@@ -109,6 +109,7 @@ int bench_row_seeds(struct bench *bench, struct sim_error *err);
 int bench_row_import(struct bench *bench, struct sim_error *err); /* row_import.c */
 int bench_row_sites(struct bench *bench, struct sim_error *err);  /* row_sites.c */
 int bench_row_up(struct bench *bench, struct sim_error *err);	  /* row_up.c */
+int bench_row_why(struct bench *bench, struct sim_error *err);
 int bench_row_audit(struct bench *bench, struct sim_error *err);  /* row_audit.c */
 int bench_row_outage(struct bench *bench, struct sim_error *err); /* row_outage.c */
 int bench_row_axl(struct bench *bench, struct sim_error *err);	  /* row_axl.c */

@@ -1,10 +1,11 @@
 /* The time that `rehome up` takes with a large imported database, and how it grows with the size; and
- * the time of `rehome save`. */
+ * the time of `rehome save` and of `rehome why --from`. */
 #include <stdio.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "sim/base/output.h"
 #include "sim/verify/bench/bench.h"
 #include "sim/verify/bench/export.h"
 #include "sim/verify/bench/external.h"
@@ -88,5 +89,70 @@ int bench_row_up(struct bench *bench, struct sim_error *err)
 	bench_yardstick(f, "copying the file with dd", &saves.copy);
 	if (large == DEVICES)
 		bench_aim(f, "2");
+	return 0;
+}
+
+#define WHY_TOPOLOGY                                                                               \
+	"return { nodes = { 'a', 'b', 'c' }, groups = { g = { 'a', 'b' } }, pools = { p = 'g' "    \
+	"},\n"                                                                                     \
+	"phones = { { 'SEP000000010000', count = %zu, dn = '10000' } } }\n"
+
+static int sample_why(size_t phones, struct bench_samples *up_s, struct bench_samples *why_s,
+		      struct sim_error *err)
+{
+	char file[SIM_RUN_DIR_SIZE + 20], owner[16], cluster[32] = "", output[4096] = "";
+	char *start[] = { "/proc/self/exe", "up", file, "--foreground", "--owner", owner, NULL };
+	char *why[] = { "/proc/self/exe", "why",       "10001", "--from",
+			"10000",	  "--cluster", cluster, NULL };
+	struct bench_external up = { 0 }, ask = { 0 };
+	struct sim_run_dir dir;
+	struct sim_output out;
+	int64_t began;
+	int result;
+
+	if (bench_scratch_dir(&dir, err) < 0)
+		return -1;
+	snprintf(file, sizeof(file), "%s/phones.lua", dir.path);
+	snprintf(owner, sizeof(owner), "%d", (int)getpid());
+	result = sim_output_open(&out, file, SIM_OUTPUT_REPLACE, err);
+	if (result == 0) {
+		fprintf(out.file, WHY_TOPOLOGY, phones);
+		result = sim_output_commit(&out, err);
+	}
+	began = bench_now_ns();
+	result = result ? result : bench_external_start(&up, start, err);
+	if (result == 0 && (read(up.socket, output, sizeof(output) - 1) <= 0 ||
+			    sscanf(output, "cluster %31s", cluster) != 1))
+		result = sim_fail(err, SIM_FAILED, "bench: the cluster did not start. %s", output);
+	bench_sample(up_s, (double)(bench_now_ns() - began) / 1e6);
+	began = bench_now_ns();
+	result = result ? result : bench_external_start(&ask, why, err);
+	if (result == 0 && (read(ask.socket, output, sizeof(output) - 1) <= 0 ||
+			    !strstr(output, "Audio flows in both")))
+		result = sim_fail(err, SIM_FAILED, "bench: the call was not followed. %s", output);
+	bench_sample(why_s, (double)(bench_now_ns() - began) / 1e6);
+	bench_external_stop(&ask);
+	bench_external_stop(&up);
+	sim_run_dir_remove(&dir);
+	return result;
+}
+
+int bench_row_why(struct bench *bench, struct sim_error *err)
+{
+	static const size_t sizes[] = { 300, 5000 };
+
+	for (size_t k = 0; k < 2 && (!k || sizes[k] <= bench->devices_max); k++) {
+		struct bench_samples up = { 0 }, why = { 0 };
+		struct bench_figure *f;
+		char name[64];
+
+		for (unsigned i = 0; i < bench->repeat; i++)
+			if (sample_why(sizes[k], &up, &why, err) < 0)
+				return -1;
+		snprintf(name, sizeof(name), "why.%zu", sizes[k]);
+		f = bench_figure(&bench->report, name, "ms", BENCH_LOWER, &why);
+		bench_yardstick(f, "starting that cluster", &up);
+		bench_aim(f, "ratio 1 or more");
+	}
 	return 0;
 }

@@ -39,7 +39,7 @@ class Fix(_Record):
 
     aim: str
     commands: list[list[str]]
-    affects: int
+    other_devices: int
 
 
 class Explanation(_Record):

@@ -67,7 +67,7 @@ public final class Results {
         public final String aim = text("aim");
         public final List<List<String>> commands =
                 list(json.get("commands"), words -> list(words, String.class::cast));
-        public final int affects = (int) number("affects");
+        public final int otherDevices = (int) number("other_devices");
 
         Fix(Object json) {
             super(json);

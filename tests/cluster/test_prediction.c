@@ -1,0 +1,148 @@
+/* Predictions in a copy of the simulation. story/predict.lua has more of their answers. */
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/base/json_text.h"
+#include "sim/verb/predict.h"
+#include "tests/lib/scenario.h"
+#include "tests/lib/suite.h"
+#include "tests/lib/verbs.h"
+
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+
+/* Returns the trace hash, and the size of a recording that is under way during the questions. */
+static uint64_t run_asking(const char *questions, off_t *recorded)
+{
+	char text[2000], wav[300];
+	struct sim_run *run;
+	struct stat file;
+	uint64_t hash;
+
+	snprintf(wav, sizeof(wav), "%s.wav", scenario_path);
+	snprintf(text, sizeof(text),
+		 "local c = cluster 'sip-lab' c:outside '2001' c:outside 'lab-trunk'\n"
+		 "c:talk('1001', '2001') c:phone('1001'):record '%s' advance '1s'\n"
+		 "c:phone('1002'):unplug() %s advance '1s' c:phone('1001'):record() advance '1s'\n",
+		 wav, questions);
+	run = scenario_run(text, 1);
+	ck_assert_msg(run->verdict == SIM_PASSED, "%s", run->err.text);
+	hash = run->trace_hash;
+	scenario_done(run);
+	ck_assert_int_eq(stat(wav, &file), 0);
+	*recorded = file.st_size;
+	unlink(wav);
+	return hash;
+}
+
+START_TEST(a_prediction_changes_neither_the_trace_nor_a_file)
+{
+	off_t plain, asked;
+	const uint64_t hash = run_asking("", &plain);
+
+	ck_assert_uint_eq(
+		run_asking("assert(c:why('1002', { from = 'lab-trunk' }):find 'would fail') "
+			   "assert(c:why('5000', { from = '2001' }):find 'with audio') "
+			   "assert(c:why('1001', { from = '6001' }):find 'followed only')",
+			   &asked),
+		hash);
+	ck_assert_int_gt(plain, 8000);
+	ck_assert_int_eq(asked, plain);
+}
+END_TEST
+
+#define LAB                                                                                        \
+	"return { nodes = { 'a', 'b' }, groups = { g = { 'a' }, h = { 'b' } },"                    \
+	"pools = { hq = 'g', far = 'h' }, sites = { branch = { pools = { 'far' } } },"             \
+	"gateways = { { 'gw', protocol = 'MGCP', pool = 'hq', channels = 1 },"                     \
+	"{ 'narrow', protocol = 'MGCP', pool = 'hq', codecs = 'g729' },"                           \
+	"{ 'wide', protocol = 'MGCP', pool = 'hq', codecs = 'g711' } },"                           \
+	"route_patterns = { { '911', gateway = 'gw' }, { '9XXXX', gateway = 'narrow' } },"         \
+	"phones = { { 'SEP000000001001', count = 2, dn = '1001', pool = 'hq' },"                   \
+	"{ 'SEP000000002001', dn = '2001', pool = 'far' } } }"
+
+static const char *fact(const json_t *answers, size_t i, const char *key)
+{
+	return sim_json_string(json_object_get(json_array_get(answers, i), "story"), key);
+}
+
+START_TEST(several_calls_are_predicted_each_by_itself)
+{
+	const struct sim_dialed questions[] = { { "911", "1001" },
+						{ "911", "1002" },
+						{ "4444", "1001" },
+						{ "92000", "wide" },
+						{ "1", "nobody" } };
+	struct sim_call call = { .interactive = true, .err = &verbs.err };
+	json_t *answers;
+
+	verbs_up_as(LAB);
+	verbs_advance(5);
+	call.host = verbs.host;
+	call.verb = sim_verb(SIM_ON_CLUSTER, "why");
+	answers = sim_predict(&call, questions, 4);
+	ck_assert_uint_eq(json_array_size(answers), 4);
+	for (size_t i = 0; i < 4; i++) {
+		ck_assert_str_eq(fact(answers, i, "outcome"), i < 2 ? "offered" : "failed");
+		ck_assert_str_eq(fact(answers, i, "calling"), questions[i].from);
+	}
+	ck_assert_str_eq(fact(answers, 1, "gateway"), "gw");
+	json_decref(answers);
+	ck_assert_ptr_null(sim_predict(&call, questions, 5));
+	ck_assert_ptr_nonnull(strstr(verbs.err.text, "nobody"));
+}
+END_TEST
+
+START_TEST(a_call_without_its_transcoder_fails_at_the_answer)
+{
+	verbs_up_as(LAB);
+	verbs_advance(5);
+	verb_typed(SIM_ON_CLUSTER, "why", "", "name", "92000", "from", "wide", NULL);
+	verb_explains("would fail: it would be dropped when answered");
+	verb_explains("transcoder");
+}
+END_TEST
+
+/* What a transcript has recorded is a trial's text, and stays unless it was wrong. */
+START_TEST(a_transcript_keeps_the_wording_of_a_trial_that_is_right)
+{
+	struct sim_call call = { .verb = sim_verb(SIM_ON_CLUSTER, "why"),
+				 .args = { "911", [4] = "1002" },
+				 .compared = true,
+				 .err = &verbs.err };
+	char text[2000];
+
+	verbs_up_as(LAB);
+	verbs_advance(5);
+	if (_i)
+		verb_do(SIM_ON_PHONE, "call", "1001", "911", NULL);
+	verbs_advance(1);
+	call.host = verbs.host;
+	call.out = fmemopen(text, sizeof(text), "w");
+	ck_assert_int_eq(sim_verb_run(&call), 0);
+	fclose(call.out);
+	ck_assert_msg(
+		strstr(text,
+		       _i ? "A call from 1002 to 911 would fail with reorder tone"
+			  : "A call from 1002 to 911 would leave through the gateway gw.\n") ==
+			text,
+		"%s", text);
+}
+END_TEST
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		SUITE_CASE_WITH(a_prediction_changes_neither_the_trace_nor_a_file, scenario_set_up,
+				scenario_tear_down),
+		SUITE_CASE_WITH(several_calls_are_predicted_each_by_itself, NULL, verbs_down),
+		SUITE_CASE_WITH(a_call_without_its_transcoder_fails_at_the_answer, NULL,
+				verbs_down),
+		{ "a_transcript_keeps_the_wording_of_a_trial_that_is_right",
+		  a_transcript_keeps_the_wording_of_a_trial_that_is_right, NULL, verbs_down,
+		  .loop_to = 2 },
+	};
+
+	return suite_main(argc, argv, "cluster/test_prediction", cases, COUNT(cases));
+}
