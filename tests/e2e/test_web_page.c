@@ -180,7 +180,7 @@ START_TEST(the_editor_completes_from_the_definitions)
 		{ BEGIN "c:fail", "fail_directory,fail_wan" },
 		{ BEGIN "local a, b = c:phone '1001', c:phone '1002'\nb:wait",
 		  "wait_for_node,wait_for_state" },
-		{ BEGIN "c:talk('1001', '1002'):", "expect_dropped,expect_preserved,hangup" },
+		{ BEGIN "c:talk('1001', '1002'):", "expect_dropped,expect_preserved,hangup,story" },
 		{ BEGIN "local app = c:app('a', { user = 'x', cti", "ctimanagers" },
 		{ BEGIN "c:cut('ccm1', 'ccm2', { one", "one_way" },
 		{ BEGIN "expect(app, \"LineIn", "LineInService" },

@@ -170,6 +170,9 @@ static json_t *place(struct sim_host *copy, void *arg)
 	if (r.hung_up)
 		sim_why_say(&w, "  The caller first hangs up its present call.");
 	sim_why_steps(&w, r.call, order.caller);
+	if ((r.works || r.reach) && sim_why_may_need_resource(copy, r.call))
+		sim_why_say(&w, "Not checked: an MTP or transcoder that %s needs.",
+			    r.works ? "a later hold, transfer or conference" : "the answer");
 	sim_why_followed(&w, r.reach, r.works || r.reach ? "offered" : "failed");
 	json_object_set_new(w.json, "suspects",
 			    sim_why_suspects(copy, r.call, order.caller, false));

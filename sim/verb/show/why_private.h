@@ -94,6 +94,8 @@ struct sim_caller {
 };
 /* because: why the call is not placed; NULL in a transcript. Returns 1 if no node serves the caller. */
 int sim_why_trial(struct sim_why *w, const struct sim_caller *caller, const char *because);
+/* Whether the call could ever fail for lack of an MTP or transcoder. */
+bool sim_why_may_need_resource(struct sim_host *host, const struct call *c);
 int sim_why_number(struct sim_why *w);
 int sim_why_call(struct sim_why *w);			    /* why_call.c */
 int sim_why_check(struct sim_call *call, const char *text); /* why_check.c */

@@ -71,14 +71,15 @@ static uint8_t first_ready(struct sim_host *host, uint32_t nodes)
 	return 0;
 }
 
-/* Whether a call can still fail at its answer, for lack of an MTP or transcoder. */
-static bool may_need_resource(struct sim_host *host, uint8_t node)
+bool sim_why_may_need_resource(struct sim_host *host, const struct call *c)
 {
 	const struct sim_topology *t = sim_host_options(host)->topology;
 	struct param_set params;
 	bool may;
 
-	sim_host_params(host, node, &params);
+	if (!c->steps || srst_is_router(c->steps->node))
+		return false;
+	sim_host_params(host, c->steps->node, &params);
 	may = param_value(&params, PARAM_FAIL_CALL_WITHOUT_MTP) || t->media_resources_n;
 	for (size_t i = 0; i < t->sip_trunks_n; i++)
 		may |= t->sip_trunks[i].codecs > DB_CODECS_ANY;
@@ -141,8 +142,7 @@ static void tell_offer(struct sim_why *w, const struct call *c, const char *call
 static void tell(struct sim_why *w, const struct call *c, const char *caller, const char *because)
 {
 	const bool passes = c->outcome != CALL_FAILED;
-	const bool resources = passes && caller && c->steps && !srst_is_router(c->steps->node) &&
-			       may_need_resource(w->call->host, c->steps->node);
+	const bool resources = passes && caller && sim_why_may_need_resource(w->call->host, c);
 
 	if (because && passes) {
 		tell_offer(w, c, caller, resources, because);
