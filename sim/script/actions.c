@@ -393,7 +393,7 @@ static void in_callmanager(struct action *a, const struct sdl_record_entry *e)
 	}
 	if (!sdl_pid_equal(e->to, a->handler))
 		return;
-	result = is_handled(e) ? sim_key_result(e, &why) : 0;
+	result = is_handled(e) ? sim_key_result(a->verb, e, &why) : 0;
 	if (result)
 		take_result(a, result, why);
 }

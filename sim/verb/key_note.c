@@ -30,7 +30,20 @@ struct key {
 	bool told;
 };
 
-uint32_t sim_key_result(const struct sdl_record_entry *e, const char **why)
+/* Other keys, such as answer, hold the active call only to make way, and go on if that fails. */
+static bool needs_hold(const struct sim_verb *key)
+{
+	static const char *const names[] = { "hold", "transfer", "blind_transfer", "conference",
+					     "park" };
+
+	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
+		if (!strcmp(key->name, names[i]))
+			return true;
+	return false;
+}
+
+uint32_t sim_key_result(const struct sim_verb *key, const struct sdl_record_entry *e,
+			const char **why)
 {
 	ProtobufCMessage *m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
 	uint32_t result = 0;
@@ -42,6 +55,7 @@ uint32_t sim_key_result(const struct sdl_record_entry *e, const char **why)
 			       ? "the CallManager is in Code Yellow"
 			       : "the line cannot take another call";
 	} else if (m && m->descriptor == &cti_line_call_res__descriptor &&
+		   (e->number != SIG_CtiLineCallHoldRes || needs_hold(key)) &&
 		   e->number != SIG_CtiLineCallDisconnectRes) { /* that call is ending anyway */
 		result = ((CtiLineCallRes *)m)->result;
 	}
@@ -99,7 +113,7 @@ static void follow_signal(struct key *k, const struct sdl_record_entry *e)
 	if (e->app == SDL_APP_CALLMANAGER && sdl_pid_equal(e->from, k->phone))
 		k->station = e->to;
 	k->acted |= from_station;
-	if (sdl_pid_equal(e->to, k->station) && (result = sim_key_result(e, &why)))
+	if (sdl_pid_equal(e->to, k->station) && (result = sim_key_result(k->call->verb, e, &why)))
 		tell_refusal(k, cti_error_name(result), why ? why : cti_error_text(result));
 	if (!sdl_pid_equal(e->to, k->phone))
 		return;

@@ -15,7 +15,8 @@ void sim_key_note(struct sim_call *call, struct sim_reader *reader);
 
 /* For a signal that a phone's station process handles because of a key: the CTIERR code with which
  * it refuses the key, or 0. Sets *why to a static string, or to NULL if the code says it all. */
-uint32_t sim_key_result(const struct sdl_record_entry *e, const char **why);
+uint32_t sim_key_result(const struct sim_verb *key, const struct sdl_record_entry *e,
+			const char **why);
 /* Whether a signal from the station process shows the phone that its key has had an effect. */
 static inline bool sim_key_confirmed_by(uint16_t signal)
 {

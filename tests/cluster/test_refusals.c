@@ -171,6 +171,27 @@ START_TEST(strict_mode_allows_interrupted_and_delayed_actions)
 }
 END_TEST
 
+/* A call cannot be held while its redirect is on its way to the other node. */
+#define REDIRECTING                                                                                \
+	"strict() local c = cluster [[ return { nodes = { 'ccm1', 'ccm2' }, groups = { g = { "     \
+	"'ccm1' }, "                                                                               \
+	"h = { 'ccm2' } }, pools = { p = 'g', q = 'h' }, phones = { { 'SEPA1', count = 2, dn = "   \
+	"'1001', "                                                                                 \
+	"pool = 'p' }, { 'SEPB1', count = 2, dn = '2001', pool = 'q' } }, users = { u = { "        \
+	"password = 'u', "                                                                         \
+	"groups = { 'Standard CTI Enabled' }, devices = { 'SEPA1' } } } } ]] "                     \
+	"local a, u = c:phone '1001', c:app('u', { ctimanagers = { 'ccm1' } }) u:open 'SEPA1' "    \
+	"c:talk('2001', a) "                                                                       \
+	"c:slow('ccm1:callmanager', 'ccm2:callmanager', '800ms') u:redirect('SEPA1', '2002') "     \
+	"advance '100ms' c:phone('1002'):call '1001' advance '100ms' "
+
+START_TEST(a_hold_that_only_makes_way_does_not_refuse_its_key)
+{
+	scenario_passes(REDIRECTING "a:answer() advance '9s'");
+	scenario_ends(REDIRECTING "\na:hold() advance '9s'", SIM_FAILED, 2, "strict mode");
+}
+END_TEST
+
 #define OPENING                                                                                    \
 	APP("") "strict() ivr:open 'CTIRP_5000' expect(ivr, 'DeviceInService', within '2s') "
 
@@ -216,6 +237,7 @@ int main(int argc, char **argv)
 		CASE(late_and_lost_actions_are_reported_at_their_line),
 		CASE(other_checks_make_it_a_warning_except_in_strict_mode),
 		CASE(strict_mode_allows_interrupted_and_delayed_actions),
+		CASE(a_hold_that_only_makes_way_does_not_refuse_its_key),
 		CASE(an_open_that_its_own_close_cuts_short_is_not_refused),
 		CASE(a_check_that_was_not_made_does_not_pass),
 		CASE(an_expected_refusal_must_happen_for_the_given_reason),
