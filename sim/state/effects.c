@@ -118,7 +118,7 @@ static bool runs_on(const struct effects *all, const struct uses *u, uint8_t nod
 	return false;
 }
 
-static bool is_used(const struct effects *all, const struct target *t, const struct uses *u)
+bool effect_target_is_used(const struct effects *all, const struct target *t, const struct uses *u)
 {
 	if ((t->kind == FAULT_POWER_OFF || t->kind == FAULT_BOOTED) && runs_on(all, u, t->node))
 		return true;
@@ -136,7 +136,7 @@ bool effect_concerns(const struct effects *all, const struct effect *e, const st
 	/* A replica catches up as a result of a start, which is what moves the devices. */
 	for (const struct target *t = e->targets; t; t = t->next)
 		if (t->repairs == repairs && t->kind != FAULT_CAUGHT_UP &&
-		    !(lasting && t->ended_ns) && is_used(all, t, u))
+		    !(lasting && t->ended_ns) && effect_target_is_used(all, t, u))
 			return true;
 	return false;
 }
@@ -206,11 +206,16 @@ static struct effect *effect_of(struct effects *all, const struct sdl_record_ent
 
 	if (o && o->effect)
 		return o->effect;
+	if (!all->reader && all->n && all->list[all->n - 1]->number == effects_number(entry))
+		return all->list[all->n - 1];
 	snprintf(text, sizeof(text), "%.*s", (int)entry->payload_len, entry->payload);
 	e = checked_calloc(1, sizeof(*e));
 	*e = (struct effect){ .index = all->n,
-			      .text = checked_strdup(o && o->kind == EFFECT_INJECTS ? o->text
-										    : text),
+			      .number = effects_number(entry),
+			      .text = !all->reader ? NULL
+						   : checked_strdup(o && o->kind == EFFECT_INJECTS
+									    ? o->text
+									    : text),
 			      .line = o && o->line  ? o->line
 				      : o || placed ? all->placed_line
 						    : 0,
@@ -260,6 +265,7 @@ static void add_target(struct effects *all, struct effect *e, struct target like
 			} else if (!old->repairs && !old->ended_ns && undoes(t, old)) {
 				old->ended_ns = now_ns;
 				undid = true;
+				e->mends |= all->list[i]->breaks;
 			}
 	/* An application that starts is no repair, unless a fault had ended it. */
 	if (t->kind == FAULT_START && !undid && t->a && t->a->app == SDL_APP_CTI) {
@@ -267,6 +273,8 @@ static void add_target(struct effects *all, struct effect *e, struct target like
 		free(t);
 		return;
 	}
+	e->breaks |= !t->repairs && (sim_fault_def(t->kind)->properties & FAULT_BREAKS);
+	e->mends |= t->kind == FAULT_START || t->kind == FAULT_ACTIVATE;
 	LL_PREPEND(e->targets, t);
 	routes_follow_fault(all, e, t);
 }
@@ -314,27 +322,21 @@ static void on_fault(struct effects *all, const struct sdl_record_entry *entry)
 	all->state->now_ns = entry->time_ns;
 	pass_orders(all, INT64_MAX, entry->seq);
 	sim_fault_parse(&f, entry->payload, entry->payload_len);
+	/* A film's tracker is not told of commands. */
+	if (!all->reader &&
+	    (f.kind == FAULT_SET || f.kind == FAULT_ADMINISTER || f.kind == FAULT_LOGIN))
+		all->configured_ns = entry->time_ns;
 	if (!f.kind || sim_fault_role(&f) == FAULT_INFORMS || f.kind == FAULT_BOOTED)
 		return;
 	e = effect_of(all, entry, &f);
 	add_targets(all, e, &f);
-	if (sim_fault_role(&f) == FAULT_BEGINS) {
-		e->is_fault = true;
-		calls_touch(all, e);
-	}
+	e->is_fault |= sim_fault_role(&f) == FAULT_BEGINS;
+	if (sim_fault_has(&f, FAULT_BREAKS))
+		service_touch(all, e);
+	calls_touch(all, sim_fault_role(&f) == FAULT_BEGINS ? e : NULL);
 }
 
 /* ---- other entries ---- */
-
-/* A fault of the database neither breaks a link nor overloads a node. */
-static struct effect *newest_on(struct effects *all, const struct uses *u)
-{
-	for (size_t i = all->n; i-- > 0 && i + RECENT_MAX > all->n;)
-		if (effect_concerns(all, all->list[i], u, false, false) &&
-		    !(sim_fault_def(all->list[i]->targets->kind)->properties & FAULT_HIDES_CHANGES))
-			return all->list[i];
-	return NULL;
-}
 
 /* A link counts once, when the first of its ends loses it. */
 static void on_link_lost(struct effects *all, const struct sdl_record_entry *entry)
@@ -347,7 +349,7 @@ static void on_link_lost(struct effects *all, const struct sdl_record_entry *ent
 
 	if (!own || !own->in_service || (other && !other->in_service))
 		return;
-	e = newest_on(all, &(struct uses){ .programs = { a, b }, .programs_n = 2 });
+	e = blame_link(all, a, b, own->since_ns);
 	if (e)
 		e->links++;
 }
@@ -382,7 +384,7 @@ static void on_alarm(struct effects *all, const struct sdl_record_entry *entry)
 			}
 }
 
-static void on_entry(void *arg, const struct sdl_record_entry *entry)
+void effects_follow(void *arg, const struct sdl_record_entry *entry)
 {
 	struct effects *all = arg;
 	struct effect *e;
@@ -399,14 +401,12 @@ static void on_entry(void *arg, const struct sdl_record_entry *entry)
 	if (entry->kind != SDL_REC_STATE || state_role_of(entry->to) != ROLE_CALL_CONTROL ||
 	    state_phase_of(entry->to, entry->state) != PHASE_THROTTLED)
 		return;
-	e = newest_on(all, &(struct uses){ .programs = { state_program_at(all->state, entry->node,
-									  entry->app) },
-					   .programs_n = 1 });
+	e = blame_overload(all, state_program_at(all->state, entry->node, entry->app));
 	if (e)
 		e->code_yellow = true;
 }
 
-static void on_change(void *arg, const struct state_process *p, enum state_phase before)
+void effects_on_change(void *arg, const struct state_process *p, enum state_phase before)
 {
 	(void)before;
 	if (p->role == ROLE_TRUNK)
@@ -437,7 +437,7 @@ static void follow(struct effects *all)
 
 	all->read_ns = sim_host_now(all->host);
 	follow_host(all, false);
-	sim_reader_read(all->reader, on_entry, all);
+	sim_reader_read(all->reader, effects_follow, all);
 	follow_host(all, true);
 	if (sim_reader_lost(all->reader) == lost)
 		return;
@@ -470,7 +470,7 @@ static void resynchronize(struct effects *all)
 	state_replace(all->state, &answers);
 }
 
-static void destroy(struct effects *all)
+void effects_destroy(struct effects *all)
 {
 	struct device *d = all->devices;
 	struct witness *w = all->witnesses;
@@ -507,17 +507,26 @@ static void destroy(struct effects *all)
 	while (all->orders)
 		drop_order(all);
 	free(all->list);
-	state_destroy(&all->state);
+	if (all->reader)
+		state_destroy(&all->state);
 	sim_reader_destroy(&all->reader);
 	free(all);
+}
+
+struct effects *effects_new(struct sim_host *host, struct cluster_state *state)
+{
+	struct effects *all = checked_calloc(1, sizeof(*all));
+
+	all->host = host;
+	all->state = state;
+	return all;
 }
 
 struct effects *effects_tracker(struct sim_host *host)
 {
 	if (!host->effects) {
-		host->effects = checked_calloc(1, sizeof(*host->effects));
-		host->effects->host = host;
-		host->tracking = (struct sim_tracking){ follow_logs, destroy, false };
+		host->effects = effects_new(host, NULL);
+		host->tracking = (struct sim_tracking){ follow_logs, effects_destroy, false };
 	}
 	return host->effects;
 }
@@ -532,7 +541,7 @@ struct effects *effects_of(struct sim_host *host, bool continuously)
 		all->state->host = host;
 		all->state->ignored =
 			1U << ROLE_BINDING | 1U << ROLE_TRUNK_CALL | 1U << ROLE_GATEWAY_CALL;
-		all->state->changed = on_change;
+		all->state->changed = effects_on_change;
 		all->state->changed_arg = all;
 		state_follow_calls(all->state, effects_on_call, all);
 	}

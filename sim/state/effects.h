@@ -2,9 +2,9 @@
  * effects.h - what each fault has done to devices, providers and calls.
  *
  * The tracker follows the event logs. A fault is one command, such as "kill ccm1", with all entries
- * that it has logged. An outage of a device or provider is charged to the newest fault that concerns a
- * program or link that it was using, and its return to the repair that made it possible. Outages that
- * follow a configuration command belong to no fault.
+ * that it has logged. An outage of a device or provider is charged to the fault that it has noticed
+ * (see effects_blame.c), and its return to the repair that made it possible. Outages that follow a
+ * configuration command belong to no fault.
  *
  * A host has one tracker, which reads nothing until effects_of() is first called. It never changes a
  * simulation. Pointers that it returns are valid until time passes.
@@ -126,7 +126,7 @@ enum effect_outcome { FATE_GOES_ON, FATE_ENDED, FATE_DROPPED, FATE_NOT_KNOWN };
 
 struct effect_fate {
 	enum effect_outcome outcome;
-	const char *fault; /* the newest that concerned the call; NULL = none */
+	const char *fault; /* that decides the call's fate; NULL = none has concerned it */
 	bool unnoticed;	   /* that fault lasts, and has not reached the parties yet */
 	char uses[200];	   /* the programs that the call depends on */
 };

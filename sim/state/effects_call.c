@@ -16,7 +16,8 @@
 /* A call's mark. */
 struct blame {
 	enum effect_outcome outcome;
-	struct effect *fault;	 /* the newest that has touched it */
+	struct effect *fault;	 /* the newest that has touched it, unless that is `masked` */
+	struct effect *masked;	 /* see masks() */
 	bool was_answered;	 /* by then */
 	bool changed;		 /* a party has left it since it was kept */
 	struct effect *obstacle; /* has kept it from the destination that it tried last */
@@ -96,15 +97,12 @@ static bool may_fall_back(struct effects *all, const struct call_party *p)
 
 /* A silent fault has reached a call when it has taken each party that depends on it out of service. If
  * it only lies between the parties, it must have broken a link. */
-static bool is_unnoticed(struct effects *all, const struct call *c)
+static bool is_on_its_way(struct effects *all, const struct call *c)
 {
 	const struct uses whole = call_uses(all, c);
 	const struct effect *fault = blame_of(c)->fault;
 	bool direct = false;
 
-	EACH_PARTY(p, c)
-	if (may_fall_back(all, p))
-		return true;
 	if (!effect_lasts(fault, FAULT_DIVIDES) ||
 	    !effect_concerns(all, fault, &whole, false, true))
 		return false;
@@ -125,6 +123,14 @@ static bool is_unnoticed(struct effects *all, const struct call *c)
 		direct = true;
 	}
 	return !direct && !whole.outside && !fault->links && !fault->tallies && !fault->open;
+}
+
+static bool is_unnoticed(struct effects *all, const struct call *c)
+{
+	EACH_PARTY(p, c)
+	if (may_fall_back(all, p))
+		return true;
+	return is_on_its_way(all, c);
 }
 
 static void feel(struct effects *all, const struct call_party *p, const struct effect *e)
@@ -210,6 +216,13 @@ static void meet_party(struct effects *all, const struct call *c, const struct c
 		meet_route(all, c, p->device->name, p->node);
 }
 
+/* A fault such as a slow link threatens a call only if it has interrupted something. */
+static bool has_outlasted(const struct blame *b)
+{
+	return b->was_answered && (b->fault->breaks || b->fault->links || b->fault->tallies ||
+				   b->fault->open || b->fault->code_yellow);
+}
+
 static void settle(struct effects *all, const struct call *c, enum effect_outcome outcome)
 {
 	struct blame *b = blame_of(c);
@@ -220,7 +233,7 @@ static void settle(struct effects *all, const struct call *c, enum effect_outcom
 	if (b->fault && outcome != FATE_NOT_KNOWN) {
 		*(c->silenced ? &b->fault->silenced : &b->fault->dropped) +=
 			outcome == FATE_DROPPED;
-		b->fault->preserved += outcome != FATE_DROPPED && b->was_answered;
+		b->fault->preserved += outcome != FATE_DROPPED && has_outlasted(b);
 	}
 	if (b->counter && outcome == FATE_DROPPED)
 		--*b->counter;
@@ -240,15 +253,6 @@ static void settle(struct effects *all, const struct call *c, enum effect_outcom
 
 /* ---- new calls ---- */
 
-static struct effect *lasting_on(struct effects *all, const struct uses *u)
-{
-	for (size_t i = all->n; i-- > 0 && i + RECENT_MAX > all->n;)
-		if (effect_lasts(all->list[i], FAULT_STOPS | FAULT_DIVIDES | FAULT_DISCONNECTS) &&
-		    effect_concerns(all, all->list[i], u, false, true))
-			return all->list[i];
-	return NULL;
-}
-
 struct effect *effects_fault_of_way(struct effects *all, const char *name, uint8_t node)
 {
 	const struct uses u = { .programs = { state_program_at(all->state, node,
@@ -258,7 +262,7 @@ struct effect *effects_fault_of_way(struct effects *all, const char *name, uint8
 				.devices_n = 2,
 				.far_end = !effects_device(all, name, true)->views };
 
-	return lasting_on(all, &u);
+	return blame_break(all, &u, INT64_MAX);
 }
 
 /* What keeps that node from a device. */
@@ -267,14 +271,18 @@ static struct effect *fault_of_device(struct effects *all, const char *name, uin
 	const struct device *d = effects_device(all, name, false);
 	struct uses u = { 0 };
 
+	if (service_owner_fault(d))
+		return service_owner_fault(d);
 	uses_add(&u, state_program_at(all->state, node, SDL_APP_CALLMANAGER));
 	for (const struct view *v = d ? d->views : NULL; v; v = v->next) {
+		if (view_only_watches(v))
+			continue;
 		if (v->blamed)
 			return v->blamed;
 		if (!v->is.closed)
 			view_uses(all, v, v->is.was_at, &u);
 	}
-	return lasting_on(all, &u);
+	return blame_break(all, &u, INT64_MAX);
 }
 
 /* The newest fault that keeps that node from a resource of that type. */
@@ -305,9 +313,10 @@ static struct effect *fault_of_step(struct effects *all, const struct call *c,
 	uses_add(&u, own);
 	switch (note->kind) {
 	case NOTED(NO_MATCH): /* a phone in SRST has lost the rest of the dial plan */
-		for (uint8_t node = 1; srst_is_router(step->node) && node <= SDL_NODES_MAX; node++)
-			uses_add(&u, state_program_at(all->state, node, SDL_APP_CALLMANAGER));
-		return srst_is_router(step->node) ? lasting_on(all, &u) : NULL;
+		return srst_is_router(step->node)
+			       ? blame_nodes(all, &u, (UINT64_C(2) << SDL_NODES_MAX) - 2,
+					     c->began_ns, false)
+			       : NULL;
 	case NOTED(CODE_YELLOW):
 		for (size_t i = all->n; i-- > 0 && !e;)
 			if (all->list[i]->code_yellow &&
@@ -342,20 +351,17 @@ static struct effect *fault_of_step(struct effects *all, const struct call *c,
 					      (uint8_t)__builtin_ffsll((long long)note->nodes >> 1),
 					      SDL_APP_CALLMANAGER));
 		u.devices[u.devices_n++] = note->group;
-		return lasting_on(all, &u);
+		return blame_break(all, &u, c->began_ns);
 	case NOTED(RESOURCE_OFF):
 	case NOTED(RESOURCE_CUT_OFF):
 		u = note->kind == NOTED(RESOURCE_OFF) ? u : call_uses(all, c);
 		u.devices_n -= u.devices_n == sizeof(u.devices) / sizeof(u.devices[0]);
 		u.devices[u.devices_n++] = note->group;
-		return lasting_on(all, &u);
+		return blame_break(all, &u, c->began_ns);
 	case NOTED(DROPPED):
 		return blame_of(c)->fault;
 	default:
-		for (uint64_t nodes = note->nodes; nodes; nodes &= nodes - 1)
-			uses_add(&u, state_program_at(all->state, (uint8_t)__builtin_ctzll(nodes),
-						      SDL_APP_CALLMANAGER));
-		return note->nodes ? lasting_on(all, &u) : NULL;
+		return blame_nodes(all, &u, note->nodes, c->began_ns, false);
 	}
 }
 
@@ -371,7 +377,7 @@ static void count(const struct call *c, unsigned *counter)
 	++*counter;
 }
 
-static void touch(struct effects *all, struct call *c, struct effect *e);
+static void touch(struct effects *all, struct call *c, struct effect *e, bool proven);
 
 static void on_step(struct effects *all, struct call *c, struct call_step *step)
 {
@@ -389,9 +395,10 @@ static void on_step(struct effects *all, struct call *c, struct call_step *step)
 		if ((!c->answered || lacks) && step->note->kind != NOTED(NODE_ENDED))
 			meet(all, c, e);
 		step->fault = e->text;
+		step->cause = e->number;
 		b->obstacle = c->answered && !lacks ? NULL : e;
 		if (call_step_has_resource(step) && !lacks)
-			touch(all, c, e);
+			touch(all, c, e, true);
 		if (call_step_silences(step))
 			settle(all, c, FATE_DROPPED);
 	} else if (step->note->kind == NOTED(RESOURCE_REQUIRED) && b->obstacle) {
@@ -450,17 +457,47 @@ static void forget_leaver(const struct effects *all, struct call *c)
 	}
 }
 
-static void touch(struct effects *all, struct call *c, struct effect *e)
+/* Whether the call's present fault, and not the newer one, decides what becomes of it. */
+static bool masks(struct effects *all, const struct call *c, const struct effect *newer)
+{
+	const struct effect *e = blame_of(c)->fault;
+	struct uses ends = { 0 }; /* what the audio needs */
+	const bool fresh = e && e->breaks && all->state->now_ns < e->at_ns + RELEASE_NS;
+	bool noticed = false;
+
+	if (!fresh && (!e || !effect_lasts(e, FAULT_BREAKS)))
+		return false;
+	EACH_PARTY(p, c)
+	for (const struct view *v = device_of(all, p)->views; v && call_party_is_present(p);
+	     v = v->next) {
+		if (view_only_watches(v) || (v->is.closed && p->role != ROLE_GATEWAY))
+			continue;
+		if (v->role != ROLE_CONTROLLER)
+			view_own(v, &ends);
+		noticed |= blame_view(all, v, v->is.at ? v->is.at : p->node, true) == newer ||
+			   blame_isolation(all, v) == newer;
+	}
+	return !newer->breaks || (c->answered && effect_concerns(all, e, &ends, false, true)) ||
+	       (!noticed && ((fresh && !c->answered) || is_on_its_way(all, c)));
+}
+
+/* proven: that fault is known to have reached the call. */
+static void touch(struct effects *all, struct call *c, struct effect *e, bool proven)
 {
 	struct blame *b = blame_of(c);
 
 	if (b->outcome != FATE_GOES_ON)
 		return;
 	forget_leaver(all, c);
-	if (call_is_hung_up(c) || (b->fault && b->fault->index >= e->index))
+	if (call_is_hung_up(c) || b->fault == e ||
+	    (!proven && b->fault && b->fault->index > e->index))
 		return;
-	if (b->fault)
-		b->fault->preserved += b->was_answered;
+	if (!proven && masks(all, c, e)) {
+		b->masked = e->breaks ? e : b->masked;
+		return;
+	}
+	if (has_outlasted(b) && !is_on_its_way(all, c))
+		b->fault->preserved++;
 	feel_all(all, c, b->fault);
 	b->fault = e;
 	b->was_answered = c->answered;
@@ -469,10 +506,11 @@ static void touch(struct effects *all, struct call *c, struct effect *e)
 void calls_touch(struct effects *all, struct effect *e)
 {
 	for (struct call *c = all->state->calls->live; c; c = c->next) {
-		const struct uses u = call_uses(all, c);
+		struct effect *fault = e ? e : blame_of(c)->masked;
+		const struct uses u = fault ? call_uses(all, c) : (struct uses){ 0 };
 
-		if (effect_concerns(all, e, &u, false, false))
-			touch(all, c, e);
+		if (fault && effect_concerns(all, fault, &u, false, !e))
+			touch(all, c, fault, false);
 	}
 }
 
@@ -484,7 +522,7 @@ void calls_gateway_moves(struct effects *all, const struct view *v, uint8_t to, 
 	for (const struct call_party *p = d ? d->parties : NULL; p; p = p->device_next)
 		if (p->role == ROLE_GATEWAY && (srst_is_router(from) || srst_is_router(to) ||
 						(p->node == from && !call_party_is_preserved(p))))
-			touch(all, p->call, e);
+			touch(all, p->call, e, srst_is_router(from) || srst_is_router(to));
 }
 
 void calls_count_preserved(struct effects *all, unsigned *counts)
@@ -494,7 +532,7 @@ void calls_count_preserved(struct effects *all, unsigned *counts)
 
 		if (b->outcome != FATE_GOES_ON || !b->was_answered || is_unnoticed(all, c))
 			continue;
-		counts[b->fault->index]++;
+		counts[b->fault->index] += has_outlasted(b);
 		feel_all(all, c, b->fault);
 	}
 }
@@ -544,6 +582,15 @@ const char *effects_gateway(struct effects *all, const char *device, uint64_t *i
 			return p->device->name;
 		}
 	return NULL;
+}
+
+uint32_t effects_cause_of_call(const struct effects *all, const char *device)
+{
+	const struct call_device *d = calls_device(all->state->calls, device);
+	const struct call *c = d ? calls_numbered(all->state->calls, d->last_call) : NULL;
+	const struct effect *e = c ? blame_of(c)->fault : NULL;
+
+	return e && (e->breaks || c->damage != CALL_INTACT) ? e->number : 0;
 }
 
 bool effects_fate(struct effects *all, unsigned call, struct effect_fate *fate)

@@ -134,9 +134,7 @@ static bool is_noticed(struct effects *all, const struct effect *e, const char *
 static bool interrupts_service(const struct effect *e)
 {
 	for (const struct target *t = e->targets; t; t = t->next)
-		if (sim_fault_def(t->kind)->properties &
-			    (FAULT_STOPS | FAULT_DIVIDES | FAULT_DISCONNECTS) &&
-		    !(t->a && t->name))
+		if (sim_fault_def(t->kind)->properties & FAULT_BREAKS && !(t->a && t->name))
 			return true;
 	return false;
 }

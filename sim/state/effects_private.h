@@ -4,12 +4,15 @@
 
 #include "sdl/view/text.h"
 #include "sim/state/effects.h"
+#include "sim/state/effects_film.h"
 #include "sim/state/explain.h"
 #include "sim/state/state_private.h"
 
 #define RECENT_MAX   200  /* faults that are searched */
 #define NEWEST_MAX   16	  /* the same for each view or call */
 #define COMMANDS_MAX 1000 /* that inject faults, and are kept */
+
+#define FAULT_BREAKS (FAULT_STOPS | FAULT_DIVIDES | FAULT_DISCONNECTS) /* see effects_blame.c */
 
 /* What a device, provider or call depends on. */
 struct uses {
@@ -71,13 +74,15 @@ struct tally {
 
 struct effect {
 	size_t index;
-	char *text;
+	uint32_t number; /* see effects_number() */
+	char *text;	 /* NULL in a film's tracker */
 	int line;
 	uint64_t seq; /* of its first entry */
 	int64_t at_ns;
 	struct target *targets;
 	bool is_fault, incomplete, code_yellow;
-	unsigned command; /* see effects_injects(); 0 = the fault came later, or by itself */
+	bool breaks, mends; /* it begins or ends a break */
+	unsigned command;   /* see effects_injects(); 0 = the fault came later, or by itself */
 	struct tally *tallies;
 	unsigned open; /* outages that last */
 	unsigned links, preserved, dropped, silenced;
@@ -123,6 +128,8 @@ struct device {
 	struct view *views;
 	enum noun noun;
 	uint8_t client; /* of a user: the node number of the last program with a log that logged in */
+	const struct effect *cause; /* of the last change of a view, which was at changed_ns */
+	int64_t changed_ns;
 	struct effect_calls calls;
 	struct felt felt;
 	struct felt harms; /* of those, the ones from which it had to recover */
@@ -150,7 +157,7 @@ struct fault_command {
 
 struct effects {
 	struct sim_host *host;
-	struct sim_reader *reader; /* NULL until the first question */
+	struct sim_reader *reader; /* NULL until the first question, and in a film's tracker */
 	struct cluster_state *state;
 	bool busy, ever_lost;
 	uint64_t lost, seq; /* bytes; of the newest fault entry that has been read */
@@ -179,6 +186,7 @@ struct effects {
 struct effects *effects_tracker(struct sim_host *host);
 struct device *effects_device(struct effects *all, const char *name, bool make);
 void uses_add(struct uses *u, const struct state_program *p);
+bool effect_target_is_used(const struct effects *all, const struct target *t, const struct uses *u);
 /* Whether a target of the effect, a repair or not, is among the things used. With `lasting`, a fault
  * that has ended does not count. */
 bool effect_concerns(const struct effects *all, const struct effect *e, const struct uses *u,
@@ -190,11 +198,51 @@ bool effect_is_felt(const struct felt *felt, const struct effect *e);
 /* The device feels the effect, and has to recover from it. */
 void effect_harm(struct device *d, const struct effect *e);
 
+/* ---- effects_blame.c: these return NULL if no fault explains it ---- */
+
+/* The lasting break among things that have been in use since that time. */
+struct effect *blame_break(const struct effects *all, const struct uses *u, int64_t since_ns);
+/* The same for CallManagers, as bits by node, of which any would do: the break that took the last
+ * one away. With `each`, all of them must be unreachable. */
+struct effect *blame_nodes(const struct effects *all, const struct uses *u, uint64_t nodes,
+			   int64_t since_ns, bool each);
+/* The newest repair, or the newest fault that lasts or has begun since that time. */
+struct effect *blame_newest(const struct effects *all, const struct uses *u, int64_t since_ns,
+			    bool repairs);
+/* Why a CallManager is in Code Yellow. */
+struct effect *blame_overload(const struct effects *all, const struct state_program *p);
+/* Why `near` loses a link that has been up since that time. */
+struct effect *blame_link(const struct effects *all, const struct state_program *near,
+			  const struct state_program *far, int64_t since_ns);
+/* Why the view loses that node. Without `past`, only a lasting break counts. */
+struct effect *blame_view(struct effects *all, const struct view *v, uint8_t node, bool past);
+/* Why a view whose outage has a fault comes back at another node. */
+struct effect *blame_move(struct effects *all, const struct view *v);
+/* The break since which a phone or gateway can reach no member of its group. */
+struct effect *blame_isolation(struct effects *all, const struct view *v);
+
 /* ---- effects_service.c ---- */
 
+/* The repair that has brought the view to that node, or NULL. */
+struct effect *service_repair(struct effects *all, const struct view *v, uint8_t node);
 void service_changed(struct effects *all, const struct state_process *p);
+/* A new break takes over the outages that would have ended without it. */
+void service_touch(struct effects *all, const struct effect *e);
+/* The CTIManager on the view's way to that node, or NULL. */
+const struct state_program *view_ctimanager(struct effects *all, const struct view *v,
+					    uint8_t node);
+/* Whether it is an application's view of a phone, which works without that application. */
+static inline bool view_only_watches(const struct view *v)
+{
+	return v->device->noun == NOUN_PHONE &&
+	       (v->role == ROLE_OBSERVER || v->role == ROLE_CONTROLLER);
+}
 /* Adds what the view depends on when it is at that node. */
 void view_uses(struct effects *all, const struct view *v, uint8_t node, struct uses *u);
+/* Adds only its device and its own program. */
+void view_own(const struct view *v, struct uses *u);
+/* The fault that has taken a port or route point from its application, or NULL. */
+struct effect *service_owner_fault(const struct device *d);
 /* NOUN_NONE if another view counts for it. */
 enum noun view_noun(const struct view *v);
 /* Returns the tally in the list, or NULL for NOUN_NONE. */
@@ -202,9 +250,9 @@ struct tally *tally_add(struct tally **list, struct tally like);
 
 /* ---- effects_call.c ---- */
 
-call_observer effects_on_call;
 /* The lasting fault that keeps a node from a trunk or gateway, or NULL. */
 struct effect *effects_fault_of_way(struct effects *all, const char *name, uint8_t node);
+/* A fault has begun or, with NULL, one has ended. */
 void calls_touch(struct effects *all, struct effect *e);
 /* A switchback touches calls although it follows a repair. */
 void calls_gateway_moves(struct effects *all, const struct view *v, uint8_t to, struct effect *e);

@@ -28,19 +28,31 @@ static bool is_provider(const struct view *v)
 	return v->role == ROLE_PROVIDER || v->role == ROLE_HANDLER;
 }
 
-void view_uses(struct effects *all, const struct view *v, uint8_t node, struct uses *u)
+const struct state_program *view_ctimanager(struct effects *all, const struct view *v, uint8_t node)
 {
 	const struct view *provider =
 		v->role == ROLE_OBSERVER
 			? view_of(effects_device(all, v->program->name, false), ROLE_PROVIDER, NULL)
 			: NULL;
 
-	uses_add(u, state_program_at(all->state, node,
-				     is_provider(v) ? SDL_APP_CTIMANAGER : SDL_APP_CALLMANAGER));
+	if (!provider && !is_provider(v))
+		return NULL;
+	return state_program_at(all->state, provider ? provider->is.was_at : node,
+				SDL_APP_CTIMANAGER);
+}
+
+void view_uses(struct effects *all, const struct view *v, uint8_t node, struct uses *u)
+{
+	if (!is_provider(v))
+		uses_add(u, state_program_at(all->state, node, SDL_APP_CALLMANAGER));
 	if (v->device->noun == NOUN_PHONE)
 		uses_add(u, state_program_at(all->state, SIM_NODE_PHONES, SDL_APP_PHONES));
-	if (provider)
-		uses_add(u, state_program_at(all->state, provider->is.was_at, SDL_APP_CTIMANAGER));
+	uses_add(u, view_ctimanager(all, v, node));
+	view_own(v, u);
+}
+
+void view_own(const struct view *v, struct uses *u)
+{
 	if (v->role != ROLE_STATION && v->role != ROLE_HANDLER)
 		uses_add(u, v->program);
 	if (!is_provider(v) && u->devices_n < sizeof(u->devices) / sizeof(u->devices[0]) &&
@@ -100,27 +112,7 @@ static void count_once(struct view *v, struct effect *e, struct tally like)
 
 /* ---- blame ---- */
 
-/* A program that is down explains an outage better than anything that came later. */
-static struct effect *fault_of(struct effects *all, const struct view *v)
-{
-	struct effect *newest = NULL;
-	struct uses u = { 0 };
-
-	view_uses(all, v, v->is.was_at, &u);
-	for (size_t i = all->n; i-- > 0 && i + BLAME_MAX > all->n;) {
-		struct effect *e = all->list[i];
-
-		if (!e->is_fault || !effect_concerns(all, e, &u, false, e->at_ns < v->is.since_ns))
-			continue;
-		if (effect_lasts(e, FAULT_STOPS) && effect_concerns(all, e, &u, false, true))
-			return e;
-		if (!newest && (e->at_ns >= all->configured_ns || effect_lasts(e, FAULT_DIVIDES)))
-			newest = e;
-	}
-	return newest;
-}
-
-static struct effect *repair_of(struct effects *all, const struct view *v, uint8_t node)
+struct effect *service_repair(struct effects *all, const struct view *v, uint8_t node)
 {
 	const size_t first = v->blamed ? v->blamed->index : 0;
 	struct uses u = { 0 };
@@ -132,7 +124,8 @@ static struct effect *repair_of(struct effects *all, const struct view *v, uint8
 		if (!v->blamed && (e->at_ns < all->configured_ns ||
 				   (node == v->is.was_at && e->at_ns < v->is.left_ns)))
 			break;
-		if (effect_concerns(all, e, &u, true, false))
+		if ((e->mends || (v->blamed && !v->blamed->breaks)) &&
+		    effect_concerns(all, e, &u, true, false))
 			return e;
 	}
 	return NULL;
@@ -155,29 +148,88 @@ static void end_outage(struct view *v)
 	v->preserved = false;
 }
 
+static void charge(struct effects *all, struct view *v, struct effect *e)
+{
+	if (v->blamed)
+		v->blamed->open--;
+	v->blamed = e;
+	if (e)
+		e->open++;
+	feel(all, v, e);
+}
+
+/* A later break would have caused the outage too, and leaves the device nowhere to go. */
+static void hand_over(struct effects *all, struct view *v)
+{
+	struct effect *e = v->blamed && !v->is.closed ? blame_isolation(all, v) : NULL;
+	struct uses u = { 0 };
+
+	/* After a restart, the outage remains that of the first stop. */
+	if (!e || e->index <= v->blamed->index ||
+	    (!effect_lasts(v->blamed, 0) && effect_lasts(e, FAULT_STOPS)))
+		return;
+	view_uses(all, v, v->is.was_at, &u);
+	if (!effect_concerns(all, e, &u, false, true))
+		return;
+	if (v->is.left_ns < e->at_ns)
+		count_once(v, v->blamed,
+			   (struct tally){ .noun = view_noun(v),
+					   .fate = OUT_FOR,
+					   .longest_ns = e->at_ns - v->is.left_ns });
+	charge(all, v, e);
+}
+
+void service_touch(struct effects *all, const struct effect *e)
+{
+	for (const struct device *d = all->devices; d; d = d->hh.next)
+		for (struct view *v = d->views; v; v = v->next) {
+			struct uses u = { 0 };
+
+			if (!v->blamed)
+				continue;
+			view_uses(all, v, v->is.was_at, &u);
+			if (effect_concerns(all, e, &u, false, false))
+				effect_feel(&v->device->felt, e); /* it may prolong the outage */
+			hand_over(all, v);
+		}
+}
+
+struct effect *service_owner_fault(const struct device *d)
+{
+	for (const struct view *v = d && d->noun != NOUN_PHONE ? d->views : NULL; v; v = v->next)
+		if (v->role == ROLE_OBSERVER && v->blamed)
+			return v->blamed;
+	return NULL;
+}
+
 static void leave(struct effects *all, struct view *v)
 {
+	struct effect *e = v->role == ROLE_CONTROLLER ? service_owner_fault(v->device) : NULL;
+
 	v->is.at = 0;
 	v->is.left_ns = all->state->now_ns;
-	v->blamed = all->n ? fault_of(all, v) : NULL;
-	if (v->blamed)
-		v->blamed->open++;
-	feel(all, v, v->blamed);
+	charge(all, v, e || !all->n ? e : blame_view(all, v, v->is.was_at, true));
+	if (v->blamed && v->blamed->index + 1 < all->n)
+		hand_over(all, v);
+	v->device->cause = v->blamed;
+	v->device->changed_ns = v->is.left_ns;
 }
 
 static void arrive(struct effects *all, struct view *v, uint8_t node)
 {
 	const int64_t now_ns = all->state->now_ns;
-	struct effect *repair = v->is.was_at && all->n ? repair_of(all, v, node) : NULL;
+	struct effect *repair = v->is.was_at && all->n ? service_repair(all, v, node) : NULL;
 	struct effect *fault = v->blamed, *e = repair ? repair : fault;
 	const enum noun noun = view_noun(v);
 
-	if (fault && e != fault && v->is.left_ns <= e->at_ns)
+	if (fault && !repair && node != v->is.was_at)
+		e = blame_move(all, v);
+	if (fault && e != fault && (!repair || v->is.left_ns <= e->at_ns))
 		count_once(v, fault,
 			   (struct tally){ .noun = noun,
 					   .fate = OUT_FOR,
 					   .longest_ns = now_ns - v->is.left_ns });
-	else if (fault && node == v->is.was_at)
+	else if (fault && (node == v->is.was_at || effect_lasts(fault, FAULT_BREAKS)))
 		e = fault;
 	if (e) {
 		count_once(v, e,
@@ -192,6 +244,8 @@ static void arrive(struct effects *all, struct view *v, uint8_t node)
 		if (v->role == ROLE_GATEWAY)
 			calls_gateway_moves(all, v, node, e);
 	}
+	v->device->cause = e;
+	v->device->changed_ns = now_ns;
 	end_outage(v);
 	if (!v->is.was_at)
 		v->first_ns = now_ns;

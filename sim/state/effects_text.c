@@ -105,15 +105,9 @@ static void describe(const struct effects *all, const struct effect *e, struct t
 /* A view that is in service, although what it uses has stopped or cannot be reached. */
 static const struct effect *hidden_from(struct effects *all, const struct view *v)
 {
-	struct uses u = { 0 };
+	const struct effect *e = blame_view(all, v, v->is.at, false);
 
-	view_uses(all, v, v->is.at, &u);
-	for (size_t i = all->n;
-	     i-- > 0 && i + NEWEST_MAX > all->n && all->list[i]->at_ns >= v->is.since_ns;)
-		if (effect_lasts(all->list[i], FAULT_STOPS | FAULT_DIVIDES) &&
-		    effect_concerns(all, all->list[i], &u, false, true))
-			return all->list[i];
-	return NULL;
+	return e && e->at_ns >= v->is.since_ns ? e : NULL;
 }
 
 /* A CallManager counts a phone as registered a moment before the phone itself does. */

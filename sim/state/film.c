@@ -46,8 +46,11 @@ static void record_links(struct sim_film *f, const struct state_program *p)
 			const char *value = !link	       ? NULL
 					    : link->in_service ? "{\"up\":true}"
 							       : "{\"up\":false}";
+			const int64_t since_ns = thing->changed_ns;
 
-			film_set(f, thing, value, value ? strlen(value) + 1 : 0);
+			if (film_set(f, thing, value, value ? strlen(value) + 1 : 0) && link)
+				film_blame(f, effects_cause_of_link(f->effects, p, peer,
+								    link->in_service, since_ns));
 		}
 	}
 }
@@ -73,12 +76,13 @@ static void record_provider(struct sim_film *f, const struct state_program *app)
 	}
 	if (spec)
 		memcpy(group, spec->ctimanagers, spec->ctimanagers_n);
-	film_set_json(f,
-		      film_thing(f, FILM_PROVIDER, app->name,
-				 json_pack("[s, o]", "provider", sim_json_text(app->name))),
-		      json_pack("{s:i, s:o, s:o}", "at",
-				logged || app->state == SIM_DOWN ? at : newest, "listed",
-				film_nodes_json(listed), "group", film_group_json(group)));
+	if (film_set_json(f,
+			  film_thing(f, FILM_PROVIDER, app->name,
+				     json_pack("[s, o]", "provider", sim_json_text(app->name))),
+			  json_pack("{s:i, s:o, s:o}", "at",
+				    logged || app->state == SIM_DOWN ? at : newest, "listed",
+				    film_nodes_json(listed), "group", film_group_json(group))))
+		film_blame(f, effects_cause_of_device(f->effects, app->name, at, 0));
 }
 
 static void record_program(struct sim_film *f, const struct state_program *p)
@@ -111,9 +115,11 @@ static void record_program(struct sim_film *f, const struct state_program *p)
 				      sim_host_app_kind(f->host, p->is), "device",
 				      sim_host_app_device(f->host, p->is), "stop",
 				      p->fault ? fault_json(&(struct sim_fault){ .kind = p->fault })
-					       : NULL)) &&
-	    p->app == SDL_APP_CALLMANAGER)
-		film_touch_all(f);
+					       : NULL))) {
+		film_blame(f, effects_cause_of_program(f->effects, p));
+		if (p->app == SDL_APP_CALLMANAGER)
+			film_touch_all(f);
+	}
 	if (app)
 		record_provider(f, p);
 	else
@@ -135,7 +141,7 @@ static void on_change(void *arg, const struct state_process *p, enum state_phase
 	struct sim_film *f = arg;
 	size_t i = 0;
 
-	(void)before;
+	effects_on_change(f->effects, p, before);
 	if (p->role != ROLE_PROVIDER && p->role != ROLE_HANDLER) {
 		struct film_thing **device = &p->subject->filmed;
 
@@ -156,21 +162,6 @@ static void on_change(void *arg, const struct state_process *p, enum state_phase
 		memmove(f->sessions + i, f->sessions + i + 1,
 			(--f->sessions_n - i) * sizeof(struct state_process *));
 	f->programs_dirty = true;
-}
-
-static void use_state(struct sim_film *f, struct cluster_state *s)
-{
-	state_destroy(&f->state);
-	f->state = s;
-	s->ignored = 1U << ROLE_BINDING;
-	s->changed = on_change;
-	s->changed_arg = f;
-	f->sessions_n = 0;
-	for (size_t i = 0; i < f->things_n; i++)
-		f->things[i]->subject = NULL;
-	STATE_EACH (p, s, NULL, ROLE_ANY)
-		on_change(f, p, p->phase);
-	state_follow_calls(s, film_on_call, f);
 }
 
 /* ---- marks and faults ---- */
@@ -239,11 +230,12 @@ static void on_fault(struct sim_film *f, const struct sdl_record_entry *e)
 		return;
 	f->disturbed = true;
 	value = fault_json(&fault);
-	json_object_update_new(value, json_pack("{s:s, s:s, s:o, s:o, s:I}", "fault",
+	json_object_update_new(value, json_pack("{s:s, s:s, s:o, s:o, s:I, s:I}", "fault",
 						sim_fault_def(fault.kind)->name, "role",
 						roles[sim_fault_role(&fault)], "a",
 						sim_json_text(fault.a), "b", sim_json_text(fault.b),
-						"command", (json_int_t)e->tag.seq));
+						"command", (json_int_t)e->tag.seq, "id",
+						(json_int_t)effects_number(e)));
 	if (fault.kind == FAULT_LOGIN)
 		json_object_set_new(value, "label", sim_json_text(fault.a));
 	mark(f, value);
@@ -293,7 +285,7 @@ static void on_entry(void *arg, const struct sdl_record_entry *e)
 		film_cast(f);
 	if (e->kind == SDL_REC_FAULT)
 		on_fault(f, e);
-	state_follow(f->state, e);
+	effects_follow(f->effects, e);
 	if (e->kind == SDL_REC_SIGNAL && e->app == SDL_APP_CTI)
 		film_follow_app(f, e);
 	if (e->kind == SDL_REC_LINK && e->app == SDL_APP_PHONES)
@@ -333,7 +325,7 @@ static void resynchronize(struct sim_film *f)
 	f->lost = sim_reader_lost(f->reader);
 	f->lost_ns = f->now_ns = MAX(f->now_ns, sim_host_now(f->host));
 	f->programs_dirty = true;
-	use_state(f, s);
+	state_replace(f->state, &s);
 	film_touch_all(f);
 }
 
@@ -376,6 +368,7 @@ static void destroy(struct sim_film *f)
 	}
 	film_store_free(f);
 	state_destroy(&f->state);
+	effects_destroy(f->effects);
 	sim_reader_destroy(&f->reader);
 	free(f->sessions);
 	free(f);
@@ -384,9 +377,16 @@ static void destroy(struct sim_film *f)
 struct sim_film *sim_film(struct sim_host *host, bool continuously)
 {
 	if (!host->film) {
-		host->film = checked_calloc(1, sizeof(*host->film));
-		*host->film = (struct sim_film){ .host = host, .reader = sim_reader_new(host) };
-		use_state(host->film, state_new(NULL));
+		struct sim_film *f = host->film = checked_calloc(1, sizeof(*f));
+
+		*f = (struct sim_film){ .host = host,
+					.reader = sim_reader_new(host),
+					.state = state_new(NULL) };
+		f->effects = effects_new(host, f->state);
+		f->state->ignored = 1U << ROLE_BINDING;
+		f->state->changed = on_change;
+		f->state->changed_arg = f;
+		state_follow_calls(f->state, film_on_call, f);
 		host->filming = (struct sim_filming){ follow_logs, destroy, false };
 	}
 	host->filming.continuous |= continuously;

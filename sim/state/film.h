@@ -8,11 +8,14 @@
  *
  *	{ "since": N, "next": N, "now": ms, "lost": ms, "merged": ms,
  *	  "things": [[kind, name, ...]], "values": [null, ...],
- *	  "changes": [microseconds, thing, value, ...] }
+ *	  "changes": [microseconds, thing, value, ...], "causes": [change, cause, ...] }
  *
  * The time and the thing of a change are differences from those of the change before. Things are
  * numbered over all results, and values within one. Value 0 means that the thing does not exist. Up
  * to "lost", events are missing; up to "merged", some were dropped to bound the film's size.
+ *
+ * A cause is the "id" of the marks of the fault or repair that explains a change, or 0. It holds from
+ * the change with that index until the next entry. Films of earlier releases have no "causes".
  *
  *	thing                                 value
  *	["site", name]                        {id}
@@ -32,8 +35,8 @@
  *	["event", ""]                         a step of a call: {gci, device, number, text, obstacle}
  *	["wait", name of a thing]             {awaits, brief, until, actor}
  *	["fault", name, a, b]                 {on, wording, detail, end, label, properties}
- *	["mark", "story" or "line"]           what sim_film_mark() got, or a fault with "role" and
- *	                                      "command"
+ *	["mark", "story" or "line"]           what sim_film_mark() got, or a fault with "role",
+ *	                                      "command" and "id"
  *
  * "at" is the node where a device or application itself believes to be, and "listed" has the nodes
  * that believe to serve it. "seen" has [node of an application, node where it sees the device].

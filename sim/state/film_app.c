@@ -126,7 +126,13 @@ void film_follow_app(struct sim_film *f, const struct sdl_record_entry *e)
 	else if (m)
 		event = e->number == SIG_Response ? on_response(f, e->node, (const Response *)m)
 						  : event_json(e->number, m);
-	if (event)
+	if (event) {
+		const char *device = sim_json_string(event, "device");
+		const uint32_t cause =
+			effects_cause_of_device(f->effects, *device ? device : app->name, 0, 0);
+
 		film_event(f, app->name, event);
+		film_blame(f, cause);
+	}
 	sdl_fields_free(&m);
 }

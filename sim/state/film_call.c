@@ -177,6 +177,7 @@ void film_on_call(void *arg, const struct call_event *event)
 	const struct call_step *step = event->step;
 	json_t *text;
 
+	effects_on_call(f->effects, event);
 	if (c->trial)
 		return;
 	if (!step || step->note->kind == NOTED(JOINED))
@@ -185,12 +186,14 @@ void film_on_call(void *arg, const struct call_event *event)
 	if (step && !c->parties)
 		film_touch(f, film_find(f, FILM_DEVICE, step->note->device));
 	if (step && f->devices_n <= FILM_SMALL_MAX && is_notable(c, step) &&
-	    (text = sentence(f, c, step)))
+	    (text = sentence(f, c, step))) {
 		film_event(f, "",
 			   json_pack("{s:o, s:o, s:o, s:o, s:b}", "gci", gci_json(c), "device",
 				     sim_json_text(step->note->device), "number",
 				     sim_json_text(step->note->number), "text", text, "obstacle",
 				     call_step_is_obstacle(step)));
+		film_blame(f, step->cause);
+	}
 }
 
 /* ---- the legs ---- */
@@ -246,13 +249,13 @@ void film_calls(struct sim_film *f, struct film_thing *device)
 		device->calls = detail(f, device, FILM_CALLS);
 	if ((legs || failure) && !device->story)
 		device->story = detail(f, device, FILM_STORY);
-	if (device->story)
-		film_set_json(f, device->story,
-			      legs || failure
-				      ? json_pack("{s:o*, s:o*}", "legs", legs, "failure", failure)
-				      : NULL);
-	if (device->calls)
-		film_set(f, device->calls, calls, n * sizeof(*calls));
+	if (device->story && film_set_json(f, device->story,
+					   legs || failure ? json_pack("{s:o*, s:o*}", "legs", legs,
+								       "failure", failure)
+							   : NULL))
+		film_blame(f, effects_cause_of_call(f->effects, FILM_NAME(device)));
+	if (device->calls && film_set(f, device->calls, calls, n * sizeof(*calls)))
+		film_blame(f, effects_cause_of_call(f->effects, FILM_NAME(device)));
 }
 
 json_t *film_calls_json(const struct film_value *value)

@@ -195,6 +195,14 @@ static uint32_t setup_timeout_ms(const struct sim_film *f)
 	return (uint32_t)(gateway_timeout_ns(&params, PARAM_H225_CONNECT_TIMEOUT) / 1000000);
 }
 
+/* A node that the first value has and the second lacks, or 0. */
+static uint8_t lost_node(const struct film_device *from, const struct film_device *to)
+{
+	const uint64_t nodes = from->listed & ~to->listed;
+
+	return nodes ? (uint8_t)__builtin_ctzll(nodes) : from->at && !to->at ? from->at : 0;
+}
+
 static void record(struct sim_film *f, struct film_thing *thing)
 {
 	struct film_device d, before;
@@ -216,7 +224,10 @@ static void record(struct sim_film *f, struct film_thing *thing)
 		d.timeout_ms = d.at == before.at ? before.timeout_ms : setup_timeout_ms(f);
 	d.drops = thing->drops;
 	d.media = d.phase == PHASE_CLOSED ? 0 : thing->media;
-	film_set(f, thing, &d, sizeof(d));
+	if (film_set(f, thing, &d, sizeof(d)))
+		film_blame(f,
+			   effects_cause_of_device(f->effects, FILM_NAME(thing),
+						   lost_node(&before, &d), lost_node(&d, &before)));
 	if (thing->wait && (d.at != before.at || d.phase != before.phase))
 		film_set(f, thing->wait, NULL, 0);
 	film_calls(f, thing);

@@ -2,7 +2,7 @@
 #ifndef SIM_STATE_FILM_PRIVATE_H
 #define SIM_STATE_FILM_PRIVATE_H
 
-#include "sim/state/calls.h"
+#include "sim/state/effects_film.h"
 #include "sim/state/film.h"
 #include "sim/state/state_private.h"
 
@@ -98,6 +98,7 @@ struct film_change {
 	uint64_t seq;
 	struct film_thing *thing;
 	struct film_value *value;
+	uint32_t cause;
 };
 
 /* A fault that lasts, and that is not a state of a program. */
@@ -121,6 +122,7 @@ struct sim_film {
 	struct sim_host *host;
 	struct sim_reader *reader;
 	struct cluster_state *state;
+	struct effects *effects;
 	bool busy; /* asking real programs lets time pass */
 	int64_t now_ns;
 	/* film_store.c */
@@ -160,6 +162,8 @@ struct film_thing *film_thing(struct sim_film *f, enum film_kind kind, const cha
 /* Size 0 and NULL end the thing. These return whether the value has changed. */
 bool film_set(struct sim_film *f, struct film_thing *thing, const void *bytes, size_t size);
 bool film_set_json(struct sim_film *f, struct film_thing *thing, json_t *value);
+/* Gives the newest change a cause; see effects_film.h. */
+void film_blame(struct sim_film *f, uint32_t cause);
 /* Adds an event about a device or application. Takes the value. */
 void film_event(struct sim_film *f, const char *name, json_t *value);
 char *film_print(struct sim_film *f, uint64_t since);

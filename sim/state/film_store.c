@@ -151,7 +151,7 @@ bool film_set(struct sim_film *f, struct film_thing *thing, const void *bytes, s
 	thing->value = hold(f, bytes, size);
 	thing->changed_ns = f->now_ns;
 	f->changes[f->changes_n++] =
-		(struct film_change){ f->now_ns, f->seq++, thing, thing->value };
+		(struct film_change){ f->now_ns, f->seq++, thing, thing->value, 0 };
 	f->details_n += is_detail(thing);
 	if (thing->kind < FILM_MARK || thing->kind == FILM_CALLS || thing->kind == FILM_STORY)
 		f->events++;
@@ -172,6 +172,11 @@ bool film_set_json(struct sim_film *f, struct film_thing *thing, json_t *value)
 
 	free(text);
 	return changed;
+}
+
+void film_blame(struct sim_film *f, uint32_t cause)
+{
+	f->changes[f->changes_n - 1].cause = cause;
 }
 
 void film_event(struct sim_film *f, const char *name, json_t *value)
@@ -249,6 +254,10 @@ char *film_print(struct sim_film *f, uint64_t since)
 		last_us = c->at_ns / 1000;
 		last_thing = c->thing->number;
 	}
+	fputs("],\"causes\":[", out);
+	for (const struct film_change *c = first; c < end; c++)
+		if (c == first || c->cause != c[-1].cause)
+			fprintf(out, "%s%td,%" PRIu32, c > first ? "," : "", c - first, c->cause);
 	fputs("]}", out);
 	for (const struct film_change *c = first; c < end; c++)
 		if (c->value)
