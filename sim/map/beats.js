@@ -1,7 +1,7 @@
 // Groups the changes of a film into beats. A beat is what one caption tells:
 //   { start, end, fault, marks, events, counts, wanted }
-// `marks` are the faults and repairs of a `fault` beat. An event is { type, node, from, app, subjects }, and has all
-// subjects to which the same has happened. `counts` has the devices in service at each node, out of `wanted`.
+// `marks` are the faults and repairs of a `fault` beat. An event is { type, node, from, app, subjects, causes }, and
+// has all subjects to which the same has happened. `counts` has the devices in service at each node, out of `wanted`.
 /* global obstacle */
 /* exported BeatWriter, isTold */
 const CALL_EVENTS = {
@@ -30,6 +30,7 @@ class BeatWriter {
 		this.command = { id: 0, beat: null }; // the newest
 		this.lastProviders = new Map(); // the CTIManager that each application has used last
 		this.lostLinks = new Set();
+		this.cause = 0; // of the change that is being noticed
 	}
 
 	// Records the devices in service after the newest beat.
@@ -77,9 +78,12 @@ class BeatWriter {
 	}
 
 	mark(mark) {
+		this.cause = 0;
 		if (isTold(mark)) {
 			const beat = mark.beat = this.beatFor(mark);
 			beat.marks.push(mark);
+			if (mark.id)
+				this.film.causes.set(mark.id, [...this.film.causes.get(mark.id) || [], mark]);
 			beat.end = mark.t;
 			this.command = { id: mark.command, beat };
 		} else if (mark.refused) {
@@ -91,16 +95,17 @@ class BeatWriter {
 
 	happen(t, type, subject, node = 0, from = 0, app = 0) {
 		const beat = this.beatAt(t);
-		const event = beat.events.find(e => e.type === type && e.node === node && e.from === from && e.app === app);
-		if (event)
-			event.subjects.push(subject);
-		else
-			beat.events.push({ type, node, from, app, subjects: [subject] });
+		let event = beat.events.find(e => e.type === type && e.node === node && e.from === from && e.app === app);
+		if (!event)
+			beat.events.push(event = { type, node, from, app, subjects: [], causes: new Set() });
+		event.subjects.push(subject);
+		event.causes.add(this.cause);
 		beat.end = t;
 	}
 
-	notice(t, thing, old, now) {
+	notice(t, thing, old, now, cause) {
 		const { named } = this.film;
+		this.cause = cause;
 		if (thing.kind === 'device')
 			this.device(t, thing, old || NOWHERE, now || NOWHERE);
 		else if (thing.kind === 'calls')
@@ -156,7 +161,7 @@ class BeatWriter {
 		for (const { gci, state } of now) {
 			const type = CALL_EVENTS[state], before = CALL_EVENTS[old.find(leg => leg.gci === gci)?.state];
 			if (type && type !== before)
-				this.happen(t, type, device, type === 'rings' ? device.last.at : 0);
+				this.happen(t, type, device, type === 'rings' ? device.last?.at : 0);
 		}
 		if (!now.length && old.some(leg => leg.state !== 'UNKNOWN'))
 			this.happen(t, 'hangsUp', device);

@@ -220,11 +220,12 @@ const asSentences = texts => texts.map(text => (/^(a|the|no|pool|phone|gateway|m
 
 // Returns { cause, repair, delay, effect }, all of which but `repair` are text. A cause before `from` is left out.
 function caption(film, beat, from) {
-	const marks = beat.fault ? beat.marks : causeOfBeat(film, beat).filter(mark => mark.t >= from);
-	const events = toldEvents(film, beat).slice(0, SENTENCES_MAX - !!marks.length);
-	const effects = [...outageSentences(film, beat, marks, events), ...events.map(event => effectSentence(film, event, beat.end))];
+	const told = toldEvents(film, beat), marks = beat.fault ? beat.marks : causeOfBeat(film, beat, told).filter(mark => mark.t >= from);
+	const events = told.slice(0, SENTENCES_MAX - !!marks.length);
+	const outage = outageSentences(film, beat, marks, events);
+	const effects = [...outage, ...events.map(event => effectSentence(film, event, beat.end))];
 	return {
-		cause: asSentences(faultSentences(film, marks)),
+		cause: asSentences(faultSentences(film, outage.length ? marks[0].beat.marks : marks)), // together, they left no server
 		repair: marks.every(mark => mark.role !== 'begins'),
 		delay: !beat.fault && marks.length && effects.length ? duration(beat.end - marks[0].t) + ` later${detection(marks, beat)}:` : '',
 		effect: asSentences(effects),

@@ -37,6 +37,7 @@ class Film {
 		this.named = {}; // the newest thing of each kind and name
 		this.servers = new Map(); // see program()
 		this.marks = []; // each with its time `t`
+		this.causes = new Map(); // the marks with a caption, by their id
 		this.beats = []; // see beats.js
 		this.writer = new BeatWriter(this);
 		this.lasting = new Set(); // the faults at the film's end
@@ -54,7 +55,7 @@ class Film {
 	// A thing's `value` is that at the film's position, and `last` the newest.
 	addThing([type, name, ...fields]) {
 		const kind = DEVICE_TYPES.includes(type) ? 'device' : type;
-		const thing = { kind, type, name, times: [], values: [], index: -1, value: null, last: null };
+		const thing = { kind, type, name, times: [], values: [], causes: [], index: -1, value: null, last: null };
 		THING_FIELDS[kind].forEach((field, i) => { thing[field] = fields[i]; });
 		if (kind === 'device') {
 			thing.number = thing.number === '-' ? '' : thing.number;
@@ -79,20 +80,24 @@ class Film {
 	add(part) {
 		if (part.since !== this.next)
 			return false;
-		const { changes, next, now, lost, merged } = part, values = [null];
+		const { changes, causes = [], next, now, lost, merged } = part, values = [null];
 		Object.assign(this, { next, now, lost, merged, valid: null });
 		part.things.forEach(this.addThing, this);
-		for (let i = 0, us = 0, position = 0; i < changes.length; i += 3) {
+		for (let i = 0, us = 0, position = 0, run = 0; i < changes.length; i += 3) {
 			const t = (us += changes[i]) / 1000, thing = this.things[position += changes[i + 1]], n = changes[i + 2];
 			if (values[n] === undefined)
 				values[n] = VALUE_READERS[thing.kind]?.(part.values[n]) ?? part.values[n];
-			this.change(t, thing, values[n]);
+			if (causes[run + 2] === i / 3)
+				run += 2;
+			this.change(t, thing, values[n], causes[run + 1]);
 		}
 		this.writer.count();
 		return true;
 	}
 
-	change(t, thing, value) {
+	change(t, thing, value, cause) {
+		if (thing.role === 'service' && value?.kind) // such as WebDialer, which opens devices too
+			this.servers.set('application' + thing.node, thing);
 		if (thing.kind === 'fault')
 			this.lasting[value ? 'add' : 'delete'](thing);
 		if (thing.kind === 'mark' && thing !== this.line) {
@@ -101,9 +106,10 @@ class Film {
 				this.named.device.get(value.target)?.users.push(this.marks.at(-1));
 			this.writer.mark(this.marks.at(-1));
 		} else {
-			this.writer.notice(t, thing, thing.last, value);
+			this.writer.notice(t, thing, thing.last, value, cause);
 		}
 		thing.times.push(t);
+		thing.causes.push(cause);
 		thing.values.push(thing.last = value);
 		this.start = Math.min(this.start, t);
 	}

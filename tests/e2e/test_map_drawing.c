@@ -208,6 +208,22 @@ START_TEST(a_caption_begins_with_the_fault_that_caused_the_change)
 }
 END_TEST
 
+START_TEST(a_caption_takes_its_cause_from_the_film_and_does_without_one)
+{
+	open_report(
+		"local c = cluster 'three-nodes' advance '1s' c:cut('ccm1', 'phones') advance '1s' "
+		"c:kill 'ccm1:callmanager' advance '20s'");
+	browser_ask("window.atFailover = reel => player.goTo(reel.beats.findLast(beat => "
+		    "beat.events.some(e => e.type === 'failsOver')).end), atFailover(film)");
+	has(CAPTION, "ccm1 was cut off from the phones.");
+
+	/* Films of earlier releases have no causes. */
+	browser_ask("{ const old = new Film(); old.add({ ...filmData, causes: undefined }), "
+		    "player.load(old, old.start, old.now), atFailover(old) }");
+	ck_assert_str_eq(browser_ask(CAPTION), "8 phones fail over to ccm2.");
+}
+END_TEST
+
 START_TEST(lost_service_leads_the_caption_and_a_phone_names_its_group)
 {
 	open_report("local c = cluster 'three-nodes' advance '2s' c:kill 'ccm1:callmanager' "
@@ -223,9 +239,9 @@ START_TEST(the_marks_of_one_command_are_one_event)
 {
 	open_report("local c = cluster 'three-nodes' advance '1s' c:kill 'ccm1' advance '1s'");
 	browser_ask("{ const late = new Film(), change = late.change; let held;"
-		    "late.change = (t, thing, value) => value?.role === 'begins' && "
+		    "late.change = (t, thing, value, cause) => value?.role === 'begins' && "
 		    "late.marks.at(-1)?.fault ?"
-		    "  held = [thing, value] : change.call(late, t, thing, value);"
+		    "  held = [thing, value] : change.call(late, t, thing, value, cause);"
 		    "late.add(filmData), change.call(late, late.beats.at(-1).end + 1, ...held), "
 		    "late.writer.count();"
 		    "player.load(late, late.start, late.now), player.goTo(Infinity) }");
@@ -279,6 +295,7 @@ int main(int argc, char **argv)
 		CASE(among_many_sites_each_fault_stays_in_view),
 		CASE(a_call_shows_its_path_its_hold_and_its_audio),
 		CASE(a_caption_begins_with_the_fault_that_caused_the_change),
+		CASE(a_caption_takes_its_cause_from_the_film_and_does_without_one),
 		CASE(lost_service_leads_the_caption_and_a_phone_names_its_group),
 		CASE(the_marks_of_one_command_are_one_event),
 		CASE(a_stale_registration_has_its_own_countdown),
