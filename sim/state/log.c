@@ -502,6 +502,17 @@ void state_replace(struct cluster_state *s, struct cluster_state **answers)
 				p->key.id))
 			end(s, p);
 	}
+	for (struct state_program *is = (*answers)->programs; is; is = is->next) {
+		struct state_program *program = state_program_add(s, is->node, is->app, is->name);
+		const struct sim_door old = program->door;
+
+		program->state = is->state;
+		program->since_ns = is->since_ns;
+		program->fault = is->fault;
+		program->code_yellow = is->code_yellow;
+		program->door = is->door;
+		is->door = old;
+	}
 	STATE_EACH (is, *answers, NULL, ROLE_ANY) {
 		struct state_program *program = state_program_add(
 			s, is->program->node, is->program->app, is->program->name);
@@ -509,13 +520,14 @@ void state_replace(struct cluster_state *s, struct cluster_state **answers)
 
 		if (!follows(s, is->role) || is->role == ROLE_LEG)
 			continue;
-		program->state = is->program->state;
 		p = p ? p : state_add(s, program, is->key.id, is->role, is->label);
 		p->pid = is->pid;
 		p->phase = is->phase;
 		p->at = is->at;
 		p->client = is->client;
 		p->born_ns = is->born_ns;
+		if (is->role == ROLE_TRUNK)
+			state_details_of(p)->service = is->details->service;
 		changed(s, p, p->phase);
 	}
 	s->calls = calls;

@@ -33,7 +33,7 @@ struct state_process *state_find(const struct cluster_state *s, const struct sta
 void state_remove(struct cluster_state *s, struct state_process *p);
 
 const struct state_process *state_server_of(const struct state_subject *device);
-/* Replaces the processes of a state that follows the log with those of *answers, which is destroyed.
+/* Replaces the programs and processes of a state that follows the log with *answers, which is destroyed.
  * Reports the ends of those that are gone, and then each process as a change. */
 void state_replace(struct cluster_state *s, struct cluster_state **answers);
 

@@ -254,7 +254,9 @@ START_TEST(a_log_that_has_wrapped_is_corrected_from_the_programs)
 	does("kill", "ccm2:callmanager", NULL);
 	does("fail_wan", "branch", NULL);
 	add_part(&reel); /* in real time, faults have a log of their own */
+	does("cut", "spare", "ccm3");
 	verbs_advance(3600);
+	HAS("link", "spare:callmanager", "'up':false");
 	HAS("phone", "SEPC", "'at':3,'listed':[3]");
 	ck_assert(number(reel.part, "lost") > 3600 * 1000);
 	HAS("port", "PORT", "'at':3");
