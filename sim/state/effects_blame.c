@@ -89,9 +89,9 @@ static struct finding find_break(const struct effects *all, const struct uses *h
 	return found;
 }
 
-struct effect *blame_break(const struct effects *all, const struct uses *u, int64_t since_ns)
+struct effect *blame_break(const struct effects *all, const struct uses *u)
 {
-	return find_break(all, u, since_ns, NEVER).effect;
+	return find_break(all, u, 0, NEVER).effect;
 }
 
 struct effect *blame_newest(const struct effects *all, const struct uses *u, int64_t since_ns,
@@ -131,7 +131,7 @@ struct effect *blame_link(const struct effects *all, const struct state_program 
 }
 
 struct effect *blame_nodes(const struct effects *all, const struct uses *u, uint64_t nodes,
-			   int64_t since_ns, bool each)
+			   bool each)
 {
 	struct effect *last = NULL;
 
@@ -141,7 +141,7 @@ struct effect *blame_nodes(const struct effects *all, const struct uses *u, uint
 
 		uses_add(&one, state_program_at(all->state, (uint8_t)__builtin_ctzll(nodes),
 						SDL_APP_CALLMANAGER));
-		e = blame_break(all, &one, since_ns);
+		e = find_break(all, &one, each ? NEVER : 0, NEVER).effect;
 		if (!e && each)
 			return NULL;
 		last = e && (!last || e->index > last->index) ? e : last;
@@ -246,7 +246,7 @@ struct effect *blame_isolation(struct effects *all, const struct view *v)
 	for (size_t i = 0; group && i < group->nodes_n; i++)
 		nodes |= UINT64_C(1) << sim_server_number(t, group->nodes[i]);
 	view_uses(all, v, 0, &u);
-	return blame_nodes(all, &u, nodes, NEVER, true);
+	return blame_nodes(all, &u, nodes, true);
 }
 
 /* ---- for a film ---- */

@@ -262,7 +262,7 @@ struct effect *effects_fault_of_way(struct effects *all, const char *name, uint8
 				.devices_n = 2,
 				.far_end = !effects_device(all, name, true)->views };
 
-	return blame_break(all, &u, INT64_MAX);
+	return blame_break(all, &u);
 }
 
 /* What keeps that node from a device. */
@@ -282,7 +282,7 @@ static struct effect *fault_of_device(struct effects *all, const char *name, uin
 		if (!v->is.closed)
 			view_uses(all, v, v->is.was_at, &u);
 	}
-	return blame_break(all, &u, INT64_MAX);
+	return blame_break(all, &u);
 }
 
 /* The newest fault that keeps that node from a resource of that type. */
@@ -314,8 +314,7 @@ static struct effect *fault_of_step(struct effects *all, const struct call *c,
 	switch (note->kind) {
 	case NOTED(NO_MATCH): /* a phone in SRST has lost the rest of the dial plan */
 		return srst_is_router(step->node)
-			       ? blame_nodes(all, &u, (UINT64_C(2) << SDL_NODES_MAX) - 2,
-					     c->began_ns, false)
+			       ? blame_nodes(all, &u, (UINT64_C(2) << SDL_NODES_MAX) - 2, false)
 			       : NULL;
 	case NOTED(CODE_YELLOW):
 		for (size_t i = all->n; i-- > 0 && !e;)
@@ -351,17 +350,17 @@ static struct effect *fault_of_step(struct effects *all, const struct call *c,
 					      (uint8_t)__builtin_ffsll((long long)note->nodes >> 1),
 					      SDL_APP_CALLMANAGER));
 		u.devices[u.devices_n++] = note->group;
-		return blame_break(all, &u, c->began_ns);
+		return blame_break(all, &u);
 	case NOTED(RESOURCE_OFF):
 	case NOTED(RESOURCE_CUT_OFF):
 		u = note->kind == NOTED(RESOURCE_OFF) ? u : call_uses(all, c);
 		u.devices_n -= u.devices_n == sizeof(u.devices) / sizeof(u.devices[0]);
 		u.devices[u.devices_n++] = note->group;
-		return blame_break(all, &u, c->began_ns);
+		return blame_break(all, &u);
 	case NOTED(DROPPED):
 		return blame_of(c)->fault;
 	default:
-		return blame_nodes(all, &u, note->nodes, c->began_ns, false);
+		return blame_nodes(all, &u, note->nodes, false);
 	}
 }
 

@@ -200,12 +200,12 @@ void effect_harm(struct device *d, const struct effect *e);
 
 /* ---- effects_blame.c: these return NULL if no fault explains it ---- */
 
-/* The lasting break among things that have been in use since that time. */
-struct effect *blame_break(const struct effects *all, const struct uses *u, int64_t since_ns);
+/* The lasting break among those things. */
+struct effect *blame_break(const struct effects *all, const struct uses *u);
 /* The same for CallManagers, as bits by node, of which any would do: the break that took the last
- * one away. With `each`, all of them must be unreachable. */
+ * one away. With `each`, all of them must be unreachable, and the first break of each counts. */
 struct effect *blame_nodes(const struct effects *all, const struct uses *u, uint64_t nodes,
-			   int64_t since_ns, bool each);
+			   bool each);
 /* The newest repair, or the newest fault that lasts or has begun since that time. */
 struct effect *blame_newest(const struct effects *all, const struct uses *u, int64_t since_ns,
 			    bool repairs);
