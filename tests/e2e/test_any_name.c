@@ -131,7 +131,7 @@ START_TEST(the_audit_its_scenarios_and_its_commands_work)
 		     "--maintenance=$a,$b --ctimanagers=$i=$a >audit.json || test $$? = 1",
 		     false));
 	result = json_load_file("audit.json", 0, NULL);
-	ck_assert_uint_eq(audit_size(result, "findings"), 9);
+	ck_assert_uint_eq(audit_size(result, "findings"), 12);
 	for (size_t i = 0; i < sizeof(expected) / sizeof(expected[0]); i++) {
 		const json_t *finding = audit_element(result, "findings", "kind", expected[i].kind);
 

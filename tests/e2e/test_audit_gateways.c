@@ -160,7 +160,7 @@ START_TEST(without_patterns_calls_in_srst_are_neither_checked_nor_resolved)
 {
 	const json_t *r;
 
-	lab(gaps[0].gateway, "");
+	lab(gaps[0].gateway, "}, assumed_sites = true, numbers = {"); /* as after an import */
 	r = audit_json(1, "--database lab.db --no-report --maintenance a+b");
 	audit_element(r, "findings", "kind", "maintenance-blocks-emergency");
 	rehome_write("old.json", rehome_output);

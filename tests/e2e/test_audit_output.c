@@ -16,7 +16,8 @@
 	"true } }, "                                                                               \
 	"route_patterns = { { '911', trunk = 't' }, { '112', trunk = 't' }, { '9XXXX', trunk = "   \
 	"'t' } }, "                                                                                \
-	"sites = { west = { pools = { { '<i>\\'\"&\\u{9b}', srst = true } } } }"
+	"sites = { west = { pools = { { '<i>\\'\"&\\u{9b}', srst = true } } } }, assumed_sites = " \
+	"true"
 
 static const char functions[] =
 	"rehome() { \"$program\" \"$@\"; }\n"
@@ -81,7 +82,7 @@ START_TEST(the_page_starts_with_the_decisions_and_groups_what_is_alike)
 		"main|112, 911: yes, via t|c|\u2013 / west|112, 911: yes, via t|c|phones use SRST");
 	ck_assert_str_eq(
 		browser_ask("document.querySelector('#failures tbody tr').innerText"),
-		"c, c:callmanager\t\ncalls to 112, 911 from west, main FAIL; 1 other number fails");
+		"c, c:callmanager\t\ncalls to 112, 911 from west, main FAIL; 3 other numbers fail");
 	browser_end();
 }
 END_TEST

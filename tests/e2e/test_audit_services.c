@@ -119,18 +119,19 @@ static const struct row {
 	  "when far end 192.0.2.1 fails" },
 	/* A circular group sends every second call to the other site. */
 	{ BRANCH("true") GATEWAYS("r") SOUND_TRUNK LIST("'S0@gw', 't'") VIA_LIST, "", 0,
-	  "!emergency-call-leaves-elsewhere:main !emergency-call-leaves-elsewhere:far",
+	  "!emergency-call-leaves-elsewhere:main !emergency-call-leaves-elsewhere:far "
+	  "!srst-emergency-call-fails:far",
 	  "from site far in turn also leave at site main" },
 	/* design rules */
 	{ "phones = { { 'SEP1', count = 100, dn = '1001', pool = 'p' } }", "", 0,
 	  "publisher-serves-phones:a", "primary CallManager of 100 phones" },
 	{ "phones = { { 'SEP1', count = 99, dn = '1001', pool = 'p' } }", "", 0, "", NULL },
-	{ BRANCH("true") MEDIA("bridge", "p"), "", 0, "remote-bridge:far",
+	{ BRANCH("true") MEDIA("bridge", "p"), "", 0, "bridge-lost:M remote-bridge:far",
 	  "silences its conferences" },
 	{ BRANCH("true") MEDIA("mtp", "r") TRUNK("pool = 'p', css = 'Local', mtp_required = true"),
-	  "", 0, "remote-mtp:main", NULL },
+	  "", 0, "remote-mtp:main mtp-lost:M", NULL },
 	{ BRANCH("true") MEDIA("mtp", "p") TRUNK("pool = 'p', css = 'Local', mtp_required = true"),
-	  "", 0, "", NULL },
+	  "", 0, "mtp-lost:M", "cannot be held" },
 	{ BRANCH("true") "parameters = { ['Connection Monitor Duration'] = 0 }", "", 0,
 	  "no-connection-monitor:r", NULL },
 	{ "sites = { far = { pools = { { 'r', srst = true } } } }, phones = { { 'SEP1', dn = '1', "
@@ -140,7 +141,7 @@ static const struct row {
 	{ PHONES TRUNK("pool = 'p', css = 'Local', mtp_required = true"), "", 0, "no-mtp:p MTP",
 	  "need an MTP or transcoder" },
 	{ PHONES MEDIA("transcoder", "p") TRUNK("pool = 'p', css = 'Local', mtp_required = true"),
-	  "", 0, "", NULL },
+	  "", 0, "mtp-lost:M", "cannot be held" },
 	{ PHONE("pool = 'p', extension_mobility = true") "login_services = { { 's' } }", "", 0,
 	  "no-login-service:phones", "Nobody can log in" },
 	{ BRANCH("true") "directory_servers = { { 'l', site = 'far' }, { 'm', site = 'far' } }", "",
@@ -162,7 +163,10 @@ static const struct row {
 	{ PHONES SOUND_TRUNK
 	  "gateways = { { 'gw', protocol = 'H.323', pool = 'q' } }, " LIST("'gw', 't'") VIA_LIST,
 	  "", 0, "gateway-on-one-node:gw", NULL },
-	{ BRANCH("true") SOUND_TRUNK ROUTES(EMERGENCY), "", 0, "", "SRST router" },
+	{ BRANCH("true") SOUND_TRUNK ROUTES(EMERGENCY), "", 0, "!srst-emergency-call-fails:far",
+	  "has no gateway at the site" },
+	{ BRANCH("true") SOUND_TRUNK ROUTES(EMERGENCY) "assumed_sites = true", "", 0, "",
+	  "SRST router" },
 	{ BRANCH("true") TRUNK("pool = 'r', css = 'Local'") ROUTES(EMERGENCY), "", 0,
 	  "!emergency-call-lost:911", "when the WAN of far fails" },
 	{ BRANCH("true") TRUNK("pool = 'r', css = 'Local'") ROUTES("{ '9.!', trunk = 't' }"), "", 0,
@@ -331,15 +335,6 @@ START_TEST(what_the_import_could_not_represent_is_not_checked)
 }
 END_TEST
 
-START_TEST(a_need_for_a_transcoder_is_not_checked)
-{
-	lab(PHONES TRUNK("pool = 'p', css = 'Local', codecs = 'g729'"));
-	audit_assert(audit_element(audit_json(0, "lab.lua --no-report"), "not_checked", "what",
-				   "codec limits"),
-		     "names", "['t']");
-}
-END_TEST
-
 START_TEST(an_export_can_mark_emergency_numbers_and_require_codes)
 {
 	rehome_write("routepattern.csv", "ROUTE PATTERN,REQUIRE FORCED AUTHORIZATION CODE,IS AN "
@@ -487,7 +482,6 @@ int main(int argc, char **argv)
 		CASE(the_default_numbers_are_the_emergency_numbers_of_the_dial_plan),
 		CASE(what_the_import_could_not_represent_is_not_checked),
 		CASE(an_export_can_mark_emergency_numbers_and_require_codes),
-		CASE(a_need_for_a_transcoder_is_not_checked),
 		CASE(a_router_at_another_location_and_a_line_without_cti_control_are_found),
 		CASE(the_sizes_of_the_design_guides_are_checked),
 		CASE(a_suggested_backup_does_not_become_a_shared_one),

@@ -9,8 +9,8 @@
  *	terminal.c, page.c			which these show
  *	moment.h				films the main findings for the page
  *
- * Only the simulation decides where a device or a call goes, except for gateways (gateway.h). The other
- * files read its results.
+ * Only the simulation decides where a device or a call goes, except for gateways (gateway.h) and
+ * media resources (media.h). The other files read its results.
  */
 #ifndef SIM_AUDIT_AUDIT_H
 #define SIM_AUDIT_AUDIT_H
@@ -41,12 +41,20 @@ struct audit_pool {
 	const struct audit_place *place; /* its site and SRST; see sites.h */
 };
 
+struct audit_line {
+	const char *dn, *partition;
+};
+
 struct audit_device {
 	const struct sim_device *is;
 	struct audit_pool *pool;
 	const struct audit_site *phone_site; /* NULL if it is not a phone */
-	const char *excluded;	 /* why it cannot register in any cluster; NULL = it can */
-	struct audit_app *owner; /* the first application that opens it, or NULL */
+	const char *excluded;	     /* why it cannot register in any cluster; NULL = it can */
+	struct audit_app *owner;     /* the first application that opens it, or NULL */
+	const struct audit_end *end; /* see media.h */
+	struct audit_line *lines;
+	size_t lines_n;
+	const struct audit_caller *caller; /* of one of its own lines; NULL if it has none */
 	json_t *name;
 	UT_hash_handle hh;
 };
@@ -88,6 +96,10 @@ struct audit_way {
 	const char *unchecked;		   /* why the destinations of a trunk are not all known */
 	uint32_t nodes[SIM_TOPOLOGY_MEMBERS]; /* the group of a gateway, up to the first 0 */
 	bool srst;			      /* it is a gateway with SRST patterns */
+	uint32_t callmanagers;	  /* that can run it, as bits; none if it has no destination */
+	const char *css, *prefix; /* these three apply to inbound calls */
+	size_t significant_digits;
+	const struct audit_end *end; /* see media.h */
 	UT_hash_handle hh;
 };
 
@@ -106,20 +118,26 @@ struct audit_indexes {
 /* Its pointers are to the configuration, so they are valid in every fork. */
 struct audit_call {
 	bool made;
-	bool unmatched;	  /* the last number is not in the search space */
-	bool blocked;	  /* by a pattern */
-	bool no_way_out;  /* no trunk or gateway of its route takes it */
-	bool voice_mail;  /* the last number forwards to voice mail */
-	bool waits;	  /* if dialed digit by digit, it waits for more */
-	uint8_t captured; /* or an urgent pattern takes it after that many digits */
-	bool hunted;	  /* it has reached a hunt pilot */
-	bool diverted;	  /* an emergency call that something other than its own pattern takes */
-	uint32_t cause;	  /* Q.850, if nothing rings */
+	bool unmatched;	   /* the last number is not in the search space */
+	bool blocked;	   /* by a pattern */
+	bool no_way_out;   /* no trunk or gateway of its route takes it */
+	bool voice_mail;   /* the last number forwards to voice mail */
+	bool waits;	   /* if dialed digit by digit, it waits for more */
+	uint8_t captured;  /* or an urgent pattern takes it after that many digits */
+	bool hunted;	   /* it has reached a hunt pilot */
+	bool diverted;	   /* an emergency call that something other than its own pattern takes */
+	bool needs_media;  /* it fails without an MTP or transcoder */
+	uint8_t lacks;	   /* the enum db_media_type that it cannot get, or 0 */
+	const char *needy; /* the party whose media resource group list lacks that */
+	uint32_t cause;	   /* Q.850, if nothing rings */
 	const struct audit_way *way;	 /* on which it leaves the cluster, or NULL */
 	const struct audit_way *in_turn; /* one at another site that shares such calls with it */
-	const char *timed_out;		 /* a way before that one, which does not respond */
-	int wait_s;			 /* for all such ways that are gateways */
-	const char *unchecked;		 /* why the result is not known, or NULL */
+	/* If several ways take such calls in turn: their group, and their places in it as bits. */
+	const struct db_route_group *circle;
+	uint64_t turns[2];
+	const char *timed_out; /* a way before that one, which does not respond */
+	int wait_s;	       /* for all such ways that are gateways */
+	const char *unchecked; /* why the result is not known, or NULL */
 	const struct audit_pattern *first_pattern,
 		*pattern;   /* of the dialed number; the last one */
 	char digits[DB_DN]; /* the result of the last pattern */
@@ -180,13 +198,17 @@ struct audit_failure {
 	const char *kind; /* as in the JSON result */
 	enum audit_scope scope;
 	uint32_t callmanagers, ctimanagers; /* those that fail, as bits by node number */
+	uint32_t nodes; /* the servers that fail as a whole, with their media resources */
 	struct audit_state *state;
 	/* The site that kind "wan" isolates. Its scope is AUDIT_SITE, and no program fails. */
 	const struct audit_site *wan;
 	bool branch; /* that site has no nodes or applications, so only its own phones move */
-	/* The gateway or far end that fails, and its site. The scope is AUDIT_SITE, and nothing moves. */
+	/* The gateway, far end or media resource that fails, and its site. The scope is AUDIT_SITE, and
+	 * nothing moves. */
 	const char *host;
 	const struct audit_site *host_site;
+	bool resource;	 /* the host is a media resource */
+	json_t *inbound; /* the calls from outside that it loses, as in `services`; or NULL */
 	struct audit_indexes calls; /* with `branch` or `host`: the only ones that it can change */
 	/* Kind "maintenance", which is not in audit.failures: its step, and the state before that. */
 	const struct audit_step *step;
@@ -210,6 +232,7 @@ struct audit {
 	const char *cluster; /* the running cluster that the database belongs to, or NULL */
 	const char *command; /* repeats this audit */
 	bool on_database;
+	bool by_site; /* each site makes all calls itself, and has its own findings about them */
 	unsigned jobs;
 	struct sim_progress progress;
 	struct sim_memory *memory;
@@ -226,7 +249,9 @@ struct audit {
 	struct audit_indexes all_devices;
 	struct audit_way *ways, *ways_by_name;
 	size_t ways_n;
-	struct audit_number *numbers; /* those of route points, followed by the pilots */
+	struct audit_resource *resources; /* parallel to those of the topology; see media.h */
+	json_t *media_needs;		  /* their names; set by audit_prepare_media */
+	struct audit_number *numbers;	  /* those of route points, followed by the pilots */
 	size_t numbers_n, pilots_n;
 	struct audit_plan *plan; /* see service.h */
 	const char **partitions; /* of the numbers and patterns; the first is "" */
@@ -320,8 +345,8 @@ static inline bool audit_lost(const struct audit *a, const struct audit_failure 
 
 static inline bool audit_call_lost(const struct audit_call *call)
 {
-	return call->made && !call->ringing_n && !call->way && !call->voice_mail &&
-	       !call->unchecked;
+	return call->made && !call->unchecked &&
+	       (call->lacks || (!call->ringing_n && !call->way && !call->voice_mail));
 }
 
 /* Functions that take a struct sim_error return 0, or -1 with a message. */
@@ -377,6 +402,19 @@ const struct audit_indexes *audit_affected(const struct audit *a, const struct a
 /* Reads the gateways and trunks, and adds the failure of each gateway and far end after the sites. */
 void audit_add_ways(struct audit *a);
 const struct audit_way *audit_way(const struct audit *a, const char *name);
+/* Whether it still has its host and a CallManager. */
+bool audit_way_is_up(const struct audit_way *way, const struct audit_failure *f);
+/* Whether its significant digits and prefix can yield the number. */
+bool audit_way_yields(const struct audit_way *way, const char *number);
+/* The same, and its search space has the partition. */
+bool audit_way_dials(const struct audit *a, const struct audit_way *way, const char *number,
+		     const char *partition);
+/* Iterates over the ways on which the call can leave; start with *at = 0. NULL at the end. */
+const struct audit_way *audit_next_way(const struct audit *a, const struct audit_call *call,
+				       size_t *at);
+#define AUDIT_EACH_WAY(way, a, call)                                                               \
+	for (size_t way##_at = 0; !way##_at; way##_at = 1)                                         \
+		for (const struct audit_way *(way); ((way) = audit_next_way(a, call, &way##_at));)
 
 /* ---- run.c --------------------------------------------------------------------------- */
 
@@ -399,8 +437,8 @@ const char *audit_call_text(struct audit *a, const struct audit_number *n,
 
 enum audit_length { AUDIT_BRIEF, AUDIT_NORMAL, AUDIT_DETAILS };
 void audit_show(const json_t *result, enum audit_length length);
-/* Only the findings that are new or gone since the baseline. */
-void audit_show_changes(const json_t *result);
+/* Only what has changed since the baseline; `before` and `after` are results of audit_losses. */
+void audit_show_changes(const json_t *result, const json_t *before, const json_t *after);
 /* `map` is a result of audit_moments. */
 int audit_write_page(const json_t *result, const json_t *map, const char *path,
 		     struct sim_error *err);
@@ -408,7 +446,7 @@ int audit_write_page(const json_t *result, const json_t *map, const char *path,
 /* ---- command.c ----------------------------------------------------------------------- */
 
 unsigned audit_default_jobs(void);
-/* Audits two databases, and prints the findings that only one of them has. */
+/* Audits two databases, and prints what is worse or better in the second. */
 int audit_changes(const char *before, const char *after, struct sim_error *err);
 int audit_command(struct sim_command *command, struct sim_error *err);
 

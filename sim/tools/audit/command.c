@@ -11,6 +11,7 @@
 #include "sim/base/output.h"
 #include "sim/host/run_dir.h"
 #include "sim/tools/audit/simulate/maintenance.h"
+#include "sim/tools/audit/simulate/media.h"
 #include "sim/tools/audit/simulate/moment.h"
 #include "sim/tools/audit/output/verdict.h"
 #include "sim/tools/audit/simulate/service.h"
@@ -88,6 +89,7 @@ static int read_options(struct audit *a, const struct sim_command *c, struct sim
 			return -1;
 	audit_add_topology_sites(a);
 	audit_add_ways(a);
+	audit_read_media(a);
 	for (size_t i = 0; (value = sim_command_nth(c, "dial", i)); i++) {
 		if (audit_add_dial(a, value, err) < 0)
 			return -1;
@@ -155,37 +157,47 @@ static int run(struct audit *a, const struct sim_command *c, const char *directo
 	return status;
 }
 
-/* The result for a database, without options or a report; NULL after an error. */
-static json_t *result_of(const char *database, struct sim_error *err)
+/* Reads a database for an audit without options or a report. */
+static int read_side(struct audit *a, const char *database, struct sim_error *err)
 {
-	struct audit a = { .progress = sim_progress_on(STDERR_FILENO),
-			   .jobs = audit_default_jobs(),
-			   .source = database,
-			   .on_database = true };
 	const struct sim_command plain = { .verb = sim_verb(SIM_ON_CLUSTER, "audit") };
-	json_t *result = NULL;
 
-	if (audit_read(&a, err) == 0 && read_options(&a, &plain, err) == 0 &&
-	    audit_run(&a, err) == 0) {
-		audit_check_all(&a);
-		result = audit_result(&a);
-	}
-	sim_progress_clear(&a.progress);
-	audit_free(&a);
-	return result;
+	*a = (struct audit){ .progress = sim_progress_on(STDERR_FILENO),
+			     .jobs = audit_default_jobs(),
+			     .source = database,
+			     .on_database = true,
+			     .by_site = true };
+	return audit_read(a, err) < 0 ? -1 : read_options(a, &plain, err);
 }
 
+/* Each audit also dials the other's emergency numbers, so that the loss of a pattern shows. */
 int audit_changes(const char *before, const char *after, struct sim_error *err)
 {
-	json_t *old = result_of(before, err), *result = old ? result_of(after, err) : NULL;
+	struct audit sides[2] = { { 0 } };
+	json_t *results[2] = { 0 }, *losses[2] = { 0 };
+	int rc = read_side(&sides[0], before, err) < 0 ? -1 : read_side(&sides[1], after, err);
 
-	if (result) {
-		audit_baseline_apply(result, old, before);
-		audit_show_changes(result);
+	for (size_t i = 0; i < 2 && rc == 0; i++)
+		audit_share_emergency_numbers(&sides[i], &sides[!i]);
+	for (size_t i = 0; i < 2; i++) {
+		if (rc == 0 && (rc = audit_run(&sides[i], err)) == 0) {
+			audit_check_all(&sides[i]);
+			results[i] = audit_result(&sides[i]);
+			losses[i] = audit_losses(&sides[i]);
+		}
+		sim_progress_clear(&sides[i].progress);
+		audit_free(&sides[i]);
 	}
-	json_decref(old);
-	json_decref(result);
-	return result ? 0 : -1;
+	if (rc == 0) {
+		audit_baseline_apply(results[1], results[0], before);
+		audit_baseline_note_additions(results[1], results[0]);
+		audit_show_changes(results[1], losses[0], losses[1]);
+	}
+	for (size_t i = 0; i < 2; i++) {
+		json_decref(results[i]);
+		json_decref(losses[i]);
+	}
+	return rc;
 }
 
 int audit_command(struct sim_command *command, struct sim_error *err)

@@ -154,6 +154,17 @@ static bool replaces(const json_t *k, const json_t *old)
 	       audit_rank(audit_text(k, "severity")) <= audit_rank(audit_text(old, "severity"));
 }
 
+/* Whether the old finding was about the same call in a failure, as "911 from hq without WAN" is. */
+static bool narrows(const json_t *old, const char *object)
+{
+	AUDIT_EACH (name, old, "about")
+		if (!strncmp(json_string_value(name), object, strlen(object)) &&
+		    !strncmp(json_string_value(name) + strlen(object), " without ",
+			     strlen(" without ")))
+			return true;
+	return false;
+}
+
 /* Sets remains[i] for each old finding that k continues. */
 static bool is_new(const json_t *k, const json_t *baseline, bool *remains)
 {
@@ -172,7 +183,8 @@ static bool is_new(const json_t *k, const json_t *baseline, bool *remains)
 				known = known || !is_worse(k, old);
 			}
 		AUDIT_EACH (old, baseline, "findings")
-			if (!known && replaces(k, old) && covers(old, k, object))
+			if (!known && replaces(k, old) &&
+			    (covers(old, k, object) || narrows(old, object)))
 				remains[old_index] = true;
 		fresh = fresh || !known;
 	}
@@ -190,7 +202,7 @@ static bool is_simulated(const json_t *was, const json_t *result)
 		return audit_member(result, "failures", "kind", "pair");
 	if (audit_is(was, "kind", "node") || audit_is(was, "kind", "callmanager") ||
 	    audit_is(was, "kind", "ctimanager") || audit_is(was, "kind", "gateway") ||
-	    audit_is(was, "kind", "far_end"))
+	    audit_is(was, "kind", "far_end") || audit_is(was, "kind", "media_resource"))
 		return true;
 	AUDIT_EACH (program, was, "programs")
 		if (!audit_lists(json_object_get(now, "programs"), json_string_value(program)))
@@ -250,6 +262,33 @@ static bool is_rechecked(const json_t *k, const json_t *old, const json_t *resul
 				return false;
 	}
 	return true;
+}
+
+/* The summary of a finding describes its first case, which may be an old one. */
+void audit_baseline_note_additions(json_t *result, const json_t *old)
+{
+	AUDIT_EACH (k, result, "findings")
+		AUDIT_EACH (was, old, "findings") {
+			const json_t *about = json_array_get(json_object_get(k, "about"), 0);
+			const json_t *failure = json_array_get(json_object_get(k, "failures"), 0);
+			json_t *added;
+
+			if (!audit_is(was, "kind", audit_text(k, "kind")) ||
+			    (failure ? !audit_lists(json_object_get(was, "failures"),
+						    json_string_value(failure))
+				     : audit_size(was, "failures") > 0) ||
+			    !covers(was, k,
+				    about ? json_string_value(about) : audit_text(k, "subject")))
+				continue;
+			json_object_set_new((json_t *)(uintptr_t)k, "added", added = json_array());
+			for (const char *const *key =
+				     (const char *const[]){ "about", "failures", NULL };
+			     *key; key++)
+				AUDIT_EACH (name, k, *key)
+					if (!audit_lists(json_object_get(was, *key),
+							 json_string_value(name)))
+						json_array_append_new(added, json_deep_copy(name));
+		}
 }
 
 void audit_baseline_apply(json_t *result, const json_t *old, const char *path)

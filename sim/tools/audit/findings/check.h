@@ -72,9 +72,11 @@ enum audit_subjects {
 	AUDIT_OF_EMERGENCY_CALLS, /* for this and the next two, i counts each dial of each caller */
 	AUDIT_OF_WORKING_EMERGENCY_CALLS,
 	AUDIT_OF_DIALED_CALLS,
-	AUDIT_OF_PATTERNS, /* this and the next are in plan.services */
+	AUDIT_OF_PATTERNS, /* this and the next two are in plan.services */
+	AUDIT_OF_REMOTE_PHONES,
 	AUDIT_OF_FORWARDS,
 	AUDIT_OF_STEPS,
+	AUDIT_OF_MEDIA_NEEDS,
 };
 
 /* The end of the indexes of that kind. */
@@ -134,8 +136,17 @@ audit_check_run audit_check_emergency_numbers, audit_check_hindrances, audit_che
 audit_check_prepare audit_prepare_emergency_site;
 /* srst_call.c */
 audit_check_run audit_check_srst_calls;
+/* finding_srst.c */
+audit_check_run audit_check_srst_phones;
+audit_check_prepare audit_prepare_srst;
+/* finding_inbound.c */
+audit_check_run audit_check_inbound_failover;
+audit_check_prepare audit_prepare_entrances;
+/* finding_hidden.c */
+audit_check_run audit_check_hidden;
 /* finding_service.c */
-audit_check_run audit_check_route, audit_check_pattern, audit_check_forward, audit_check_pilot;
+audit_check_run audit_check_route, audit_check_pattern, audit_check_forward,
+	audit_check_remote_phone, audit_check_pilot;
 audit_check_prepare audit_prepare_routes;
 /* finding_reach.c */
 audit_check_run audit_check_park, audit_check_inbound, audit_check_inbound_number,
@@ -149,12 +160,12 @@ audit_check_run audit_check_publisher, audit_check_subscribers, audit_check_shar
 extern const char audit_unregistered_sql[], audit_directory_sql[], audit_login_nodes_sql[];
 extern const char audit_login_service_sql[];
 /* finding_media.c */
-audit_check_run audit_check_media;
-extern const char audit_media_sql[];
+audit_check_run audit_check_media, audit_check_media_failover;
+audit_check_prepare audit_prepare_media;
 /* unchecked.c */
 audit_check_run audit_check_simulated, audit_check_server_site, audit_check_taken_calls,
-	audit_check_phone_sites, audit_check_webdialer, audit_check_forward_failover,
-	audit_check_export;
+	audit_check_phone_sites, audit_check_webdialer, audit_check_profiles,
+	audit_check_forward_failover, audit_check_export;
 extern const char audit_export_sql[];
 
 #endif

@@ -110,6 +110,13 @@ struct audit_finding *audit_cause_of(const struct audit *a, const struct audit_f
 				     const struct audit_call *call,
 				     const struct audit_call *healthy);
 
+/* finding_media.c: the finding that explains why the call lacks a resource in that failure, or NULL. */
+struct audit_finding *audit_media_cause(const struct audit *a, const struct audit_failure *f,
+					const struct audit_call *call);
+
+/* finding_reach.c: why the gateway or trunk may reach more numbers than it does here, or NULL. */
+const char *audit_inbound_doubt(const struct audit *a, size_t way);
+
 /* finding_service.c: the finding about dialed numbers that has the loss of that service, or NULL. */
 struct audit_finding *audit_dialed_loss(const struct audit *a, const struct audit_failure *f,
 					size_t service);

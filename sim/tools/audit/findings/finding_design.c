@@ -183,15 +183,9 @@ struct audit_outcome audit_check_directory(struct audit *a, const struct audit_s
 	return audit_failed(finding);
 }
 
-#define NOT_FOR_ALL                                                                                \
-	"(SELECT fkloginservice FROM rehomeloginphone UNION ALL SELECT owner FROM rehomeaxl"       \
-	" WHERE element = 'enterpriseSubscription')"
-
 const char audit_login_service_sql[] =
-	"SELECT 'phones', count(*), min(name) FROM device d WHERE tkclass = 1 AND NOT EXISTS"
-	" (SELECT 1 FROM rehomeloginnode WHERE fkloginservice NOT IN " NOT_FOR_ALL
-	" OR fkloginservice IN (SELECT fkloginservice FROM rehomeloginphone"
-	" WHERE fkdevice = d.pkid)) AND allowhotelingflag = 't' GROUP BY 1";
+	"SELECT 'phones', count(*), min(name) FROM device d WHERE tkclass = 1 AND "
+	"NOT " AUDIT_HAS_LOGIN_NODE " AND allowhotelingflag = 't' GROUP BY 1";
 
 struct audit_outcome audit_check_login_service(struct audit *a, const struct audit_subject *s)
 {
@@ -208,7 +202,7 @@ struct audit_outcome audit_check_login_service(struct audit *a, const struct aud
  * several nodes are a row without a name. */
 const char audit_login_nodes_sql[] =
 	"WITH url AS MATERIALIZED (SELECT s.pkid, s.name, p.name AS node, s.pkid NOT "
-	"IN " NOT_FOR_ALL " AS everywhere FROM rehomeloginservice s"
+	"IN " AUDIT_NOT_FOR_ALL " AS everywhere FROM rehomeloginservice s"
 	" JOIN rehomeloginnode n ON n.fkloginservice = s.pkid JOIN processnode p ON p.pkid = "
 	"n.fkprocessnode)"
 	" SELECT node, count(*), min(service) FROM (SELECT min(u.name) AS service,"

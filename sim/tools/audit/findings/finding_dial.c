@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/json_text.h"
-#include "sim/tools/audit/simulate/service.h"
+#include "sim/tools/audit/simulate/media.h"
 #include "sim/tools/audit/simulate/sites.h"
 #include "sim/tools/audit/output/view.h"
 #include "sim/topology/trunk_place.h"
@@ -34,7 +34,9 @@ static struct loss *loss_for(struct audit *a, struct losses *all, const struct l
 	const struct audit_dial *d = &a->plan->dials[like->dial];
 	const struct audit_failure *f = like->failure;
 	const char *key = audit_format(
-		a, "%d %d %d %d %s %s", f->scope, f->wan != NULL, f->host != NULL, d->emergency,
+		a, "%d %d %d %d %s\n%s\n%s %s", f->scope, f->wan != NULL, f->host != NULL,
+		d->emergency, like->caller->profile ? like->caller->profile : "",
+		a->by_site ? like->caller->site->name : "",
 		audit_is_side_number(a, d) ? d->number : "",
 		call->no_way_out ? call->pattern->target : audit_call_text(a, NULL, call));
 	const json_t *index = json_object_get(all->index, key);
@@ -55,6 +57,15 @@ static struct loss *loss_for(struct audit *a, struct losses *all, const struct l
 	return l;
 }
 
+static bool is_like_own(const struct audit *a, const struct loss *like,
+			const struct audit_device *d)
+{
+	const struct audit_state *s = like->failure->state;
+
+	return audit_reach(a, s, d->caller, (size_t)(d - a->devices), like->dial) == AUDIT_FAILS &&
+	       audit_dial_call(a, s, d->caller, like->dial)->pattern == like->call->pattern;
+}
+
 /* Returns whether any of the caller's phones loses the call. */
 static bool collect(struct audit *a, struct losses *all, const struct loss *like, size_t call)
 {
@@ -63,9 +74,12 @@ static bool collect(struct audit *a, struct losses *all, const struct loss *like
 	struct loss *l = NULL;
 
 	for (size_t i = 0; i < c->devices_n; i++) {
-		const char *name = a->devices[c->devices[i]].is->name;
+		const struct audit_device *d = &a->devices[c->devices[i]];
+		const char *name = d->is->name;
 
-		if (audit_reach(a, f->state, c, c->devices[i], like->dial) != AUDIT_FAILS)
+		/* A login is not to blame if the phone's own line loses the call in the same way. */
+		if (audit_reach(a, f->state, c, c->devices[i], like->dial) != AUDIT_FAILS ||
+		    (c->profile && is_like_own(a, like, d)))
 			continue;
 		l = l ? l : loss_for(a, all, like);
 		json_object_set_nocheck(l->phones, name, json_true());
@@ -76,11 +90,12 @@ static bool collect(struct audit *a, struct losses *all, const struct loss *like
 		return false;
 	audit_add_index(a, &all->by_call[call], (size_t)(l - all->list));
 	json_object_set_nocheck(l->calls,
-				audit_format(a, "%s from %s%s", a->plan->dials[like->dial].number,
-					     c->pool,
-					     f->wan    ? " without WAN"
-					     : f->host ? " without its way out"
-						       : ""),
+				audit_format(a, "%s from %s%s%s", a->plan->dials[like->dial].number,
+					     c->pool, c->profile ? " after a login" : "",
+					     f->wan	   ? " without WAN"
+					     : f->resource ? " without its media resource"
+					     : f->host	   ? " without its way out"
+							   : ""),
 				json_true());
 	json_object_set_nocheck(l->all_sites, c->site->name, json_true());
 	json_object_set_nocheck(l->pools, c->pool, json_true());
@@ -133,7 +148,11 @@ static void fix_class_of_service(struct audit *a, struct audit_finding *finding,
 
 	finding->advice = "Give these phones a search space in which a working pattern matches the "
 			  "number, ahead of any that blocks it.";
-	if (*css)
+	if (c->profile)
+		finding->advice =
+			"Put the pattern in the search space of the device, which a login "
+			"does not replace. The profile's lines must not block the number.";
+	if (*css && (!c->profile || *c->css[1]))
 		audit_fix_menu(a, finding, "searchspace", css, "members");
 	else
 		audit_fix_menu(a, finding, "phone", a->devices[c->devices[0]].is->name,
@@ -201,9 +220,20 @@ static void fix(struct audit *a, struct audit_finding *finding, const struct los
 	const struct audit_pattern *p = l->call->pattern;
 	const struct audit_call *healthy = audit_dial_call(a, audit_healthy(a), l->caller, l->dial);
 
-	if (l->call->no_way_out) {
+	if (l->call->lacks) {
+		finding->advice = audit_format(
+			a, "Add %s that stays in service to the media resource group list of %s.",
+			audit_media_noun(l->call->lacks), l->call->needy);
+		audit_fix_menu(a, finding, "Media Resources > Media Resource Group List", NULL,
+			       NULL);
+		finding->cause = audit_media_cause(a, l->failure, l->call);
+	} else if (l->call->no_way_out) {
 		audit_fix_route(a, finding, l->failure, l->call, healthy, l->caller->pool);
 		finding->cause = audit_cause_of(a, l->failure, l->call, healthy);
+	} else if (audit_is_mangled(l->call)) {
+		finding->advice = "Make the pattern send the whole number.";
+		audit_fix_menu(a, finding, "routepattern", audit_key(a, p->pattern, p->partition),
+			       "Called Party Transformations");
 	} else if (l->call->blocked || l->call->diverted ||
 		   (l->call->unmatched && !p && !l->call->forwards_n)) {
 		fix_class_of_service(a, finding, l->caller);
@@ -256,10 +286,11 @@ static struct audit_finding *report(struct audit *a, const struct loss *l)
 		audit_finding_failure(a, finding, other);
 	}
 	finding->summary = audit_format(
-		a, "%s%s cannot call %s %s: the call %s.%s",
+		a, "%s%s cannot call %s%s%s %s: the call %s.%s",
 		audit_count(a, json_object_size(l->first_phones), "phone"),
 		a->sites_n > 1 ? audit_format(a, " at %s", audit_some_names(a, l->sites)) : "",
-		numbers, audit_when(a, f), audit_call_text(a, NULL, l->call),
+		numbers, audit_login_text(a, l->caller), l->caller->profile ? "," : "",
+		audit_when(a, f), audit_call_text(a, NULL, l->call),
 		more ? audit_format(a, " Such calls also fail in %s, for %s in all.",
 				    audit_count(a, more, "other failure"),
 				    audit_count(a, json_object_size(l->phones), "phone"))
@@ -272,7 +303,8 @@ static struct audit_finding *report(struct audit *a, const struct loss *l)
 	fix(a, finding, l);
 	mention_pools(a, finding, l);
 	audit_mention_guess(a, finding, d);
-	audit_scenario_gateway(a, finding, f, l->caller, d->number);
+	if (!l->call->lacks) /* the scenario does not answer */
+		audit_scenario_gateway(a, finding, f, l->caller, d->number);
 	free(numbers);
 	return finding;
 }

@@ -51,7 +51,8 @@ struct audit_outcome audit_check_emergency_numbers(struct audit *a, const struct
 static void describe_hindrance(struct audit *a, struct audit_finding *k, struct dialed d)
 {
 	const struct audit_call *call = d.call;
-	const char *number = d.dial->number, *pool = d.caller->pool;
+	const char *number = d.dial->number,
+		   *pool = audit_format(a, "%s%s", d.caller->pool, audit_login_text(a, d.caller));
 
 	k->emergency = call->captured || (call->pattern && call->pattern->needs_code);
 	if (call->captured) {
@@ -175,18 +176,21 @@ static struct audit_finding *report_site(struct audit *a, struct dialed d,
 		audit_finding_add(a, AUDIT_SITE, "emergency-call-leaves-elsewhere", subject);
 
 	k->emergency = true;
-	k->summary =
-		audit_format(a,
-			     "Calls to %s from site %s %s at site %s, on %s, although the site has "
-			     "%s %s. They may reach the wrong emergency center.",
-			     d.dial->number, d.caller->site->name,
-			     d.call->in_turn ? "in turn also leave" : "leave", far->location->name,
-			     far->name, own->trunk ? "trunk" : "gateway", own->name);
+	k->summary = audit_format(
+		a,
+		"Calls to %s from site %s%s %s at site %s, on %s, although the site has "
+		"%s %s. They may reach the wrong emergency center.",
+		d.dial->number, d.caller->site->name, audit_login_text(a, d.caller),
+		d.call->in_turn ? "in turn also leave" : "leave", far->location->name, far->name,
+		own->trunk ? "trunk" : "gateway", own->name);
 	k->advice = audit_format(a,
 				 "Make %s the first choice of pool %s for emergency calls%s, "
 				 "unless the provider routes them by the caller's location.",
 				 own->name, d.caller->pool,
 				 d.call->in_turn ? ", in a Top Down route group" : "");
+	if (d.caller->profile)
+		k->advice = "Route emergency calls by the phone: through a local route group, or a "
+			    "pattern in the search space of the device and not of the line.";
 	if (audit_way(a, p->target))
 		audit_fix_menu(a, k, "routepattern", audit_key(a, p->pattern, p->partition),
 			       "destination");

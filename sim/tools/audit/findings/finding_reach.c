@@ -3,7 +3,6 @@
 
 #include <stdlib.h>
 
-#include "common/db/db_sip.h"
 #include "sim/tools/audit/simulate/service.h"
 #include "sim/tools/audit/output/view.h"
 
@@ -125,10 +124,9 @@ struct audit_outcome audit_check_park(struct audit *a, const struct audit_subjec
 	"length(prefix) + digits "                                                                 \
 	"AND prefix LIKE replace(substr(dn, 1, length(prefix)), 'X', '_')))) "
 
-static const char *inbound_doubt(const struct audit *a, size_t way)
+const char *audit_inbound_doubt(const struct audit *a, size_t way)
 {
-	const char *doubt = space_doubt(a, a->ways[way].trunk ? a->ways[way].trunk->css
-							      : a->topology->gateways[way].css);
+	const char *doubt = space_doubt(a, a->ways[way].css);
 
 	return doubt ? doubt : a->plan->lacks_lines ? AUDIT_GAP : NULL;
 }
@@ -138,8 +136,8 @@ struct audit_outcome audit_check_inbound(struct audit *a, const struct audit_sub
 	struct audit_finding *finding;
 	size_t n;
 
-	if (inbound_doubt(a, s->i))
-		return audit_not_checked(inbound_doubt(a, s->i));
+	if (audit_inbound_doubt(a, s->i))
+		return audit_not_checked(audit_inbound_doubt(a, s->i));
 	audit_query(a, INBOUND "SELECT 1 FROM reached WHERE name = ?1 LIMIT 1", s->name, &n);
 	if (n)
 		return audit_passed();
@@ -161,8 +159,8 @@ void *audit_prepare_inbound(struct audit *a)
 	size_t n;
 
 	for (size_t i = 0; i < a->ways_n; i++)
-		if (inbound_doubt(a, i))
-			return (void *)sim_memory_text(a->memory, inbound_doubt(a, i));
+		if (audit_inbound_doubt(a, i))
+			return (void *)sim_memory_text(a->memory, audit_inbound_doubt(a, i));
 	audit_query(a, INBOUND "SELECT 1 FROM reached WHERE tkpatternusage = 3 LIMIT 1", NULL, &n);
 	return n ? (void *)sim_memory_text(a->memory,
 					   "only a translation can lead there, and an export does "

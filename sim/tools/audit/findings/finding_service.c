@@ -5,6 +5,7 @@
 
 #include "sim/tools/audit/output/view.h"
 #include "sim/tools/audit/simulate/service.h"
+#include "sim/tools/audit/simulate/sites.h"
 
 static struct audit_finding *add(struct audit *a, const struct audit_failure *f, const char *kind,
 				 const char *subject)
@@ -69,11 +70,13 @@ struct routes {
 static void add_loss(struct audit *a, struct routes *all, json_t *index,
 		     const struct audit_failure *f, size_t i)
 {
-	const char *key = audit_format(a, "%d %s",
+	const struct audit_caller *c = a->by_site ? a->plan->services[i].caller : NULL;
+	const char *key = audit_format(a, "%d %s %s",
 				       f->host	? 3
 				       : f->wan ? 2
 						: f->scope != AUDIT_HEALTHY,
-				       audit_service_call(a, f->state, i)->pattern->target);
+				       audit_service_call(a, f->state, i)->pattern->target,
+				       c ? c->site->name : "");
 	struct route *r;
 
 	if (!json_object_get(index, key)) {
@@ -105,6 +108,7 @@ void *audit_prepare_routes(struct audit *a)
 			const size_t i = c->index - audit_first_service(a);
 
 			if (i < a->plan->services_n && c->call.no_way_out &&
+			    a->plan->services[i].kind != AUDIT_REMOTE_PHONE &&
 			    audit_service_lost(a, f, i) && !audit_dialed_loss(a, f, i))
 				add_loss(a, all, index, f, i);
 		}
@@ -135,6 +139,9 @@ static struct audit_finding *report_route(struct audit *a, const struct route *r
 		a, "Calls to %s%s have no way out through %s %s.", names,
 		s->caller ? audit_format(a, " from pool %s", audit_some_names(a, r->pools)) : "",
 		target, audit_when(a, f));
+	if (a->by_site && s->caller)
+		audit_finding_about(finding,
+				    audit_format(a, "%s from %s", target, s->caller->site->name));
 	AUDIT_EACH_FAILURE (g, r->failures)
 		audit_finding_failure(a, finding, g);
 	if (f->host)
@@ -156,9 +163,14 @@ static struct audit_finding *report_routes(struct audit *a, const struct routes 
 
 		finding = r->finding = r->finding ? r->finding : report_route(a, r);
 	}
-	AUDIT_EACH_FAILURE (f, a->changed_by[audit_first_service(a) + service])
-		if (!finding && audit_service_call(a, f->state, service)->no_way_out)
+	AUDIT_EACH_FAILURE (f, a->changed_by[audit_first_service(a) + service]) {
+		const struct audit_call *call = audit_service_call(a, f->state, service);
+
+		if (!finding && call->no_way_out)
 			finding = audit_dialed_loss(a, f, service);
+		if (!finding && call->lacks)
+			finding = audit_media_cause(a, f, call);
+	}
 	return finding;
 }
 
@@ -267,6 +279,29 @@ struct audit_outcome audit_check_forward(struct audit *a, const struct audit_sub
 				  ? report_forward(a, &a->plan->services[s->i],
 						   audit_service_call(a, audit_healthy(a), s->i))
 				  : report_routes(a, s->prepared, s->i));
+}
+
+/* `forward` reports a forward that never works. */
+struct audit_outcome audit_check_remote_phone(struct audit *a, const struct audit_subject *s)
+{
+	const struct audit_service *service = &a->plan->services[s->i];
+	const struct audit_failure *f = service->site->wan;
+	const struct audit_call *call = audit_service_call(a, f->state, s->i);
+	struct audit_finding *k;
+
+	if (!audit_service_lost(a, f, s->i) || !call->forwards_n || call->unmatched ||
+	    call->blocked)
+		return outcome_of(a, s->i, NULL);
+	if ((k = audit_finding_of(a, "unregistered-forward-fails", service->site->name, NULL)))
+		return audit_failed(k);
+	k = add(a, f, "unregistered-forward-fails", service->site->name);
+	audit_finding_failure(a, k, f);
+	k->summary = audit_format(
+		a, "Forward Unregistered does not help %s: a call to %s from pool %s %s.",
+		audit_when(a, f), service->dial, service->pool, audit_call_text(a, NULL, call));
+	k->advice = "Forward it to a number that callers can reach without that site's WAN link.";
+	audit_fix_menu(a, k, "number", service->dial, "cfurintdestination");
+	return audit_failed(k);
 }
 
 /* ---- hunt pilots --------------------------------------------------------------------- */

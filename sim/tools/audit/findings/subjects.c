@@ -30,8 +30,10 @@ size_t audit_subjects_end(const struct audit *a, enum audit_subjects kind)
 		[AUDIT_OF_WORKING_EMERGENCY_CALLS] = dialed,
 		[AUDIT_OF_DIALED_CALLS] = dialed,
 		[AUDIT_OF_PATTERNS] = a->plan->services_n - a->plan->forwards_n,
+		[AUDIT_OF_REMOTE_PHONES] = a->plan->services_n,
 		[AUDIT_OF_FORWARDS] = a->plan->services_n,
 		[AUDIT_OF_STEPS] = a->steps_n,
+		[AUDIT_OF_MEDIA_NEEDS] = json_array_size(a->media_needs),
 	};
 
 	return ends[kind];
@@ -58,14 +60,19 @@ static const char *call_name(struct audit *a, enum audit_subjects kind, size_t i
 	if (d->emergency == (kind == AUDIT_OF_DIALED_CALLS) ||
 	    a->plan->needs[i] == AUDIT_REPLACED ||
 	    (kind == AUDIT_OF_WORKING_EMERGENCY_CALLS &&
-	     (call->diverted || call->unchecked || !(call->way || call->ringing_n))))
+	     (call->diverted || call->lacks || call->unchecked || !(call->way || call->ringing_n))))
 		return NULL;
 	return audit_format(a, "%s from %s", d->number,
 			    a->plan->callers[i / a->plan->dials_n].site->name);
 }
 
-static const char *service_name(struct audit *a, const struct audit_service *s)
+static const char *service_name(struct audit *a, enum audit_subjects kind,
+				const struct audit_service *s)
 {
+	if (kind != (s->kind == AUDIT_FORWARD	     ? AUDIT_OF_FORWARDS
+		     : s->kind == AUDIT_REMOTE_PHONE ? AUDIT_OF_REMOTE_PHONES
+						     : AUDIT_OF_PATTERNS))
+		return NULL;
 	return s->pattern ? audit_key(a, s->pattern->pattern, s->pattern->partition) : s->dial;
 }
 
@@ -109,12 +116,13 @@ const char *audit_subject_name(struct audit *a, enum audit_subjects kind, size_t
 	case AUDIT_OF_DIALED_CALLS:
 		return call_name(a, kind, i);
 	case AUDIT_OF_PATTERNS:
+	case AUDIT_OF_REMOTE_PHONES:
 	case AUDIT_OF_FORWARDS:
-		return (a->plan->services[i].kind == AUDIT_FORWARD) == (kind == AUDIT_OF_FORWARDS)
-			       ? service_name(a, &a->plan->services[i])
-			       : NULL;
+		return service_name(a, kind, &a->plan->services[i]);
 	case AUDIT_OF_STEPS:
 		return a->steps[i].name;
+	case AUDIT_OF_MEDIA_NEEDS:
+		return json_string_value(json_array_get(a->media_needs, i));
 	}
 	return "";
 }

@@ -26,10 +26,6 @@ const char audit_export_sql[] =
 	"UNION ALL SELECT 'pickup groups', name, 'the audit picks up no calls' FROM pickupgroup "
 	"UNION ALL SELECT 'far ends', name, 'they are assumed to take every call' FROM device "
 	"WHERE tkclass IN (2, 18) "
-	"UNION ALL SELECT 'media resources', name, 'the audit checks only their sites' FROM device "
-	"WHERE mediatype IS NOT NULL "
-	"UNION ALL SELECT 'codec limits', name, 'the audit does not check for a transcoder' "
-	"FROM device WHERE codecs <> 1 "
 	"UNION ALL SELECT 'other services', '', "
 	"'TFTP, music on hold, bandwidth and the limit on forward hops are not imported' "
 	"WHERE EXISTS (SELECT 1 FROM rehomeunchecked WHERE kind = 'setting')"
@@ -53,6 +49,15 @@ struct audit_outcome audit_check_webdialer(struct audit *a, const struct audit_s
 {
 	return audit_outcome(
 		NULL, a->topology->nodes[s->i - 1].webdialer ? "the audit does not run it" : NULL);
+}
+
+struct audit_outcome audit_check_profiles(struct audit *a, const struct audit_subject *s)
+{
+	(void)s;
+	return audit_outcome(NULL, a->plan->profiles_sampled
+					   ? "the device profiles have too many search spaces to "
+					     "try each in every pool"
+					   : NULL);
 }
 
 struct audit_outcome audit_check_forward_failover(struct audit *a, const struct audit_subject *s)

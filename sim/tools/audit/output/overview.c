@@ -104,7 +104,8 @@ static void note_failure(json_t *sites, const json_t *f)
 
 		if (audit_flag(call, "worse"))
 			add_once(json_object_get(site, "losses"),
-				 site != own			  ? audit_text(f, "name")
+				 site != own || audit_is(f, "kind", "media_resource")
+					 ? audit_text(f, "name")
 				 : audit_is(f, "kind", "wan")	  ? "its WAN link"
 				 : audit_is(f, "kind", "gateway") ? "its gateway"
 								  : "the far end of its trunk");

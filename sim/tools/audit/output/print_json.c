@@ -56,8 +56,9 @@ static void put_calls(const char *key, const json_t *changes, const json_t *heal
 
 static bool fits(const json_t *kinds, const json_t *failure, size_t calls)
 {
-	const bool is_way =
-		audit_is(failure, "kind", "gateway") || audit_is(failure, "kind", "far_end");
+	const bool is_way = audit_is(failure, "kind", "gateway") ||
+			    audit_is(failure, "kind", "far_end") ||
+			    audit_is(failure, "kind", "media_resource");
 
 	return (size_t)audit_number(kinds, audit_text(failure, "kind")) * calls <=
 	       (is_way ? WAY_CALLS_MAX : CALLS_MAX);

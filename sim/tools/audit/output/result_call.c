@@ -8,6 +8,7 @@
 #include "sim/base/json_text.h"
 #include "sim/tools/audit/findings/finding.h"
 #include "sim/tools/audit/simulate/gateway.h"
+#include "sim/tools/audit/simulate/media.h"
 #include "sim/tools/audit/simulate/sites.h"
 #include "sim/tools/audit/output/view.h"
 
@@ -87,6 +88,17 @@ static const char *loss_text(struct audit *a, const struct audit_number *n,
 			    cause_name(CAUSE_CALL, (int)call->cause));
 }
 
+/* "gateway gw1", or "gateway gw1 and trunk t in turn". */
+static const char *ways_text(struct audit *a, const struct audit_call *call)
+{
+	const char *text = "";
+
+	AUDIT_EACH_WAY (way, a, call)
+		text = audit_format(a, "%s%s%s %s", text, *text ? " and " : "",
+				    way->trunk ? "trunk" : "gateway", way->name);
+	return call->circle ? audit_format(a, "%s in turn", text) : text;
+}
+
 const char *audit_call_text(struct audit *a, const struct audit_number *n,
 			    const struct audit_call *call)
 {
@@ -102,6 +114,8 @@ const char *audit_call_text(struct audit *a, const struct audit_number *n,
 	if (call->unchecked)
 		return audit_format(a, "%s%sis not checked: %s", way, *way ? " and " : "",
 				    call->unchecked);
+	if (audit_is_mangled(call))
+		return audit_format(a, "leaves on %s as %s", ways_text(a, call), call->digits);
 	if (call->diverted)
 		return audit_format(
 			a, "misses the emergency pattern, and %s%s",
@@ -112,10 +126,13 @@ const char *audit_call_text(struct audit *a, const struct audit_number *n,
 				: "rings ",
 			call->way ? audit_format(a, "%s as %s", call->way->name, call->digits)
 				  : a->devices[call->ringing[0]].is->name);
+	if (call->lacks)
+		return audit_format(a, "%s%sdrops when it is answered, because %s cannot get %s",
+				    way, *way ? " and " : "", call->needy,
+				    audit_media_noun(call->lacks));
 	if (call->way)
 		return audit_format(
-			a, "%s%sleaves on %s %s%s", way, *way ? " and " : "",
-			call->way->trunk ? "trunk" : "gateway", call->way->name,
+			a, "%s%sleaves on %s%s", way, *way ? " and " : "", ways_text(a, call),
 			call->wait_s ? audit_format(a, " after waiting %d s until %s times out",
 						    call->wait_s, call->timed_out)
 			: call->timed_out
@@ -233,7 +250,7 @@ static json_t *lost_json(struct audit *a, const char *kind, const char *number,
 static json_t *services_json(struct audit *a, const struct audit_failure *f)
 {
 	static const char *const kinds[] = { "route pattern", "translation pattern",
-					     "voice mail pilot", "forward" };
+					     "voice mail pilot", "forward", "extension" };
 	const struct audit_state *s = f->state;
 	json_t *list = json_array();
 
@@ -262,6 +279,7 @@ static json_t *services_json(struct audit *a, const struct audit_failure *f)
 				    sim_json_text(service->caller ? service->pool : NULL));
 		json_array_append_new(list, o);
 	}
+	json_array_extend(list, f->inbound);
 	return list;
 }
 
@@ -271,16 +289,12 @@ static json_t *services_json(struct audit *a, const struct audit_failure *f)
 struct tally {
 	size_t phones[AUDIT_FAILS + 1];
 	const struct audit_call *example[AUDIT_FAILS + 1];
+	const struct audit_caller *failing;	/* that makes the example for AUDIT_FAILS */
 	const char *srst_text[AUDIT_FAILS + 1]; /* if no phone outside SRST has that result */
 	json_t *via;
 	int wait_s;  /* the longest for a dead gateway */
 	bool remote; /* some call does not leave at the site */
 };
-
-static const char *way_out(const struct audit *a, const struct audit_call *call)
-{
-	return call->way ? call->way->name : a->devices[call->ringing[0]].is->name;
-}
 
 /* A phone counts once, with the worst result of its lines. worst is scratch space, by device. */
 static void count_site(struct audit *a, const struct audit_failure *f,
@@ -296,6 +310,7 @@ static void count_site(struct audit *a, const struct audit_failure *f,
 			enum audit_reach reach = audit_reach(a, f->state, c, c->devices[i], dial);
 			uint8_t *w = &worst[c->devices[i]];
 
+			t->failing = t->failing || reach != AUDIT_FAILS ? t->failing : c;
 			t->example[reach] = t->example[reach] ? t->example[reach] : call;
 			works = works || reach == AUDIT_WORKS;
 			if (reach == AUDIT_IN_SRST && srst.reach == AUDIT_NOT_DIALABLE)
@@ -305,9 +320,12 @@ static void count_site(struct audit *a, const struct audit_failure *f,
 		}
 		t->srst_text[srst.reach] = srst.text;
 		if (srst.reach == AUDIT_WORKS)
-			audit_add_name(t->via, srst.way->name);
+			audit_add_name(t->via, srst.phone ? srst.phone->is->name : srst.way->name);
 		if (works) {
-			audit_add_name(t->via, way_out(a, call));
+			AUDIT_EACH_WAY (way, a, call)
+				audit_add_name(t->via, way->name);
+			if (!call->way)
+				audit_add_name(t->via, a->devices[call->ringing[0]].is->name);
 			t->wait_s = call->wait_s > t->wait_s ? call->wait_s : t->wait_s;
 			t->remote = t->remote || !call->way || call->in_turn ||
 				    call->way->location != site;
@@ -317,6 +335,13 @@ static void count_site(struct audit *a, const struct audit_failure *f,
 		t->phones[worst[i] ? worst[i] - 1 : 0] += worst[i] != 0;
 		worst[i] = 0;
 	}
+}
+
+static size_t count_ways(const struct audit_call *call)
+{
+	return call && call->circle ? (size_t)(__builtin_popcountll(call->turns[0]) +
+					       __builtin_popcountll(call->turns[1]))
+				    : 1;
 }
 
 static const char *tally_text(struct audit *a, const struct tally *t, size_t phones)
@@ -338,7 +363,9 @@ static const char *tally_text(struct audit *a, const struct tally *t, size_t pho
 		part = fixed[reach]	   ? fixed[reach]
 		       : t->example[reach] ? audit_call_text(a, NULL, t->example[reach])
 					   : t->srst_text[reach];
-		if (reach == AUDIT_WORKS && json_array_size(t->via) > 1)
+		if (reach == AUDIT_FAILS && t->failing && t->failing->profile)
+			part = audit_format(a, "%s%s", part, audit_login_text(a, t->failing));
+		if (reach == AUDIT_WORKS && json_array_size(t->via) > count_ways(t->example[reach]))
 			part = audit_format(a, "%s, or goes another way", part);
 		if (n < phones)
 			part = audit_format(a, "%s (%s)", part, audit_count(a, n, "phone"));
@@ -442,12 +469,13 @@ void audit_describe_plan(struct audit *a, json_t *result)
 		json_array_append_new(dials, json_pack("{s:s, s:b}", "number", d->number,
 						       "emergency", d->emergency));
 	for (const struct audit_caller *c = plan->callers; c < plan->callers + plan->callers_n; c++)
-		json_array_append_new(callers, json_pack("{s:o, s:o, s:[o, o], s:O, s:I}", "site",
-							 sim_json_text(c->site->name), "pool",
-							 sim_json_text(c->pool), "search_spaces",
-							 optional(c->css[0]), optional(c->css[1]),
-							 "phone", a->devices[c->devices[0]].name,
-							 "phones", (json_int_t)c->devices_n));
+		json_array_append_new(
+			callers,
+			json_pack("{s:o, s:o, s:[o, o], s:O, s:I, s:o}", "site",
+				  sim_json_text(c->site->name), "pool", sim_json_text(c->pool),
+				  "search_spaces", optional(c->css[0]), optional(c->css[1]),
+				  "phone", a->devices[c->devices[0]].name, "phones",
+				  (json_int_t)c->devices_n, "profile", sim_json_text(c->profile)));
 	json_object_update_new(result,
 			       json_pack("{s:o, s:o, s:o}", "dial", dials, "callers", callers,
 					 "application_failures", forwarding_json(a)));

@@ -5,7 +5,7 @@
 
 #include "common/base/shell_text.h"
 #include "sim/base/wrap.h"
-#include "sim/tools/audit/output/view.h"
+#include "sim/tools/audit/output/verdict.h"
 #include "sim/tools/run/series.h"
 
 #define NAMES_MAX    3
@@ -411,7 +411,7 @@ void audit_show(const json_t *result, enum audit_length length)
 	show_verdict(result);
 }
 
-void audit_show_changes(const json_t *result)
+void audit_show_changes(const json_t *result, const json_t *before, const json_t *after)
 {
 	const json_t *old = json_object_get(result, "baseline");
 	struct audit_topic added = { &view, "new", SIZE_MAX, 0 };
@@ -419,8 +419,18 @@ void audit_show_changes(const json_t *result)
 	printf("\nAudit findings: %zu new, %zu resolved, %zu unchanged.\n",
 	       audit_size(result, "findings"), audit_size(old, "resolved"),
 	       audit_size(old, "unchanged"));
-	AUDIT_EACH (k, result, "findings")
-		audit_say(&added, !audit_is(k, "severity", "note"), "%s: %s",
-			  audit_text(k, "severity"), audit_text(k, "summary"));
+	audit_view_losses(&view, before, after);
+	AUDIT_EACH (k, result, "findings") {
+		char *more = audit_names(k, "added", NAMES_MAX);
+
+		if (*more)
+			audit_say(&added, true, "%s: the finding %s about %s now also covers %s.",
+				  audit_text(k, "severity"), audit_text(k, "kind"),
+				  audit_text(k, "subject"), more);
+		else
+			audit_say(&added, !audit_is(k, "severity", "note"), "%s: %s",
+				  audit_text(k, "severity"), audit_text(k, "summary"));
+		free(more);
+	}
 	audit_view_baseline(&view, result);
 }

@@ -13,8 +13,15 @@ json_t *audit_baseline_read(const char *path, struct sim_error *err);
 json_t *audit_baseline_parse(const char *path, const char *text, size_t n, struct sim_error *err);
 /* Leaves only the new findings in `findings`, and adds `baseline`. */
 void audit_baseline_apply(json_t *result, const json_t *old, const char *path);
+/* Gives each new finding whose first case is an old one a list `added` of its new cases. */
+void audit_baseline_note_additions(json_t *result, const json_t *old);
 /* Call it on the findings that are shown. */
 void audit_drop_repeated_additions(const json_t *result);
+
+/* changes.c: who loses what in which failure, by site; and the difference of two such results. */
+struct audit;
+json_t *audit_losses(struct audit *a);
+void audit_view_losses(const struct audit_view *v, const json_t *before, const json_t *after);
 
 /* Adds `decisions`, which refer to the findings that are shown. */
 void audit_decide(json_t *result);

@@ -124,7 +124,7 @@ size_t audit_services_lost(const json_t *state)
 
 char *audit_dial_words(const json_t *call)
 {
-	char *via = audit_names(call, "via", 3), *text;
+	char *via = audit_names(call, "via", SIZE_MAX), *text;
 	size_t size;
 	FILE *out = audit_text_open(&text, &size);
 

@@ -1,7 +1,7 @@
 /* Makes all test calls of a state, each at the node where its caller is. */
 #include "sim/tools/audit/simulate/test_call.h"
 
-#include "sim/tools/audit/simulate/service.h"
+#include "sim/tools/audit/simulate/media.h"
 
 #define OPEN_STEPS_MAX 1000
 
@@ -116,6 +116,8 @@ static bool is_unaffected(const struct audit_cluster *c, const struct audit_stat
 	const struct audit *a = c->audit;
 	const struct audit_failure *f = c->failure;
 
+	if (f->resource)
+		return true;
 	if (state == audit_healthy(a) || (f->wan && !f->branch) || !call->made ||
 	    call->forwards_n || call->hunted)
 		return false;
@@ -146,6 +148,7 @@ static struct request request_for(struct audit_cluster *c, const struct audit_st
 					 .number = d->number,
 					 .css = { caller->css[0], caller->css[1] },
 					 .pool = caller->pool,
+					 .caller = caller,
 					 .emergency = d->emergency ? d : NULL };
 	}
 	s = &plan->services[index - audit_first_service(a)];
@@ -204,26 +207,33 @@ static int make_call(struct audit_cluster *c, struct audit_state *state, size_t 
 	const struct audit_call *before = audit_call_in(a, audit_healthy(a), index);
 	const struct request r = request_for(c, state, index);
 	struct audit_change *change = &state->changes[state->changes_n];
+	const bool same = r.node ? is_unaffected(c, state, before)
+				 : state != audit_healthy(a) && !before->made;
 
-	if (r.node ? is_unaffected(c, state, before) : state != audit_healthy(a) && !before->made)
+	if (same && !before->needs_media)
 		return 0;
 	memset(change, 0, sizeof(*change));
 	change->index = index;
-	if (call(c, &r, &change->call, err) < 0)
+	if (same)
+		memcpy(&change->call, before, sizeof(*before));
+	else if (call(c, &r, &change->call, err) < 0)
 		return -1;
 	if (r.emergency)
 		audit_judge_call(a, r.emergency, &change->call);
 	if (state != audit_healthy(a)) {
 		change->call.waits = before->waits;
 		change->call.captured = before->captured;
-		state->changes_n += !is_same(&change->call, before);
-		return 0;
+	} else if (index >= audit_first_service(a)) {
+		if (improve(c, &a->plan->services[index - audit_first_service(a)], r, &change->call,
+			    err) < 0)
+			return -1;
+	} else if (r.emergency && dial_slowly(c, r, &change->call, err) < 0) {
+		return -1;
 	}
-	state->changes_n++;
-	if (index >= audit_first_service(a))
-		return improve(c, &a->plan->services[index - audit_first_service(a)], r,
-			       &change->call, err);
-	return r.emergency ? dial_slowly(c, r, &change->call, err) : 0;
+	if (index >= audit_first_dialed(a))
+		audit_judge_media(a, c->failure, r.node, r.caller, &change->call);
+	state->changes_n += state == audit_healthy(a) || !is_same(&change->call, before);
+	return 0;
 }
 
 int audit_call_all(struct audit_cluster *c, struct audit_state *state, struct sim_error *err)

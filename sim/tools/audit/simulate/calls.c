@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "sim/tools/audit/simulate/media.h"
 #include "sim/tools/audit/simulate/sites.h"
 
 size_t audit_first_dialed(const struct audit *a)
@@ -89,7 +90,8 @@ enum audit_reach audit_reach(const struct audit *a, const struct audit_state *s,
 		return audit_in_srst(a, s, device) ? AUDIT_IN_SRST : AUDIT_NO_SERVICE;
 	if (call->unchecked)
 		return AUDIT_UNKNOWN;
-	return (call->ringing_n || call->way) && !call->diverted ? AUDIT_WORKS : AUDIT_FAILS;
+	return (call->ringing_n || call->way) && !call->diverted && !call->lacks ? AUDIT_WORKS
+										 : AUDIT_FAILS;
 }
 
 /* ---- which failure can change which call --------------------------------------------- */
@@ -100,7 +102,18 @@ static void depends_on_site(struct audit *a, size_t index, const struct audit_si
 		audit_add_index(a, &site->wan->calls, index);
 }
 
-/* A call can change only where it starts, rings or leaves. A forward on the way does not need the phone
+static void depends_on_media(struct audit *a, size_t index, const struct audit_end *end)
+{
+	if (!audit_call_in(a, audit_healthy(a), index)->needs_media)
+		return;
+	AUDIT_EACH_INDEX (i, &end->usable) {
+		depends_on_site(a, index, a->resources[i].site);
+		if (a->resources[i].failure)
+			audit_add_index(a, &a->resources[i].failure->calls, index);
+	}
+}
+
+/* A call can change only where it starts, rings, leaves or gets a media resource. A forward on the way does not need the phone
  * that it is set on. */
 void audit_find_affected_calls(struct audit *a)
 {
@@ -114,12 +127,20 @@ void audit_find_affected_calls(struct audit *a)
 			: i >= dialed ? &plan->callers[(i - dialed) / plan->dials_n]
 				      : NULL;
 
-		depends_on_site(a, i, c ? c->site : NULL);
-		depends_on_site(a, i, call->way ? call->way->site : NULL);
-		for (size_t k = 0; k < call->ringing_n && k < AUDIT_RINGING_MAX; k++)
+		if (c) {
+			depends_on_site(a, i, c->site);
+			depends_on_media(a, i, a->devices[c->devices[0]].end);
+		}
+		for (size_t k = 0; k < call->ringing_n && k < AUDIT_RINGING_MAX; k++) {
 			depends_on_site(a, i, a->devices[call->ringing[k]].phone_site);
-		if (call->way && call->way->needs)
-			audit_add_index(a, &call->way->needs->calls, i);
+			depends_on_media(a, i, a->devices[call->ringing[k]].end);
+		}
+		AUDIT_EACH_WAY (way, a, call) {
+			depends_on_site(a, i, way->site);
+			depends_on_media(a, i, way->end);
+			if (way->needs)
+				audit_add_index(a, &way->needs->calls, i);
+		}
 	}
 }
 

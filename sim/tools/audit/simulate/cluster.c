@@ -368,8 +368,7 @@ int audit_cluster_power_off(struct audit_cluster *c, const struct audit_failure 
 				     .srst = audit_alloc(a, a->devices_n, sizeof(bool)),
 				     .apps = audit_alloc(a, a->apps_n, sizeof(*state.apps)) };
 
-	if (sim_host_power_off(c->host, (uint8_t)__builtin_ctz(f->callmanagers | f->ctimanagers),
-			       err) < 0 ||
+	if (sim_host_power_off(c->host, (uint8_t)__builtin_ctz(f->nodes), err) < 0 ||
 	    audit_cluster_settle(c, audit_cluster_silence_ns(c), &state, err) < 0)
 		return -1;
 	audit_measure(c, began_ns, &state, f->state->power_loss);

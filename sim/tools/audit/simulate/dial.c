@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "callmanager/route/dial_pattern.h"
+#include "common/base/e164.h"
+#include "sim/tools/audit/simulate/media.h"
 #include "sim/tools/audit/simulate/sites.h"
 
 int audit_add_dial(struct audit *a, const char *option, struct sim_error *err)
@@ -35,47 +37,118 @@ int audit_add_dial(struct audit *a, const char *option, struct sim_error *err)
 
 /* ---- callers ------------------------------------------------------------------------- */
 
-static void read_callers(struct audit *a)
+/* Each pair of a line search space and a kind of phone makes calls in every failure. */
+#define PROFILE_CALLERS_MAX 1000
+
+struct callers {
+	struct audit_caller *list;
+	size_t n;
+	json_t *index;
+};
+
+static void join(struct audit *a, struct callers *all, const struct audit_device *d,
+		 const char *line_css, const char *device_css)
 {
-	enum { POOL, LINE_CSS, DEVICE_CSS, DEVICE, COLUMNS };
-	static const char sql[] =
-		"SELECT DISTINCT p.name, l.name, s.name, d.name FROM device d "
-		"JOIN devicepool p ON p.pkid = d.fkdevicepool "
-		"JOIN devicenumplanmap m ON m.fkdevice = d.pkid JOIN numplan n ON n.pkid = "
-		"m.fknumplan "
-		"LEFT JOIN callingsearchspace l ON l.pkid = "
-		"n.fkcallingsearchspace_sharedlineappear "
-		"LEFT JOIN callingsearchspace s ON s.pkid = d.fkcallingsearchspace "
-		"WHERE d.tkclass = 1 AND d.tkmodel <> 72 ORDER BY 1, 2, 3, 4";
-	struct audit_plan *plan = a->plan;
-	struct audit_caller *c = NULL;
-	size_t rows;
-	const char **row = audit_query(a, sql, NULL, &rows);
-	size_t *devices = audit_alloc(a, rows, sizeof(*devices));
+	const bool needy = d->end->mtp || d->end->codecs != DB_CODECS_ANY;
+	const size_t device = (size_t)(d - a->devices);
+	struct audit_caller *c;
+	char key[4 * DB_NAME];
 
-	plan->callers = audit_alloc(a, rows, sizeof(*plan->callers));
-	for (size_t i = 0; i < rows; i++, row += COLUMNS) {
-		const struct audit_device *d = audit_device(a, row[DEVICE]);
-
-		if (!d || d->excluded || d->is->kind != SIM_PHONE)
-			continue;
-		if (!c || strcmp(c->pool, row[POOL]) != 0 ||
-		    strcmp(c->css[0], row[LINE_CSS]) != 0 ||
-		    strcmp(c->css[1], row[DEVICE_CSS]) != 0) {
-			c = &plan->callers[plan->callers_n++];
-			*c = (struct audit_caller){ .pool = row[POOL],
-						    .site = audit_pool_site(a, row[POOL]),
-						    .css = { row[LINE_CSS], row[DEVICE_CSS] },
-						    .devices = devices };
-		}
-		*devices++ = (size_t)(d - a->devices);
-		c->devices_n++;
+	snprintf(key, sizeof(key), "%s\n%s\n%s\n%p", d->pool->name, line_css, device_css,
+		 needy ? (const void *)d->end : NULL);
+	if (!json_object_get(all->index, key)) {
+		json_object_set_new_nocheck(all->index, key, json_integer((json_int_t)all->n));
+		all->list = audit_grow(a, all->list, all->n, sizeof(*all->list));
+		all->list[all->n++] = (struct audit_caller){ .pool = d->pool->name,
+							     .site = d->phone_site,
+							     .css = { line_css, device_css } };
 	}
+	c = &all->list[json_integer_value(json_object_get(all->index, key))];
+	if (!c->devices_n || c->devices[c->devices_n - 1] != device) {
+		c->devices = audit_grow(a, c->devices, c->devices_n, sizeof(*c->devices));
+		c->devices[c->devices_n++] = device;
+	}
+}
+
+/* Reads the lines of all devices. `desks` gets the phones at which users can log in. */
+static void read_lines(struct audit *a, struct callers *all, struct callers *desks)
+{
+	enum { DEVICE, LINE_CSS, DEVICE_CSS, DN, PARTITION, IS_DESK, COLUMNS };
+	static const char sql[] =
+		"SELECT d.name, l.name, s.name, n.dnorpattern, r.name, "
+		"d.allowhotelingflag = 't' AND " AUDIT_HAS_LOGIN_NODE " FROM device d "
+		"JOIN devicepool p ON p.pkid = d.fkdevicepool "
+		"JOIN devicenumplanmap m ON m.fkdevice = d.pkid "
+		"JOIN numplan n ON n.pkid = m.fknumplan "
+		"LEFT JOIN routepartition r ON r.pkid = n.fkroutepartition "
+		"LEFT JOIN callingsearchspace l "
+		"ON l.pkid = n.fkcallingsearchspace_sharedlineappear "
+		"LEFT JOIN callingsearchspace s ON s.pkid = d.fkcallingsearchspace "
+		"ORDER BY p.name, 2, 3, 1, m.numplanindex";
+	size_t rows;
+
+	for (const char **row = audit_query(a, sql, NULL, &rows); rows--; row += COLUMNS) {
+		struct audit_device *d = audit_device(a, row[DEVICE]);
+
+		if (!d || d->excluded)
+			continue;
+		d->lines = audit_grow(a, d->lines, d->lines_n, sizeof(*d->lines));
+		d->lines[d->lines_n++] = (struct audit_line){ e164_plain(row[DN]), row[PARTITION] };
+		if (!d->phone_site || sim_device_is_voice_mail(d->is))
+			continue;
+		join(a, all, d, row[LINE_CSS], row[DEVICE_CSS]);
+		if (*row[IS_DESK] == '1' && d->lines_n == 1)
+			join(a, desks, d, "", row[DEVICE_CSS]);
+	}
+}
+
+/* A login replaces the line's search space, and keeps that of the device. If there are too many pairs,
+ * every search space and every kind of phone is still in some. */
+static void add_profiles(struct audit *a, struct callers *all, const struct callers *desks)
+{
+	size_t n, stride;
+	const char **row = audit_query(
+		a,
+		"SELECT l.name, min(d.name) FROM device d JOIN devicenumplanmap m ON m.fkdevice = "
+		"d.pkid JOIN numplan n ON n.pkid = m.fknumplan LEFT JOIN callingsearchspace l "
+		"ON l.pkid = n.fkcallingsearchspace_sharedlineappear WHERE d.tkclass = 254 AND "
+		"d.pkid IN (SELECT fkdevice FROM enduserdevicemap WHERE tkuserassociation = 2) "
+		"GROUP BY 1 ORDER BY 1",
+		NULL, &n);
+
+	stride = n * desks->n / PROFILE_CALLERS_MAX + 1;
+	stride = stride < n ? stride : n;
+	stride = stride < desks->n ? stride : desks->n;
+	a->plan->profiles_sampled = stride > 1;
+	for (size_t k = 0; k < desks->n; k++)
+		for (size_t i = stride ? k % stride : 0; i < n; i += stride) {
+			struct audit_caller *c;
+
+			all->list = audit_grow(a, all->list, all->n, sizeof(*all->list));
+			*(c = &all->list[all->n++]) = desks->list[k];
+			c->css[0] = row[2 * i];
+			c->profile = row[2 * i + 1];
+		}
+}
+
+const char *audit_login_text(struct audit *a, const struct audit_caller *c)
+{
+	return c->profile ? audit_format(a, " after a login with device profile %s", c->profile)
+			  : "";
 }
 
 void audit_list_callers(struct audit *a)
 {
-	read_callers(a);
+	struct callers all = { .index = audit_json_scratch(a, json_object()) };
+	struct callers desks = { .index = audit_json_scratch(a, json_object()) };
+
+	read_lines(a, &all, &desks);
+	add_profiles(a, &all, &desks);
+	a->plan->callers = all.list ? all.list : audit_alloc(a, 0, sizeof(*all.list));
+	a->plan->callers_n = all.n;
+	for (const struct audit_caller *c = all.list; c && c < all.list + all.n && !c->profile; c++)
+		for (size_t i = 0; i < c->devices_n; i++)
+			a->devices[c->devices[i]].caller = c;
 	for (size_t i = 0, sites = 0; i < a->plan->callers_n; i++) {
 		struct audit_site *site = &a->sites[a->plan->callers[i].site - a->sites];
 

@@ -229,12 +229,12 @@ static void read_patterns(struct audit *a)
 static void read_search_spaces(struct audit *a)
 {
 	size_t n;
-	const char **row =
-		audit_query(a,
-			    "SELECT s.name, p.name FROM callingsearchspace s "
-			    "JOIN callingsearchspacemember m ON m.fkcallingsearchspace = s.pkid "
-			    "JOIN routepartition p ON p.pkid = m.fkroutepartition",
-			    NULL, &n);
+	const char **row = audit_query(
+		a,
+		"SELECT s.name, p.name FROM callingsearchspace s "
+		"JOIN callingsearchspacemember m ON m.fkcallingsearchspace = s.pkid "
+		"JOIN routepartition p ON p.pkid = m.fkroutepartition ORDER BY m.sortorder",
+		NULL, &n);
 
 	for (; n; n--, row += 2) {
 		if (!audit_partitions_of(a, row[0]))

@@ -135,6 +135,13 @@ void audit_add_emergency_numbers(struct audit *a)
 		add_pattern(a, &a->plan->patterns[i]);
 }
 
+void audit_share_emergency_numbers(struct audit *a, const struct audit *other)
+{
+	for (size_t i = 0; i < other->plan->dials_n; i++)
+		if (other->plan->dials[i].standing != AUDIT_GUESSED)
+			add(a, other->plan->dials[i].number, other->plan->dials[i].standing);
+}
+
 bool audit_is_emergency_number(const struct audit *a, const char *number)
 {
 	for (size_t i = 0; i < a->plan->dials_n; i++)
@@ -166,6 +173,11 @@ static bool is_emergency_route(const struct audit *a, const struct audit_dial *d
 	return false;
 }
 
+bool audit_is_mangled(const struct audit_call *call)
+{
+	return call->diverted && call->first_pattern && is_literal(call->first_pattern);
+}
+
 /* A phone that lacks the pattern 911 may reach 9.!, which sends 11, or the tie line 9XX. */
 void audit_judge_call(const struct audit *a, const struct audit_dial *d, struct audit_call *call)
 {
@@ -174,7 +186,9 @@ void audit_judge_call(const struct audit *a, const struct audit_dial *d, struct 
 
 	if (!d->emergency || call->unchecked || !(call->way || call->ringing_n))
 		return;
-	if (p && is_literal(p))
+	if (call->way && audit_is_unambiguous(d->number) && strlen(call->digits) < AUDIT_DIGITS_MIN)
+		call->diverted = true;
+	else if (p && is_literal(p))
 		call->unchecked =
 			call->way && audit_is_unambiguous(d->number) && !is_well_known(call->digits)
 				? "the dial plan changes the number to one that is not a known "
@@ -199,7 +213,7 @@ static bool is_barred(const struct audit *a, const struct audit_caller *c, size_
 {
 	const struct audit_call *call = audit_dial_call(a, audit_healthy(a), c, dial);
 
-	return call->diverted ||
+	return (call->diverted && !audit_is_mangled(call)) ||
 	       (!call->forwards_n && !call->unchecked &&
 		(call->blocked ||
 		 (call->unmatched && !(call->first_pattern && is_literal(call->first_pattern)))));

@@ -6,10 +6,12 @@
 #include "common/db/db_sip.h"
 #include "sim/tools/audit/simulate/sites.h"
 #include "sim/topology/site.h"
+#include "sim/topology/trunk_place.h"
 
 #define SINGLES_MAX  (3 * SIM_TOPOLOGY_NODES)
 #define FAILURES_MAX (1 + SINGLES_MAX + AUDIT_SITES_MAX + SINGLES_MAX * SINGLES_MAX / 2)
 
+/* A node that is in both sets fails as a whole. */
 static void add(struct audit *a, enum audit_scope scope, const char *kind, const char *name,
 		uint32_t callmanagers, uint32_t ctimanagers)
 {
@@ -19,7 +21,16 @@ static void add(struct audit *a, enum audit_scope scope, const char *kind, const
 		.scope = scope,
 		.callmanagers = callmanagers & audit_callmanagers(a),
 		.ctimanagers = ctimanagers & audit_ctimanagers(a),
+		.nodes = callmanagers & ctimanagers,
 	};
+}
+
+static bool has_resource(const struct audit *a, unsigned node)
+{
+	for (size_t i = 0; i < a->topology->media_resources_n; i++)
+		if (sim_resource_host(a->topology, &a->topology->media_resources[i]) == node)
+			return true;
+	return false;
 }
 
 void audit_list_failures(struct audit *a)
@@ -27,6 +38,7 @@ void audit_list_failures(struct audit *a)
 	audit_read_sites(a);
 	a->failures = audit_alloc(a,
 				  FAILURES_MAX + a->sites_n + a->topology->gateways_n +
+					  a->topology->media_resources_n +
 					  a->topology->sip_trunks_n * DB_TRUNK_DESTINATIONS_MAX,
 				  sizeof(*a->failures));
 	add(a, AUDIT_HEALTHY, "healthy", "healthy", 0, 0);
@@ -34,7 +46,7 @@ void audit_list_failures(struct audit *a)
 		const struct sim_node *n = &a->topology->nodes[node - 1];
 		uint32_t bit = 1u << node;
 
-		if (n->callmanager || n->ctimanager)
+		if (n->callmanager || n->ctimanager || has_resource(a, node))
 			add(a, AUDIT_SINGLE, "node", n->name, bit, bit);
 		if (n->callmanager)
 			add(a, AUDIT_SINGLE, "callmanager",
@@ -160,6 +172,6 @@ void audit_add_pairs(struct audit *a)
 			      (g->callmanagers | g->ctimanagers)))
 				add(a, AUDIT_PAIR, "pair",
 				    audit_format(a, "%s + %s", f->name, g->name),
-				    f->callmanagers | g->callmanagers,
-				    f->ctimanagers | g->ctimanagers);
+				    f->callmanagers | g->callmanagers | f->nodes | g->nodes,
+				    f->ctimanagers | g->ctimanagers | f->nodes | g->nodes);
 }

@@ -77,6 +77,7 @@ int audit_plan_maintenance(struct audit *a, const char *order, struct sim_error 
 			.scope = AUDIT_SINGLE,
 			.callmanagers = step.nodes & audit_callmanagers(a),
 			.ctimanagers = step.nodes & audit_ctimanagers(a),
+			.nodes = step.nodes,
 			.step = &a->steps[a->steps_n],
 		};
 		a->steps[a->steps_n++] = step;

@@ -46,6 +46,8 @@ static int inject(struct audit_cluster *c, const struct take *t, struct sim_erro
 		c->isolated = f->wan;
 		return site ? sim_wan_set(c->host, site, true, err) : -1;
 	}
+	if (f->resource)
+		return sim_host_unplug_gateway(c->host, f->host, true, err);
 	for (const struct audit_way *way = a->ways; way < a->ways + a->ways_n; way++)
 		if (way->needs == f && sim_host_unplug_gateway(c->host, way->name, true, err) < 0)
 			return -1;

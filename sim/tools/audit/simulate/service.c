@@ -92,7 +92,7 @@ static bool is_new_caller(struct audit *a, json_t *seen, const char *target,
 {
 	if (local)
 		return !count(json_object_get(seen, "pools"), target, c->pool);
-	if (!audit_is_branch(c->site))
+	if (!audit_is_branch(c->site) || a->by_site)
 		return !count(json_object_get(seen, "sites"), target, c->site->name);
 	return !count(json_object_get(seen, "sites"), target, c->site->name) &&
 	       count(json_object_get(seen, "groups"), target,
@@ -203,6 +203,42 @@ static void list_voice_mail(struct audit *a)
 					       .pool = any_pool(a) });
 }
 
+/* Forward Unregistered matters when a WAN link fails. For each pool, one line stands for those whose
+ * destinations have the same search space, length and first digit. */
+static void list_remote_phones(struct audit *a)
+{
+	enum { DN, PARTITION, POOL, COLUMNS };
+	size_t n;
+	const char **row = audit_query(
+		a,
+		"SELECT min(dn), partition, pool FROM (SELECT n.dnorpattern AS dn, r.name AS "
+		"partition, "
+		"p.name AS pool, coalesce(nullif(n.cfurintdestination, ''), n.cfurdestination) AS "
+		"target, "
+		"n.fkcallingsearchspace_cfurint AS inside, n.fkcallingsearchspace_cfur AS outside "
+		"FROM numplan n JOIN devicenumplanmap m ON m.fknumplan = n.pkid "
+		"JOIN device d ON d.pkid = m.fkdevice JOIN devicepool p ON p.pkid = d.fkdevicepool "
+		"LEFT JOIN routepartition r ON r.pkid = n.fkroutepartition "
+		"WHERE d.tkclass = 1 AND target <> '') "
+		"GROUP BY pool, inside, outside, length(target), substr(target, 1, 1)",
+		NULL, &n);
+
+	for (; n; n--, row += COLUMNS) {
+		const struct audit_site *site = audit_pool_site(a, row[POOL]);
+		const struct audit_caller *c = NULL;
+
+		AUDIT_EACH_INDEX (i, &a->sites->callers)
+			if (!c && audit_reaches(a, a->plan->callers[i].css, row[PARTITION]))
+				c = &a->plan->callers[i];
+		if (c && site->wan && site != a->sites)
+			add(a, (struct audit_service){ .kind = AUDIT_REMOTE_PHONE,
+						       .dial = e164_plain(row[DN]),
+						       .site = site,
+						       .css = { c->css[0], c->css[1] },
+						       .pool = c->pool });
+	}
+}
+
 /* Lines with the same destination and search spaces share a call. A forward without a search space
  * uses those of its line here, but none in CUCM, unless it is Forward All; both ways are called. The
  * forwards that replace a route point's application have calls of their own. */
@@ -271,6 +307,7 @@ void audit_list_services(struct audit *a)
 			list_pattern(a, p, &callers[audit_partition(a, p->partition)], seen);
 	json_decref(seen);
 	list_voice_mail(a);
+	list_remote_phones(a);
 	for (size_t i = 0; i < sizeof(forwards) / sizeof(forwards[0]); i++)
 		list_forwards(a, forwards[i]);
 }
@@ -292,6 +329,8 @@ bool audit_service_lost(const struct audit *a, const struct audit_failure *f, si
 
 	if (!audit_call_lost(call) || (s->pattern && call->blocked) ||
 	    (s->bare && (!call->unmatched || call->forwards_n || call->pattern)))
+		return false;
+	if (s->site && f != s->site->wan)
 		return false;
 	/* Nobody at the main site may use a pattern that no phone can dial. */
 	if (!audit_is_inside(f) && s->pattern && !s->caller)

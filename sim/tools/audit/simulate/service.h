@@ -17,7 +17,8 @@
 #include "sim/base/data.h"
 #include "sim/tools/audit/audit.h"
 
-#define AUDIT_DIALS_MAX 64 /* half of them from --dial */
+#define AUDIT_DIGITS_MIN 3  /* of an emergency number */
+#define AUDIT_DIALS_MAX	 64 /* half of them from --dial */
 
 /* A route pattern or translation pattern. Strings are "" if not set. */
 struct audit_pattern {
@@ -30,13 +31,15 @@ struct audit_pattern {
 	const char *unchecked;	    /* why the audit cannot follow it, or NULL */
 };
 
-/* The phones that have a line with one combination of pool and search spaces. */
+/* The phones that have a line with one combination of pool and search spaces, and that have the same
+ * need for media resources. With `profile`, they have that line only after a login. */
 struct audit_caller {
 	const char *pool;
 	const struct audit_site *site;
 	const char *css[2]; /* of the line and of the device; "" = none */
 	size_t *devices;
 	size_t devices_n;
+	const char *profile; /* the first device profile that has such a line, or NULL */
 };
 
 /* Why a number is taken for an emergency number. */
@@ -53,13 +56,20 @@ struct audit_dial {
 	bool required; /* given with --dial; otherwise one working emergency number is enough */
 };
 
-enum audit_service_kind { AUDIT_ROUTE, AUDIT_TRANSLATION, AUDIT_VOICE_MAIL, AUDIT_FORWARD };
+enum audit_service_kind {
+	AUDIT_ROUTE,
+	AUDIT_TRANSLATION,
+	AUDIT_VOICE_MAIL,
+	AUDIT_FORWARD,
+	AUDIT_REMOTE_PHONE /* with Forward Unregistered, called from the main site */
+};
 
 struct audit_service {
 	enum audit_service_kind kind;
 	const char *dial;
 	const struct audit_pattern *pattern; /* that is exercised, or NULL */
 	const struct audit_caller *caller;   /* NULL: the call starts at the main site */
+	const struct audit_site *site;	     /* of a remote phone */
 	const char *css[2], *pool;
 	const char *forward; /* the column, such as "cfurdestination" */
 	const char *devices; /* and hunt pilots that have the forward, for display */
@@ -75,7 +85,8 @@ struct audit_plan {
 	size_t patterns_n;
 	json_t *index;			  /* of patterns, search spaces and unchecked objects */
 	bool lacks_patterns, lacks_lines; /* the import left out invalid rows with these */
-	bool has_macro;			  /* a pattern has @ */
+	bool profiles_sampled; /* not every device profile is tried on every kind of phone */
+	bool has_macro;	       /* a pattern has @ */
 	struct audit_caller *callers;
 	size_t callers_n;
 	struct audit_dial dials[AUDIT_DIALS_MAX];
@@ -100,7 +111,7 @@ const char *audit_unchecked(const struct audit *a, const char *kind, const char 
 bool audit_has_voice_mail(const struct audit *a, const char *number, const char *partition,
 			  bool external);
 bool audit_reaches(const struct audit *a, const char *const css[2], const char *partition);
-/* The names of its partitions, as a JSON array or NULL. */
+/* The names of its partitions in order, as a JSON array or NULL. */
 const json_t *audit_partitions_of(const struct audit *a, const char *css);
 /* Why a number that this search space does not reach may exist all the same, or NULL. */
 const char *audit_gap(const struct audit *a, const char *css);
@@ -117,15 +128,28 @@ const char *audit_key(struct audit *a, const char *pattern, const char *partitio
 
 /* ---- dial.c -------------------------------------------------------------------------- */
 
+/* SQL: the login services that not all phones have; and whether device d has one with a node. */
+#define AUDIT_NOT_FOR_ALL                                                                          \
+	"(SELECT fkloginservice FROM rehomeloginphone UNION ALL SELECT owner FROM rehomeaxl"       \
+	" WHERE element = 'enterpriseSubscription')"
+#define AUDIT_HAS_LOGIN_NODE                                                                       \
+	"EXISTS (SELECT 1 FROM rehomeloginnode WHERE fkloginservice NOT IN " AUDIT_NOT_FOR_ALL     \
+	" OR fkloginservice IN (SELECT fkloginservice FROM rehomeloginphone WHERE fkdevice = "     \
+	"d.pkid))"
+
 /* Applies one --dial option. */
 int audit_add_dial(struct audit *a, const char *option, struct sim_error *err);
 /* Call this after the options. It also adds the emergency numbers. */
 void audit_list_callers(struct audit *a);
+/* " after a login with device profile P", or "". */
+const char *audit_login_text(struct audit *a, const struct audit_caller *c);
 
 /* ---- emergency.c --------------------------------------------------------------------- */
 
 /* Adds the emergency numbers of the dial plan to the dials. */
 void audit_add_emergency_numbers(struct audit *a);
+/* Adds those of another audit that are more than a guess. */
+void audit_share_emergency_numbers(struct audit *a, const struct audit *other);
 /* Whether that is one of the emergency numbers, and more than a guess. */
 bool audit_is_emergency_number(const struct audit *a, const char *number);
 /* Whether it is 911 or 112, with or without an access code. */
@@ -134,6 +158,8 @@ bool audit_is_unambiguous(const char *number);
 bool audit_is_side_number(const struct audit *a, const struct audit_dial *d);
 /* Sets `diverted` or `unchecked` if the call works, but not as an emergency call. */
 void audit_judge_call(const struct audit *a, const struct audit_dial *d, struct audit_call *call);
+/* Whether it is diverted because its own pattern leaves too few digits. */
+bool audit_is_mangled(const struct audit_call *call);
 
 /* A dial plan for several countries has numbers that only some phones need. */
 enum audit_need { AUDIT_NEEDED, AUDIT_PERHAPS_REPLACED, AUDIT_REPLACED };

@@ -8,13 +8,11 @@
 #include "sim/tools/audit/simulate/sites.h"
 #include "sim/topology/trunk_place.h"
 
-#define EMERGENCY_DIGITS_MIN 3
-
 struct match {
 	const struct audit_way *way;
 	unsigned looseness;
 	size_t discarded;
-	bool usable;
+	bool usable, open; /* the pattern has a ! */
 };
 
 static void on_match(void *arg, void *way, unsigned looseness)
@@ -29,6 +27,24 @@ static bool ignore_longer(void *arg, void *way)
 	return false;
 }
 
+static struct match match_pattern(const char *pattern, void *way, const char *number)
+{
+	struct cm_trie trie = { 0 };
+	struct match m = { 0 };
+
+	cm_trie_add(&trie, pattern, way);
+	cm_trie_find(&trie, number, &(struct cm_trie_walk){ on_match, ignore_longer, &m });
+	cm_trie_free(&trie);
+	return m;
+}
+
+bool audit_matches(const char *pattern, const char *number)
+{
+	struct audit_way any;
+
+	return match_pattern(pattern, &any, number).way != NULL;
+}
+
 /* The router can use an MGCP gateway only in fallback. */
 static void match_gateway(struct audit *a, const struct audit_failure *f, size_t gateway,
 			  const char *number, struct match *best)
@@ -38,15 +54,12 @@ static void match_gateway(struct audit *a, const struct audit_failure *f, size_t
 
 	sim_gateway_patterns(g, &patterns);
 	for (size_t i = 0; i < patterns.n; i++) {
-		struct cm_trie trie = { 0 };
-		struct match m = { 0 };
+		struct match m = match_pattern(patterns.pattern[i], &a->ways[gateway], number);
 
-		cm_trie_add(&trie, patterns.pattern[i], &a->ways[gateway]);
-		cm_trie_find(&trie, number, &(struct cm_trie_walk){ on_match, ignore_longer, &m });
-		cm_trie_free(&trie);
 		if (!m.way)
 			continue;
 		m.discarded = cm_pattern_predot(patterns.pattern[i], number);
+		m.open = strchr(patterns.pattern[i], '!') != NULL;
 		m.usable = !db_gateway_is_mgcp(g) || !audit_gateway_node(a, f, gateway);
 		if (!best->way || m.looseness < best->looseness ||
 		    (m.looseness == best->looseness && !best->usable))
@@ -54,12 +67,39 @@ static void match_gateway(struct audit *a, const struct audit_failure *f, size_t
 	}
 }
 
-static bool has_patterns(const struct audit *a, const struct audit_site *site)
+const struct audit_way *audit_srst_way(struct audit *a, const struct audit_failure *f,
+				       const struct audit_site *site, const char *number,
+				       bool at_once)
 {
+	struct match best = { 0 };
+
+	AUDIT_EACH_INDEX (i, &site->gateways)
+		match_gateway(a, f, i, number, &best);
+	return at_once && best.open ? NULL : best.way;
+}
+
+const struct audit_device *audit_srst_phone(const struct audit *a, const struct audit_failure *f,
+					    const struct audit_site *site, const char *number)
+{
+	AUDIT_EACH_INDEX (i, &site->phones)
+		for (size_t k = 0; audit_in_srst(a, f->state, i) && k < a->devices[i].lines_n; k++)
+			if (!strcmp(a->devices[i].lines[k].dn, number))
+				return &a->devices[i];
+	return NULL;
+}
+
+/* A topology that declares its sites has all of their routers' patterns, but it cannot give a router
+ * a trunk. */
+bool audit_srst_is_known(const struct audit *a, const struct audit_site *site)
+{
+	bool trunk = false;
+
 	AUDIT_EACH_INDEX (i, &site->gateways)
 		if (a->ways[i].srst)
 			return true;
-	return false;
+	AUDIT_EACH_INDEX (i, &site->ways)
+		trunk = trunk || a->ways[i].trunk;
+	return a->topology->sites_declared && !trunk;
 }
 
 struct audit_srst_call audit_srst_call(struct audit *a, const struct audit_failure *f,
@@ -67,24 +107,29 @@ struct audit_srst_call audit_srst_call(struct audit *a, const struct audit_failu
 {
 	const struct audit_dial *d = &a->plan->dials[dial];
 	const struct audit_call *healthy = audit_dial_call(a, audit_healthy(a), c, dial);
-	const bool extension =
-		healthy->ringing_n && a->devices[healthy->ringing[0]].phone_site == c->site;
 	struct audit_srst_call call = { .reach = AUDIT_FAILS };
 	struct match best = { 0 };
 	const char *sent;
 
-	if (extension || !has_patterns(a, c->site))
+	if ((healthy->ringing_n || healthy->forwards_n) &&
+	    (call.phone = audit_srst_phone(a, f, c->site, d->number))) {
+		call.reach = AUDIT_WORKS;
+		call.text = audit_format(a, "rings %s in SRST", call.phone->is->name);
+		return call;
+	}
+	if (!audit_srst_is_known(a, c->site))
 		return (struct audit_srst_call){ .reach = AUDIT_IN_SRST };
 	AUDIT_EACH_INDEX (i, &c->site->gateways)
 		match_gateway(a, f, i, d->number, &best);
 	call.way = best.way;
 	sent = d->number + best.discarded;
 	if (!best.way) {
-		call.text = "matches no SRST pattern of the site's gateways";
+		call.text = c->site->gateways.n ? "matches no SRST pattern of the site's gateways"
+						: "has no gateway at the site to leave on";
 	} else if (!best.usable) {
 		call.text = audit_format(a, "needs gateway %s, which is still with a CallManager",
 					 best.way->name);
-	} else if (d->emergency && best.discarded && strlen(sent) < EMERGENCY_DIGITS_MIN &&
+	} else if (d->emergency && best.discarded && strlen(sent) < AUDIT_DIGITS_MIN &&
 		   strcmp(sent, healthy->digits) != 0) {
 		call.truncated = sent;
 		call.text =
@@ -120,7 +165,10 @@ static struct audit_finding *report(struct audit *a, const struct audit_failure 
 		finding->advice = "Give the gateway and the phones the same CallManager group.";
 		audit_fix_menu(a, finding, "gateway", call->way->name, "fkcallmanagergroup");
 	} else {
-		finding->advice = "Add a dial peer for the number to the router, and then add the "
+		finding->advice =
+			!c->site->gateways.n
+				? "Give the site a gateway with an SRST pattern for the number."
+				: "Add a dial peer for the number to the router, and then add the "
 				  "number to the SRST patterns of its gateway.";
 		audit_fix_menu(a, finding, "Not in CUCM, but on the SRST router", NULL, NULL);
 	}
@@ -159,10 +207,8 @@ static void judge_site(struct audit *a, const struct audit_failure *f,
 		judge(a, f, &a->plan->callers[k], dial, v);
 }
 
-static const char *doubt_about(const struct audit *a, const struct audit_site *site)
+const char *audit_srst_doubt(const struct audit_site *site)
 {
-	if (has_patterns(a, site))
-		return "the audit does not call the site's own phones in SRST";
 	if (!site->ways.n)
 		return "the site has no gateway or trunk, so they depend on a PSTN line and the "
 		       "SRST router's dial plan, which an export does not hold";
@@ -194,5 +240,5 @@ struct audit_outcome audit_check_srst_calls(struct audit *a, const struct audit_
 			judge_site(a, own, site, dial, &v);
 		finding = v.finding ? v.finding : finding;
 	}
-	return audit_outcome(finding, v.unknown ? doubt_about(a, site) : NULL);
+	return audit_outcome(finding, v.unknown ? audit_srst_doubt(site) : NULL);
 }

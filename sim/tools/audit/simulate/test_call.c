@@ -10,6 +10,7 @@
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/tools/audit/simulate/gateway.h"
+#include "sim/topology/trunk_place.h"
 
 #define CALLER "audit.caller"
 
@@ -68,12 +69,22 @@ static int try_step(const struct test_call *t, const CcRouteStep *step, const st
 	return result;
 }
 
-/* The members of a circular group take calls in turn. The result names the first in the configuration,
- * so that it does not depend on earlier calls. */
-static void take(struct audit_call *r, const struct audit_way *way)
+_Static_assert(DB_ROUTE_MEMBERS_MAX <= 128, "audit_call.turns has a bit for each member");
+
+/* The members of a circular group take calls in turn. The result has all of them, and `way` is the
+ * first in the configuration, so that it does not depend on earlier calls. */
+static void take(const struct audit *a, struct audit_call *r, const struct audit_way *way,
+		 const char *group)
 {
 	const struct audit_way *other = way;
 
+	if (r->way && !r->circle)
+		r->circle = sim_topology_route_group(a->topology, group);
+	for (size_t i = 0; r->circle && i < r->circle->trunks_n; i++) {
+		const struct audit_way *member = audit_way(a, r->circle->trunks[i]);
+
+		r->turns[i / 64] |= (uint64_t)(member == way || member == r->way) << i % 64;
+	}
 	if (!r->way || way < r->way) {
 		other = r->way;
 		r->way = way;
@@ -116,7 +127,7 @@ static void on_route(struct test_call *t, const CcRoute *route)
 		if (taken < 0 && !r->way)
 			note_timeout(t, way);
 		if (taken > 0) {
-			take(r, way);
+			take(a, r, way, circle);
 			circle = step->group;
 		}
 	}

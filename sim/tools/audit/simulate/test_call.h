@@ -16,6 +16,7 @@ struct request {
 	const char *number;
 	const char *css[2], *pool; /* NULL or "": none */
 	bool external, incomplete;
+	const struct audit_caller *caller;  /* of a dialed number */
 	const struct audit_dial *emergency; /* the number, if it is one */
 	bool forward; /* to a route point or hunt pilot, whose findings mention an older import */
 };

@@ -16,6 +16,46 @@ const struct audit_way *audit_way(const struct audit *a, const char *name)
 	return way;
 }
 
+bool audit_way_is_up(const struct audit_way *way, const struct audit_failure *f)
+{
+	return way->needs != f &&
+	       way->callmanagers & ~f->callmanagers & ~audit_cut_off(f, way->site);
+}
+
+bool audit_way_yields(const struct audit_way *way, const char *number)
+{
+	return !strncmp(number, way->prefix, strlen(way->prefix)) &&
+	       strlen(number) <= strlen(way->prefix) + way->significant_digits;
+}
+
+bool audit_way_dials(const struct audit *a, const struct audit_way *way, const char *number,
+		     const char *partition)
+{
+	return audit_way_yields(way, number) &&
+	       audit_reaches(a, (const char *const[]){ way->css, "" }, partition);
+}
+
+const struct audit_way *audit_next_way(const struct audit *a, const struct audit_call *call,
+				       size_t *at)
+{
+	if (!call->circle)
+		return (*at)++ ? NULL : call->way;
+	while (*at < call->circle->trunks_n) {
+		const size_t i = (*at)++;
+
+		if (call->turns[i / 64] >> i % 64 & 1)
+			return audit_way(a, call->circle->trunks[i]);
+	}
+	return NULL;
+}
+
+static void set_inbound(struct audit_way *way, const char *css, const char *prefix, int digits)
+{
+	way->css = css ? css : "";
+	way->prefix = prefix ? prefix : "";
+	way->significant_digits = (size_t)digits;
+}
+
 /* A trunk whose destinations are not all known may have another one. */
 static bool needs(const struct audit_way *way, const char *host)
 {
@@ -92,6 +132,10 @@ void audit_add_ways(struct audit *a)
 		way = add_way(a, t->gateways[i].name, t->gateways[i].pool);
 		way->srst = t->gateways[i].srst_patterns && *t->gateways[i].srst_patterns;
 		sim_gateway_nodes(t, &t->gateways[i], way->nodes);
+		for (size_t k = 0; k < SIM_TOPOLOGY_MEMBERS; k++)
+			way->callmanagers |= 1u << way->nodes[k] & audit_callmanagers(a);
+		set_inbound(way, t->gateways[i].css, t->gateways[i].prefix,
+			    t->gateways[i].significant_digits);
 		audit_add_index(a, &a->sites[way->site - a->sites].gateways, i);
 		add_failure(a, hosts, way, at ? at + 1 : way->name);
 	}
@@ -99,6 +143,10 @@ void audit_add_ways(struct audit *a)
 		way = add_way(a, t->sip_trunks[i].name, t->sip_trunks[i].pool);
 		way->trunk = &t->sip_trunks[i];
 		way->unchecked = audit_unchecked(a, "siptrunk", way->name);
+		if (way->trunk->destinations_n || way->unchecked)
+			way->callmanagers = sim_trunk_nodes(t, way->trunk) & audit_callmanagers(a);
+		set_inbound(way, way->trunk->css, way->trunk->prefix,
+			    way->trunk->significant_digits);
 		for (size_t k = 0; k < way->trunk->destinations_n; k++)
 			add_failure(a, hosts, way, way->trunk->destinations[k].address);
 	}
