@@ -5,12 +5,12 @@
 
 #include <string.h>
 
-/* A row fills in the @. Fields that it repeats replace these. */
+/* A row fills in the @. */
 #define CLUSTER                                                                                    \
 	"nodes = { 'a', 'b', 'c', { 'pub', callmanager = false, ctimanager = false } }, "          \
 	"groups = { g = { 'a', 'b' }, one = { 'c' }, far = { 'c', 'a' } }, "                       \
 	"pools = { p = 'g', m = 'one', r = 'g', s = 'far' }, "                                     \
-	"partitions = { 'Old', 'In', 'Out' }, "                                                    \
+	"partitions = { 'Old', 'In', 'Out', 'New' }, "                                             \
 	"search_spaces = { All = { 'Old', 'In', 'Out' }, In = { 'In' }, Out = { 'Out' } }, "       \
 	"parameters = { ['Fail Call If MTP Allocation Fails'] = true }, "
 #define PHONES(more)                                                                               \
@@ -117,9 +117,11 @@ static const struct row {
 	  "r", "s", "bridge-lost", "pool s cannot hold a conference when the WAN of w fails",
 	  FAIL("fail_wan 'w'") CONFERENCE("2001", "2002", "2003") },
 
-	{ PHONES("{ 'SEP9', dn = '1009', pool = 'p', css = 'All' }") TWO_WAYS(IN, "@", ""), "", IN,
-	  "inbound-calls-lost", "extension 1001 at site main when gateway g1 fails, because g2",
-	  FAIL("unplug 'g1'") RINGS("gateway('g2')", "1001", "1001") },
+	{ PHONES("{ 'SEP9', dn = '1009', pool = 'p', css = 'All' }")
+		  TWO_WAYS(IN, "@", "") "translations = { { '0', mask = '1001', css = 'In' } }",
+	  "", IN, "inbound-calls-lost",
+	  "extension 1002 at site main when gateway g1 fails, because g2",
+	  FAIL("unplug 'g1'") RINGS("gateway('g2')", "1002", "1002") },
 
 	{ BRANCH("2001", IN ", srst_patterns = { '@' }", ""), "2X", "9X",
 	  "srst-internal-call-fails", "after 20",
@@ -158,6 +160,12 @@ static const struct row {
 	  "number-behind-urgent-pattern", "8.! takes a call to 8.! after 2 digits",
 	  "local p = c:phone '1001' p:offhook() advance '1s' for _ = 1, 2 do p:dial '8' "
 	  "advance '300ms' end advance '1s' p:wait_for_state('DIALING', within '1s')" },
+	{ PHONES("{ 'SEP9', dn = '0800', pool = 'p' }") "translations = { { '0', mask = '1002', "
+							"css = 'In', urgent = @ } }",
+	  "true", "false", "number-behind-urgent-pattern", "0 takes a call to 0800 after 1 digit",
+	  KEYS("1001", "0800", "SEP9") },
+	{ PHONES("{ 'SEP9', dn = '2009', pool = 'p', partition = '@' }"), "New", "In",
+	  "partition-unreachable", "such as 2009", RINGS("phone('SEP1')", "2009", "SEP9") },
 	{ PHONES("") "numbers = { { '1002', partition = '@' } }", "Old", "Out",
 	  "number-behind-partition", "the unassigned number 1002/Old comes first",
 	  RINGS("phone('SEP1')", "1002", "SEP2") },
@@ -215,7 +223,7 @@ static const char *const designs[] = {
 	PHONES("{ 'SEP9', dn = '9', pool = 'p', css = 'In' }") "translations = { { '1002', "
 							       "partition = 'Old', block = true } "
 							       "}@",
-	PHONES("") "translations = { { '10', prefix = '10', mask = '01', urgent = true, "
+	PHONES("") "translations = { { '10X', mask = '100X', urgent = true, "
 		   "css = 'In', partition = 'Out' } }@",
 	PHONES("") TWO_WAYS(IN, IN, "{ '91XXX', route_list = 'rl' }") "@",
 	PHONES("") TWO_WAYS(IN ", codecs = 'g729'", IN ", codecs = 'g711'", "") "@",

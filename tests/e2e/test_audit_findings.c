@@ -15,9 +15,11 @@
 #define PORTS	    "ports = { { 'P1', count = 2, dn = '6001', pool = 'p' } }, " USER("'P1', 'P2'")
 #define POINT(line) "route_points = { { 'RP', pool = 'p', " line " } }, " USER("'RP'")
 #define LIMIT(n)    "parameters = { ['Maximum Number of Registered Devices'] = " #n " }, "
+/* A member of a line group need not be in any search space. */
 #define PARTITIONS                                                                                 \
 	"partitions = { 'In', 'Main Desk' }, phones = { { 'SEP1', dn = '\\\\+4930100', "           \
-	"partition = 'In', pool = 'p' } }, "
+	"partition = 'In', pool = 'p' } }, "                                                       \
+	"line_groups = { { 'L', members = { '\\\\+4930100/In' } } }, "
 
 static const struct flaw {
 	const char *topology, *options;

@@ -55,9 +55,9 @@ static const char *key_of(struct audit *a, const char *const *row)
 	return audit_key(a, row[PATTERN], row[PARTITION]);
 }
 
-/* Whether the row, if it wins the digits that are dialed so far, is a mistake and not a design. A short
- * code that expands to numbers of the target's length is how callers are meant to dial those, and a
- * translation may be only for digits that arrive en bloc. */
+/* Whether the row hides the target if it wins the digits that are dialed so far. A range of short codes
+ * that expands to numbers of the target's length is how callers are meant to dial those. A target that
+ * is a translation may be only for digits that arrive en bloc. */
 static bool hides(const struct search *s, const char *const *row)
 {
 	char *mask;
@@ -65,7 +65,8 @@ static bool hides(const struct search *s, const char *const *row)
 
 	if (s->dialed < s->length)
 		return *row[URGENT] == '1' && !has_role(s->target, "t") &&
-		       !(*row[ROLE] == 't' && prefix + (masked ? masked : s->dialed) == s->length);
+		       !(*row[ROLE] == 't' && cm_pattern_is_one(row[PATTERN]) &&
+			 prefix + (masked ? masked : s->dialed) == s->length);
 	return row != s->target && has_role(row, has_role(s->target, "dhp") ? "urtb" : "u") &&
 	       !strcmp(e164_plain(row[PATTERN]), e164_plain(s->target[PATTERN]));
 }

@@ -16,6 +16,7 @@ struct entrance {
 
 struct entrances {
 	struct entrance *list;
+	json_t *translated; /* the set of numbers that a translation names one by one */
 	size_t n;
 };
 
@@ -27,15 +28,27 @@ struct target {
 	enum { UNKNOWN, DIALS, MISSES } * by_entrance;
 };
 
+static bool is_range(const struct audit_pattern *p)
+{
+	return strpbrk(p->pattern, "X![?") != NULL;
+}
+
 void *audit_prepare_entrances(struct audit *a)
 {
 	struct entrances *all = audit_alloc(a, 0, sizeof(*all));
 	json_t *index = audit_json_scratch(a, json_object());
 	bool *to_mail = audit_alloc(a, a->ways_n, sizeof(bool));
 
-	for (size_t i = 0; i < a->plan->services_n; i++)
-		AUDIT_EACH_WAY (way, a, audit_service_call(a, audit_healthy(a), i))
-			to_mail[way - a->ways] |= a->plan->services[i].kind == AUDIT_VOICE_MAIL;
+	all->translated = audit_json_scratch(a, json_object());
+	for (size_t i = 0; i < a->plan->services_n; i++) {
+		const struct audit_service *s = &a->plan->services[i];
+		const struct audit_call *call = audit_service_call(a, audit_healthy(a), i);
+
+		AUDIT_EACH_WAY (way, a, call)
+			to_mail[way - a->ways] |= s->kind == AUDIT_VOICE_MAIL;
+		if (s->kind == AUDIT_TRANSLATION && !is_range(s->pattern))
+			json_object_set_nocheck(all->translated, call->digits, json_true());
+	}
 	all->list = audit_alloc(a, a->ways_n, sizeof(*all->list));
 	for (size_t i = 0; i < a->ways_n; i++) {
 		const struct audit_way *way = &a->ways[i];
@@ -70,7 +83,7 @@ static bool translates(const struct audit *a, const struct audit_way *way, size_
 
 	if (call->pattern && call->pattern != p && call->pattern->translation)
 		return true;
-	return (strpbrk(p->pattern, "X![?") || !call->made || !strcmp(call->digits, t->dn)) &&
+	return (is_range(p) || !call->made || !strcmp(call->digits, t->dn)) &&
 	       audit_reaches(a, (const char *const[]){ p->originator ? way->css : p->css, "" },
 			     t->partition);
 }
@@ -165,6 +178,10 @@ static struct audit_finding *judge(struct audit *a, const struct entrances *all,
 		return NULL;
 	list_loss(a, f, t);
 	spare = way_in(a, all, f, t, false);
+	AUDIT_EACH_INDEX (i, &usual->site->ways) /* is a better example */
+		if (spare && f->host && spare->site != usual->site &&
+		    audit_way_is_up(&a->ways[i], f))
+			spare = &a->ways[i];
 	/* A branch's numbers usually belong to its own circuit, so no other site can stand in. */
 	if (f->host && usual->site == t->site && t->site != a->sites && t->site->ways.n == 1)
 		return NULL;
@@ -195,7 +212,8 @@ static struct audit_finding *check_target(struct audit *a, const struct entrance
 	return (k = judge(a, all, usual->needs, t, usual)) ? k : found;
 }
 
-/* One extension stands for those with the same partition, length and first digit. */
+/* One extension stands for those with the same partition, length and first digit, unless it has
+ * a translation of its own. */
 struct audit_outcome audit_check_inbound_failover(struct audit *a, const struct audit_subject *s)
 {
 	const struct entrances *all = s->prepared;
@@ -214,7 +232,8 @@ struct audit_outcome audit_check_inbound_failover(struct audit *a, const struct 
 			snprintf(key, sizeof(key), "%zu %.1s %s", strlen(t.dn), t.dn, t.partition);
 			if (json_object_get(seen, key))
 				continue;
-			json_object_set_nocheck(seen, key, json_true());
+			if (!json_object_get(all->translated, t.dn))
+				json_object_set_nocheck(seen, key, json_true());
 			found = (k = check_target(a, all, &t)) ? k : found;
 		}
 	json_decref(seen);

@@ -201,6 +201,7 @@ struct audit_outcome audit_check_inbound_number(struct audit *a, const struct au
 
 enum { PARTITION, EXAMPLE, IS_REACHED, MAY_BE_REACHED };
 
+/* A hunt list reaches its members without a search space. */
 const char audit_partition_sql[] =
 	"WITH known AS (SELECT pkid FROM callingsearchspace WHERE name NOT IN "
 	"(SELECT name FROM rehomeplaceholder WHERE kind = 'searchspace')) "
@@ -210,7 +211,9 @@ const char audit_partition_sql[] =
 	"FROM known) "
 	"FROM numplan n JOIN routepartition p ON p.pkid = n.fkroutepartition "
 	"WHERE n.tkpatternusage IN (0, 7) OR n.pkid IN (SELECT fknumplan FROM devicenumplanmap m "
-	"JOIN device d ON d.pkid = m.fkdevice WHERE d.tkclass = 10) GROUP BY 1";
+	"JOIN device d ON d.pkid = m.fkdevice WHERE d.tkclass = 10 OR (d.tkclass = 1 AND "
+	"m.numplanindex = 1 AND d.tkmodel <> 72 AND m.fknumplan NOT IN (SELECT fknumplan FROM "
+	"linegroupnumplanmap))) GROUP BY 1";
 
 struct audit_outcome audit_check_partition(struct audit *a, const struct audit_subject *s)
 {
@@ -224,7 +227,7 @@ struct audit_outcome audit_check_partition(struct audit *a, const struct audit_s
 	finding = audit_finding_add(a, AUDIT_SITE, "partition-unreachable", s->name);
 	finding->summary = audit_format(a,
 					"No search space has partition %s, so nobody can call its "
-					"route points, hunt pilots and park numbers, such as %s.",
+					"numbers, such as %s.",
 					s->row[PARTITION], s->row[EXAMPLE]);
 	finding->advice = "Add the partition to the search spaces of the callers.";
 	audit_fix_menu(a, finding, "searchspace", NULL, "members");
