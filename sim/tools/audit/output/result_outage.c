@@ -154,6 +154,10 @@ static void assume_sites(struct audit *a, json_t *result)
 	       "Each SRST router works, and has room for all its phones. Except in a WAN failure, "
 	       "a "
 	       "phone in SRST counts as without service.");
+	assume(result, srst || a->ways_n || a->topology->media_resources_n,
+	       "Nobody answers a test call. The results for gateways, trunks, media resources and "
+	       "SRST are derived from the configuration; 'rehome why NUMBER --from DEVICE' places "
+	       "a whole call.");
 }
 
 static bool affects_times(const struct audit *a, enum param_id id)
