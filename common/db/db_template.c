@@ -9,6 +9,7 @@
 #include "common/base/checked.h"
 #include "common/db/db_fresh.h"
 #include "common/db/db_recycle.h"
+#include "common/db/db_snapshot.h"
 
 struct db_template {
 	size_t size;
@@ -25,6 +26,15 @@ static int clone_image(struct db **out, const struct db_template *t, struct db_e
 		abort();
 	memcpy(image, t->image, t->size);
 	return db_open_image(out, image, t->size, SQLITE_DESERIALIZE_RESIZEABLE, err);
+}
+
+int db_copy_to_memory(struct db **out, struct db *db, struct db_error *err)
+{
+	struct db_query q = { .db = db, .doing = "Copying the database", .err = err };
+	size_t size;
+	unsigned char *image = db_image(&q, &size);
+
+	return image ? db_open_image(out, image, size, SQLITE_DESERIALIZE_RESIZEABLE, err) : q.rc;
 }
 
 struct db_template *db_template_new(struct db *db)

@@ -115,10 +115,12 @@ void call_forecast(const struct call_names *names, const struct call_placed *r,
 	if (r->works || r->reach) {
 		put_destination(t, r);
 		PUT(!r->works	   ? ""
+		    : r->held	   ? ", and be put on hold"
 		    : r->answers_n ? ", and connect with audio when answered"
 				   : ", and connect with audio");
-	} else if (c->answered || r->answers_n) {
-		PUT(call_is_over(c) || call_is_lost(c) || c->outcome == CALL_FAILED
+	} else if (c->answered || r->connected || r->answers_n) {
+		PUT((call_is_over(c) && !step_of(c, NOTED(JOINED))) || call_is_lost(c) ||
+				    c->outcome == CALL_FAILED
 			    ? "fail: it would be dropped when answered"
 		    : r->connected ? "fail: it would connect, but without audio in both directions"
 				   : "fail: it would ring, but an answer would not connect it");

@@ -204,8 +204,10 @@ static enum call_reach offer(struct placing *x, const struct call *c)
 	for (const struct call_party *p = c->parties; p; p = p->next) {
 		if (!is_called(x, p))
 			continue;
-		if ((p->state == CTI_CALL_STATE__OFFERING ||
-		     p->state == CTI_CALL_STATE__ACCEPTED) &&
+		/* A peer that has sent only 100 Trying has the call, but does not ring. */
+		if ((p->state == CTI_CALL_STATE__ACCEPTED ||
+		     (p->state == CTI_CALL_STATE__OFFERING &&
+		      !sim_host_outside(x->host, p->device->name))) &&
 		    see_party(x, p).states & SHOWS(RINGING)) {
 			answer(x, p);
 			return REACH_END;
@@ -263,11 +265,15 @@ static bool is_heard(struct placing *x, const struct call *c, struct seen caller
 	enum state_role own = role_of(x->host, x->order->caller), other;
 	enum display_audio needed;
 
-	while (callee && (!is_called(x, callee) || callee->state != CTI_CALL_STATE__CONNECTED))
+	while (callee && (!is_called(x, callee) || (callee->state != CTI_CALL_STATE__CONNECTED &&
+						    callee->state != CTI_CALL_STATE__ONHOLD)))
 		callee = callee->next;
 	if (!callee)
 		return false;
 	arrive(x, callee);
+	x->result->held = callee->state == CTI_CALL_STATE__ONHOLD;
+	if (x->result->held)
+		return true;
 	other = role_of(x->host, callee->device->name);
 	needed = other && own != ROLE_OUTSIDE_PEER && other != ROLE_OUTSIDE_PEER ? DISPLAY_HEARD
 										 : DISPLAY_OPEN;

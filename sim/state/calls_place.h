@@ -34,7 +34,8 @@ struct call_placed {
 	enum call_reach reach;
 	bool connected; /* as the caller sees it */
 	bool works;	/* it was answered, and audio flows in both directions */
-	bool hung_up;	/* the caller had to end another call first */
+	bool held; /* it works, but the other party has it on hold, so that audio is not checked */
+	bool hung_up; /* the caller had to end another call first */
 	/* The device that answered or at which it was left, and the number there; "" = none. */
 	char device[SIM_NAME_SIZE], number[CALL_NUMBER_SIZE];
 	int64_t dialed_ns, arrived_ns, ended_ns; /* it arrives at that device, or fails */

@@ -7,8 +7,10 @@
 #include "common/base/checked.h"
 #include "common/base/hash.h"
 #include "common/db/db_replica.h"
+#include "common/db/db_snapshot.h"
 #include "sim/base/json_text.h"
 #include "sim/host/fault/replication.h"
+#include "sim/host/host_child.h"
 #include "sim/host/host_private.h"
 #include "sim/state/effects.h"
 #include "sim/state/home.h"
@@ -24,7 +26,8 @@
 
 struct twin {
 	struct sim_host *real, *host;
-	struct db_template *image;
+	struct db *db;
+	int64_t calls_from_ns; /* earlier calls are left out */
 	sim_twin_job *job;
 	void *arg;
 };
@@ -72,6 +75,17 @@ static void pass(struct sim_host *host, int64_t until_ns)
 		sim_host_broken(host);
 }
 
+static bool begins_call(const char *verb)
+{
+	static const char *const verbs[] = { "call",   "dial", "offhook",  "pickup",
+					     "unpark", "page", "make_call" };
+
+	for (size_t i = 0; i < sizeof(verbs) / sizeof(verbs[0]); i++)
+		if (!strcmp(verb, verbs[i]))
+			return true;
+	return false;
+}
+
 /* A command can fail, as it did before, or because it is about something that the twin lacks. */
 static void repeat(struct twin *t, const json_t *entry, FILE *out)
 {
@@ -84,6 +98,9 @@ static void repeat(struct twin *t, const json_t *entry, FILE *out)
 		sim_host_adopt_app(t->host, t->real, sim_json_string(entry, "name"));
 		return;
 	}
+	if (json_integer_value(json_object_get(entry, "at")) < t->calls_from_ns &&
+	    begins_call(sim_json_string(entry, "verb")))
+		return;
 	call.verb =
 		sim_verb((enum sim_subject)json_integer_value(json_object_get(entry, "subject")),
 			 sim_json_string(entry, "verb"));
@@ -183,17 +200,15 @@ static unsigned calls_made(const struct sim_host *host)
 bool sim_twin_agrees(const struct sim_host *twin, const struct sim_host *real, const json_t *uses,
 		     struct sim_error *err)
 {
-	const struct call *first = calls_numbered(effects_state(effects_known(real))->calls, 1);
+
 	const char *name;
 	json_t *unread;
 
 	json_object_foreach(json_object_get(uses, "names"), name,
 			    unread) if (fingerprint(twin, name) !=
 					fingerprint(real, name)) return differs(err, name);
-	/* Earlier calls decide whose turn it is, and the twin has routed them with today's dial plan. */
-	if (json_object_get(uses, "history") &&
-	    (calls_made(twin) != calls_made(real) ||
-	     (calls_made(real) && (!first || first->began_ns < real->changed_ns))))
+	/* Earlier calls decide whose turn it is. */
+	if (json_object_get(uses, "history") && calls_made(twin) != calls_made(real))
 		return differs(err, "the earlier calls");
 	return true;
 }
@@ -221,14 +236,14 @@ static json_t *live(struct sim_host *real, void *arg)
 	struct twin *t = arg;
 	struct sim_topology topology = *real->options.topology;
 	struct sim_host_options o = { .topology = &topology,
+				      .db = t->db,
 				      .seed = 1,
 				      .speed = real->options.speed,
 				      .realistic = real->options.realistic };
-	struct sim_error err = { .text = "the database could not be copied" };
+	struct sim_error err = { 0 };
 
 	topology.apps_n = 0;
-	if (db_clone(&o.db, t->image, NULL) < 0 || sim_host_virtual(&t->host, &o, &err) < 0 ||
-	    sim_host_up(t->host, READY_NS, &err) < 0)
+	if (sim_host_virtual(&t->host, &o, &err) < 0 || sim_host_up(t->host, READY_NS, &err) < 0)
 		return json_pack("{s:o}", "no", sim_json_text(err.text));
 	sim_phones_counted(t->host, READY_NS, READY_NS, NULL);
 	/* What keys have written, such as a forward, is there already or has been overwritten. */
@@ -240,14 +255,41 @@ static json_t *live(struct sim_host *real, void *arg)
 				       : json_pack("{s:o}", "no", sim_json_text(err.text));
 }
 
-/* NULL if nothing stands against a twin. */
-static const char *objection(const struct sim_host *real)
+/* The twin has only today's configuration, which would route an older call differently, and which a device
+ * does not take during a call. Returns the first moment without a call since the last change, or -1. */
+static int64_t calm_since(const struct sim_host *real)
 {
+	const struct calls *all = effects_state(effects_known(real))->calls;
+	int64_t at_ns = db_last_change(real->options.db) != real->change ? sim_host_now(real)
+									 : real->changed_ns;
+
+	for (unsigned n = 1; n <= all->made; n++) {
+		const struct call *c = calls_numbered(all, n);
+
+		if (c && c->began_ns <= at_ns && !call_is_over(c))
+			return -1;
+		if (c && c->began_ns <= at_ns)
+			at_ns = MAX(at_ns, c->ended_ns);
+	}
+	return at_ns;
+}
+
+/* NULL if nothing stands against a twin. */
+static const char *objection(struct twin *t)
+{
+	struct sim_host *real = t->real;
 	const size_t n = json_array_size(real->journal);
 	int64_t total_ns = 0;
 
-	if (sim_host_has_replicas(real))
-		return "a node has an older copy of the database";
+	if (sim_host_damaged(real) & DB_LOCKED)
+		return "the database is locked";
+	t->calls_from_ns = calm_since(real);
+	if (t->calls_from_ns < 0)
+		return "the configuration has changed during a call";
+	for (uint8_t node = 1; node <= DB_NODES_MAX; node++)
+		if (sim_host_replica(real, node).state != SIM_REPLICA_CURRENT &&
+		    sim_host_nodes_connected(real, node, node))
+			return "a node uses its own copy of the database";
 	for (size_t i = 0; i < real->programs_n; i++)
 		if (real->programs[i].app == SDL_APP_CALLMANAGER &&
 		    real->programs[i].state != SIM_DOWN &&
@@ -267,15 +309,19 @@ json_t *sim_twin_ask(struct sim_host *real, sim_twin_job *job, void *arg, size_t
 {
 	struct twin t = { .real = real, .job = job, .arg = arg };
 	json_t *answer, *result;
+	const char *against;
 
-	if (objection(real)) {
-		sim_fail(err, SIM_UNKNOWN, "%s", objection(real));
+	/* A program may just have been stopped or killed from outside. */
+	host_child_look_for_stops(real);
+	sim_host_until(real, NULL, NULL, 0);
+	effects_of(real, false);
+	against = objection(&t);
+	if (against || db_copy_to_memory(&t.db, real->options.db, NULL)) {
+		sim_fail(err, SIM_UNKNOWN, "%s", against ? against : "the database cannot be read");
 		return NULL;
 	}
-	effects_of(real, false);
-	t.image = db_template_new(real->options.db);
 	answer = sim_host_in_copy(real, live, &t, size, err);
-	db_template_destroy(&t.image);
+	db_close(&t.db);
 	result = json_incref(json_object_get(answer, "result"));
 	if (answer && !result)
 		sim_fail(err, SIM_UNKNOWN, "%s", sim_json_string(answer, "no"));

@@ -136,6 +136,25 @@ START_TEST(a_twin_repeats_the_calls_and_faults_of_a_real_cluster)
 }
 END_TEST
 
+START_TEST(a_twin_does_not_repeat_a_call_with_a_later_configuration)
+{
+	done("up --nodes 2");
+	done("phone 1002 call 1003");
+	rehome_press(3, "answer");
+	rehome_talk(3);
+	done("admin add line SEP000000000002 2 1222");
+	why_says("1222 --from 1001", "1222 is a line of");
+	rehome_says("would fail");
+	done("phone 1003 hangup");
+	done("admin change number 1003 --cfa 1005");
+	why_says("1004 --from 1002", "1004 answers");
+	ck_assert(!rehome_said("first hangs up"));
+	done("lock-database");
+	done("why 1004 --from 1001 --json");
+	rehome_says("because the database is locked");
+}
+END_TEST
+
 START_TEST(a_twin_stops_at_an_application_and_at_a_real_far_end)
 {
 	done("up sip-lab");
@@ -158,6 +177,7 @@ int main(int argc, char **argv)
 		CASE(a_frozen_callmanager_is_described_from_its_log),
 		CASE(cmf_15_why_knows_sip_phones_and_their_calls),
 		CASE(a_twin_repeats_the_calls_and_faults_of_a_real_cluster),
+		CASE(a_twin_does_not_repeat_a_call_with_a_later_configuration),
 		CASE(a_twin_stops_at_an_application_and_at_a_real_far_end),
 	};
 

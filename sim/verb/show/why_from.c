@@ -125,8 +125,9 @@ static int tell_stranded(struct sim_why *w, const struct question *q)
 	text_copy(c.dialed, sizeof(c.dialed), q->number);
 	json_object_set_new(w->json, "story", sim_why_story_json(NULL, &c));
 	sim_why_followed(w, REACH_END, NULL);
-	sim_why_say(w, "A call from %s to %s would fail, because %s.", q->caller.name, q->number,
-		    served ? "it would reach no CallManager" : "no CallManager serves the caller");
+	sim_why_say(w, "A call from %s to %s would fail%s.", q->caller.name, q->number,
+		    served ? " before it reaches a CallManager"
+			   : ", because no CallManager serves the caller");
 	if (served)
 		sim_why_now(w, sim_why_present(w, suspects));
 	json_decref(suspects);
@@ -168,7 +169,9 @@ static json_t *place(struct sim_host *copy, void *arg)
 		    : r.reach ? SIM_WHY_PARTIAL "the far end is not simulated"
 			      : "");
 	if (r.hung_up)
-		sim_why_say(&w, "  The caller first hangs up its present call.");
+		sim_why_say(
+			&w,
+			"  The caller first hangs up its present call, and frees what that uses.");
 	sim_why_steps(&w, r.call, order.caller);
 	if ((r.works || r.reach) && sim_why_may_need_resource(copy, r.call))
 		sim_why_say(&w, "Not checked: an MTP or transcoder that %s needs.",
@@ -176,6 +179,9 @@ static json_t *place(struct sim_host *copy, void *arg)
 	sim_why_followed(&w, r.reach, r.works || r.reach ? "offered" : "failed");
 	json_object_set_new(w.json, "suspects",
 			    sim_why_suspects(copy, r.call, order.caller, false));
+	if (r.works)
+		json_object_del(json_object_get(json_object_get(w.json, "suspects"), "names"),
+				r.device);
 	return w.json;
 }
 

@@ -17,8 +17,8 @@ predict("07", "spare", "offered", "callmanager", "does not simulate the caller")
 -- The gateway has one channel.
 c:talk("1001", "8100")
 assert(not predict("8101", "2001", "failed", "end", "cause 34", "has no free channel").gateway)
-predict("1007", "gw", "failed", "end", "would reach no CallManager", "has no free channel")
-predict("8101", "1001", "offered", "end", "first hangs up")
+predict("1007", "gw", "failed", "end", "before it reaches a CallManager", "has no free channel")
+assert(not try("8101", "1001", "first hangs up"):find "Now:")
 c:phone("1001"):wait_for_state "CONNECTED"
 
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1" } })
@@ -30,6 +30,20 @@ predict("5000", "1001", "offered", "application", "would be offered to 5000;")
 c:freeze "app:ivr"
 predict("5000", "1001", "offered", "end", "would be offered to 1007 after 4")
 c:thaw "app:ivr"
+
+c:outside("main", { respond = "trying" })
+c:outside "spare"
+assert(predict("912125550100", "1001", "offered", "end").gateway == "spare")
+
+c:talk("1001", "1007")
+c:phone("1001"):park()
+advance "1s"
+c:phone("1007"):hold()
+advance "1s"
+predict("8800", "2001", "offered", "end", "retrieve the call with 1007, and be put on hold")
+c:phone("1007"):resume()
+advance "1s"
+hangup "1007"
 
 -- The CallManager has not noticed these faults.
 c:phone("1007"):unplug()
