@@ -81,6 +81,9 @@ static const struct row {
 	{ PHONES SOUND_TRUNK ROUTES(
 		  EMERGENCY) "translations = { { '9', mask = '1001', urgent = true } }",
 	  "", 0, "!emergency-call-captured:911", "an urgent pattern matches 9." },
+	{ PHONES SOUND_TRUNK ROUTES("{ '999', trunk = 't', urgent = true }, "
+				    "{ '9.999', trunk = 't', urgent = true, discard = 'predot' }"),
+	  "", 0, "", NULL },
 	/* A word or a wildcard does not stand in for 911, and its own failure is only a note. */
 	{ PHONE("pool = 'p', css = 'Local'") SOUND_TRUNK ROUTES(EMERGENCY "{ '11X', trunk = 't' }"),
 	  "", 0, "!emergency-call-fails:911", NULL },

@@ -189,6 +189,11 @@ static int dial_slowly(struct audit_cluster *c, struct request r, struct audit_c
 			return -1;
 	}
 	result->waits = r.node && part.waits;
+	/* A caller of 9.999 reaches 999 after three keys, and that is where it wants to go. */
+	for (size_t i = 0; part.way && i < c->audit->plan->dials_n; i++)
+		if (c->audit->plan->dials[i].emergency &&
+		    !strcmp(c->audit->plan->dials[i].number, r.number))
+			return 0;
 	result->captured =
 		number[n] && !part.unchecked && (result->way || result->ringing_n) ? (uint8_t)n : 0;
 	return 0;
