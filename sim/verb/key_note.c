@@ -122,6 +122,23 @@ static void follow_signal(struct key *k, const struct sdl_record_entry *e)
 		note_tone(k, e);
 }
 
+/* A gateway has no station process. It checks its own keys, and its channels report their calls. */
+static void follow_gateway(struct key *k, const struct sdl_record_entry *e)
+{
+	const bool calls = sim_phone_key(k->call->verb->name) == KEY_CALL;
+	ProtobufCMessage *m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
+	const GatewayCall *call = calls && e->number == SIG_GatewayCall ? (GatewayCall *)m : NULL;
+
+	k->acted = true;
+	k->sent |= calls;
+	k->confirmed |= calls ? call != NULL : e->app == SDL_APP_CALLMANAGER;
+	k->told = call && call->inbound && call->state == GATEWAY_CALL__STATE__Ended;
+	if (k->told)
+		fprintf(k->call->out, SIM_KEY_NOTE_FAILED " with cause %u; see 'rehome why %s'\n",
+			call->cause, SHELL_WORD(k->call->subject));
+	sdl_fields_free(&m);
+}
+
 static void look_at(void *arg, const struct sdl_record_entry *e)
 {
 	struct key *k = arg;
@@ -140,7 +157,7 @@ static void look_at(void *arg, const struct sdl_record_entry *e)
 	if (e->kind == SDL_REC_INFO)
 		read_info(k, e);
 	else if (handled)
-		follow_signal(k, e);
+		(state_role_of(k->phone) == ROLE_GATEWAY ? follow_gateway : follow_signal)(k, e);
 	else if (e->kind == SDL_REC_OUT && e->to.app == SDL_APP_CALLMANAGER)
 		k->sent = true;
 }
