@@ -254,7 +254,7 @@ static void perform(lua_State *L, const struct actor *a, struct sim_call *call)
 }
 
 void engine_perform(lua_State *L, const struct sim_verb *verb, const char *subject,
-		    const char *argument)
+		    const char *argument, const char *second)
 {
 	struct actor a = { .kind = verb->subject == SIM_ON_PHONE ? ACTOR_PHONE : ACTOR_APP,
 			   .subject = verb->subject };
@@ -264,7 +264,7 @@ void engine_perform(lua_State *L, const struct sim_verb *verb, const char *subje
 	perform(L, &a,
 		&(struct sim_call){ .verb = verb,
 				    .host = engine_of(L)->host,
-				    .args = { argument },
+				    .args = { argument, second },
 				    .out = stdout,
 				    .err = &err });
 }

@@ -185,7 +185,7 @@ void engine_check_target(lua_State *L, const char *verb, const char *target);
 
 /* bindings.c: runs a command as if the scenario had. argument may be NULL. */
 void engine_perform(lua_State *L, const struct sim_verb *verb, const char *subject,
-		    const char *argument);
+		    const char *argument, const char *second);
 
 struct sim_checked;
 struct sim_why_query;

@@ -190,7 +190,7 @@ static int look(lua_State *L, int status, lua_KContext ctx)
 	if (x->verdict == EXPECTATION_PENDING) {
 		if (x->key.verb)
 			engine_perform(L, x->key.verb, x->key.subject,
-				       *x->key.argument ? x->key.argument : NULL);
+				       *x->key.argument ? x->key.argument : NULL, x->key.line);
 		e->view.expecting = true;
 		return engine_wait_again(L, has_news, w, x->next_ns, look);
 	}
@@ -400,7 +400,7 @@ static int do_hangup(lua_State *L)
 	loops_step(L);
 	if (engine_of(L)->mode == ENGINE_RUN)
 		engine_perform(L, sim_verb(SIM_ON_PHONE, "hangup"), call->subject,
-			       *call->channel ? call->channel : NULL);
+			       *call->channel ? call->channel : NULL, NULL);
 	return 0;
 }
 

@@ -372,6 +372,7 @@ static int look_talk(struct look *l)
 			for (const struct state_shown *s = caller->details->shown; s; s = s->next)
 				x->ids[0] = MAX(x->ids[0], s->id);
 			press(l, SIM_ON_PHONE, x->subject, "call", x->wanted);
+			x->key.line = *x->line ? x->line : NULL;
 			go_to(l, TALK_RING);
 			has_lasted(l, l->hold_ns);
 		}

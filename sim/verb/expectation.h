@@ -38,6 +38,7 @@ struct sim_expectation {
 	char subject[SIM_NAME_SIZE], other[SIM_NAME_SIZE], wanted[SIM_NAME_SIZE];
 	int64_t within_ns;
 	char route[ROUTE_FACTS][SIM_NAME_SIZE]; /* "" = any */
+	char line[12]; /* the index of a talk's calling line; "" = the first */
 
 	/* Remembered between looks, and 0 at first. A talk also sets `other` to the device that it calls. */
 	int64_t began_ns, step_ns;
@@ -55,6 +56,7 @@ struct sim_expectation {
 	struct sim_key {
 		const struct sim_verb *verb; /* NULL = none */
 		char subject[SIM_NAME_SIZE], argument[SIM_NAME_SIZE];
+		const char *line; /* may be NULL */
 	} key;
 };
 
@@ -71,8 +73,8 @@ void sim_expectation_print(const struct sim_expectation *x, const struct sim_top
 int sim_expectation_look(struct sim_expectation *x, struct sim_host *host, int64_t slack_ns,
 			 struct sim_error *err);
 
-/* What CallManager makes of a number that comes in through that gateway, which may be NULL. */
-const char *sim_inbound_number(const struct db_gateway *g, const char *dialed,
+/* What CallManager makes of a number from that caller, which may be a gateway or trunk. */
+const char *sim_inbound_number(const struct sim_topology *t, const char *caller, const char *dialed,
 			       char number[SIM_NAME_SIZE]);
 /* The node that serves a device, or 0. */
 uint8_t sim_device_node(struct sim_host *host, const char *device);

@@ -3,6 +3,7 @@
 
 #include "callmanager/trunk/trunk_call.h"
 #include "common/base/e164.h"
+#include "sim/state/state.h"
 #include "sim/topology/nearest.h"
 #include "sim/topology/site.h"
 #include "sim/topology/trunk_place.h"
@@ -39,17 +40,20 @@ static int check_wanted(const struct sim_expectation *x, const struct sim_topolo
 	return 0;
 }
 
-const char *sim_inbound_number(const struct db_gateway *g, const char *dialed,
+const char *sim_inbound_number(const struct sim_topology *t, const char *caller, const char *dialed,
 			       char number[SIM_NAME_SIZE])
 {
+	const struct db_gateway *g = sim_topology_gateway(t, caller);
+	const struct db_trunk *trunk = sim_topology_trunk(t, caller);
 	TrunkConfig config = TRUNK_CONFIG__INIT;
 
 	_Static_assert(SIM_NAME_SIZE >= CM_DN_SIZE, "a number fits");
-	if (!g)
+	if (!g && !trunk)
 		return dialed;
 	config.has_significant_digits = true;
-	config.significant_digits = (uint32_t)g->significant_digits;
-	config.prefix = (char *)g->prefix;
+	config.significant_digits =
+		(uint32_t)(g ? g->significant_digits : trunk->significant_digits);
+	config.prefix = (char *)(g ? g->prefix : trunk->prefix);
 	return cm_trunk_inbound_number(&config, dialed, number) ? number : dialed;
 }
 
@@ -79,8 +83,7 @@ static int prepare_talk(struct sim_expectation *x, const struct sim_topology *t,
 	const char *dialed = e164_plain(x->wanted);
 	const bool is_number = *dialed && !dialed[strspn(dialed, "0123456789*#+")];
 	char number[SIM_NAME_SIZE];
-	const char *callee = sim_inbound_number(
-		is_number ? sim_topology_gateway(t, x->subject) : NULL, dialed, number);
+	const char *callee = is_number ? sim_inbound_number(t, x->subject, dialed, number) : dialed;
 	struct sim_error shared;
 	const struct sim_device *d = sim_device_resolve(t, db, &callee, &shared) == 0
 					     ? sim_topology_device(t, callee)
@@ -108,7 +111,9 @@ int sim_expectation_prepare(struct sim_expectation *x, const struct sim_topology
 	const char *trunk = gateway ? gateway : sim_outside_trunk(t, name);
 	const struct sim_device *d;
 	struct sim_nearest near;
+	struct db_device has;
 	char copy[SIM_NAME_SIZE];
+	size_t i = 0;
 
 	if (x->kind == EXPECT_READY)
 		return 0;
@@ -125,6 +130,13 @@ int sim_expectation_prepare(struct sim_expectation *x, const struct sim_topology
 		return sim_blame(err, name, "%s: there is no device '%s'%s",
 				 sim_expected_name(x->kind), name,
 				 sim_nearest_device(&near, t, name));
+	if (d && x->kind == EXPECT_TALK && state_configured(db, d->name, &has)) {
+		while (i < has.n_lines && !e164_same(has.lines[i].dn, x->subject))
+			i++;
+		if (i > 0 && i < has.n_lines)
+			snprintf(x->line, sizeof(x->line), "%d", has.lines[i].index);
+		db_device_free(&has);
+	}
 	COPY(copy, d ? d->name : trunk);
 	COPY(x->subject, copy);
 	return x->kind == EXPECT_TALK ? prepare_talk(x, t, db, err) : check_wanted(x, t, err);

@@ -147,6 +147,30 @@ START_TEST(talk_can_require_the_digits_that_a_gateway_gets_in_srst)
 }
 END_TEST
 
+START_TEST(talk_dials_from_the_line_that_is_named)
+{
+	scenario_ends(
+		"local c = cluster [[ return { nodes = { 'a' }, groups = { g = { 'a' } }, "
+		"pools = { p = 'g' }, partitions = { 'P' }, search_spaces = { S = { 'P' } }, "
+		"phones = { { 'SEPA', lines = { { dn = '1006' }, { dn = '1007', css = 'S' } } }, "
+		"{ 'SEPB', dn = '1010', partition = 'P' } } } ]] "
+		"c:talk('1007', '1010'):hangup() c:talk('1010', '1007'):hangup()\n"
+		"c:talk('1006', '1010')",
+		SIM_FAILED, 2, "1006 hears reorder tone");
+}
+END_TEST
+
+START_TEST(a_number_from_a_trunk_is_known_by_its_significant_digits)
+{
+	scenario_passes(
+		"strict() local c = cluster [[ return { nodes = { 'a' }, groups = { g = { 'a' } }, "
+		"pools = { p = 'g' }, phones = { { 'SEPA', dn = '2001' } }, sip_trunks = { { 'tr', "
+		"destinations = { '127.c.0.90' }, significant_digits = 3, prefix = '2' } } } ]] "
+		"local o = c:outside 'tr' c:talk('tr', '5550001'):hangup() advance '1s' "
+		"o:call '5550001' c:phone('2001'):wait_for_state 'RINGING'");
+}
+END_TEST
+
 START_TEST(cdr_returns_the_records)
 {
 	scenario_passes(
@@ -443,6 +467,8 @@ int main(int argc, char **argv)
 		EACH(a_held_call_is_dropped_with_its_callmanager, 2),
 		EACH(a_check_does_not_pass_vacuously, COUNT(failures)),
 		EACH(talk_can_require_the_digits_that_a_gateway_gets_in_srst, 1),
+		EACH(talk_dials_from_the_line_that_is_named, 1),
+		EACH(a_number_from_a_trunk_is_known_by_its_significant_digits, 1),
 		EACH(cdr_returns_the_records, 1),
 		SUITE_CASE_WITH(mistakes_are_found_before_the_run, scenario_set_up,
 				scenario_tear_down),

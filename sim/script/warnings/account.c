@@ -496,8 +496,7 @@ void account_acted(lua_State *L, const struct actor *actor, const struct sim_cal
 	if (!e->account || e->view.block || strcmp(call->verb->name, "call") != 0 ||
 	    (actor->subject != SIM_ON_APP && actor->subject != SIM_ON_PHONE) || !number || !*number)
 		return;
-	number = sim_inbound_number(sim_topology_gateway(engine_topology(e), actor->name), number,
-				    inbound);
+	number = sim_inbound_number(engine_topology(e), actor->name, number, inbound);
 	if (!*number || may_be_dialed(e, e164_plain(number)))
 		return;
 	f = account_fact(e->account, FACT_CALL, true, "%s", actor->name);

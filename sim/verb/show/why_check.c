@@ -103,9 +103,10 @@ static void write_check(struct sim_call *call, const struct sim_expectation *x, 
 	if (key->verb)
 		json_object_set_new(
 			answer, "run",
-			json_pack("[s, o, s, o*]", sim_subject_def(key->verb->subject)->word,
+			json_pack("[s, o, s, o*, o*]", sim_subject_def(key->verb->subject)->word,
 				  sim_json_text(key->subject), key->verb->name,
-				  *key->argument ? sim_json_text(key->argument) : NULL));
+				  *key->argument ? sim_json_text(key->argument) : NULL,
+				  key->line ? json_sprintf("--line=%s", key->line) : NULL));
 	if (x->verdict > EXPECTATION_MET)
 		json_object_set_new(answer, "message", message(call->host, x));
 	if (story && x->kind == EXPECT_TALK)
