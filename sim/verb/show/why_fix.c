@@ -208,6 +208,16 @@ static void extend_space(const struct advice *v, const CallNote *n, const CallNo
 				owner });
 }
 
+/* Options such as --cfb-css set two search spaces, so they could replace one that is in use. */
+static int has_forward_space(void *note, const struct db_number *n)
+{
+	const struct db_forwards *f = &n->forwards;
+
+	return e164_same(n->dn, ((const CallNote *)note)->number) &&
+	       (*f->cfb_css || *f->cfb_int_css || *f->cfna_css || *f->cfna_int_css ||
+		*f->cfur_css || *f->cfur_int_css);
+}
+
 static void fix_scope(const struct advice *v, const struct call_step *step)
 {
 	const struct call_step *by = call_scope_step(v->call, step);
@@ -232,6 +242,15 @@ static void fix_scope(const struct advice *v, const struct call_step *step)
 	} else if (owner->kind == NOTED(HUNT_OVER)) {
 		type = "huntpilot";
 		option = owner->forward == FORWARD(HUNT_BUSY) ? "--cfb-css" : "--cfna-css";
+	} else if (forward && !v->w->call->compared &&
+		   (owner->forward == FORWARD(ALL) ||
+		    !db_each_number(v->o->db, has_forward_space, forward->note, &unread))) {
+		option = owner->forward == FORWARD(ALL)		   ? "--cfa-css"
+			 : owner->forward == FORWARD(BUSY)	   ? "--cfb-css"
+			 : owner->forward == FORWARD(NO_ANSWER)	   ? "--cfna-css"
+			 : owner->forward == FORWARD(UNREGISTERED) ? "--cfur-css"
+			 : owner->forward == FORWARD(ON_FAILURE)   ? "--cfof-css"
+								   : option;
 	}
 	db_each_search_space(v->o->db, find_space, &space, &unread);
 	find_space(&space, "", "");

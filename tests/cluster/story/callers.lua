@@ -82,7 +82,7 @@ end
 assert(not fix("2001", "add searchspace A-only-2 A"):find "also affects")
 rings "2001"
 for _, case in ipairs {
-	{ "3001", "change number 3001 --css" },
+	{ "3001", "change number 3001 --cfa-css" },
 	{ "3002", "change searchspace Shared --partitions Old,B" },
 	{ "5001", "change translation 5001" },
 	{ "7001", "change huntpilot 70XX --cfb-css" },

@@ -4,7 +4,7 @@ for _, case in ipairs {
 	{ "912125550100", "2001", "its partition PSTN is not in the search space Lobby of the caller", "--partitions" },
 	{ "1002", "2002", "is in partition Staff, and no search space is set for the caller", "--device-css" },
 	{ "0", "1001", "changes it to 1002", "no search space is set for the translation pattern 0", "--css" },
-	{ "1005", "1001", "Forward All of 1005 sends the call to 1002", "for the forward of 1005", "--css" },
+	{ "1005", "1001", "Forward All of 1005 sends the call to 1002", "for the forward of 1005", "--cfa-css" },
 	{ "1003", "1001", "the forwards form a loop", "--cfa ''" },
 	{ "7002", "1001", "The hunt list Closed is disabled", "--enabled t" },
 	{ "9011", "1001", "the route pattern 9.0!, which is set to block calls", "--block f" },
