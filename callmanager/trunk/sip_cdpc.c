@@ -277,7 +277,7 @@ static bool refused(struct sdl_process *self, struct sip_call *call, const SipRe
 	if (!c->setup || res->status < 400)
 		return false;
 	sdl_info(self, "destination %zu failed with %u, cause %u", c->next, res->status, cause);
-	note_failure(self, res->status, cause);
+	note_failure(self, res->text && res->status == 503 ? 0 : res->status, cause);
 	if (c->negotiating || !cm_trunk_reroutes(self, cause))
 		give_up(self, cause, REROUTE_NEVER);
 	else if (cause == CAUSE_CALL_UNALLOCATEDNUMBER || cause == CAUSE_CALL_USERBUSY ||

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "common/base/cause.h"
+#include "common/base/same_text.h"
 #include "common/base/srst.h"
 #include "common/db/db_login.h"
 #include "sim/topology/trunk_place.h"
@@ -286,7 +287,8 @@ static bool earlier(const struct telling *t, NoteKind kind)
 
 static void put_step(const struct telling *t)
 {
-	const CallNote *n = t->n;
+	const CallNote *n = t->n, *next = t->step->next ? t->step->next->note : NULL;
+	const bool recorded = t->call->trial > CALL_FORETOLD; /* a transcript may compare it */
 
 	switch (n->kind) {
 	case NOTED(TRANSLATED):
@@ -312,9 +314,17 @@ static void put_step(const struct telling *t)
 		break;
 	case NOTED(BUSY_TRIGGER):
 	case NOTED(MAX_CALLS):
-		PUT("%s %s busy: it %s reached its %s of %u.", n->number, WAS, HAD,
+		PUT(!recorded && n->kind == NOTED(MAX_CALLS)
+			    ? "%s %s busy: it %s reached its %s (%u)."
+			    : "%s %s busy: it %s reached its %s of %u.",
+		    n->number, WAS, HAD,
 		    n->kind == NOTED(MAX_CALLS) ? "maximum number of calls" : "busy trigger",
 		    n->value);
+		break;
+	case NOTED(GATEWAY_ABSENT): /* it is no obstacle if another node has the gateway */
+		if (recorded || t->step->fault ||
+		    !same_text(call_route(t->call).gateway, n->device))
+			put_phrase(t);
 		break;
 	case NOTED(SENT_ON):
 		put_sent_on(t);
@@ -351,7 +361,11 @@ static void put_step(const struct telling *t)
 		break;
 	case NOTED(RELEASED):
 		tell_party(t);
-		PUT(" %s the call with ", TENSE("released", "releases"));
+		/* The CallManager also logs this when it gives up on a far end. */
+		if (t->step->fault || t->step->prev->note->kind == NOTED(DESTINATION_FAILED))
+			PUT(" %s carry the call: ", TENSE("could not", "cannot"));
+		else
+			PUT(" %s the call with ", TENSE("released", "releases"));
 		tell_cause(t, n->cause);
 		PUT(".");
 		if (n->value)
@@ -373,8 +387,9 @@ static void put_step(const struct telling *t)
 		    TENSE("answered", "answers"), n->device);
 		break;
 	case NOTED(NOT_SENT_ON):
-		PUT(TENSE("That failed, so the call stayed where it was.",
-			  "That fails, so the call stays where it is."));
+		if (t->call->outcome != CALL_FAILED || (next && next->kind != NOTED(HUNG_UP)))
+			PUT(TENSE("That failed, so the call stayed where it was.",
+				  "That fails, so the call stays where it is."));
 		break;
 	case NOTED(DEVICE_LOST):
 		PUT("%s %s contact with %s, which %s the call for %s.", NODE(t->step->node),

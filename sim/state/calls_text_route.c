@@ -61,9 +61,11 @@ void tell_routing(const struct telling *t)
 		PUT("The destination %s of the trunk %s ", n->to, n->device);
 		if (n->cause == CAUSE_CALL_RECOVERYONTIMEREXPIRY)
 			PUT("%s not respond in time.", TENSE("did", "does"));
+		else if (!n->value)
+			PUT("%s be reached.", TENSE("could not", "cannot"));
 		else
 			PUT("%s with SIP status %u%s.", TENSE("failed", "fails"), n->value,
-			    n->value == 503 ? ": it is unavailable, or refuses connections" : "");
+			    n->value == 503 ? ": it is unavailable" : "");
 		break;
 	case NOTED(NO_TRUNKS):
 		PUT("The route group %s %s no trunk or gateway.", n->group, HAD);

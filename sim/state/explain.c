@@ -275,7 +275,7 @@ bool explain_outside_obstacle(struct state_explanation *x, const char *peer, uns
 
 	if (!named && !(p && sim_host_is_cut_outside(x->state->host, p->is, SIM_OUTSIDE)))
 		return blocked;
-	BECAUSE(NO_PATH, p, "%s is cut off from it.", TITLE(p));
+	BECAUSE(NO_PATH, p, "%s is cut off from %s.", TITLE(p), x->names_peer ? peer : "it");
 	say_remedy(x, FAULT_CUT, p->name, named ? peer : SIM_OUTSIDE);
 	return true;
 }

@@ -70,6 +70,7 @@ struct state_explanation {
 	enum state_standing standing;
 	const struct state_program *server; /* that has it registered or logged in, or NULL */
 	struct state_reason *reasons;
+	bool names_peer; /* set by the caller if "it" would not be the trunk, gateway or outside phone */
 };
 
 /* Each adds to an explanation that is zero except for its state. */
