@@ -73,10 +73,16 @@ static int prepare(struct question *q, struct sim_call *call, const struct sim_d
 				"0-9, *, # and +");
 	if (!trunk && !gateway && sim_device_resolve(o->topology, o->db, &name, call->err) < 0)
 		return -1;
-	if (!trunk && !gateway && !sim_topology_device(o->topology, name))
+	if (!trunk && !gateway && !sim_topology_device(o->topology, name)) {
+		sim_nearest_device(&near, o->topology, asked->from);
+		for (size_t i = 0; i < o->topology->gateways_n; i++)
+			sim_nearest_try(&near, o->topology->gateways[i].name);
+		for (size_t i = 0; i < o->topology->sip_trunks_n; i++)
+			sim_nearest_try(&near, o->topology->sip_trunks[i].name);
 		return sim_fail(call->err, SIM_USAGE,
 				"why: --from: there is no device, trunk or gateway '%s'%s",
-				asked->from, sim_nearest_device(&near, o->topology, asked->from));
+				asked->from, near.tried ? sim_nearest_says(&near) : near.says);
+	}
 	text_copy(q->caller.device, sizeof(q->caller.device), name);
 	return trunk || gateway ? 0
 				: find_line(call, name, e164_plain(asked->from), &q->caller.line);
