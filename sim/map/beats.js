@@ -82,8 +82,8 @@ class BeatWriter {
 		if (isTold(mark)) {
 			const beat = mark.beat = this.beatFor(mark);
 			beat.marks.push(mark);
-			if (mark.id)
-				this.film.causes.set(mark.id, [...this.film.causes.get(mark.id) || [], mark]);
+			if (mark.effect)
+				this.film.causes.set(mark.effect, [...this.film.causes.get(mark.effect) || [], mark]);
 			beat.end = mark.t;
 			this.command = { id: mark.command, beat };
 		} else if (mark.refused) {

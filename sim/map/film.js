@@ -37,7 +37,7 @@ class Film {
 		this.named = {}; // the newest thing of each kind and name
 		this.servers = new Map(); // see program()
 		this.marks = []; // each with its time `t`
-		this.causes = new Map(); // the marks with a caption, by their id
+		this.causes = new Map(); // the marks with a caption, by their effect
 		this.beats = []; // see beats.js
 		this.writer = new BeatWriter(this);
 		this.lasting = new Set(); // the faults at the film's end

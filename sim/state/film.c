@@ -234,7 +234,7 @@ static void on_fault(struct sim_film *f, const struct sdl_record_entry *e)
 						sim_fault_def(fault.kind)->name, "role",
 						roles[sim_fault_role(&fault)], "a",
 						sim_json_text(fault.a), "b", sim_json_text(fault.b),
-						"command", (json_int_t)e->tag.seq, "id",
+						"command", (json_int_t)e->tag.seq, "effect",
 						(json_int_t)effects_number(e)));
 	if (fault.kind == FAULT_LOGIN)
 		json_object_set_new(value, "label", sim_json_text(fault.a));

@@ -14,8 +14,8 @@
  * numbered over all results, and values within one. Value 0 means that the thing does not exist. Up
  * to "lost", events are missing; up to "merged", some were dropped to bound the film's size.
  *
- * A cause is the "id" of the marks of the fault or repair that explains a change, or 0. It holds from
- * the change with that index until the next entry. Films of earlier releases have no "causes".
+ * A cause is the "effect" of the marks of the fault or repair that explains a change, or 0. It holds
+ * from the change with that index until the next entry. Films of earlier releases have no "causes".
  *
  *	thing                                 value
  *	["site", name]                        {id}
@@ -36,7 +36,7 @@
  *	["wait", name of a thing]             {awaits, brief, until, actor}
  *	["fault", name, a, b]                 {on, wording, detail, end, label, properties}
  *	["mark", "story" or "line"]           what sim_film_mark() got, or a fault with "role",
- *	                                      "command" and "id"
+ *	                                      "command" and "effect"
  *
  * "at" is the node where a device or application itself believes to be, and "listed" has the nodes
  * that believe to serve it. "seen" has [node of an application, node where it sees the device].

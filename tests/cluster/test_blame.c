@@ -340,9 +340,9 @@ static const char *cause_in(const json_t *film, const char *phone)
 		cause = json_integer_value(json_array_get(causes, run + 1));
 	}
 	json_array_foreach(values, i,
-			   value) if (cause && json_integer_value(json_object_get(value, "id")) ==
-						       cause) return sim_json_string(value,
-										     "fault");
+			   value) if (cause &&
+				      json_integer_value(json_object_get(value, "effect")) ==
+					      cause) return sim_json_string(value, "fault");
 	return "";
 }
 
