@@ -188,7 +188,7 @@ void calls_end(struct calls *all, struct call *c)
 	c->stage = CALL_OVER;
 	c->ended_ns = all->now_ns;
 	if ((call_is_lost(c) ||
-	     ((call_has_failed_party(c) || c->silenced) && !call_is_hung_up(c))) &&
+	     ((call_has_failed_party(c) || call_is_silent(c)) && !call_is_hung_up(c))) &&
 	    c->outcome < CALL_FAILED)
 		c->outcome = c->answered ? CALL_DROPPED : CALL_FAILED;
 	else if (c->outcome < CALL_FAILED && !c->trial)
@@ -237,7 +237,8 @@ void calls_add_step(struct calls *all, struct call *c, uint8_t node, const CallN
 {
 	struct call_step *step = checked_calloc(1, sizeof(*step)), *middle = c->steps;
 
-	*step = (struct call_step){ keep_note(note), all->now_ns, .node = node };
+	*step = (struct call_step){ keep_note(note), all->now_ns, .node = node,
+				    .severed = c->severed };
 	if (c->steps_n == CALL_STEPS_MAX) {
 		for (unsigned i = 0; i < CALL_STEPS_MAX / 2; i++)
 			middle = middle->next;
@@ -396,7 +397,8 @@ static void on_note(struct calls *all, const struct sdl_record_entry *e, const C
 		c = begin(all, note->gci, trial_of(e));
 	if (note->kind == NOTED(RESOURCE_REQUIRED))
 		calls_impair(c);
-	if (note->kind == NOTED(LEFT) && !call_is_over(c) && !call_is_lost(c))
+	if ((note->kind == NOTED(LEFT) || (note->kind == NOTED(HUNG_UP) && c->severed)) &&
+	    !call_is_over(c) && !call_is_lost(c))
 		calls_hang_up(c);
 	if (old)
 		calls_add_step(all, old, e->node, note);

@@ -73,6 +73,7 @@ struct call_step {
 	CallNote *note; /* no string is NULL */
 	int64_t at_ns;
 	uint8_t node;	   /* that logged it */
+	bool severed;	   /* as the call was then */
 	const char *fault; /* the command that caused it, if the effects of faults are followed */
 	uint32_t cause;	   /* the same as a number; see effects_film.h */
 	struct call_step *prev, *next;
@@ -133,6 +134,7 @@ struct call {
 	int64_t left_ns;	   /* when a party last left; 0 = none has */
 	bool answered;		   /* at any time, whatever its outcome */
 	bool silenced;		   /* its audio has stopped at a media resource */
+	bool severed; /* the observer sets this while the network between its two ends is down */
 	uint8_t unrecorded_at; /* the node that ended before it wrote the call's detail records */
 	unsigned unrecorded;   /* how many */
 	int64_t unrecorded_ns; /* when the first of those began */
@@ -213,6 +215,11 @@ static inline bool call_has_failed_party(const struct call *c)
 static inline bool call_is_lost(const struct call *c)
 {
 	return c->damage == CALL_STRANDED || c->damage == CALL_BROKEN;
+}
+
+static inline bool call_is_silent(const struct call *c)
+{
+	return c->silenced || c->severed;
 }
 
 static inline bool call_is_hung_up(const struct call *c)

@@ -170,5 +170,7 @@ void call_headline(const struct call_names *names, const struct call *c, struct 
 		PUT(c->steps ? "is being set up"
 			     : "waits for more digits, or for the T302 Timer to end the number");
 	}
-	PUT(c->silenced && !call_is_over(c) ? ", without audio." : ".");
+	PUT((c->silenced || (c->severed && !call_is_lost(c))) && !call_is_over(c)
+		    ? ", without audio."
+		    : ".");
 }

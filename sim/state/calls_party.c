@@ -162,7 +162,7 @@ static void on_over(struct calls *all, struct call_party *p, bool was_connected)
 	const bool failed = call_cause_is_failure(p->cause) && counts(p) &&
 			    (p->role == ROLE_STATION || was_connected || (p->outgoing && !channel));
 
-	if (normal && counts(p) && !c->silenced &&
+	if (normal && counts(p) && !call_is_silent(c) &&
 	    (!call_has_failed_party(c) || (channel && has_phone(all, c))))
 		calls_hang_up(c);
 	if (failed)
@@ -242,7 +242,7 @@ static void on_phone_out(struct calls *all, struct call_device *d, bool keeps)
 		}
 		/* After an application has ended a preserved call, the phone sees only its stream end. */
 		if (p->control == PARTY_PHONE_PRESERVES && !call_has_failed_party(c) &&
-		    has_application(all, c))
+		    !c->severed && has_application(all, c))
 			calls_hang_up(c);
 		if (lost)
 			add_step(all, p, call_is_hung_up(c) ? NOTED(STREAM_LOST) : NOTED(DROPPED));

@@ -50,8 +50,8 @@ static void find_audio(const struct call *c, struct call_route *route)
 			ends[n - 1] = p;
 	if (n != 2 || !c->answered)
 		return;
-	there = !c->silenced && call_audio_flows(ends[0], ends[1]);
-	back = !c->silenced && call_audio_flows(ends[1], ends[0]);
+	there = !call_is_silent(c) && call_audio_flows(ends[0], ends[1]);
+	back = !call_is_silent(c) && call_audio_flows(ends[1], ends[0]);
 	if (there == back) {
 		route->audio = there ? CALL_AUDIO_BOTH : CALL_AUDIO_NONE;
 		return;

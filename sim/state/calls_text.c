@@ -375,7 +375,8 @@ static void put_step(const struct telling *t)
 		break;
 	case NOTED(PRESERVED):
 		tell_party(t);
-		if ((call_is_lost(t->call) && earlier(t, NOTED(DROPPED))) || t->call->silenced)
+		if ((call_is_lost(t->call) && earlier(t, NOTED(DROPPED))) || t->call->silenced ||
+		    t->step->severed)
 			PUT(" %s in the call, without audio.", TENSE("stayed", "stays"));
 		else
 			PUT(" %s the call: the audio %s on, without features.",

@@ -82,7 +82,7 @@ void uses_add(struct uses *u, const struct state_program *p)
 static bool spans(const struct effects *all, const struct uses *u, unsigned site)
 {
 	const struct sim_topology *t = sim_host_options(all->host)->topology;
-	bool sides[2] = { u->outside || u->far_end, false };
+	bool sides[2] = { u->outside, false };
 
 	for (unsigned i = 0; i < u->programs_n; i++)
 		if (u->programs[i]->app != SDL_APP_PHONES)
@@ -92,9 +92,12 @@ static bool spans(const struct effects *all, const struct uses *u, unsigned site
 		const struct sim_device *d = sim_topology_device(t, u->devices[i]);
 		const struct db_gateway *gateway =
 			d ? NULL : sim_topology_gateway(t, u->devices[i]);
+		const struct db_trunk *trunk = d ? NULL : sim_topology_trunk(t, u->devices[i]);
 		const struct db_media_resource *resource =
 			d ? NULL : sim_topology_resource(t, u->devices[i]);
 
+		if (trunk)
+			sides[sim_site_of_pool(t, trunk->pool, NULL) == site] = true;
 		if (resource)
 			sides[sim_resource_site(t, resource) == site] = true;
 		if (gateway)

@@ -233,7 +233,8 @@ static void settle(struct effects *all, const struct call *c, enum effect_outcom
 	if (b->fault && outcome != FATE_NOT_KNOWN) {
 		*(c->silenced ? &b->fault->silenced : &b->fault->dropped) +=
 			outcome == FATE_DROPPED;
-		b->fault->preserved += outcome != FATE_DROPPED && has_outlasted(b);
+		*(c->severed ? &b->fault->silenced : &b->fault->preserved) +=
+			outcome != FATE_DROPPED && has_outlasted(b);
 	}
 	if (b->counter && outcome == FATE_DROPPED)
 		--*b->counter;
@@ -259,8 +260,7 @@ struct effect *effects_fault_of_way(struct effects *all, const char *name, uint8
 							       SDL_APP_CALLMANAGER) },
 				.devices = { name, SIM_OUTSIDE },
 				.programs_n = 1,
-				.devices_n = 2,
-				.far_end = !effects_device(all, name, true)->views };
+				.devices_n = 2 };
 
 	return blame_break(all, &u);
 }
@@ -378,6 +378,36 @@ static void count(const struct call *c, unsigned *counter)
 
 static void touch(struct effects *all, struct call *c, struct effect *e, bool proven);
 
+/* No audio passes a failed WAN link or an unplugged cable, although the ends notice that only later. */
+static void sever(struct effects *all, struct call *c)
+{
+	const struct blame *b = blame_of(c);
+	struct uses ends = { 0 };
+	unsigned n = 0;
+
+	EACH_PARTY(p, c)
+	{
+		const struct view *views = device_of(all, p)->views;
+
+		n += call_party_is_present(p);
+		if (call_party_is_present(p) && !views && ends.devices_n < 2)
+			ends.devices[ends.devices_n++] = p->device->name;
+		for (const struct view *v = views; v && call_party_is_present(p); v = v->next)
+			if (!view_only_watches(v) && v->role != ROLE_CONTROLLER &&
+			    (!v->is.closed || p->role == ROLE_GATEWAY))
+				view_own(v, &ends);
+	}
+	c->severed = c->severed && n < 2 && effect_lasts(b->fault, FAULT_DIVIDES);
+	for (size_t i = all->n > RECENT_MAX ? all->n - RECENT_MAX : 0; i < all->n; i++)
+		for (const struct target *t = all->list[i]->targets; t; t = t->next)
+			if (n == 2 && c->answered && (t->site || t->kind == FAULT_UNPLUG) &&
+			    !t->repairs && !t->ended_ns && effect_target_is_used(all, t, &ends)) {
+				touch(all, c, all->list[i], true);
+				c->severed = b->fault == all->list[i];
+				return;
+			}
+}
+
 static void on_step(struct effects *all, struct call *c, struct call_step *step)
 {
 	struct blame *b = blame_of(c);
@@ -385,6 +415,8 @@ static void on_step(struct effects *all, struct call *c, struct call_step *step)
 	struct effect *e =
 		all->n && call_step_is_obstacle(step) ? fault_of_step(all, c, step) : NULL;
 
+	if (step->note->kind == NOTED(STREAM_LOST) && c->severed && !call_is_hung_up(c))
+		e = b->fault;
 	if (all->n &&
 	    (step->note->kind == NOTED(HUNT_PILOT) || step->note->kind == NOTED(ROUTE_PATTERN)))
 		meet_route(all, c, *step->note->group ? step->note->group : step->note->device,
@@ -427,6 +459,9 @@ void effects_on_call(void *arg, const struct call_event *event)
 	} else if (event->kind == CALL_PARTY_LEAVES && counts) {
 		device_of(all, p)->calls.live--;
 		device_of(all, p)->calls.ended_ns = all->state->now_ns;
+	} else if (event->kind == CALL_PARTY_CHANGES && counts && all->n &&
+		   p->state == CTI_CALL_STATE__CONNECTED) {
+		sever(all, c);
 	} else if (event->kind == CALL_FAILS && b->obstacle &&
 		   !(b->fault && call_has_failed_party(c))) {
 		count(c, &b->obstacle->failed);
@@ -435,8 +470,9 @@ void effects_on_call(void *arg, const struct call_event *event)
 	} else if (event->kind == CALL_ENDS) {
 		settle(all, c,
 		       c->outcome == CALL_NOT_KNOWN ? FATE_NOT_KNOWN
-		       : b->fault && call_has_failed_party(c) && !call_is_hung_up(c) ? FATE_DROPPED
-										     : FATE_ENDED);
+		       : b->fault && (call_has_failed_party(c) || c->severed) && !call_is_hung_up(c)
+			       ? FATE_DROPPED
+			       : FATE_ENDED);
 	}
 }
 
@@ -495,7 +531,7 @@ static void touch(struct effects *all, struct call *c, struct effect *e, bool pr
 		b->masked = e->breaks ? e : b->masked;
 		return;
 	}
-	if (has_outlasted(b) && !is_on_its_way(all, c))
+	if (has_outlasted(b) && !c->severed && !is_on_its_way(all, c))
 		b->fault->preserved++;
 	feel_all(all, c, b->fault);
 	b->fault = e;
@@ -510,6 +546,7 @@ void calls_touch(struct effects *all, struct effect *e)
 
 		if (fault && effect_concerns(all, fault, &u, false, !e))
 			touch(all, c, fault, false);
+		sever(all, c);
 	}
 }
 
@@ -524,14 +561,15 @@ void calls_gateway_moves(struct effects *all, const struct view *v, uint8_t to, 
 			touch(all, p->call, e, srst_is_router(from) || srst_is_router(to));
 }
 
-void calls_count_preserved(struct effects *all, unsigned *counts)
+void calls_count_preserved(struct effects *all, unsigned *counts, unsigned *silenced)
 {
 	for (const struct call *c = all->state->calls->live; c; c = c->next) {
 		const struct blame *b = blame_of(c);
 
-		if (b->outcome != FATE_GOES_ON || !b->was_answered || is_unnoticed(all, c))
+		if (b->outcome != FATE_GOES_ON || !b->was_answered ||
+		    (!c->severed && is_unnoticed(all, c)))
 			continue;
-		counts[b->fault->index] += has_outlasted(b);
+		(c->severed ? silenced : counts)[b->fault->index] += has_outlasted(b);
 		feel_all(all, c, b->fault);
 	}
 }

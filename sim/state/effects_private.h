@@ -20,7 +20,6 @@ struct uses {
 	const char *devices[4];
 	unsigned programs_n, devices_n;
 	bool outside; /* it may have a party outside the cluster */
-	bool far_end; /* its devices are trunks, whose far ends are at the main site */
 };
 
 /* What one log entry of a fault or repair names. */
@@ -256,8 +255,9 @@ struct effect *effects_fault_of_way(struct effects *all, const char *name, uint8
 void calls_touch(struct effects *all, struct effect *e);
 /* A switchback touches calls although it follows a repair. */
 void calls_gateway_moves(struct effects *all, const struct view *v, uint8_t to, struct effect *e);
-/* Adds the calls that go on, and that have outlasted their fault so far, to counts[effect's index]. */
-void calls_count_preserved(struct effects *all, unsigned *counts);
+/* Adds the calls that go on, and that have outlasted their fault so far, to counts[effect's index],
+ * or to `silenced` while it keeps their audio from passing. */
+void calls_count_preserved(struct effects *all, unsigned *counts, unsigned *silenced);
 
 /* ---- effects_route.c ---- */
 

@@ -78,7 +78,7 @@ static void put_tally(const struct effects *all, const struct tally *t, struct s
 
 /* open: the outages that last, which are freed. */
 static void describe(const struct effects *all, const struct effect *e, struct tally *open,
-		     unsigned preserved, struct sdl_text *text)
+		     unsigned preserved, unsigned silenced, struct sdl_text *text)
 {
 	for (const struct tally *t = e->tallies; t; t = t->next)
 		put_tally(all, t, text);
@@ -91,7 +91,7 @@ static void describe(const struct effects *all, const struct effect *e, struct t
 		sdl_text_put(text, "%sCode Yellow began", text->wanted ? "; " : "");
 	put_count(text, e->preserved + preserved, "call", "preserved");
 	put_count(text, e->dropped, "call", "dropped");
-	put_count(text, e->silenced, "call", "silenced");
+	put_count(text, e->silenced + silenced, "call", "silenced");
 	put_count(text, e->rerouted, "call", "rerouted");
 	put_count(text, e->failed, "new call", "failed");
 	put_count(text, e->logins, "end user login", "failed");
@@ -137,20 +137,21 @@ static void count_open(struct effects *all, const struct view *v, struct tally *
 json_t *effects_json(struct effects *all, size_t from)
 {
 	struct tally **open = checked_calloc(all->n + 1, sizeof(struct tally *));
-	unsigned *preserved = checked_calloc(all->n + 1, sizeof(*preserved));
+	unsigned *preserved = checked_calloc(2 * all->n + 1, sizeof(*preserved));
+	unsigned *silenced = preserved + all->n;
 	json_t *list = json_array();
 
 	for (const struct device *d = all->devices; d; d = d->hh.next)
 		for (const struct view *v = d->views; v; v = v->next)
 			count_open(all, v, open);
 	routes_count(all, open);
-	calls_count_preserved(all, preserved);
+	calls_count_preserved(all, preserved, silenced);
 	for (size_t i = 0; i < all->n; i++) {
 		const struct effect *e = all->list[i];
 		char line[EFFECT_TEXT_SIZE];
 		struct sdl_text text = sdl_text_in(line, sizeof(line));
 
-		describe(all, e, open[i], preserved[i], &text);
+		describe(all, e, open[i], preserved[i], silenced[i], &text);
 		if (text.wanted && i >= from)
 			json_array_append_new(list, json_pack("{s:o, s:o, s:i, s:I}", "fault",
 							      sim_json_text(e->text), "effect",

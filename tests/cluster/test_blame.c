@@ -367,6 +367,90 @@ START_TEST(a_film_has_the_cause_of_each_move)
 }
 END_TEST
 
+static const char sites[] = "return { nodes = { 'ccm1', 'ccm2' },"
+			    " groups = { one = { 'ccm1', 'ccm2' }, two = { 'ccm2', 'ccm1' } },"
+			    " pools = { hq = 'one', lab = 'two' },"
+			    " sites = { east = { nodes = { 'ccm2' }, pools = { 'lab' } } },"
+			    " gateways = { { 'gw', protocol = 'MGCP', pool = 'lab' },"
+			    "  { 'h323', protocol = 'H.323', pool = 'lab' } },"
+			    " route_patterns = { { '911', gateway = 'gw', urgent = true } },"
+			    " phones = { { 'SEPA1', dn = '1001', pool = 'hq' }, { 'SEPB1', dn = "
+			    "'2001', pool = 'lab' } } }";
+
+static const struct fault east = { "fail_wan", .a = "east" };
+
+static void talk_between_sites(bool to_gateway)
+{
+	verbs_up_as(sites);
+	verbs_advance(5);
+	press("SEPA1", "call", to_gateway ? "911" : "2001");
+	press(to_gateway ? "gw" : "SEPB1", "answer", NULL);
+}
+
+/* The effect of the fault with that index, or "". */
+static const char *effect_at(size_t index)
+{
+	static char text[EFFECT_TEXT_SIZE];
+	json_t *effects = effects_json(effects_of(verbs.host, true), index);
+
+	snprintf(text, sizeof(text), "%s", sim_json_string(json_array_get(effects, 0), "effect"));
+	json_decref(effects);
+	return text;
+}
+
+static void expect_call_effect(size_t index, const char *words)
+{
+	const char *text = effect_at(index), *calls = strstr(text, "1 call");
+
+	ck_assert_msg(calls && !strcmp(calls, words), "%s", text);
+}
+
+static void ask_why(const char *name)
+{
+	ck_assert_int_eq(verb_do(SIM_ON_CLUSTER, "why", "", name, NULL), 0);
+}
+
+/* Bit 0: to a gateway. Bit 1: the call has already outlasted a cut between the nodes. */
+START_TEST(a_call_across_a_failed_wan_is_silenced_and_then_dropped)
+{
+	size_t index;
+
+	talk_between_sites(_i & 1);
+	if (_i & 2) {
+		ck_assert(inject(&(struct fault){ "cut", .a = "ccm1", "ccm2" }));
+		verbs_advance(5);
+	}
+	index = effects_count(effects_of(verbs.host, true));
+	ck_assert(inject(&east));
+	advance_ms(200);
+	ask_why("1|1");
+	verb_explains("No audio flows.");
+	expect_call_effect(index, "1 call silenced");
+	verbs_advance(60);
+	ask_why("1|1");
+	verb_explains("was dropped at");
+	verb_explains("due to 'fail_wan east'");
+	if (!(_i & 2))
+		verb_says_not("the audio went on");
+	expect_call_effect(index, "1 call dropped");
+	verbs_down();
+}
+END_TEST
+
+START_TEST(a_call_outlasts_a_short_wan_failure)
+{
+	talk_between_sites(false);
+	ck_assert(inject(&east));
+	verbs_advance(1);
+	ck_assert(inject(&(struct fault){ "restore_wan", .a = "east" }));
+	verbs_advance(20);
+	ask_why("1|1");
+	verb_explains("Audio flows in both directions.");
+	expect_call_effect(0, "1 call preserved");
+	verbs_down();
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const char *more = getenv("REHOME_BLAME_SEEDS");
@@ -378,6 +462,9 @@ int main(int argc, char **argv)
 		{ "a_story_names_the_fault_that_the_call_has_met",
 		  a_story_names_the_fault_that_the_call_has_met, .loop_to = 2 },
 		SUITE_CASE(a_film_has_the_cause_of_each_move),
+		{ "a_call_across_a_failed_wan_is_silenced_and_then_dropped",
+		  a_call_across_a_failed_wan_is_silenced_and_then_dropped, .loop_to = 4 },
+		SUITE_CASE(a_call_outlasts_a_short_wan_failure),
 	};
 
 	return suite_main(argc, argv, "cluster/test_blame", cases, N(cases));
