@@ -80,7 +80,7 @@ void routes_uses(struct effects *all, const char *name, struct uses *u)
 			uses_add(u, state_program_at(all->state, node, SDL_APP_CALLMANAGER));
 }
 
-/* Whether a WAN failure of the effect separates the gateway from all of its nodes. */
+/* Whether the effect unplugs the gateway, or is a WAN failure that separates it from all of its nodes. */
 static bool is_cut_off(const struct effects *all, const struct effect *e,
 		       const struct sim_route_place *r)
 {
@@ -88,8 +88,11 @@ static bool is_cut_off(const struct effects *all, const struct effect *e,
 		sim_site_of_pool(sim_host_options(all->host)->topology, r->pool, NULL);
 	bool cut = false;
 
-	for (const struct target *t = e->targets; t; t = t->next)
+	for (const struct target *t = e->targets; t; t = t->next) {
+		if (t->kind == FAULT_UNPLUG && t->name && !strcmp(t->name, r->name))
+			return true;
 		cut |= !t->repairs && t->site && t->site == site;
+	}
 	for (size_t i = 0; i < r->nodes_n; i++)
 		cut &= sim_wan_site_of(all->host, r->nodes[i]) != site;
 	return cut;

@@ -451,6 +451,16 @@ START_TEST(a_call_outlasts_a_short_wan_failure)
 }
 END_TEST
 
+START_TEST(an_unplugged_h323_gateway_is_an_effect)
+{
+	verbs_up_as(sites);
+	ck_assert(inject(&(struct fault){ "unplug", .a = "h323" }));
+	verbs_advance(1);
+	ck_assert_str_eq(effect_at(0), "1 gateway became unreachable");
+	verbs_down();
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const char *more = getenv("REHOME_BLAME_SEEDS");
@@ -465,6 +475,7 @@ int main(int argc, char **argv)
 		{ "a_call_across_a_failed_wan_is_silenced_and_then_dropped",
 		  a_call_across_a_failed_wan_is_silenced_and_then_dropped, .loop_to = 4 },
 		SUITE_CASE(a_call_outlasts_a_short_wan_failure),
+		SUITE_CASE(an_unplugged_h323_gateway_is_an_effect),
 	};
 
 	return suite_main(argc, argv, "cluster/test_blame", cases, N(cases));
