@@ -492,6 +492,9 @@ void sim_host_ended(struct sim_host *host, struct sim_program *program, struct s
 			program->restart = host->restart = true;
 		program->ordered = true;
 	}
+	if (!program->ordered &&
+	    (!sim_host_spawned(host, program) || sim_killed_by(program, SIGKILL)))
+		program->died_ns = sim_host_now(host);
 	program->overload_ms = 0;
 	sim_outside_cut_ended(host, program);
 	sim_host_state(host, program, SIM_DOWN);

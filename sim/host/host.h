@@ -85,6 +85,7 @@ struct sim_program {
 	bool removed;	      /* its node is no more: it is shown no longer */
 	int64_t since_ns;     /* in that state */
 	int64_t started_ns;   /* of this incarnation */
+	int64_t died_ns;      /* of its last end that no verb or fault had caused; 0 = none */
 	uint64_t incarnation; /* 0 = never started */
 	int32_t skew_ppm;
 	uint32_t overload_ms;	    /* the delay injected into this incarnation; 0 = none */

@@ -94,6 +94,20 @@ struct effect *blame_break(const struct effects *all, const struct uses *u)
 	return find_break(all, u, 0, NEVER).effect;
 }
 
+bool blame_is_superseded(const struct effects *all, const struct effect *e, const struct uses *u,
+			 int64_t since_ns)
+{
+	for (unsigned i = 0; i < u->programs_n; i++) {
+		const struct sim_program *is = u->programs[i]->is;
+
+		/* The program's peers can notice its end before the host does. */
+		if (is && is->died_ns > e->at_ns && is->died_ns > since_ns &&
+		    is->died_ns < all->state->now_ns + CLOSE_NS)
+			return true;
+	}
+	return false;
+}
+
 struct effect *blame_newest(const struct effects *all, const struct uses *u, int64_t since_ns,
 			    bool repairs)
 {
@@ -103,6 +117,7 @@ struct effect *blame_newest(const struct effects *all, const struct uses *u, int
 		struct effect *e = all->list[i];
 
 		if (!effect_concerns(all, e, u, repairs, !repairs && e->at_ns < since_ns) ||
+		    blame_is_superseded(all, e, u, since_ns) ||
 		    (sim_fault_def(e->targets->kind)->properties & FAULT_HIDES_CHANGES))
 			continue;
 		if (!(sim_fault_def(e->targets->kind)->properties & FAULT_SKEWS))

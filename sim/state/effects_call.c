@@ -440,6 +440,20 @@ static void on_step(struct effects *all, struct call *c, struct call_step *step)
 	}
 }
 
+/* After a program of the call has ended by itself, the call's fault decides nothing more. */
+static void forget_fault(struct effects *all, const struct call *c)
+{
+	struct blame *b = blame_of(c);
+	struct uses u = call_uses(all, c);
+
+	uses_add(&u, state_program_at(all->state, SIM_NODE_PHONES, SDL_APP_PHONES));
+	if (!blame_is_superseded(all, b->fault, &u, 0))
+		return;
+	b->fault->preserved += has_outlasted(b);
+	b->fault = NULL;
+	b->was_answered = false;
+}
+
 void effects_on_call(void *arg, const struct call_event *event)
 {
 	struct effects *all = arg;
@@ -449,6 +463,8 @@ void effects_on_call(void *arg, const struct call_event *event)
 	const struct call_party *p = event->party;
 	const bool counts = p && p == next_party(p) && b->outcome == FATE_GOES_ON;
 
+	if (b->fault && b->outcome == FATE_GOES_ON && !c->severed)
+		forget_fault(all, c);
 	if (event->kind == CALL_STEP) {
 		on_step(all, c, event->step);
 	} else if (event->kind == CALL_PARTY_JOINS && counts) {

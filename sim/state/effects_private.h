@@ -205,6 +205,10 @@ struct effect *blame_break(const struct effects *all, const struct uses *u);
  * one away. With `each`, all of them must be unreachable, and the first break of each counts. */
 struct effect *blame_nodes(const struct effects *all, const struct uses *u, uint64_t nodes,
 			   bool each);
+/* Whether one of the programs has ended without a fault, as when it is killed by hand, after both that
+ * effect and that time. */
+bool blame_is_superseded(const struct effects *all, const struct effect *e, const struct uses *u,
+			 int64_t since_ns);
 /* The newest repair, or the newest fault that lasts or has begun since that time. */
 struct effect *blame_newest(const struct effects *all, const struct uses *u, int64_t since_ns,
 			    bool repairs);

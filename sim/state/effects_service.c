@@ -115,13 +115,15 @@ static void count_once(struct view *v, struct effect *e, struct tally like)
 struct effect *service_repair(struct effects *all, const struct view *v, uint8_t node)
 {
 	const size_t first = v->blamed ? v->blamed->index : 0;
-	struct uses u = { 0 };
+	struct uses u = { 0 }, old = { 0 };
 
 	view_uses(all, v, node, &u);
+	view_uses(all, v, v->is.was_at, &old);
 	for (size_t i = all->n; i-- > first && i + BLAME_MAX > all->n;) {
 		struct effect *e = all->list[i];
 
 		if (!v->blamed && (e->at_ns < all->configured_ns ||
+				   blame_is_superseded(all, e, &old, v->is.since_ns) ||
 				   (node == v->is.was_at && e->at_ns < v->is.left_ns)))
 			break;
 		if ((e->mends || (v->blamed && !v->blamed->breaks)) &&

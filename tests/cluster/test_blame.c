@@ -6,6 +6,7 @@
 
 #include "common/base/hash.h"
 #include "sim/base/json_text.h"
+#include "sim/host/host_private.h"
 #include "sim/state/effects.h"
 #include "sim/state/film.h"
 #include "tests/lib/suite.h"
@@ -461,6 +462,28 @@ START_TEST(an_unplugged_h323_gateway_is_an_effect)
 }
 END_TEST
 
+START_TEST(a_death_without_a_fault_is_not_charged_to_an_earlier_one)
+{
+	struct sim_program *victim;
+
+	talk_between_sites(false);
+	ck_assert(inject(&(struct fault){ "freeze", .a = "phones" }));
+	advance_ms(100);
+	ck_assert(inject(&(struct fault){ "thaw", .a = "phones" }));
+	verbs_advance(1);
+	victim = _i ? sim_host_program_at(verbs.host, SIM_NODE_PHONES, SDL_APP_PHONES)
+		    : sim_host_program_at(verbs.host, 1, SDL_APP_CALLMANAGER);
+	ck_assert_int_eq(verbs.host->ops->kill(verbs.host, victim, &verbs.err), 0);
+	ck_assert_ptr_eq(sim_host_broken(verbs.host), victim);
+	verbs_advance(10);
+	ck_assert_msg(!strstr(effect_at(0), "phone"), "%s", effect_at(0));
+	ck_assert_str_eq(effect_at(1), "");
+	ask_why("1|1");
+	verb_says_not("freeze");
+	verbs_down();
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const char *more = getenv("REHOME_BLAME_SEEDS");
@@ -476,6 +499,8 @@ int main(int argc, char **argv)
 		  a_call_across_a_failed_wan_is_silenced_and_then_dropped, .loop_to = 4 },
 		SUITE_CASE(a_call_outlasts_a_short_wan_failure),
 		SUITE_CASE(an_unplugged_h323_gateway_is_an_effect),
+		{ "a_death_without_a_fault_is_not_charged_to_an_earlier_one",
+		  a_death_without_a_fault_is_not_charged_to_an_earlier_one, .loop_to = 2 },
 	};
 
 	return suite_main(argc, argv, "cluster/test_blame", cases, N(cases));
