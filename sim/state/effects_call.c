@@ -313,7 +313,7 @@ static struct effect *fault_of_step(struct effects *all, const struct call *c,
 	uses_add(&u, own);
 	switch (note->kind) {
 	case NOTED(NO_MATCH): /* a phone in SRST has lost the rest of the dial plan */
-		return srst_is_router(step->node)
+		return srst_is_router(step->node) && routes_has_number(all, note->number)
 			       ? blame_nodes(all, &u, (UINT64_C(2) << SDL_NODES_MAX) - 2, false)
 			       : NULL;
 	case NOTED(CODE_YELLOW):

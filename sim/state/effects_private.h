@@ -269,6 +269,8 @@ void routes_follow_fault(struct effects *all, struct effect *e, const struct tar
 void routes_trunk_changed(struct effects *all, const struct state_process *p);
 /* Adds the CallManagers that run a hunt list, route list, trunk or H.323 gateway, or would if they were up. */
 void routes_uses(struct effects *all, const char *name, struct uses *u);
+/* Whether the digits are, or begin, a number or pattern of the cluster in any partition. */
+bool routes_has_number(const struct effects *all, const char *digits);
 /* Adds to lists[effect's index]. */
 void routes_count(struct effects *all, struct tally **lists);
 

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "callmanager/route/dial_pattern.h"
 #include "sim/host/fault/wan.h"
 #include "sim/state/collector.h"
 #include "sim/topology/trunk_place.h"
@@ -78,6 +79,45 @@ void routes_uses(struct effects *all, const char *name, struct uses *u)
 	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
 		if (l.nodes >> node & 1)
 			uses_add(u, state_program_at(all->state, node, SDL_APP_CALLMANAGER));
+}
+
+static void on_match(void *found, void *what, unsigned looseness)
+{
+	(void)what;
+	(void)looseness;
+	*(bool *)found = true;
+}
+
+static bool counts(void *found, void *what)
+{
+	(void)found;
+	return what;
+}
+
+static int add_number(void *trie, const struct db_number *n)
+{
+	cm_trie_add(trie, n->dn, trie);
+	return 0;
+}
+
+static int add_pattern(void *trie, const struct db_pattern *p)
+{
+	cm_trie_add(trie, p->pattern, trie);
+	return 0;
+}
+
+bool routes_has_number(const struct effects *all, const char *digits)
+{
+	struct db *db = sim_host_options(all->host)->db;
+	struct cm_trie trie = { 0 };
+	struct db_error unread;
+	bool found = !db || db_each_number(db, add_number, &trie, &unread) ||
+		     db_each_pattern(db, add_pattern, &trie, &unread);
+
+	if (cm_trie_find(&trie, digits, &(struct cm_trie_walk){ on_match, counts, &found }))
+		found = true;
+	cm_trie_free(&trie);
+	return found;
 }
 
 /* Whether the effect unplugs the gateway, or is a WAN failure that separates it from all of its nodes. */

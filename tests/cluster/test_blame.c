@@ -484,6 +484,21 @@ START_TEST(a_death_without_a_fault_is_not_charged_to_an_earlier_one)
 }
 END_TEST
 
+START_TEST(a_wan_failure_is_not_the_cause_of_an_unassigned_number)
+{
+	start(&(struct setting){ .ringing = true });
+	ck_assert(inject(&wan));
+	verbs_advance(240);
+	press("SEPF6", "call", "4444");
+	verbs_advance(20);
+	ask_why("SEPF6");
+	verb_explains("4444");
+	verb_says_not("due to");
+	ck_assert_msg(!strstr(effect_at(0), "new call"), "%s", effect_at(0));
+	verbs_down();
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const char *more = getenv("REHOME_BLAME_SEEDS");
@@ -501,6 +516,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(an_unplugged_h323_gateway_is_an_effect),
 		{ "a_death_without_a_fault_is_not_charged_to_an_earlier_one",
 		  a_death_without_a_fault_is_not_charged_to_an_earlier_one, .loop_to = 2 },
+		SUITE_CASE(a_wan_failure_is_not_the_cause_of_an_unassigned_number),
 	};
 
 	return suite_main(argc, argv, "cluster/test_blame", cases, N(cases));
