@@ -14,6 +14,7 @@
 #define SECOND_NS   INT64_C(1000000000)
 #define LOOK_NS	    (SECOND_NS / 10) /* scaled; the looks become rarer in a long wait */
 #define AUDIO_NS    (15 * SECOND_NS) /* longer than the Media Exchange Timer */
+#define LATE_NS	    (2 * SECOND_NS)  /* that a program on a busy machine may take to react */
 #define HANGUPS_MAX 8
 
 struct placing {
@@ -27,7 +28,8 @@ struct placing {
 	struct sim_reader *reader;
 	char told[SIM_NAME_SIZE]; /* the port or route point whose application last got a call */
 	int64_t told_ns, connected_ns;
-	unsigned heard; /* in so many looks in a row */
+	int64_t under_way_ns; /* when the caller last showed the call, or dialed */
+	unsigned heard;	      /* in so many looks in a row */
 };
 
 /* ---- keys and displays ---- */
@@ -289,8 +291,12 @@ static bool look(struct placing *x)
 	const int64_t now_ns = sim_host_now(x->host);
 	struct call *c = r->call = find_call(x);
 
-	if (r->reach || !(caller.states & UNDER_WAY))
+	if (r->reach)
 		return false;
+	if (!(caller.states & UNDER_WAY))
+		return !(c && (c->outcome >= CALL_FAILED || call_is_over(c))) &&
+		       now_ns < x->under_way_ns + LATE_NS;
+	x->under_way_ns = now_ns;
 	if (!c || !(caller.states & SHOWS(CONNECTED)))
 		return !c || !(r->reach = offer(x, c));
 	x->connected_ns = x->connected_ns ? x->connected_ns : now_ns;
@@ -300,17 +306,20 @@ static bool look(struct placing *x)
 	return !r->works && now_ns < x->connected_ns + AUDIO_NS;
 }
 
+static bool is_busy(const struct placing *x)
+{
+	return sim_topology_device(topology_of(x->host), x->order->caller) &&
+	       see(x->host, x->order->caller, NULL, 0).states &
+		       (UNDER_WAY | SHOWS(BUSY) | SHOWS(REORDER));
+}
+
+/* The caller dials only when its CallManager has had the time to clear the last call. */
 static void hang_up(struct placing *x)
 {
-	const char *caller = x->order->caller;
-
-	for (unsigned i = 0;
-	     i < HANGUPS_MAX && sim_topology_device(topology_of(x->host), caller) &&
-	     see(x->host, caller, NULL, 0).states & (UNDER_WAY | SHOWS(BUSY) | SHOWS(REORDER));
-	     i++) {
+	for (unsigned i = 0; i < HANGUPS_MAX && is_busy(x); i++) {
 		x->result->hung_up = true;
-		call_press(x->host, caller, "hangup", NULL, 0);
-		pass(x, x->look_ns << i);
+		call_press(x->host, x->order->caller, "hangup", NULL, 0);
+		pass(x, LATE_NS / 2);
 	}
 }
 
@@ -331,16 +340,18 @@ void calls_place(struct sim_host *host, const struct call_order *order, struct c
 	hang_up(&x);
 	x.before = call_display(host, order->caller);
 	x.calls_before = effects_state(x.effects)->calls->made;
-	r->dialed_ns = sim_host_now(host);
+	r->dialed_ns = x.under_way_ns = sim_host_now(host);
+
 	call_press(host, order->caller, "call", order->number, order->line);
 	do {
 		pass(&x, MAX(x.look_ns, waited_ns / 50));
 		waited_ns = sim_host_now(host) - r->dialed_ns;
 	} while (look(&x) && waited_ns < CALL_PATIENCE_S * SECOND_NS &&
 		 !sim_host_interrupted(host));
+
 	r->ended_ns = sim_host_now(host);
 	if (!r->works && !r->reach && !x.connected_ns)
-		r->arrived_ns = r->ended_ns;
+		r->arrived_ns = x.under_way_ns;
 	state_destroy(&x.before);
 	sim_reader_destroy(&x.reader);
 }

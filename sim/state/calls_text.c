@@ -166,7 +166,7 @@ static void put_joined(const struct telling *t)
 		    n->number, n->to);
 	else
 		PUT("%s %s connected directly to %s", n->number, WAS, n->to);
-	if (n->gci != t->call->gci)
+	if (n->gci != t->call->gci && !t->call->trial)
 		PUT(", in call %u|%u", (unsigned)(n->gci >> 32), (unsigned)n->gci);
 	PUT(".");
 }

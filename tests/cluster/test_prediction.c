@@ -52,15 +52,14 @@ START_TEST(a_prediction_changes_neither_the_trace_nor_a_file)
 }
 END_TEST
 
-#define LAB                                                                                        \
-	"return { nodes = { 'a', 'b' }, groups = { g = { 'a' }, h = { 'b' } },"                    \
-	"pools = { hq = 'g', far = 'h' }, sites = { branch = { pools = { 'far' } } },"             \
-	"gateways = { { 'gw', protocol = 'MGCP', pool = 'hq', channels = 1 },"                     \
-	"{ 'narrow', protocol = 'MGCP', pool = 'hq', codecs = 'g729' },"                           \
-	"{ 'wide', protocol = 'MGCP', pool = 'hq', codecs = 'g711' } },"                           \
-	"route_patterns = { { '911', gateway = 'gw' }, { '9XXXX', gateway = 'narrow' } },"         \
-	"phones = { { 'SEP000000001001', count = 2, dn = '1001', pool = 'hq' },"                   \
-	"{ 'SEP000000002001', dn = '2001', pool = 'far' } } }"
+static const char lab[] =
+	"return { nodes = { 'a' }, groups = { g = { 'a' } }, pools = { hq = 'g' },"
+	"gateways = { { 'gw', protocol = 'MGCP', channels = 1 },"
+	"{ 'narrow', protocol = 'MGCP', codecs = 'g729' },"
+	"{ 'wide', protocol = 'MGCP', codecs = 'g711' } },"
+	"route_patterns = { { '911', gateway = 'gw' }, { '9XXXX', gateway = 'narrow' },"
+	"{ '800', gateway = 'gw', block = true } },"
+	"phones = { { 'SEP000000001001', count = 2, dn = '1001' } } }";
 
 static const char *fact(const json_t *answers, size_t i, const char *key)
 {
@@ -77,7 +76,7 @@ START_TEST(several_calls_are_predicted_each_by_itself)
 	struct sim_call call = { .interactive = true, .err = &verbs.err };
 	json_t *answers;
 
-	verbs_up_as(LAB);
+	verbs_up_as(lab);
 	verbs_advance(5);
 	call.host = verbs.host;
 	call.verb = sim_verb(SIM_ON_CLUSTER, "why");
@@ -96,7 +95,7 @@ END_TEST
 
 START_TEST(a_call_without_its_transcoder_fails_at_the_answer)
 {
-	verbs_up_as(LAB);
+	verbs_up_as(lab);
 	verbs_advance(5);
 	verb_typed(SIM_ON_CLUSTER, "why", "", "name", "92000", "from", "wide", NULL);
 	verb_explains("would fail: it would be dropped when answered");
@@ -113,7 +112,7 @@ START_TEST(a_transcript_keeps_the_wording_of_a_trial_that_is_right)
 				 .err = &verbs.err };
 	char text[2000];
 
-	verbs_up_as(LAB);
+	verbs_up_as(lab);
 	verbs_advance(5);
 	if (_i)
 		verb_do(SIM_ON_PHONE, "call", "1001", "911", NULL);
@@ -131,12 +130,33 @@ START_TEST(a_transcript_keeps_the_wording_of_a_trial_that_is_right)
 }
 END_TEST
 
+START_TEST(a_transcript_keeps_the_released_wording_of_a_fix)
+{
+	char text[2000];
+	struct sim_call call = { .verb = sim_verb(SIM_ON_CLUSTER, "why"),
+				 .args = { "800", [4] = "1002" },
+				 .out = fmemopen(text, sizeof(text), "w"),
+				 .compared = true,
+				 .err = &verbs.err };
+
+	verbs_up_as(lab);
+	verbs_advance(5);
+	call.host = verbs.host;
+	ck_assert_int_eq(sim_verb_run(&call), 0);
+	fclose(call.out);
+	ck_assert_pstr_eq(
+		strstr(text, "To allow it"),
+		"To allow it, run:\n  rehome admin change routepattern 800 --blockenable f\n");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_CASE_WITH(a_prediction_changes_neither_the_trace_nor_a_file, scenario_set_up,
 				scenario_tear_down),
 		SUITE_CASE_WITH(several_calls_are_predicted_each_by_itself, NULL, verbs_down),
+		SUITE_CASE_WITH(a_transcript_keeps_the_released_wording_of_a_fix, NULL, verbs_down),
 		SUITE_CASE_WITH(a_call_without_its_transcoder_fails_at_the_answer, NULL,
 				verbs_down),
 		{ "a_transcript_keeps_the_wording_of_a_trial_that_is_right",

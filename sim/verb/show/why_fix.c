@@ -107,6 +107,33 @@ static json_t *fix_json(const struct fix *fix, size_t others)
 			 (json_int_t)others);
 }
 
+/* Transcripts compare a fix, and have recorded these options by the names of their columns. */
+static const char *released_option(const char *type, const char *option)
+{
+	static const char *const names[][3] = {
+		{ "number", "--css", "--callingsearchspace-sharedlineappear" },
+		{ "translation", "--css", "--callingsearchspace-translation" },
+		{ "translation", "--fkcallingsearchspace_translation",
+		  "--callingsearchspace-translation" },
+		{ NULL, "--css", "--callingsearchspace" },
+		{ NULL, "--device-css", "--callingsearchspace" },
+		{ NULL, "--cfb-css", "--callingsearchspace-cfb" },
+		{ NULL, "--cfna-css", "--callingsearchspace-cfna" },
+		{ NULL, "--partitions", "--members" },
+		{ NULL, "--block", "--blockenable" },
+		{ NULL, "--enabled", "--routelistenabled" },
+		{ NULL, "--not-available", "--huntalgorithm-notavailable" },
+		{ NULL, "--busy", "--huntalgorithm-busy" },
+		{ NULL, "--no-answer", "--huntalgorithm-noanswer" },
+		{ NULL, "--cfa", "--cfadestination" },
+	};
+
+	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
+		if ((!names[i][0] || !strcmp(names[i][0], type)) && !strcmp(names[i][1], option))
+			return names[i][2];
+	return option;
+}
+
 static void offer(const struct advice *v, const struct fix *fix)
 {
 	const size_t others = count_others(v, fix);
@@ -116,10 +143,14 @@ static void offer(const struct advice *v, const struct fix *fix)
 
 	for (size_t i = 0; i < COMMANDS_MAX; i++)
 		for (size_t k = 0; k < WORDS_MAX && fix->commands[i][k]; k++)
-			sdl_text_put(&text, k ? " %s" : "\n  rehome admin %s",
-				     SHELL_WORD(fix->commands[i][k]));
+			sdl_text_put(
+				&text, k ? " %s" : "\n  rehome admin %s",
+				SHELL_WORD(v->w->call->compared && k == 3 && fix->commands[i][4]
+						   ? released_option(fix->commands[i][1],
+								     fix->commands[i][k])
+						   : fix->commands[i][k]));
 	sim_why_say(v->w, "To %s, run:%s", fix->aim, lines);
-	if (others)
+	if (others && !v->w->call->compared)
 		sim_why_say(v->w, "That also affects calls from %zu other device%s.", others,
 			    others > 1 ? "s" : "");
 	if (json && !json_object_get(json, "fixes"))
@@ -348,7 +379,7 @@ static void fix_step(const struct advice *v, const struct call_step *step)
 		offer(v, &(struct fix){ "end the loop",
 					{ { "change", "number", key, "--cfa", "" } },
 					.number = loop->note });
-	else if (n->kind == NOTED(NO_DEVICE) && *n->hidden && !*n->to &&
+	else if (n->kind == NOTED(NO_DEVICE) && *n->hidden && !*n->to && !w->call->compared &&
 		 !use_of(v, DB_KIND_NUMBER, key))
 		offer(v, &(struct fix){ "reach the hidden number",
 					{ { "remove", "number", key } },

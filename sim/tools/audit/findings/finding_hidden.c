@@ -194,6 +194,15 @@ static const char **hider_of_all(struct search *s, const char *const css[2], boo
 
 /* ---- findings ------------------------------------------------------------------------ */
 
+static bool is_dialed_as_emergency(const struct audit *a, const char *number)
+{
+	for (size_t i = 0; i < a->plan->dials_n; i++)
+		if (a->plan->dials[i].emergency && a->plan->dials[i].standing != AUDIT_GUESSED &&
+		    !strcmp(a->plan->dials[i].number, number))
+			return true;
+	return false;
+}
+
 static void report(struct search *s, const char **row, const char *caller)
 {
 	struct audit *a = s->a;
@@ -306,7 +315,7 @@ struct audit_outcome audit_check_hidden(struct audit *a, const struct audit_subj
 			continue;
 		number = sample(a, s.target[PATTERN], 0);
 		/* emergency-urgency reports an emergency number. */
-		if (!is_suspected(&s, number) || audit_is_emergency_number(a, number))
+		if (!is_suspected(&s, number) || is_dialed_as_emergency(a, number))
 			continue;
 		if (!s.registry)
 			load(&s);
