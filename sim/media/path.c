@@ -56,16 +56,16 @@ static bool is_cut_off(const MediaUse *u, uint32_t port, const struct stream *st
 		       const struct sim_isolation *network, bool *flows)
 {
 	const struct stream *s;
-	unsigned far = 0;
 
 	HASH_FIND(hh, streams, &port, sizeof(port), s);
 	if (!s || !s->transmitting || !joins(u, port, s->to_ip, s->to_port))
 		return false;
 	*flows = true;
-	if (sim_media_is_simulated(s->ip, s->to_ip))
-		far = network->site[(uint8_t)s->to_ip];
+	/* The site of an outside peer is not known here. The network drops its packets at a failed WAN. */
 	return sim_isolation_separates(network, u->resource->site, s->site) ||
-	       (s->to_ip != s->ip && sim_isolation_separates(network, u->resource->site, far));
+	       (s->to_ip != s->ip && sim_media_is_simulated(s->ip, s->to_ip) &&
+		sim_isolation_separates(network, u->resource->site,
+					network->site[(uint8_t)s->to_ip]));
 }
 
 static void note_silence(struct sdl_process *self, const MediaUse *u)
