@@ -138,7 +138,6 @@ audit_check_prepare audit_prepare_emergency_site;
 audit_check_run audit_check_srst_calls;
 /* finding_srst.c */
 audit_check_run audit_check_srst_phones;
-audit_check_prepare audit_prepare_srst;
 /* finding_inbound.c */
 audit_check_run audit_check_inbound_failover;
 audit_check_prepare audit_prepare_entrances;

@@ -242,7 +242,7 @@ static void report(struct search *s, const char **row, const char *caller)
 static const struct audit_device *keying_phone(const struct audit *a, const struct audit_caller *c)
 {
 	for (size_t i = 0; i < c->devices_n; i++)
-		if (!a->devices[c->devices[i]].is->enbloc && !a->devices[c->devices[i]].is->outside)
+		if (audit_keys(&a->devices[c->devices[i]]))
 			return &a->devices[c->devices[i]];
 	return NULL;
 }

@@ -10,13 +10,14 @@
 /* The ways that have the same search space, prefix and significant digits. */
 struct entrance {
 	struct audit_indexes ways;
-	struct audit_indexes translations; /* that they can dial, in plan.services */
-	const char *doubt;		   /* why they may reach more */
+	const char *doubt;     /* why they may reach more */
+	const char *partition; /* the last that was looked up, and whether they can dial it */
+	bool reaches;
 };
 
 struct entrances {
 	struct entrance *list;
-	json_t *translated; /* the set of numbers that a translation names one by one */
+	const char *doubt; /* of any of them */
 	size_t n;
 };
 
@@ -25,13 +26,8 @@ struct target {
 	const char *kind, *dn, *partition;
 	const struct audit_site *site;
 	const struct audit_device *device; /* NULL for a hunt pilot */
-	enum { UNKNOWN, DIALS, MISSES } * by_entrance;
+	char *dialed_by;		   /* by entrance: y or n */
 };
-
-static bool is_range(const struct audit_pattern *p)
-{
-	return strpbrk(p->pattern, "X![?") != NULL;
-}
 
 void *audit_prepare_entrances(struct audit *a)
 {
@@ -39,16 +35,9 @@ void *audit_prepare_entrances(struct audit *a)
 	json_t *index = audit_json_scratch(a, json_object());
 	bool *to_mail = audit_alloc(a, a->ways_n, sizeof(bool));
 
-	all->translated = audit_json_scratch(a, json_object());
-	for (size_t i = 0; i < a->plan->services_n; i++) {
-		const struct audit_service *s = &a->plan->services[i];
-		const struct audit_call *call = audit_service_call(a, audit_healthy(a), i);
-
-		AUDIT_EACH_WAY (way, a, call)
-			to_mail[way - a->ways] |= s->kind == AUDIT_VOICE_MAIL;
-		if (s->kind == AUDIT_TRANSLATION && !is_range(s->pattern))
-			json_object_set_nocheck(all->translated, call->digits, json_true());
-	}
+	for (size_t i = 0; i < a->plan->services_n; i++)
+		AUDIT_EACH_WAY (way, a, audit_service_call(a, audit_healthy(a), i))
+			to_mail[way - a->ways] |= a->plan->services[i].kind == AUDIT_VOICE_MAIL;
 	all->list = audit_alloc(a, a->ways_n, sizeof(*all->list));
 	for (size_t i = 0; i < a->ways_n; i++) {
 		const struct audit_way *way = &a->ways[i];
@@ -61,46 +50,47 @@ void *audit_prepare_entrances(struct audit *a)
 		if (!json_object_get(index, key))
 			json_object_set_new_nocheck(index, key, json_integer((json_int_t)all->n++));
 		e = &all->list[json_integer_value(json_object_get(index, key))];
-		for (size_t k = 0; !e->ways.n && k < a->plan->services_n; k++) {
-			const struct audit_service *s = &a->plan->services[k];
-
-			if (s->kind == AUDIT_TRANSLATION &&
-			    audit_way_dials(a, way, s->dial, s->pattern->partition))
-				audit_add_index(a, &e->translations, k);
-		}
-		e->doubt = audit_inbound_doubt(a, i);
+		e->doubt = e->doubt ? e->doubt : audit_inbound_doubt(a, i);
+		AUDIT_EACH_INDEX (k, &a->plan->translations)
+			if (audit_is_chained(a, k) &&
+			    audit_way_dials(a, way, a->plan->services[k].dial,
+					    a->plan->services[k].pattern->partition))
+				e->doubt = AUDIT_CHAIN;
+		all->doubt = all->doubt ? all->doubt : e->doubt;
 		audit_add_index(a, &e->ways, i);
 	}
 	return all;
 }
 
-/* A range is assumed to lead to every number of its search space, and a chain to every number. */
-static bool translates(const struct audit *a, const struct audit_way *way, size_t service,
-		       const struct target *t)
+static void find_entrances(const struct audit *a, const struct entrances *all, struct target *t)
 {
-	const struct audit_pattern *p = a->plan->services[service].pattern;
-	const struct audit_call *call = audit_service_call(a, audit_healthy(a), service);
+	char number[DB_DN];
 
-	if (call->pattern && call->pattern != p && call->pattern->translation)
-		return true;
-	return (is_range(p) || !call->made || !strcmp(call->digits, t->dn)) &&
-	       audit_reaches(a, (const char *const[]){ p->originator ? way->css : p->css, "" },
-			     t->partition);
-}
+	for (struct entrance *e = all->list; e < all->list + all->n; e++) {
+		const struct audit_way *way = &a->ways[e->ways.of[0]];
 
-static bool dials(const struct audit *a, const struct entrances *all, size_t i, struct target *t)
-{
-	const struct entrance *e = &all->list[i];
-	const struct audit_way *way = &a->ways[e->ways.of[0]];
-
-	if (t->by_entrance[i] == UNKNOWN) {
-		bool found = e->doubt || audit_way_dials(a, way, t->dn, t->partition);
-
-		for (size_t k = 0; !found && k < e->translations.n; k++)
-			found = translates(a, way, e->translations.of[k], t);
-		t->by_entrance[i] = found ? DIALS : MISSES;
+		if (!e->partition || strcmp(e->partition, t->partition) != 0)
+			e->reaches =
+				audit_reaches(a, (const char *[]){ way->css, "" }, t->partition);
+		e->partition = t->partition;
+		t->dialed_by[e - all->list] =
+			e->doubt || (e->reaches && audit_way_yields(way, t->dn)) ? 'y' : 'n';
 	}
-	return t->by_entrance[i] == DIALS;
+	AUDIT_EACH_INDEX (k, &a->plan->translations) {
+		const struct audit_pattern *p = a->plan->services[k].pattern;
+		const bool leads = audit_untranslate(&a->plan->services[k], t->dn, number);
+
+		for (size_t i = 0; leads && i < all->n; i++) {
+			const struct audit_way *way = &a->ways[all->list[i].ways.of[0]];
+
+			if (t->dialed_by[i] == 'n' &&
+			    audit_way_dials(a, way, number, p->partition) &&
+			    audit_reaches(a,
+					  (const char *[]){ p->originator ? way->css : p->css, "" },
+					  t->partition))
+				t->dialed_by[i] = 'y';
+		}
+	}
 }
 
 /* A way that is up on the target's side of the failure, and that can or cannot dial it. A hunt pilot
@@ -109,7 +99,7 @@ static const struct audit_way *way_in(const struct audit *a, const struct entran
 				      const struct audit_failure *f, struct target *t, bool can)
 {
 	for (size_t i = 0; i < all->n; i++) {
-		if (dials(a, all, i, t) != can)
+		if ((t->dialed_by[i] == 'y') != can)
 			continue;
 		AUDIT_EACH_INDEX (k, &all->list[i].ways)
 			if (audit_way_is_up(&a->ways[k], f) &&
@@ -199,7 +189,6 @@ static struct audit_finding *check_target(struct audit *a, const struct entrance
 	const struct audit_way *usual;
 	struct audit_finding *found = NULL, *k;
 
-	memset(t->by_entrance, 0, all->n * sizeof(*t->by_entrance));
 	usual = way_in(a, all, a->failures, t, true);
 	if (!usual || audit_inbound_doubt(a, (size_t)(usual - a->ways)))
 		return NULL;
@@ -212,28 +201,25 @@ static struct audit_finding *check_target(struct audit *a, const struct entrance
 	return (k = judge(a, all, usual->needs, t, usual)) ? k : found;
 }
 
-/* One extension stands for those with the same partition, length and first digit, unless it has
- * a translation of its own. */
+/* One extension stands for those that the same entrances can dial. */
 struct audit_outcome audit_check_inbound_failover(struct audit *a, const struct audit_subject *s)
 {
 	const struct entrances *all = s->prepared;
 	struct target t = { .kind = "extension", .site = &a->sites[s->i] };
 	struct audit_finding *found = NULL, *k;
 	json_t *seen = json_object();
-	char key[DB_NAME + 32];
 
-	t.by_entrance = audit_alloc(a, all->n, sizeof(*t.by_entrance));
+	t.dialed_by = audit_alloc(a, all->n + 1, 1);
 	AUDIT_EACH_INDEX (i, &t.site->phones)
 		for (size_t n = 0; all->n && a->devices[i].caller && n < a->devices[i].lines_n;
 		     n++) {
 			t.device = &a->devices[i];
 			t.dn = t.device->lines[n].dn;
 			t.partition = t.device->lines[n].partition;
-			snprintf(key, sizeof(key), "%zu %.1s %s", strlen(t.dn), t.dn, t.partition);
-			if (json_object_get(seen, key))
+			find_entrances(a, all, &t);
+			if (json_object_get(seen, t.dialed_by))
 				continue;
-			if (!json_object_get(all->translated, t.dn))
-				json_object_set_nocheck(seen, key, json_true());
+			json_object_set_nocheck(seen, t.dialed_by, json_true());
 			found = (k = check_target(a, all, &t)) ? k : found;
 		}
 	json_decref(seen);
@@ -246,8 +232,9 @@ struct audit_outcome audit_check_inbound_failover(struct audit *a, const struct 
 				     n->partition,
 				     t.site,
 				     n->device,
-				     t.by_entrance };
+				     t.dialed_by };
+		find_entrances(a, all, &t);
 		found = (k = check_target(a, all, &t)) ? k : found;
 	}
-	return audit_outcome(found, NULL);
+	return audit_outcome(found, all->doubt);
 }

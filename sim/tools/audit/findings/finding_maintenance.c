@@ -64,8 +64,9 @@ static bool is_blocked(struct audit *a, const struct audit_failure *f, const str
 {
 	const enum audit_reach reach = audit_reach(a, f->state, c, device, dial);
 
-	return (reach == AUDIT_IN_SRST ? audit_srst_call(a, f, c, dial).reach : reach) >=
-	       AUDIT_NO_SERVICE;
+	return (reach == AUDIT_IN_SRST
+			? audit_srst_call(a, f, c, dial, audit_keys(&a->devices[device])).reach
+			: reach) >= AUDIT_NO_SERVICE;
 }
 
 /* The first emergency number that the step takes from that phone, or NULL. */

@@ -13,6 +13,7 @@ struct outage {
 	struct audit_indexes phones;   /* that are in SRST */
 	struct audit_indexes gateways; /* that give their calls to the router */
 	struct audit_finding *inside, *outside;
+	const char *doubt;
 };
 
 static struct audit_finding *report(struct audit *a, const struct outage *o, bool inside,
@@ -31,14 +32,14 @@ static struct audit_finding *report(struct audit *a, const struct outage *o, boo
 	return k;
 }
 
-/* A pattern without ! takes a call as soon as it matches. */
 static void check_captured(struct audit *a, struct outage *o, const char *dn)
 {
-	char start[DB_DN];
+	const char *start = audit_srst_captured(a, o->failure, o->site, dn);
 
-	for (size_t n = 1; !o->inside && n < strlen(dn); n++) {
-		snprintf(start, sizeof(start), "%.*s", (int)n, dn);
-		if (audit_srst_way(a, o->failure, o->site, start, true))
+	if (audit_srst_is_tied(a, o->failure, o->site, dn))
+		o->doubt = audit_srst_doubt(a, o->site);
+	AUDIT_EACH_INDEX (i, &o->phones)
+		if (start && !o->inside && audit_keys(&a->devices[i]))
 			o->inside = report(a, o, true, dn,
 					   audit_format(a,
 							"an SRST pattern takes a call that is "
@@ -46,78 +47,65 @@ static void check_captured(struct audit *a, struct outage *o, const char *dn)
 							start),
 					   "Change the pattern or the extension, so that they do "
 					   "not overlap.");
-	}
-}
-
-/* What a caller dials to reach the number through the translation of that service, or NULL. The sample
- * call shows how many final digits a range keeps. */
-static const char *untranslated(struct audit *a, size_t service, const char *dn)
-{
-	const struct audit_service *s = &a->plan->services[service];
-	const struct audit_call *call = audit_service_call(a, audit_healthy(a), service);
-	const size_t length = strlen(dn), dialed = strlen(s->dial);
-	size_t kept = 0;
-	const char *number;
-
-	if (strlen(call->digits) != length)
-		return NULL;
-	while (kept < dialed && kept < length &&
-	       s->dial[dialed - kept - 1] == call->digits[length - kept - 1])
-		kept++;
-	if (strncmp(dn, call->digits, length - kept) != 0)
-		return NULL;
-	number = audit_format(a, "%.*s%s", (int)(dialed - kept), s->dial, dn + length - kept);
-	return strcmp(number, dn) != 0 && audit_matches(s->pattern->pattern, number) ? number
-										     : NULL;
-}
-
-static bool has_line(const struct audit *a, const struct outage *o, const char *number)
-{
-	return audit_srst_phone(a, o->failure, o->site, number) != NULL;
 }
 
 static void check_translated(struct audit *a, struct outage *o, size_t service,
 			     const struct audit_line *line)
 {
 	const struct audit_pattern *p = a->plan->services[service].pattern;
-	const char *number = untranslated(a, service, line->dn), *why;
 	const char *advice = "Have the router translate the number, too, or give the phone a line "
-			     "with the number that callers dial.";
+			     "with the number that callers dial.",
+		   *why;
 	bool inside = false, outside = false;
+	char number[DB_DN];
 
-	if (!number || has_line(a, o, number) ||
+	if (!audit_untranslate(&a->plan->services[service], line->dn, number) ||
+	    audit_srst_phone(a, o->failure, o->site, number) ||
 	    (!p->originator && !audit_reaches(a, (const char *[]){ p->css, "" }, line->partition)))
 		return;
 	AUDIT_EACH_INDEX (i, &o->site->callers)
-		inside = inside || audit_reaches(a, a->plan->callers[i].css, p->partition);
+		inside = inside || (o->phones.n > 1 &&
+				    audit_reaches(a, a->plan->callers[i].css, p->partition));
 	/* A gateway that can also dial the line itself may never get the other number. */
-	AUDIT_EACH_INDEX (i, &o->gateways)
+	AUDIT_EACH_INDEX (i, &o->site->ways)
 		outside =
 			outside ||
 			(audit_way_dials(a, &a->ways[i], number, p->partition) &&
 			 (!inside || !audit_way_dials(a, &a->ways[i], line->dn, line->partition)));
 	why = audit_format(a, "only translation pattern %s makes it %s, and the router lacks that",
 			   audit_key(a, p->pattern, p->partition), line->dn);
-	if (inside && !o->inside && o->phones.n > 1 &&
-	    !audit_srst_way(a, o->failure, o->site, number, false))
+	if (inside && audit_srst_way(a, o->failure, o->site, number))
+		o->doubt = "the router sends a translated number to the telephone network";
+	else if (inside && !o->inside)
 		o->inside = report(a, o, true, number, why, advice);
 	if (outside && !o->outside)
 		o->outside = report(a, o, false, number, why, advice);
 }
 
-/* By service: the translations that lead straight to a phone. */
-void *audit_prepare_srst(struct audit *a)
+/* If a way of the site can dial the line, one that gives its calls to the router must too. */
+static void check_inbound(struct audit *a, struct outage *o, const struct audit_line *line)
 {
-	struct audit_indexes *list = audit_alloc(a, 0, sizeof(*list));
+	AUDIT_EACH_INDEX (i, &o->gateways)
+		if (audit_way_yields(&a->ways[i], line->dn))
+			return;
+	AUDIT_EACH_INDEX (i, &o->site->ways) {
+		const struct audit_way *way = &a->ways[i];
 
-	for (size_t i = 0; i < a->plan->services_n; i++) {
-		const struct audit_call *call = audit_service_call(a, audit_healthy(a), i);
-
-		if (a->plan->services[i].kind == AUDIT_TRANSLATION && call->ringing_n &&
-		    call->pattern == a->plan->services[i].pattern)
-			audit_add_index(a, list, i);
+		if (o->outside || !audit_way_dials(a, way, line->dn, line->partition))
+			continue;
+		if (way->trunk)
+			o->doubt = "a topology cannot give an SRST router a trunk";
+		else
+			o->outside =
+				report(a, o, false, line->dn,
+				       audit_format(a, "gateway %s %s", way->name,
+						    way->srst ? "is still with a CallManager"
+							      : "has no SRST patterns"),
+				       way->srst ? "Give the gateway and the phones the same "
+						   "CallManager group."
+						 : "Give the router dial peers for the gateway, "
+						   "and state them in its SRST patterns.");
 	}
-	return list;
 }
 
 /* The site's WAN failure or, if that puts no phone in SRST, the mildest other that does. */
@@ -136,35 +124,30 @@ static void find_outage(struct audit *a, struct outage *o)
 
 struct audit_outcome audit_check_srst_phones(struct audit *a, const struct audit_subject *s)
 {
-	const struct audit_indexes *translations = s->prepared;
 	struct outage o = { .site = &a->sites[s->i] };
-	const char *dn = NULL;
-	bool reached = false;
 
 	if (o.site->srst)
 		find_outage(a, &o);
 	if (!o.phones.n)
 		return audit_passed();
 	if (!audit_srst_is_known(a, o.site))
-		return audit_not_checked(audit_srst_doubt(o.site));
+		return audit_not_checked(audit_srst_doubt(a, o.site));
 	AUDIT_EACH_INDEX (i, &o.phones)
 		for (size_t n = 0; n < a->devices[i].lines_n; n++) {
 			const struct audit_line *line = &a->devices[i].lines[n];
 
-			dn = dn ? dn : line->dn;
 			if (o.phones.n > 1)
 				check_captured(a, &o, line->dn);
-			AUDIT_EACH_INDEX (k, translations)
+			AUDIT_EACH_INDEX (k, &a->plan->translations)
 				check_translated(a, &o, k, line);
-			AUDIT_EACH_INDEX (k, &o.gateways)
-				reached = reached || audit_way_yields(&a->ways[k], line->dn);
+			check_inbound(a, &o, line);
 		}
-	if (o.gateways.n && !reached && !o.outside)
-		o.outside = report(a, &o, false, dn,
-				   audit_format(a,
-						"the significant digits and prefix of %s give no "
-						"number of the site's phones",
-						a->ways[o.gateways.of[0]].name),
-				   "Make the gateway's inbound digits match the lines.");
-	return audit_outcome(o.outside ? o.outside : o.inside, NULL);
+	AUDIT_EACH_INDEX (k, &a->plan->translations) {
+		const struct audit_call *call = audit_service_call(a, audit_healthy(a), k);
+
+		if (audit_is_chained(a, k) && call->ringing_n &&
+		    a->devices[call->ringing[0]].phone_site == o.site)
+			o.doubt = AUDIT_CHAIN;
+	}
+	return audit_outcome(o.outside ? o.outside : o.inside, o.doubt);
 }

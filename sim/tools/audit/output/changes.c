@@ -69,7 +69,9 @@ static void note_dials(struct audit *a, const struct audit_failure *f, const str
 			enum audit_reach reach = audit_reach(a, f->state, c, c->devices[i], k);
 
 			if (reach == AUDIT_IN_SRST)
-				reach = audit_srst_call(a, f, c, k).reach;
+				reach = audit_srst_call(a, f, c, k,
+							audit_keys(&a->devices[c->devices[i]]))
+						.reach;
 			if (reach != AUDIT_NOT_DIALABLE)
 				note(what, f, a->devices[c->devices[i]].is->name,
 				     reach == AUDIT_NO_SERVICE ? AUDIT_UNKNOWN : reach);

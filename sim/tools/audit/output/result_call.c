@@ -303,24 +303,28 @@ static void count_site(struct audit *a, const struct audit_failure *f,
 	AUDIT_EACH_INDEX (k, &site->callers) {
 		const struct audit_caller *c = &a->plan->callers[k];
 		const struct audit_call *call = audit_dial_call(a, f->state, c, dial);
-		struct audit_srst_call srst = { .reach = AUDIT_NOT_DIALABLE };
+		struct audit_srst_call in_srst[2] = { 0 }; /* by audit_keys */
 		bool works = false;
 
 		for (size_t i = 0; i < c->devices_n; i++) {
 			enum audit_reach reach = audit_reach(a, f->state, c, c->devices[i], dial);
+			const bool keys = audit_keys(&a->devices[c->devices[i]]);
+			struct audit_srst_call *srst = &in_srst[keys];
 			uint8_t *w = &worst[c->devices[i]];
 
 			t->failing = t->failing || reach != AUDIT_FAILS ? t->failing : c;
 			t->example[reach] = t->example[reach] ? t->example[reach] : call;
 			works = works || reach == AUDIT_WORKS;
-			if (reach == AUDIT_IN_SRST && srst.reach == AUDIT_NOT_DIALABLE)
-				srst = audit_srst_call(a, f, c, dial);
-			reach = reach == AUDIT_IN_SRST ? srst.reach : reach;
+			if (reach == AUDIT_IN_SRST && srst->reach == AUDIT_NOT_DIALABLE) {
+				*srst = audit_srst_call(a, f, c, dial, keys);
+				t->srst_text[srst->reach] = srst->text;
+				if (srst->reach == AUDIT_WORKS)
+					audit_add_name(t->via, srst->phone ? srst->phone->is->name
+									   : srst->way->name);
+			}
+			reach = reach == AUDIT_IN_SRST ? srst->reach : reach;
 			*w = reach >= *w ? (uint8_t)(reach + 1) : *w;
 		}
-		t->srst_text[srst.reach] = srst.text;
-		if (srst.reach == AUDIT_WORKS)
-			audit_add_name(t->via, srst.phone ? srst.phone->is->name : srst.way->name);
 		if (works) {
 			AUDIT_EACH_WAY (way, a, call)
 				audit_add_name(t->via, way->name);

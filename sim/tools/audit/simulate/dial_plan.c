@@ -170,7 +170,9 @@ static const char patterns_sql[] =
 	"n.blockenable = 't', n.useoriginatorcss = 't' OR n.tkpatternusage = 5, u.reason, "
 	"'t' IN (n.authorizationcoderequired, n.clientcoderequired), "
 	"EXISTS (SELECT 1 FROM rehomeaxl WHERE owner = n.pkid "
-	"AND element = 'isEmergencyServiceNumber' AND value IN ('t', 'true')) "
+	"AND element = 'isEmergencyServiceNumber' AND value IN ('t', 'true')), "
+	"(SELECT name FROM digitdiscardinstruction WHERE pkid = n.fkdigitdiscardinstruction), "
+	"n.calledpartytransformationmask, n.prefixdigitsout "
 	"FROM numplan n LEFT JOIN routepartition p ON p.pkid = n.fkroutepartition "
 	"LEFT JOIN devicenumplanmap m ON m.fknumplan = n.pkid "
 	"LEFT JOIN device d ON d.pkid = m.fkdevice "
@@ -178,7 +180,7 @@ static const char patterns_sql[] =
 	"LEFT JOIN rehomeunchecked u ON u.kind = iif(n.tkpatternusage = 3, 'translation', "
 	"'routepattern') AND u.name = n.dnorpattern AND u.partition = coalesce(p.name, '') "
 	"WHERE n.tkpatternusage IN (3, 5) UNION ALL "
-	"SELECT name, partition, '', '', '', kind = 'translation', 0, 0, reason, 0, 0 "
+	"SELECT name, partition, '', '', '', kind = 'translation', 0, 0, reason, 0, 0, '', '', '' "
 	"FROM rehomeunchecked WHERE kind IN ('routepattern', 'translation') "
 	"AND name LIKE '%@%' ORDER BY 1, 2";
 
@@ -196,6 +198,9 @@ static void read_patterns(struct audit *a)
 		WHY,
 		CODE,
 		EMERGENCY,
+		DISCARD,
+		MASK,
+		PREFIX,
 		N
 	};
 	struct audit_plan *plan = a->plan;
@@ -211,6 +216,9 @@ static void read_patterns(struct audit *a)
 			.description = row[TEXT],
 			.target = row[TARGET],
 			.css = row[CSS],
+			.discard = row[DISCARD],
+			.mask = row[MASK],
+			.prefix = row[PREFIX],
 			.translation = *row[TRANSLATION] == '1',
 			.blocked = *row[BLOCKED] == '1',
 			.originator = *row[ORIGINATOR] == '1',

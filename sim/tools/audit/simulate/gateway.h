@@ -24,25 +24,30 @@ struct audit_srst_call {
 	enum audit_reach reach;	     /* AUDIT_WORKS, AUDIT_FAILS, or AUDIT_IN_SRST if not known */
 	const struct audit_way *way; /* that has the closest pattern, or NULL */
 	const struct audit_device *phone; /* that has the number, or NULL */
-	const char *truncated; /* what that pattern leaves of an emergency number, or NULL */
+	const char *truncated; /* what that pattern leaves of the number, if too little; or NULL */
 	const char *text;      /* as from audit_call_text */
 };
 
 /* Whether the dial plan of the site's router is known; and why not. */
 bool audit_srst_is_known(const struct audit *a, const struct audit_site *site);
-const char *audit_srst_doubt(const struct audit_site *site);
+const char *audit_srst_doubt(const struct audit *a, const struct audit_site *site);
 /* A phone of the site that is in SRST after the failure and has that number, or NULL. */
 const struct audit_device *audit_srst_phone(const struct audit *a, const struct audit_failure *f,
 					    const struct audit_site *site, const char *number);
-/* The gateway whose SRST pattern is the closest match, or NULL. With `at_once`, it must not wait for
- * more digits. */
+/* The gateway whose SRST pattern is the closest match, or NULL. */
 const struct audit_way *audit_srst_way(struct audit *a, const struct audit_failure *f,
-				       const struct audit_site *site, const char *number,
-				       bool at_once);
+				       const struct audit_site *site, const char *number);
+/* Whether the router has two closest matches that treat the number differently. */
+bool audit_srst_is_tied(struct audit *a, const struct audit_failure *f,
+			const struct audit_site *site, const char *number);
+/* The start of the number that an SRST pattern takes when it is dialed digit by digit, or NULL. */
+const char *audit_srst_captured(struct audit *a, const struct audit_failure *f,
+				const struct audit_site *site, const char *number);
 /* Whether a dial pattern matches all of the number. */
 bool audit_matches(const char *pattern, const char *number);
-/* The result for those phones of the caller that are in SRST after the failure. */
+/* The result for those phones of the caller that are in SRST after the failure, and that dial
+ * digit by digit or not. */
 struct audit_srst_call audit_srst_call(struct audit *a, const struct audit_failure *f,
-				       const struct audit_caller *c, size_t dial);
+				       const struct audit_caller *c, size_t dial, bool keys);
 
 #endif

@@ -2,9 +2,13 @@
 #include "sim/tools/audit/simulate/service.h"
 
 #include <string.h>
+#include <sys/param.h>
 
+#include "callmanager/route/dial_pattern.h"
 #include "common/base/cause.h"
+#include "common/base/discard.h"
 #include "common/base/e164.h"
+#include "sim/tools/audit/simulate/gateway.h"
 #include "sim/tools/audit/simulate/sites.h"
 #include "sim/tools/audit/output/view.h"
 
@@ -17,6 +21,8 @@ static struct audit_service *add(struct audit *a, struct audit_service service)
 
 	plan->services = audit_grow(a, plan->services, plan->services_n, sizeof(service));
 	plan->services[plan->services_n] = service;
+	if (service.kind == AUDIT_TRANSLATION)
+		audit_add_index(a, &plan->translations, plan->services_n);
 	return &plan->services[plan->services_n++];
 }
 
@@ -176,6 +182,48 @@ bool audit_service_retry(struct audit *a, struct audit_service *s, const struct 
 	s->skipped = call->first_pattern == p ? "the numbers that were tried lead to no extension"
 					      : "other patterns take the numbers that were tried";
 	return false;
+}
+
+/* Takes the digits that the translation keeps from dn, and the others from the sample. */
+bool audit_untranslate(const struct audit_service *s, const char *dn, char number[DB_DN])
+{
+	const struct audit_pattern *p = s->pattern;
+	const char *rest = e164_plain(dn), *from_x = p->mask + strcspn(p->mask, "X");
+	size_t start = strlen(s->dial), kept, dropped;
+	struct discard discard;
+	char masked[DB_DN];
+	bool hash;
+
+	if (strncmp(rest, p->prefix, strlen(p->prefix)) != 0)
+		return false;
+	rest += strlen(p->prefix);
+	if (strlen(rest) == strlen(p->mask) &&
+	    strncmp(rest, p->mask, (size_t)(from_x - p->mask)) != 0)
+		return false; /* only saves time */
+	discard_parse(&discard, p->discard);
+	hash = discard.trailing_hash && start && s->dial[start - 1] == '#';
+	start -= hash;
+	dropped = discard.predot ? cm_pattern_predot(p->pattern, s->dial) : 0;
+	kept = *p->mask ? MIN(strlen(from_x), strlen(rest)) : strlen(rest);
+	start = !*p->mask ? dropped
+			  : start - MIN(start, kept && strchr(p->pattern, '!') ? 1 : kept);
+	if (snprintf(number, DB_DN, "%.*s%s#", (int)start, s->dial, rest + strlen(rest) - kept) >=
+	    DB_DN)
+		return false;
+	number[start + kept] = '\0';
+	if (*p->mask && (!cm_pattern_mask(masked, DB_DN, p->mask, number + MIN(dropped, start)) ||
+			 strcmp(masked, rest) != 0))
+		return false;
+	number[start + kept] = hash ? '#' : '\0';
+	return audit_matches(p->pattern, number);
+}
+
+bool audit_is_chained(const struct audit *a, size_t service)
+{
+	const struct audit_pattern *last =
+		audit_service_call(a, audit_healthy(a), service)->pattern;
+
+	return last && last != a->plan->services[service].pattern && last->translation;
 }
 
 /* ---- voice mail and forwards --------------------------------------------------------- */

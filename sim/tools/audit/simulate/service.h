@@ -23,8 +23,9 @@
 /* A route pattern or translation pattern. Strings are "" if not set. */
 struct audit_pattern {
 	const char *pattern, *partition, *description;
-	const char *target; /* a trunk, gateway or route list */
-	const char *css;    /* of a translation */
+	const char *target;		     /* a trunk, gateway or route list */
+	const char *css;		     /* of a translation */
+	const char *discard, *mask, *prefix; /* these change the called number */
 	bool translation, blocked;
 	bool emergency, needs_code; /* it is marked as an emergency number; it asks for a code */
 	bool originator;	    /* its result is looked up in the caller's search spaces */
@@ -97,6 +98,7 @@ struct audit_plan {
 	uint8_t *needs;			/* by caller and dial: enum audit_need */
 	struct audit_service *services; /* forwards come last, and are only called when healthy */
 	size_t services_n, forwards_n;
+	struct audit_indexes translations; /* in services */
 };
 
 /* ---- dial_plan.c --------------------------------------------------------------------- */
@@ -141,6 +143,11 @@ const char *audit_key(struct audit *a, const char *pattern, const char *partitio
 int audit_add_dial(struct audit *a, const char *option, struct sim_error *err);
 /* Call this after the options. It also adds the emergency numbers. */
 void audit_list_callers(struct audit *a);
+/* Whether the phone can dial digit by digit. */
+static inline bool audit_keys(const struct audit_device *d)
+{
+	return !d->is->enbloc && !d->is->outside;
+}
 /* " after a login with device profile P", or "". */
 const char *audit_login_text(struct audit *a, const struct audit_caller *c);
 
@@ -219,6 +226,11 @@ void audit_list_services(struct audit *a);
  * returns true if there is one. attempt counts from 0. */
 bool audit_service_retry(struct audit *a, struct audit_service *s, const struct audit_call *call,
 			 unsigned attempt);
+/* Finds the number that the translation of that service turns into `dn`. False if there is none. */
+bool audit_untranslate(const struct audit_service *s, const char *dn, char number[DB_DN]);
+/* Whether the service is a translation that leads to another, which audit_untranslate ignores. */
+bool audit_is_chained(const struct audit *a, size_t service);
+#define AUDIT_CHAIN "they can pass through several translation patterns"
 bool audit_has_local_group(struct audit *a, const char *route_list);
 /* Whether the dial plan itself loses the call, whatever is in service. */
 bool audit_is_dead_end(const struct audit_call *call);

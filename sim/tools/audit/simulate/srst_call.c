@@ -13,6 +13,7 @@ struct match {
 	unsigned looseness;
 	size_t discarded;
 	bool usable, open; /* the pattern has a ! */
+	bool tied;	   /* another is as close, but discards other digits */
 };
 
 static void on_match(void *arg, void *way, unsigned looseness)
@@ -61,21 +62,53 @@ static void match_gateway(struct audit *a, const struct audit_failure *f, size_t
 		m.discarded = cm_pattern_predot(patterns.pattern[i], number);
 		m.open = strchr(patterns.pattern[i], '!') != NULL;
 		m.usable = !db_gateway_is_mgcp(g) || !audit_gateway_node(a, f, gateway);
+		if (best->way && m.looseness == best->looseness)
+			m.tied = best->tied |= m.discarded != best->discarded;
 		if (!best->way || m.looseness < best->looseness ||
 		    (m.looseness == best->looseness && !best->usable))
 			*best = m;
 	}
 }
 
-const struct audit_way *audit_srst_way(struct audit *a, const struct audit_failure *f,
-				       const struct audit_site *site, const char *number,
-				       bool at_once)
+static struct match match_site(struct audit *a, const struct audit_failure *f,
+			       const struct audit_site *site, const char *number)
 {
 	struct match best = { 0 };
 
 	AUDIT_EACH_INDEX (i, &site->gateways)
 		match_gateway(a, f, i, number, &best);
-	return at_once && best.open ? NULL : best.way;
+	return best;
+}
+
+const struct audit_way *audit_srst_way(struct audit *a, const struct audit_failure *f,
+				       const struct audit_site *site, const char *number)
+{
+	return match_site(a, f, site, number).way;
+}
+
+bool audit_srst_is_tied(struct audit *a, const struct audit_failure *f,
+			const struct audit_site *site, const char *number)
+{
+	const struct match m = match_site(a, f, site, number);
+
+	return m.way && audit_srst_phone(a, f, site, number) ? !m.looseness : m.tied;
+}
+
+/* A pattern without ! takes a call as soon as it is the closest match. */
+const char *audit_srst_captured(struct audit *a, const struct audit_failure *f,
+				const struct audit_site *site, const char *number)
+{
+	char start[DB_DN];
+
+	for (size_t n = 1; n < strlen(number); n++) {
+		struct match m;
+
+		snprintf(start, sizeof(start), "%.*s", (int)n, number);
+		m = match_site(a, f, site, start);
+		if (m.way && !m.open && !audit_srst_phone(a, f, site, start))
+			return sim_memory_text(a->memory, start);
+	}
+	return NULL;
 }
 
 const struct audit_device *audit_srst_phone(const struct audit *a, const struct audit_failure *f,
@@ -103,34 +136,39 @@ bool audit_srst_is_known(const struct audit *a, const struct audit_site *site)
 }
 
 struct audit_srst_call audit_srst_call(struct audit *a, const struct audit_failure *f,
-				       const struct audit_caller *c, size_t dial)
+				       const struct audit_caller *c, size_t dial, bool keys)
 {
 	const struct audit_dial *d = &a->plan->dials[dial];
 	const struct audit_call *healthy = audit_dial_call(a, audit_healthy(a), c, dial);
 	struct audit_srst_call call = { .reach = AUDIT_FAILS };
-	struct match best = { 0 };
-	const char *sent;
+	const char *start = keys ? audit_srst_captured(a, f, c->site, d->number) : NULL;
+	const struct match best = match_site(a, f, c->site, start ? start : d->number);
+	const char *sent = (start ? start : d->number) + best.discarded;
 
-	if ((healthy->ringing_n || healthy->forwards_n) &&
-	    (call.phone = audit_srst_phone(a, f, c->site, d->number))) {
-		call.reach = AUDIT_WORKS;
+	if (!start && audit_srst_is_tied(a, f, c->site, d->number))
+		return (struct audit_srst_call){ .reach = AUDIT_IN_SRST };
+	if (!start && (call.phone = audit_srst_phone(a, f, c->site, d->number))) {
+		if (healthy->forwards_n ||
+		    (healthy->ringing_n ? !healthy->diverted : !healthy->way && !d->emergency))
+			call.reach = AUDIT_WORKS;
 		call.text = audit_format(a, "rings %s in SRST", call.phone->is->name);
 		return call;
 	}
 	if (!audit_srst_is_known(a, c->site))
 		return (struct audit_srst_call){ .reach = AUDIT_IN_SRST };
-	AUDIT_EACH_INDEX (i, &c->site->gateways)
-		match_gateway(a, f, i, d->number, &best);
 	call.way = best.way;
-	sent = d->number + best.discarded;
 	if (!best.way) {
 		call.text = c->site->gateways.n ? "matches no SRST pattern of the site's gateways"
 						: "has no gateway at the site to leave on";
+	} else if (start) {
+		call.truncated = sent;
+		call.text = audit_format(
+			a, "is taken by an SRST pattern after %s, if it is dialed off hook", start);
 	} else if (!best.usable) {
 		call.text = audit_format(a, "needs gateway %s, which is still with a CallManager",
 					 best.way->name);
 	} else if (d->emergency && best.discarded && strlen(sent) < AUDIT_DIGITS_MIN &&
-		   strcmp(sent, healthy->digits) != 0) {
+		   (healthy->diverted || strcmp(sent, healthy->digits) != 0)) {
 		call.truncated = sent;
 		call.text =
 			audit_format(a, "loses its first digit in SRST, and leaves as %s", sent);
@@ -166,33 +204,37 @@ static struct audit_finding *report(struct audit *a, const struct audit_failure 
 		audit_fix_menu(a, finding, "gateway", call->way->name, "fkcallmanagergroup");
 	} else {
 		finding->advice =
-			!c->site->gateways.n
+			call->phone ? "Give that phone another number."
+			: !c->site->gateways.n
 				? "Give the site a gateway with an SRST pattern for the number."
 				: "Add a dial peer for the number to the router, and then add the "
 				  "number to the SRST patterns of its gateway.";
 		audit_fix_menu(a, finding, "Not in CUCM, but on the SRST router", NULL, NULL);
 	}
 	audit_mention_guess(a, finding, d);
-	audit_scenario_srst_call(a, finding, f, c, d->number, call);
+	if (!call->phone)
+		audit_scenario_srst_call(a, finding, f, c, d->number, call);
 	return finding;
 }
 
 static void judge(struct audit *a, const struct audit_failure *f, const struct audit_caller *c,
 		  size_t dial, struct verdict *v)
 {
-	struct audit_srst_call call = { .reach = AUDIT_NOT_DIALABLE };
+	struct audit_srst_call calls[2] = { 0 };
 
 	for (size_t i = 0; i < c->devices_n; i++) {
-		if (!audit_in_srst(a, f->state, c->devices[i]) ||
-		    audit_reach(a, f->state, c, c->devices[i], dial) != AUDIT_IN_SRST)
+		const bool keys = audit_keys(&a->devices[c->devices[i]]);
+		struct audit_srst_call *call = &calls[keys];
+
+		if (audit_reach(a, f->state, c, c->devices[i], dial) != AUDIT_IN_SRST)
 			continue;
-		if (call.reach == AUDIT_NOT_DIALABLE)
-			call = audit_srst_call(a, f, c, dial);
-		v->unknown = v->unknown || call.reach == AUDIT_IN_SRST;
-		if (call.reach != AUDIT_FAILS)
-			return;
+		if (call->reach == AUDIT_NOT_DIALABLE)
+			*call = audit_srst_call(a, f, c, dial, keys);
+		v->unknown = v->unknown || call->reach == AUDIT_IN_SRST;
+		if (call->reach != AUDIT_FAILS)
+			continue;
 		if (!v->finding)
-			v->finding = report(a, f, c, &a->plan->dials[dial], &call);
+			v->finding = report(a, f, c, &a->plan->dials[dial], call);
 		audit_finding_failure(a, v->finding, f);
 		audit_finding_device(a, v->finding, c->devices[i]);
 	}
@@ -207,8 +249,10 @@ static void judge_site(struct audit *a, const struct audit_failure *f,
 		judge(a, f, &a->plan->callers[k], dial, v);
 }
 
-const char *audit_srst_doubt(const struct audit_site *site)
+const char *audit_srst_doubt(const struct audit *a, const struct audit_site *site)
 {
+	if (audit_srst_is_known(a, site))
+		return "the SRST router has two equally close matches for a number";
 	if (!site->ways.n)
 		return "the site has no gateway or trunk, so they depend on a PSTN line and the "
 		       "SRST router's dial plan, which an export does not hold";
@@ -240,5 +284,5 @@ struct audit_outcome audit_check_srst_calls(struct audit *a, const struct audit_
 			judge_site(a, own, site, dial, &v);
 		finding = v.finding ? v.finding : finding;
 	}
-	return audit_outcome(finding, v.unknown ? audit_srst_doubt(site) : NULL);
+	return audit_outcome(finding, v.unknown ? audit_srst_doubt(a, site) : NULL);
 }
