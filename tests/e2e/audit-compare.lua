@@ -93,6 +93,8 @@ local function find_calls()
 			for _, way in ipairs(facts.ways) do
 				local digits = number:match("^" .. way.prefix .. "(.+)")
 				if digits and reaches(way.name, digits, phone) then
+					agree(not found("inbound-calls-fail", function(k) return k.subject == way.name end),
+						"%s reaches %s", way.name, number)
 					table.insert(phone.inbound, { from = way.name, number = digits, site = way.site, trunk = way.far_end })
 				end
 			end

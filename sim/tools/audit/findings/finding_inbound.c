@@ -26,7 +26,7 @@ struct target {
 	const char *kind, *dn, *partition;
 	const struct audit_site *site;
 	const struct audit_device *device; /* NULL for a hunt pilot */
-	char *dialed_by;		   /* by entrance: y or n */
+	char *dialed_by;		   /* by entrance: y, n or ? */
 };
 
 void *audit_prepare_entrances(struct audit *a)
@@ -73,8 +73,9 @@ static void find_entrances(const struct audit *a, const struct entrances *all, s
 			e->reaches =
 				audit_reaches(a, (const char *[]){ way->css, "" }, t->partition);
 		e->partition = t->partition;
-		t->dialed_by[e - all->list] =
-			e->doubt || (e->reaches && audit_way_yields(way, t->dn)) ? 'y' : 'n';
+		t->dialed_by[e - all->list] = e->reaches && audit_way_yields(way, t->dn) ? 'y'
+					      : e->doubt				 ? '?'
+											 : 'n';
 	}
 	AUDIT_EACH_INDEX (k, &a->plan->translations) {
 		const struct audit_pattern *p = a->plan->services[k].pattern;
@@ -83,7 +84,7 @@ static void find_entrances(const struct audit *a, const struct entrances *all, s
 		for (size_t i = 0; leads && i < all->n; i++) {
 			const struct audit_way *way = &a->ways[all->list[i].ways.of[0]];
 
-			if (t->dialed_by[i] == 'n' &&
+			if (t->dialed_by[i] != 'y' &&
 			    audit_way_dials(a, way, number, p->partition) &&
 			    audit_reaches(a,
 					  (const char *[]){ p->originator ? way->css : p->css, "" },
@@ -93,13 +94,14 @@ static void find_entrances(const struct audit *a, const struct entrances *all, s
 	}
 }
 
-/* A way that is up on the target's side of the failure, and that can or cannot dial it. A hunt pilot
- * can have members on both sides. */
+/* A way that is up on the target's side of the failure, and has one of those values in dialed_by. A
+ * hunt pilot can have members on both sides. */
 static const struct audit_way *way_in(const struct audit *a, const struct entrances *all,
-				      const struct audit_failure *f, struct target *t, bool can)
+				      const struct audit_failure *f, struct target *t,
+				      const char *answers)
 {
 	for (size_t i = 0; i < all->n; i++) {
-		if ((t->dialed_by[i] == 'y') != can)
+		if (!strchr(answers, t->dialed_by[i]))
 			continue;
 		AUDIT_EACH_INDEX (k, &all->list[i].ways)
 			if (audit_way_is_up(&a->ways[k], f) &&
@@ -164,10 +166,10 @@ static struct audit_finding *judge(struct audit *a, const struct entrances *all,
 	struct audit_finding *k;
 
 	if (!f || (t->device && !audit_at(a, f->state, (size_t)(t->device - a->devices))) ||
-	    way_in(a, all, f, t, true))
+	    way_in(a, all, f, t, "y?"))
 		return NULL;
 	list_loss(a, f, t);
-	spare = way_in(a, all, f, t, false);
+	spare = way_in(a, all, f, t, "n");
 	AUDIT_EACH_INDEX (i, &usual->site->ways) /* is a better example */
 		if (spare && f->host && spare->site != usual->site &&
 		    audit_way_is_up(&a->ways[i], f))
@@ -189,7 +191,7 @@ static struct audit_finding *check_target(struct audit *a, const struct entrance
 	const struct audit_way *usual;
 	struct audit_finding *found = NULL, *k;
 
-	usual = way_in(a, all, a->failures, t, true);
+	usual = way_in(a, all, a->failures, t, "y");
 	if (!usual || audit_inbound_doubt(a, (size_t)(usual - a->ways)))
 		return NULL;
 	AUDIT_EACH_INDEX (i, &a->wide_failures)
