@@ -123,9 +123,32 @@ static const struct row {
 	  "extension 1002 at site main when gateway g1 fails, because g2",
 	  FAIL("unplug 'g1'") RINGS("gateway('g2')", "1002", "1002") },
 
+	{ PHONES("") TWO_WAYS(IN, "css = 'Out'", "") "translations = { { '555100[@]', mask = "
+						     "'XXXX', css = 'In', partition = 'Out' } }",
+	  "12", "1-3", "inbound-calls-lost", "extension 1003 at site main when gateway g1 fails",
+	  FAIL("unplug 'g1'") RINGS("gateway('g2')", "5551003", "1003") },
+	{ PHONES("{ 'SEP7', dn = '2001', pool = 's' }") "sites = { w = { nodes = { 'c' }, pools = "
+							"{ 's' } } }, "
+							"sip_trunks = { { 't', destinations = { "
+							"'127.c.0.85' }, pool = 's', mtp_required "
+							"= true } }, "
+							"route_patterns = { { '8', trunk = 't' } "
+							"}, " MEDIA(HARD("M", "mtp", "@")),
+	  "p", "s", "remote-mtp", "Site w has no MTP",
+	  "c:outside('t', { respond = 'answer' }) " FAIL(
+		  "fail_wan 'w'") "assert(c:explain('8', { from = '2001' }).story.audio == "
+				  "'both')" },
+
 	{ BRANCH("2001", IN ", srst_patterns = { '@' }", ""), "2X", "9X",
 	  "srst-internal-call-fails", "after 20",
 	  FAIL("fail_wan 'w'") KEYS("2002", "2001", "2001") },
+	{ BRANCH("2001", IN ", srst_patterns = { '911', '@' }",
+		 "route_patterns = { { '911', gateway = 'gw' } }"),
+	  "9X", "8X", "srst-emergency-call-fails", "is taken by an SRST pattern after 91",
+	  FAIL("fail_wan 'w'") "c:talk('2001', '911', { sent = '911' })" },
+	{ BRANCH("2001", IN "@", ""), "", ", srst_patterns = { '911' }", "srst-inbound-call-fails",
+	  "gateway gw has no SRST patterns",
+	  FAIL("fail_wan 'w'") RINGS("gateway('gw')", "2001", "2001") },
 	{ BRANCH("@2001", IN ", srst_patterns = { '911' }",
 		 "translations = { { '2XXX', partition = 'Old', prefix = '8', css = 'In' } }, "
 		 "numbers = { { '82001', partition = 'In', cfur = '1001', cfur_css = 'In' } }"),
