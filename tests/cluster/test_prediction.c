@@ -87,6 +87,9 @@ START_TEST(several_calls_are_predicted_each_by_itself)
 		ck_assert_str_eq(fact(answers, i, "calling"), questions[i].from);
 	}
 	ck_assert_str_eq(fact(answers, 1, "gateway"), "gw");
+	ck_assert_int_eq(json_integer_value(json_object_get(
+				 json_object_get(json_array_get(answers, 3), "story"), "cause")),
+			 47);
 	json_decref(answers);
 	ck_assert_ptr_null(sim_predict(&call, questions, 5));
 	ck_assert_ptr_nonnull(strstr(verbs.err.text, "nobody"));

@@ -164,6 +164,8 @@ static json_t *place(struct sim_host *copy, void *arg)
 	if (!r.call || (r.call->steps && r.call->steps->note->kind == NOTED(NO_SERVICE)))
 		return w.json;
 	r.call->trial = CALL_FORETOLD;
+	if (!r.works && !r.call->cause && r.call->parties) /* as after a drop */
+		r.call->cause = r.call->parties->cause;
 	r.call->silenced |= !r.works && r.connected && call_route(r.call).audio == CALL_AUDIO_BOTH;
 	text_copy(r.call->calling, sizeof(r.call->calling), q->caller.name);
 	text_copy(r.call->dialed, sizeof(r.call->dialed), q->number);
