@@ -96,7 +96,7 @@ static size_t repeated(struct search *s, size_t at, size_t index)
 	const struct capture *c = index < s->captures_n ? &s->captures[index] : NULL;
 	const size_t n = c && !c->position && c->to != NO_MATCH ? c->to - c->from : NO_MATCH;
 
-	if (n > s->text_n - at)
+	if (!c || n > s->text_n - at)
 		return NO_MATCH;
 	s->steps += n / 16;
 	return memcmp(s->text + c->from, s->text + at, n) ? NO_MATCH : at + n;

@@ -192,9 +192,9 @@ static void answer(struct placing *x, const struct call_party *p)
 	    (r->answers_n && now_ns < a[-1].at_ns + (10 * x->look_ns << (r->answers_n - 1))))
 		return;
 	r->answers_n++;
-	text_copy(a->device, sizeof(a->device), p->device->name);
-	a->at_ns = now_ns;
 	arrive(x, p);
+	memcpy(a->device, r->device, sizeof(a->device));
+	a->at_ns = now_ns;
 	call_press(x->host, a->device, "answer", NULL, 0);
 }
 

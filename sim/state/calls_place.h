@@ -54,10 +54,10 @@ const struct state_shown *call_shown(const struct cluster_state *display);
 void call_press(struct sim_host *host, const char *device, const char *key, const char *number,
 		unsigned line);
 
-void calls_place(struct sim_host *host, const struct call_order *order, struct call_placed *placed);
+void calls_place(struct sim_host *host, const struct call_order *order, struct call_placed *r);
 
 /* calls_headline.c: "A call from 1001 to 1002 would ...". Without a full stop. */
-void call_forecast(const struct call_names *names, const struct call_placed *placed,
+void call_forecast(const struct call_names *names, const struct call_placed *r,
 		   struct sdl_text *text);
 
 #endif

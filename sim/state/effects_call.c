@@ -219,8 +219,9 @@ static void meet_party(struct effects *all, const struct call *c, const struct c
 /* A fault such as a slow link threatens a call only if it has interrupted something. */
 static bool has_outlasted(const struct blame *b)
 {
-	return b->was_answered && (b->fault->breaks || b->fault->links || b->fault->tallies ||
-				   b->fault->open || b->fault->code_yellow);
+	return b->was_answered && b->fault &&
+	       (b->fault->breaks || b->fault->links || b->fault->tallies || b->fault->open ||
+		b->fault->code_yellow);
 }
 
 static void settle(struct effects *all, const struct call *c, enum effect_outcome outcome)

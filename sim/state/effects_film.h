@@ -21,7 +21,7 @@ static inline uint32_t effects_number(const struct sdl_record_entry *entry)
 struct effects *effects_new(struct sim_host *host, struct cluster_state *state);
 void effects_destroy(struct effects *all);
 /* Use this in place of state_follow(). */
-void effects_follow(void *all, const struct sdl_record_entry *entry);
+void effects_follow(void *arg, const struct sdl_record_entry *entry);
 state_change effects_on_change;
 call_observer effects_on_call;
 

@@ -18,6 +18,6 @@ struct sim_dialed {
 
 /* Returns an array with the object of `rehome why --json` for each call, or NULL with *call->err. Its
  * sentences have STATE_NBSP. */
-json_t *sim_predict(struct sim_call *call, const struct sim_dialed *questions, size_t n);
+json_t *sim_predict(struct sim_call *call, const struct sim_dialed *asked, size_t n);
 
 #endif

@@ -307,7 +307,7 @@ struct audit_outcome audit_check_hidden(struct audit *a, const struct audit_subj
 		if (*row[URGENT] == '1' ||
 		    (has_role(row, "urtb") && !cm_pattern_is_one(e164_plain(row[PATTERN]))))
 			cm_trie_add(&s.suspects, row[PATTERN], (void *)row);
-	for (size_t i = 0; i < s.n; i++) {
+	for (size_t i = 0; s.rows && i < s.n; i++) {
 		const char *number;
 
 		s.target = s.rows + i * COLUMNS;

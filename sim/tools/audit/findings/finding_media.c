@@ -149,11 +149,12 @@ void *audit_prepare_media(struct audit *a)
 	for (size_t i = 0; i < a->topology->media_resources_n; i++)
 		bridges = bridges || a->resources[i].is->type == DB_MEDIA_BRIDGE;
 	for (size_t i = 0; i < a->devices_n + a->ways_n; i++) {
+		const struct audit_end *end = party_at(a, i).end;
 		const struct audit_device *d = i < a->devices_n ? &a->devices[i] : NULL;
 
 		if (bridges && d && d->phone_site && !sim_device_is_voice_mail(d->is))
 			add_need(a, all, i, DB_MEDIA_BRIDGE);
-		if (party_at(a, i).end->mtp)
+		if (end->mtp)
 			add_need(a, all, i, DB_MEDIA_MTP);
 		for (size_t k = 0; d && d->end->codecs != DB_CODECS_ANY && k < a->ways_n; k++)
 			if (differ(d->end, a->ways[k].end) && reaches(a, &a->ways[k], d))
@@ -258,7 +259,7 @@ static const char *in_service(const struct audit *a, const struct audit_failure 
 /* What the failure takes from the parties, as the start of a sentence; or NULL. */
 static const char *loss_of(struct audit *a, const struct audit_failure *f, const struct need *n)
 {
-	const bool isolated = n->site == f->wan;
+	const bool isolated = f->wan && n->site == f->wan;
 	const char *party, *peer;
 
 	if (audit_find_resource(a, f, isolated, n->end, n->type) ||

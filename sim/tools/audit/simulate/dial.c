@@ -56,7 +56,7 @@ static void join(struct audit *a, struct callers *all, const struct audit_device
 
 	snprintf(key, sizeof(key), "%s\n%s\n%s\n%p", d->pool->name, line_css, device_css,
 		 needy ? (const void *)d->end : NULL);
-	if (!json_object_get(all->index, key)) {
+	if (!all->list || !json_object_get(all->index, key)) {
 		json_object_set_new_nocheck(all->index, key, json_integer((json_int_t)all->n));
 		all->list = audit_grow(a, all->list, all->n, sizeof(*all->list));
 		all->list[all->n++] = (struct audit_caller){ .pool = d->pool->name,

@@ -186,9 +186,12 @@ void audit_judge_call(const struct audit *a, const struct audit_dial *d, struct 
 
 	if (!d->emergency || call->unchecked || !(call->way || call->ringing_n))
 		return;
-	if (call->way && audit_is_unambiguous(d->number) && strlen(call->digits) < AUDIT_DIGITS_MIN)
+	if (call->way && audit_is_unambiguous(d->number) &&
+	    strlen(call->digits) < AUDIT_DIGITS_MIN) {
 		call->diverted = true;
-	else if (p && is_literal(p))
+		return;
+	}
+	if (p && is_literal(p))
 		call->unchecked =
 			call->way && audit_is_unambiguous(d->number) && !is_well_known(call->digits)
 				? "the dial plan changes the number to one that is not a known "

@@ -49,7 +49,7 @@ static const struct audit_end *shared_end(struct audit *a, struct reader *r, str
 	size_t n = 0;
 
 	snprintf(key, sizeof(key), "%d %d %s", like.mtp, (int)like.codecs, like.list);
-	if (json_object_get(r->known, key))
+	if (r->ends && json_object_get(r->known, key))
 		return r->ends[json_integer_value(json_object_get(r->known, key))];
 	json_object_set_new_nocheck(r->known, key, json_integer((json_int_t)r->ends_n));
 	r->ends = (struct audit_end **)audit_grow(a, (void *)r->ends, r->ends_n,
