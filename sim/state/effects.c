@@ -268,7 +268,7 @@ static void add_target(struct effects *all, struct effect *e, struct target like
 			} else if (!old->repairs && !old->ended_ns && undoes(t, old)) {
 				old->ended_ns = now_ns;
 				undid = true;
-				e->mends |= all->list[i]->breaks;
+				e->ends_break |= all->list[i]->breaks;
 			}
 	/* An application that starts is no repair, unless a fault had ended it. */
 	if (t->kind == FAULT_START && !undid && t->a && t->a->app == SDL_APP_CTI) {
@@ -277,7 +277,7 @@ static void add_target(struct effects *all, struct effect *e, struct target like
 		return;
 	}
 	e->breaks |= !t->repairs && (sim_fault_def(t->kind)->properties & FAULT_BREAKS);
-	e->mends |= t->kind == FAULT_START || t->kind == FAULT_ACTIVATE;
+	e->ends_break |= t->kind == FAULT_START || t->kind == FAULT_ACTIVATE;
 	LL_PREPEND(e->targets, t);
 	routes_follow_fault(all, e, t);
 }

@@ -80,8 +80,8 @@ struct effect {
 	int64_t at_ns;
 	struct target *targets;
 	bool is_fault, incomplete, code_yellow;
-	bool breaks, mends; /* it begins or ends a break */
-	unsigned command;   /* see effects_injects(); 0 = the fault came later, or by itself */
+	bool breaks, ends_break; /* it begins or ends a break */
+	unsigned command;	 /* see effects_injects(); 0 = the fault came later, or by itself */
 	struct tally *tallies;
 	unsigned open; /* outages that last */
 	unsigned links, preserved, dropped, silenced;

@@ -126,7 +126,7 @@ struct effect *service_repair(struct effects *all, const struct view *v, uint8_t
 				   blame_is_superseded(all, e, &old, v->is.since_ns) ||
 				   (node == v->is.was_at && e->at_ns < v->is.left_ns)))
 			break;
-		if ((e->mends || (v->blamed && !v->blamed->breaks)) &&
+		if ((e->ends_break || (v->blamed && !v->blamed->breaks)) &&
 		    effect_concerns(all, e, &u, true, false))
 			return e;
 	}

@@ -145,7 +145,7 @@ static const char **hider(struct search *s, const char *const css[2], const char
 			  bool keyed)
 {
 	char digits[DB_DN];
-	struct cm_query q = { digits, .scope = { { css[0], css[1] }, 2 } };
+	struct cm_query q = { digits, .scope = { .css = { css[0], css[1] }, .n = 2 } };
 	struct cm_route route = { .result = DA_RESULT__DA_MORE };
 	const json_t *index;
 	const char **row;
