@@ -31,13 +31,6 @@ static void call_lines(struct watch *w, const bool *only)
 		}
 }
 
-static void call_all(struct watch *w)
-{
-	call_lines(w, NULL);
-	if (!w->breach.broken && watch_trial(w) && !w->partial && !w->breach.broken)
-		quiesce(w);
-}
-
 /* A phone learns of a changed group only from a running member, outside peers need minutes,
  * and a phone without members belongs in SRST. */
 static bool can_stay_degraded(const struct watch *w)
@@ -84,10 +77,10 @@ void proof_run(struct sim_host *host, struct watch *w)
 	watch_prediction(w);
 	w->partial = can_stay_degraded(w);
 	if (w->partial && quiesce(w))
-		call_all(w);
+		call_lines(w, NULL);
 	w->partial = false;
 	if (!w->breach.broken && quiesce(w))
-		call_all(w);
+		call_lines(w, NULL);
 	for (size_t i = 0; i < n && !w->breach.broken; i++)
 		if (p[i].app == SDL_APP_CTI)
 			close_provider(w, &p[i]);

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "common/base/quick_text.h"
 #include "common/db/db.h"
 #include "sim/base/json_text.h"
 #include "sim/host/copy.h"
@@ -12,7 +13,6 @@
 #include "sim/state/calls_place.h"
 #include "sim/topology/trunk_place.h"
 
-#define ONE_IN	    3
 #define LOOK_NS	    INT64_C(2000000000)
 #define RESULT_SIZE 8192
 
@@ -50,7 +50,8 @@ static json_t *predict(struct sim_host *copy, void *arg)
 			 answers);
 }
 
-/* The calls in that state on one device or, with NULL, on all. */
+/* The calls in that state on one device or, with NULL, on all phones and gateways. An outside peer
+ * also shows a call as ringing if it has only sent 100 Trying. */
 static unsigned count(struct sim_host *host, const char *device, enum display_state state,
 		      enum display_audio audio)
 {
@@ -62,9 +63,24 @@ static unsigned count(struct sim_host *host, const char *device, enum display_st
 		state_look(s, phones, SIM_DOOR_PROCESSES | SIM_DOOR_ABOUT, ROLE_ANY, device);
 	STATE_EACH (p, s, device, ROLE_ANY)
 		for (const struct state_shown *call = p->details->shown; call; call = call->next)
-			n += call->state == state && call->audio >= audio;
+			n += call->state == state && call->audio >= audio &&
+			     (device || p->role != ROLE_OUTSIDE_PEER);
 	state_destroy(&s);
 	return n;
+}
+
+static const struct call *placed(const struct check *x)
+{
+	const struct calls *all = x->w->story->calls;
+
+	for (unsigned n = all->made; n > x->calls_before; n--) {
+		const struct call *c = calls_numbered(all, n);
+
+		if (c && c->parties && c->parties->outgoing &&
+		    !strcmp(c->parties->device->name, x->order.caller))
+			return c;
+	}
+	return NULL;
 }
 
 static bool is_broken(void *w)
@@ -86,24 +102,11 @@ static bool pass(struct check *x, const json_t *moment)
 		    x->w->breach.broken)
 			return false;
 		x->rang |= x->alone && x->w->story->calls->made == x->calls_before + 1 &&
+			   placed(x) &&
 			   count(host, NULL, DISPLAY_RINGING, DISPLAY_SILENT) > x->ringing_before;
 	}
 	sim_host_until(host, NULL, NULL, at_ns);
 	return !is_broken(x->w);
-}
-
-static const struct call *placed(const struct check *x)
-{
-	const struct calls *all = x->w->story->calls;
-
-	for (unsigned n = all->made; n > x->calls_before; n--) {
-		const struct call *c = calls_numbered(all, n);
-
-		if (c && c->parties && c->parties->outgoing &&
-		    !strcmp(c->parties->device->name, x->order.caller))
-			return c;
-	}
-	return NULL;
 }
 
 /* Returns what is wrong, or NULL. */
@@ -161,9 +164,43 @@ static void call(struct check *x, const json_t *said)
 		return;
 	wrong = wrong ? wrong : judge(x, said);
 	text = json_dumps(said, JSON_COMPACT);
-	watch_check(x->w, WATCH_PREDICTION, !wrong, "%s calls %s: %s; predicted: %s",
-		    x->order.caller, x->number, or_none(wrong), text);
+	watch_check(x->w, WATCH_WHY_FROM, !wrong, "%s calls %s: %s; predicted: %s", x->order.caller,
+		    x->number, or_none(wrong), text);
 	free(text);
+}
+
+struct choice {
+	uint64_t dice;
+	unsigned numbers;
+	char *number;
+};
+
+/* Chooses among all numbers and patterns with equal chances, and makes digits of a pattern. */
+static int choose_number(void *arg, const struct db_number *n)
+{
+	struct choice *x = arg;
+	char *digit = x->number;
+
+	x->dice = x->dice * 6364136223846793005U + 1442695040888963407U;
+	if ((x->dice >> 33) % ++x->numbers || !*n->dn)
+		return 0;
+	for (const char *c = n->dn; *c; c++)
+		if (strchr("0123456789", *c))
+			*digit++ = *c;
+		else if (*c == 'X' || *c == '!')
+			*digit++ = '0';
+	*digit = '\0';
+	return 0;
+}
+
+static bool choose_any_number(const struct watch *w, uint64_t dice, char *number)
+{
+	struct db_error unread;
+
+	text_copy(number, DB_DN, "9999");
+	db_each_number(sim_host_options(w->host)->db, choose_number,
+		       &(struct choice){ dice, 1, number }, &unread);
+	return *number;
 }
 
 /* Half of the calls come from a gateway or an outside peer, if there is one. */
@@ -181,6 +218,7 @@ static const char *choose_caller(const struct watch *w, uint64_t dice)
 	return NULL;
 }
 
+/* In two seeds of five. */
 void watch_prediction(struct watch *w)
 {
 	const uint64_t hash = sim_host_trace_hash(w->host);
@@ -188,12 +226,12 @@ void watch_prediction(struct watch *w)
 	struct sim_error err;
 	json_t *said;
 
-	if (!w->story || w->breach.broken || !x.order.caller || (hash >> 8) % ONE_IN ||
-	    !watch_choose_number(w, hash, x.number))
+	if (!w->story || w->breach.broken || !x.order.caller || (hash >> 8) % 5 > 1 ||
+	    !choose_any_number(w, hash, x.number))
 		return;
 	said = sim_host_in_copy(w->host, predict, &x, RESULT_SIZE, &err);
 	if (!said)
-		watch_break(w, WATCH_PREDICTION, "%.300s", err.text);
+		watch_break(w, WATCH_WHY_FROM, "%.300s", err.text);
 	else if (!json_is_true(json_object_get(said, "hung_up")))
 		call(&x, said);
 	json_decref(said);

@@ -365,10 +365,6 @@ void watch_life_entry(struct watch *w, const struct sdl_record_entry *e);
 void watch_story_entry(struct watch *w, const struct sdl_record_entry *e);
 /* Checks the calls that have ended since the last time. */
 void watch_reasons(struct watch *w);
-/* In a quiet cluster, compares a trial with a call. Returns whether it has placed one. */
-bool watch_trial(struct watch *w);
-/* Writes up to DB_DN bytes of a number that leads somewhere, or nowhere. False if it has no digits. */
-bool watch_choose_number(const struct watch *w, uint64_t dice, char *number);
 
 /* ---- watch_prediction.c ---- */
 void watch_prediction(struct watch *w);
