@@ -43,9 +43,9 @@ static json_t *predict(struct sim_host *copy, void *arg)
 		json_array_append_new(answers,
 				      json_pack("{s:s, s:I}", "device", r.answers[i].device, "at",
 						(json_int_t)r.answers[i].at_ns));
-	return json_pack("{s:b, s:b, s:b, s:s, s:s, s:s, s:i, s:I, s:o}", "works", r.works,
-			 "partial", r.reach != REACH_END, "hung_up", r.hung_up, "device", r.device,
-			 "gateway", or_none(route.gateway), "sent", or_none(route.sent), "cause",
+	return json_pack("{s:b, s:b, s:b, s:s, s:s, s:s, s:i, s:I, s:o}", "works", r.works, "held",
+			 r.held, "hung_up", r.hung_up, "device", r.device, "gateway",
+			 or_none(route.gateway), "sent", or_none(route.sent), "cause",
 			 r.call ? (int)r.call->cause : 0, "at", (json_int_t)r.ended_ns, "answers",
 			 answers);
 }
@@ -124,6 +124,12 @@ static const char *judge(const struct check *x, const json_t *said)
 		return "it has another gateway or number";
 	if (c && c->cause != json_integer_value(json_object_get(said, "cause")))
 		return "it has another cause";
+	if (json_is_true(json_object_get(said, "held")))
+		return count(host, x->order.caller, DISPLAY_CONNECTED, DISPLAY_SILENT) &&
+				       (!call_has_keys(host, device) ||
+					count(host, device, DISPLAY_ONHOLD, DISPLAY_SILENT))
+			       ? NULL
+			       : "the caller is not on hold";
 	if (json_is_true(json_object_get(said, "works")))
 		return !talks ? "the caller has no connected call with audio"
 		       : call_has_keys(host, device) &&
@@ -212,9 +218,14 @@ static const char *choose_caller(const struct watch *w, uint64_t dice)
 		return t->gateways[dice / 2 % t->gateways_n].name;
 	if (dice & 1 && sim_host_outside_at(w->host, dice / 2 % 2))
 		return sim_host_outside_at(w->host, dice / 2 % 2)->phone;
-	for (size_t i = 0; i < t->devices_n; i++)
-		if (sim_device_simulated(&t->devices[(dice / 2 + i) % t->devices_n]))
-			return t->devices[(dice / 2 + i) % t->devices_n].name;
+	for (size_t i = 0; i < t->devices_n; i++) {
+		const struct sim_device *d = &t->devices[(dice / 2 + i) % t->devices_n];
+		const struct sim_device *first = sim_topology_device(w->topology, d->name);
+
+		/* The other checkers know only the model that a phone had at the start. */
+		if (sim_device_simulated(d) && first && first->model == d->model)
+			return d->name;
+	}
 	return NULL;
 }
 
