@@ -1,0 +1,134 @@
+/* The player of a report: its caption, timeline, panel and keyboard. */
+#include "tests/lib/browser.h"
+#include "tests/lib/console_page.h"
+#include "tests/lib/rehome.h"
+#include "tests/lib/suite.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define COUNT(selector) "document.querySelectorAll('" selector "').length"
+#define CAPTION		"$('caption').textContent.replace(/\\s+/g, ' ')"
+
+static void open_report(const char *scenario)
+{
+	char path[200];
+
+	rehome_write("s.lua", scenario);
+	ck_assert_msg(rehome_run("run s.lua --report r") == 0, "%s", rehome_output);
+	snprintf(path, sizeof(path), "%s/r/s-virtual-1/report.html", rehome_place);
+	browser_open("about:blank");
+	browser_open(path);
+	console_page_add_checks();
+	browser_ask("player.goTo(Infinity)");
+}
+
+static void has(const char *expression, const char *words)
+{
+	const char *text = browser_askf("(%s).replace(/\\s+/g, ' ')", expression);
+
+	ck_assert_msg(strstr(text, words), "'%s' lacks '%s'", text, words);
+}
+
+static const char two_faults[] =
+	"local c = cluster([[ return { nodes = { 'ccm1', 'ccm2', 'ccm3' }, groups = { g = { "
+	"'ccm1', 'ccm2' } },\n"
+	"  pools = { p = 'g' }, phones = { { 'SEP1', dn = '1001' } } } ]], { realistic = true })\n"
+	"advance '1s' c:kill 'ccm1' advance '10s' c:start 'ccm1' advance '5m'\n"
+	"c:freeze 'ccm1' advance '20s' c:kill 'ccm3' advance '80s'";
+
+START_TEST(a_caption_begins_with_the_fault_that_caused_the_change)
+{
+	open_report(two_faults);
+	browser_ask("player.goTo(film.beats.findLast(beat => beat.events.some(e => e.type === "
+		    "'failsOver')).end)");
+	ck_assert_str_eq(browser_ask(CAPTION ".replace(/\\d+ s/, 'N s')"),
+			 "ccm1 was frozen. N s later, after a timeout: 1001 fails over to ccm2.");
+	ck_assert_str_eq(browser_ask("$('caption').getBoundingClientRect().bottom <= "
+				     "$('map').getBoundingClientRect().top"),
+			 "true");
+	ck_assert_str_eq(browser_ask(COUNT(".unit.away.m2")), "1");
+
+	/* The first failover takes milliseconds, and so has no width. */
+	ck_assert_str_eq(browser_ask("{ const i = film.beats.findIndex(beat => beat.fault), "
+				     "[fault, effect] = film.beats.slice(i);"
+				     "fault.fault && player.track.pixel(effect.end) - "
+				     "player.track.pixel(fault.end) < 1 }"),
+			 "true");
+	has("[...document.querySelectorAll('.axis')].map(e => e.textContent).join()", "0:00,");
+
+	/* Its registration travels to the backup, unless the user prefers reduced motion. */
+	for (int calm = 1; calm >= 0; calm--)
+		ck_assert_str_eq(
+			browser_askf(
+				"player.map.parts.calm = { matches: %d }, "
+				"player.goTo(film.beats.find(beat => beat.fault).end),"
+				"player.skip(1), [...document.querySelectorAll('.message')].map(e "
+				"=> e.dataset.text).join()",
+				calm),
+			calm ? "" : "register");
+
+	/* A page has one scope for all its scripts, and the later of two functions would win. */
+	ck_assert_str_eq(
+		browser_ask(
+			"[...document.scripts].flatMap(s => s.text.match(/^function \\w+/gm) || [])"
+			".filter((name, i, all) => all.indexOf(name) !== i).join()"),
+		"");
+}
+END_TEST
+
+START_TEST(a_caption_takes_its_cause_from_the_film_and_does_without_one)
+{
+	open_report(
+		"local c = cluster 'three-nodes' advance '1s' c:cut('ccm1', 'phones') advance '1s' "
+		"c:kill 'ccm1:callmanager' advance '20s'");
+	browser_ask("window.atFailover = reel => player.goTo(reel.beats.findLast(beat => "
+		    "beat.events.some(e => e.type === 'failsOver')).end), atFailover(film)");
+	has(CAPTION, "ccm1 was cut off from the phones.");
+
+	/* Films of earlier releases have no causes. */
+	browser_ask("{ const old = new Film(); old.add({ ...filmData, causes: undefined }), "
+		    "player.load(old, old.start, old.now), atFailover(old) }");
+	ck_assert_str_eq(browser_ask(CAPTION), "8 phones fail over to ccm2.");
+}
+END_TEST
+
+START_TEST(lost_service_leads_the_caption_and_a_phone_names_its_group)
+{
+	open_report("local c = cluster 'three-nodes' advance '2s' c:kill 'ccm1:callmanager' "
+		    "advance '5s' c:freeze 'ccm2:callmanager' advance '20s' assert(c:why '1001')");
+	has(CAPTION, "timeout: 8 devices have no service.");
+	has("explainDevice(film, film.of.device[0]).join()",
+	    "has only ccm1 and ccm2, so it cannot use ccm3");
+}
+END_TEST
+
+/* Real programs can react to the first kill of a node before the second is logged. */
+START_TEST(the_marks_of_one_command_are_one_event)
+{
+	open_report("local c = cluster 'three-nodes' advance '1s' c:kill 'ccm1' advance '1s'");
+	browser_ask("{ const late = new Film(), change = late.change; let held;"
+		    "late.change = (t, thing, value, cause) => value?.role === 'begins' && "
+		    "late.marks.at(-1)?.fault ?"
+		    "  held = [thing, value] : change.call(late, t, thing, value, cause);"
+		    "late.add(filmData), change.call(late, late.beats.at(-1).end + 1, ...held), "
+		    "late.writer.count();"
+		    "player.load(late, late.start, late.now), player.goTo(Infinity) }");
+	ck_assert_str_eq(browser_ask(CAPTION), "ccm1 was killed. 8 phones fail over to ccm2.");
+	ck_assert_str_eq(browser_ask(COUNT(".track .fault")), "1");
+}
+END_TEST
+
+int main(int argc, char **argv)
+{
+#define CASE(t) SUITE_CASE_WITH(t, console_page_set_up, console_page_tear_down)
+	const struct suite_case cases[] = {
+		CASE(a_caption_begins_with_the_fault_that_caused_the_change),
+		CASE(a_caption_takes_its_cause_from_the_film_and_does_without_one),
+		CASE(lost_service_leads_the_caption_and_a_phone_names_its_group),
+		CASE(the_marks_of_one_command_are_one_event),
+	};
+
+	browser_share();
+	return suite_main(argc, argv, "e2e/test_player", cases, sizeof(cases) / sizeof(cases[0]));
+}
