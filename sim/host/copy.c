@@ -1,8 +1,10 @@
 #include "sim/host/copy.h"
 
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/fork.h"
 #include "sim/host/host_private.h"
 #include "sim/host/task.h"
@@ -10,7 +12,7 @@
 
 #define REAL_PATIENCE_NS INT64_C(120000000000)
 
-struct copy {
+struct sim_copy {
 	struct sim_host *host;
 	sim_copy_job *job;
 	void *arg;
@@ -28,7 +30,7 @@ static void ignore_step(void *arg, struct sim_host *host)
 static int run(void *arg)
 {
 	static const struct sim_watch nobody = { ignore_step, NULL };
-	const struct copy *c = arg;
+	const struct sim_copy *c = arg;
 	struct sim_host *host = c->host;
 	size_t size;
 
@@ -48,7 +50,7 @@ static bool has_ended(void *arg)
 	return sim_fork_has_ended(arg);
 }
 
-static int finish(struct copy *c)
+static int finish(struct sim_copy *c)
 {
 	const int64_t deadline_ns = sim_host_now(c->host) + REAL_PATIENCE_NS;
 	struct sim_program *broken = NULL;
@@ -69,7 +71,7 @@ static int finish(struct copy *c)
 json_t *sim_host_in_copy(struct sim_host *host, sim_copy_job *job, void *arg, size_t size,
 			 struct sim_error *err)
 {
-	struct copy c = { host, job, arg, sim_shared_new(size), size, { 0 } };
+	struct sim_copy c = { host, job, arg, sim_shared_new(size), size, { 0 } };
 	json_t *result = NULL;
 
 	if (!c.result || sim_fork_start(&c.fork, run, &c) < 0 || finish(&c) < 0)
@@ -80,5 +82,36 @@ json_t *sim_host_in_copy(struct sim_host *host, sim_copy_job *job, void *arg, si
 			 c.fork.signal ? c.fork.signal : c.fork.status);
 	if (c.result)
 		sim_shared_free(c.result, size);
+	return result;
+}
+
+struct sim_copy *sim_copy_begin(struct sim_host *host, sim_copy_job *job, void *arg, size_t size)
+{
+	struct sim_copy *c = checked_calloc(1, sizeof(*c));
+
+	*c = (struct sim_copy){ host, job, arg, sim_shared_new(size), size, { 0 } };
+	if (c->result && sim_fork_start(&c->fork, run, c) < 0) {
+		sim_shared_free(c->result, size);
+		c->result = NULL;
+	}
+	return c;
+}
+
+bool sim_copy_has_ended(const struct sim_copy *c)
+{
+	return !c->result || sim_fork_has_ended(&c->fork);
+}
+
+json_t *sim_copy_end(struct sim_copy *c, bool waits)
+{
+	json_t *result = NULL;
+
+	if (!waits && !sim_copy_has_ended(c))
+		sim_fork_cancel(&c->fork);
+	else if (c->result && !sim_fork_wait(&c->fork) && !c->fork.signal && !c->fork.status)
+		result = json_loads(c->result, 0, NULL);
+	if (c->result)
+		sim_shared_free(c->result, c->size);
+	free(c);
 	return result;
 }

@@ -15,4 +15,11 @@ typedef json_t *sim_copy_job(struct sim_host *copy, void *arg);
 json_t *sim_host_in_copy(struct sim_host *host, sim_copy_job *job, void *arg, size_t size,
 			 struct sim_error *err);
 
+/* The same in steps, so that the cluster can go on meanwhile. sim_copy_end() frees the copy, and
+ * returns its result; NULL if it has failed, or if it has not ended and `waits` is false. */
+struct sim_copy;
+struct sim_copy *sim_copy_begin(struct sim_host *host, sim_copy_job *job, void *arg, size_t size);
+bool sim_copy_has_ended(const struct sim_copy *copy);
+json_t *sim_copy_end(struct sim_copy *copy, bool waits);
+
 #endif

@@ -50,6 +50,7 @@ struct sim_host_ops { /* those that one host has not are NULL there */
 	/* NULL: its network is the machine's. */
 	void (*noise)(struct sim_host *host, const struct sim_noise *noise);
 	int64_t (*now)(const struct sim_host *host);
+	int64_t (*next)(const struct sim_host *host); /* virtual host: when a program next runs */
 	/* Goes on until something happened (SIM_DONE) or the deadline has come; `watched`: somebody
 	 * looks at records, which grow without an event. */
 	enum sim_until (*turn)(struct sim_host *host, int64_t deadline_ns, bool watched);

@@ -441,6 +441,11 @@ static int64_t virtual_now(const struct sim_host *host)
 	return sdl_virt_now(virtual_of(host)->virt);
 }
 
+static int64_t virtual_next(const struct sim_host *host)
+{
+	return sdl_virt_next(virtual_of(host)->virt);
+}
+
 /* On a busy machine, some lose their processor as soon as something happens. */
 static void lose_processors(struct host_virtual *v)
 {
@@ -556,6 +561,7 @@ static const struct sim_host_ops virtual_ops = {
 	.skew = virtual_skew,
 	.noise = virtual_noise,
 	.now = virtual_now,
+	.next = virtual_next,
 	.turn = virtual_turn,
 	.hash = virtual_hash,
 	.poke = virtual_poke,

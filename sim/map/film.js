@@ -18,6 +18,9 @@ const THING_FIELDS = {
 	wait: [],
 	fault: ['target', 'peer'],
 	mark: [],
+	scoreboard: [],
+	abilities: [],
+	score: [],
 };
 
 // These give names to the parts of a value that the film has by position.

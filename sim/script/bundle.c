@@ -630,6 +630,8 @@ void bundle_write(struct engine *e)
 	if (!*e->run->bundle)
 		return;
 	sim_place_commit(commit, sizeof(commit));
+	if (e->run->options.scoring)
+		sim_scoreboard_update(e->host, false);
 	film = sim_film_json(sim_film(e->host, false), 0);
 	/* Whoever is late with its file is attached now. */
 	sim_history_update(e->history);

@@ -254,6 +254,8 @@ int engine_new_cluster(lua_State *L)
 		e->view.from_ns = sim_host_now(e->host);
 		e->view.acted = true;
 		sim_film_mark(e->host, json_pack("{s:b}", "ready", true));
+		if (e->run->options.scoring && !e->run->questions_total)
+			sim_scoreboard_keep(e->host, e->run->options.scoring);
 		if (e->run->options.ready)
 			e->run->options.ready(e->run->options.over_arg, e->host);
 	}

@@ -13,6 +13,7 @@
 
 #include "sim/host/host.h"
 #include "sim/report/report.h"
+#include "sim/verb/scoreboard.h"
 
 #define SIM_DOING_SIZE	   200
 #define SIM_NOT_A_SCENARIO "this is a topology, helper or other data file, not a scenario"
@@ -79,19 +80,20 @@ struct sim_run_options {
 	int busy_ms;  /* virtual host: programs, and the run itself, wait so long for a processor */
 	bool rewrite; /* transcripts get what came of them; they are not compared */
 	bool film;    /* a film is recorded, as it is for a bundle */
-	bool quiet;   /* narration is not shown */
-	bool narrate; /* expectations are shown as they are met, too */
-	bool step;    /* waits for Enter before each fault */
-	bool saw;     /* what applications were told is kept, to be compared */
-	bool calm;    /* before each verb all hear out what is under way */
-	bool strict;  /* an unexpected refusal fails the run */
-	bool strict_budgets; /* what is over its budget has failed */
-	bool small_report;   /* if the run passes */
-	bool challenge;	     /* fill in reruns */
-	json_t *rerun;	     /* the one of them to carry out; NULL = none */
-	bool allow_spawn;    /* it may start programs of this machine (c:spawn) */
-	bool explain;	     /* of a run that did not pass: last, state and ladder are made */
-	bool brief;	     /* the bundle of a passed run has no event logs, traces or database */
+	enum sim_scoring scoring; /* of that film; a lesson with questions has no scoreboard */
+	bool quiet;		  /* narration is not shown */
+	bool narrate;		  /* expectations are shown as they are met, too */
+	bool step;		  /* waits for Enter before each fault */
+	bool saw;		  /* what applications were told is kept, to be compared */
+	bool calm;		  /* before each verb all hear out what is under way */
+	bool strict;		  /* an unexpected refusal fails the run */
+	bool strict_budgets;	  /* what is over its budget has failed */
+	bool small_report;	  /* if the run passes */
+	bool challenge;		  /* fill in reruns */
+	json_t *rerun;		  /* the one of them to carry out; NULL = none */
+	bool allow_spawn;	  /* it may start programs of this machine (c:spawn) */
+	bool explain;		  /* of a run that did not pass: last, state and ladder are made */
+	bool brief; /* the bundle of a passed run has no event logs, traces or database */
 	/* The run ends, unknown, as soon as it is not 0 (SIGALRM: its time is over); NULL = never. */
 	const volatile sig_atomic_t *interrupted;
 	char *doing; /* SIM_DOING_SIZE bytes that say what it is about; NULL = nobody asks */

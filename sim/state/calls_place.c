@@ -133,7 +133,8 @@ static void on_entry(void *arg, const struct sdl_record_entry *e)
 	const struct sim_device *d =
 		m ? sim_topology_device(topology_of(x->host), ((CallEvent *)m)->device) : NULL;
 
-	if (d && d->kind != SIM_PHONE) {
+	if (d && d->kind != SIM_PHONE &&
+	    (!x->order->application || x->order->application == e->node)) {
 		text_copy(x->told, sizeof(x->told), d->name);
 		x->told_ns = e->time_ns;
 	}

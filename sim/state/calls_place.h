@@ -27,6 +27,7 @@ struct call_order {
 	/* Stop at any application, and at a trunk whose far end is not simulated. Otherwise it stops only
 	 * at an application that has been offered the call and does nothing. */
 	bool stays_inside;
+	uint8_t application; /* the node of the only application that counts; 0 = any */
 };
 
 struct call_placed {

@@ -239,6 +239,7 @@ static void on_fault(struct sim_film *f, const struct sdl_record_entry *e)
 	if (fault.kind == FAULT_LOGIN)
 		json_object_set_new(value, "label", sim_json_text(fault.a));
 	mark(f, value);
+	film_outdate(f, false);
 	LL_FOREACH_SAFE(f->faults, old, next)
 	if (ends(f, &fault, &old->is) ||
 	    (fault.kind == old->is.kind && !strcmp(fault.a, old->is.a) &&
@@ -358,10 +359,14 @@ static void follow(struct sim_film *f, bool may_ask, bool finally)
 static void follow_logs(struct sim_film *f)
 {
 	follow(f, false, false);
+	if (f->board && !f->busy)
+		f->scorer->follow(f->board);
 }
 
 static void destroy(struct sim_film *f)
 {
+	if (f->board)
+		f->scorer->destroy(f->board);
 	for (struct film_fault *next; f->faults; f->faults = next) {
 		next = f->faults->next;
 		free(f->faults);
@@ -435,5 +440,7 @@ uint64_t sim_film_events(struct sim_film *f)
 char *sim_film_json(struct sim_film *f, uint64_t since)
 {
 	follow(f, true, !since);
+	if (f->board)
+		f->scorer->collect(f->board);
 	return film_print(f, since);
 }

@@ -37,6 +37,9 @@
  *	["fault", name, a, b]                 {on, wording, detail, end, label, properties}
  *	["mark", "story" or "line"]           what sim_film_mark() got, or a fault with "role",
  *	                                      "command" and "effect"
+ *	["scoreboard", ""]                    {known, on_request}
+ *	["abilities", site]                   {phones, list: [{kind, name, number}]}
+ *	["score", "INDEX site"]               [{from, phones, number, works, story}]
  *
  * "at" is the node where a device or application itself believes to be, and "listed" has the nodes
  * that believe to serve it. "seen" has [node of an application, node where it sees the device].
@@ -52,6 +55,10 @@
  * "actor" is the program that has the timer, if that is not the thing itself. "stop" describes a
  * program's "fault" like the value of a fault. "properties" has FAULT_ bits. The marks of one command
  * have the same "command", unless that is 0.
+ *
+ * Only a film with a scoreboard (sim/verb/scoreboard.h) has the last three. A score has the calls
+ * that were placed for the ability with that index, and counts only while the scoreboard is "known".
+ * Both are added late, with the time of the state that they describe.
  */
 #ifndef SIM_STATE_FILM_H
 #define SIM_STATE_FILM_H

@@ -196,6 +196,7 @@ void film_cast(struct sim_film *f)
 		p->is = is;
 		p->state = known ? p->state : SIM_DOWN;
 	}
+	film_outdate(f, true);
 	if (configured)
 		cast_configuration(f);
 	f->cast_programs = host->programs_n;

@@ -21,6 +21,7 @@ enum film_kind {
 	FILM_EVENT,
 	FILM_WAIT,
 	FILM_LINE,
+	FILM_SCORE,
 };
 
 /* The first three are those of enum sim_kind. */
@@ -83,8 +84,9 @@ struct film_thing {
 	uint8_t router;	 /* of a gateway with SRST patterns */
 	uint8_t last_at; /* 0 = it has not been registered since it was closed or unplugged */
 	uint8_t media;
-	bool per_call; /* it does not register */
-	bool drops;    /* a gateway that does not preserve its calls */
+	uint8_t opener; /* the node of the application that last had it open */
+	bool per_call;	/* it does not register */
+	bool drops;	/* a gateway that does not preserve its calls */
 	const struct film_thing *pool;
 	struct state_subject *subject; /* of a device; NULL while it has had no process */
 	struct film_thing *calls, *story, *wait, *next_dirty;
@@ -118,6 +120,16 @@ struct film_request {
 	struct film_thing *device; /* may be NULL */
 };
 
+/* What keeps the scoreboard (sim/verb/scoreboard.h). */
+struct sim_scoreboard;
+struct film_scorer {
+	/* Before each change that can affect a call. */
+	void (*outdate)(struct sim_scoreboard *board, bool configuration);
+	void (*follow)(struct sim_scoreboard *board);  /* between the turns of a simulation */
+	void (*collect)(struct sim_scoreboard *board); /* records the values that have arrived */
+	void (*destroy)(struct sim_scoreboard *board);
+};
+
 struct sim_film {
 	struct sim_host *host;
 	struct sim_reader *reader;
@@ -125,6 +137,8 @@ struct sim_film {
 	struct effects *effects;
 	bool busy; /* asking real programs lets time pass */
 	int64_t now_ns;
+	struct sim_scoreboard *board; /* may be NULL */
+	const struct film_scorer *scorer;
 	/* film_store.c */
 	struct film_thing *names, **things;
 	size_t things_n;
@@ -162,6 +176,8 @@ struct film_thing *film_thing(struct sim_film *f, enum film_kind kind, const cha
 /* Size 0 and NULL end the thing. These return whether the value has changed. */
 bool film_set(struct sim_film *f, struct film_thing *thing, const void *bytes, size_t size);
 bool film_set_json(struct sim_film *f, struct film_thing *thing, json_t *value);
+/* Ends the values of the scoreboard, if there is one. */
+void film_outdate(struct sim_film *f, bool configuration);
 /* Gives the newest change a cause; see effects_film.h. */
 void film_blame(struct sim_film *f, uint32_t cause);
 /* Adds an event about a device or application. Takes the value. */

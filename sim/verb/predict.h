@@ -9,6 +9,7 @@
 
 #include <jansson.h>
 
+#include "sim/state/calls_place.h"
 #include "sim/verb/verb.h"
 
 struct sim_dialed {
@@ -19,5 +20,10 @@ struct sim_dialed {
 /* Returns an array with the object of `rehome why --json` for each call, or NULL with *call->err. Its
  * sentences have STATE_NBSP. */
 json_t *sim_predict(struct sim_call *call, const struct sim_dialed *asked, size_t n);
+
+/* Places one call in call->host, which must be a copy. Returns its "says", "uses" (twin.h) and
+ * "suspects"; and its "story", unless it has reached no CallManager. from: what to call the caller. */
+json_t *sim_predict_here(struct sim_call *call, const struct call_order *order, const char *from,
+			 struct call_placed *r);
 
 #endif

@@ -208,6 +208,7 @@ static void on_events(void *arg, const struct web_request *request)
 	console_tell_story(c, request->id);
 	send_history(c, request->id);
 	console_ask_snapshot(c, request->id);
+	c->now.stage->ops->score(c->now.stage, false); /* the first film must have a scoreboard */
 	ask_film(c, true);
 }
 
@@ -355,6 +356,14 @@ static void on_clear(void *arg, const struct web_request *request)
 	console_answer(c, request->id, json_pack("{s:i}", "status", 0));
 }
 
+static void on_scores(void *arg, const struct web_request *request)
+{
+	struct console *c = arg;
+
+	c->now.stage->ops->score(c->now.stage, true);
+	console_answer(c, request->id, json_pack("{s:i}", "status", 0));
+}
+
 const struct web_route console_routes[CONSOLE_ROUTES] = {
 	{ "GET", "/events", .handler = on_events, .access = WEB_TOKEN },
 	{ "GET", "/scenario", .handler = on_scenario, .access = WEB_TOKEN },
@@ -362,6 +371,7 @@ const struct web_route console_routes[CONSOLE_ROUTES] = {
 	{ "POST", "/save", .handler = on_save },
 	{ "POST", "/time", .handler = on_time },
 	{ "POST", "/clear", .handler = on_clear },
+	{ "POST", "/scores", .handler = on_scores },
 	{ "GET", "/lessons", .handler = console_on_lessons, .access = WEB_TOKEN },
 	{ "POST", "/lesson", .handler = console_on_lesson },
 	{ "POST", "/answer", .handler = console_on_answer },
@@ -424,8 +434,10 @@ void console_tick(struct console *c)
 	if (++c->ticks % CHART_BATCHES == 0 && is_watched(c) &&
 	    report_chart_changed(news_chart(c->now.news)))
 		send_chart(c, 0);
-	if (is_watched(c) && (c->now.stage->ops->move || c->ticks % FILM_BATCHES == 0))
+	if (is_watched(c) && (c->now.stage->ops->move || c->ticks % FILM_BATCHES == 0)) {
+		c->now.stage->ops->score(c->now.stage, false);
 		ask_film(c, false);
+	}
 	console_follow_story(c);
 	if (c->stale || c->now.stage->now_ns - c->programs_ns > PROGRAMS_NS)
 		ask_programs(c);

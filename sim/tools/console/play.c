@@ -110,6 +110,7 @@ struct play *play_new(const char *path, const struct sim_lesson_taker *taker)
 					       .watch = &p->watch,
 					       .quiet = true,
 					       .film = true,
+					       .scoring = SIM_SCORE_PLAYED,
 					       .interrupted = &p->quits,
 					       .ready = ready,
 					       .over = over,

@@ -47,6 +47,7 @@ struct real {
 	struct asked *asked;
 	struct source *sources;
 	int64_t looked_ns;
+	unsigned scoring; /* requests without an answer */
 };
 
 static struct real *real_of(const struct stage *stage)
@@ -196,6 +197,26 @@ static void real_ask(struct stage *stage, const json_t *request, stage_answer *d
 	epoll_ctl(r->epoll, EPOLL_CTL_ADD, fd, &e);
 }
 
+static void on_scored(void *arg, json_t *answer)
+{
+	(void)answer;
+	((struct real *)arg)->scoring--;
+}
+
+static void real_score(struct stage *stage, bool requested)
+{
+	struct real *r = real_of(stage);
+	json_t *request;
+
+	if (r->scoring && !requested)
+		return;
+	r->scoring++;
+	request = json_pack("{s:s, s:{s:s}}", "verb", "status", "args", "scoreboard",
+			    requested ? "now" : "auto");
+	real_ask(stage, request, on_scored, r);
+	json_decref(request);
+}
+
 static void take(struct real *r, struct asked *a)
 {
 	ssize_t got;
@@ -261,6 +282,7 @@ static void real_destroy(struct stage *stage)
 static const struct stage_ops real_ops = {
 	.read = real_read,
 	.ask = real_ask,
+	.score = real_score,
 	.fd = real_fd,
 	.dispatch = real_dispatch,
 	.gone = real_gone,

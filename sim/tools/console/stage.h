@@ -45,6 +45,8 @@ struct stage_ops {
 	void (*read)(struct stage *stage, struct news *news);
 	/* A request of the control socket; answered at once or later. */
 	void (*ask)(struct stage *stage, const json_t *request, stage_answer *done, void *arg);
+	/* Has the present state scored, unless that is done; see sim_scoreboard_update(). */
+	void (*score)(struct stage *stage, bool requested);
 	/* Becomes readable when dispatch has something to do; -1 = never. */
 	int (*fd)(const struct stage *stage);
 	void (*dispatch)(struct stage *stage);

@@ -13,6 +13,7 @@
 #include "sim/state/film.h"
 #include "sim/state/mesh.h"
 #include "sim/verb/control.h"
+#include "sim/verb/scoreboard.h"
 #include "sim/topology/topology.h"
 
 #define READY_NS       30000000000LL
@@ -160,7 +161,10 @@ static int make_cluster(struct virtual *v, struct sim_error *err)
 	if (sim_host_virtual(&v->host, &o, err) < 0)
 		return -1;
 	sim_film(v->host, true);
-	return sim_host_up(v->host, sim_host_now(v->host) + READY_NS, err);
+	if (sim_host_up(v->host, sim_host_now(v->host) + READY_NS, err) < 0)
+		return -1;
+	sim_scoreboard_keep(v->host, SIM_SCORE_LIVE);
+	return 0;
 }
 
 static int begin_run(struct virtual *v, struct sim_error *err)
@@ -370,6 +374,15 @@ static void virtual_read(struct stage *stage, struct news *news)
 	stage->now_ns = sim_host_now(v->host) - v->ahead_ns;
 }
 
+/* While time passes, the scoreboard follows by itself. A story may stand in the middle of a turn. */
+static void virtual_score(struct stage *stage, bool requested)
+{
+	const struct virtual *v = virtual_of(stage);
+
+	if ((stage->paused || requested) && !acts(v))
+		sim_scoreboard_update(v->host, requested);
+}
+
 static int virtual_fd(const struct stage *stage)
 {
 	(void)stage;
@@ -394,6 +407,7 @@ static void virtual_destroy(struct stage *stage)
 static const struct stage_ops virtual_ops = {
 	.read = virtual_read,
 	.ask = virtual_ask,
+	.score = virtual_score,
 	.fd = virtual_fd,
 	.move = virtual_move,
 	.destroy = virtual_destroy,

@@ -44,6 +44,7 @@ static void read_options(const struct sim_command *c, struct sim_run_options *o)
 	o->realistic = flag(c, "realistic");
 	o->narrate = flag(c, "narrate");
 	o->rewrite = flag(c, "rewrite");
+	o->scoring = flag(c, "scoreboard") ? SIM_SCORE_ALL : SIM_SCORE_NONE;
 	o->step = flag(c, "step");
 	o->strict = flag(c, "strict");
 	o->strict_budgets = flag(c, "strict-budgets");

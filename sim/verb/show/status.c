@@ -24,6 +24,7 @@
 #include "sim/verb/show/review.h"
 #include "sim/verb/show/snapshot.h"
 #include "sim/verb/show/trunk_state.h"
+#include "sim/verb/scoreboard.h"
 #include "sim/verb/wan.h"
 
 #define SINCE(at_ns) state_seconds(sim_host_now(s->host) - (at_ns)).text
@@ -36,7 +37,8 @@ enum {
 	ARG_DETAILS,
 	ARG_FILTER,
 	ARG_HEIGHT,
-	ARG_REVIEW
+	ARG_REVIEW,
+	ARG_SCOREBOARD
 };
 
 /* How many rows a table has, and how many of those are ready, in service or registered. */
@@ -468,6 +470,11 @@ int sim_do_status(struct sim_call *call)
 					call->verb->args[i].name);
 	if (call->args[ARG_REVIEW])
 		return sim_review(call, call->args[ARG_REVIEW]);
+	if (call->args[ARG_SCOREBOARD]) {
+		sim_scoreboard_keep(call->host, SIM_SCORE_LIVE);
+		sim_scoreboard_update(call->host, !strcmp(call->args[ARG_SCOREBOARD], "now"));
+		return 0;
+	}
 	if (!call->args[ARG_EFFECTS] && !call->args[ARG_FILM] && !call->args[ARG_PROGRAMS] &&
 	    call->interactive)
 		effects_checked(call->host, NULL, sim_host_now(call->host), false);

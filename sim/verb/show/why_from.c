@@ -145,52 +145,60 @@ static int tell_stranded(struct sim_why *w, const struct question *q)
 	return result;
 }
 
-/* Runs in a copy. Without a story, the call has reached no CallManager. */
+json_t *sim_predict_here(struct sim_call *call, const struct call_order *order, const char *from,
+			 struct call_placed *r)
+{
+	struct sim_host *copy = call->host;
+	struct sim_why w = sim_why_gather(call, order->number);
+	char line[SIM_WHY_TEXT_SIZE];
+	struct sdl_text text = sdl_text_in(line, sizeof(line));
+	struct call_names names;
+
+	calls_place(copy, order, r);
+	json_object_set_new(w.json, "uses", sim_twin_uses(copy, order->caller, r->call));
+	if (!r->call || (r->call->steps && r->call->steps->note->kind == NOTED(NO_SERVICE)))
+		return w.json;
+	r->call->trial = CALL_FORETOLD;
+	if (!r->works && !r->call->cause && r->call->parties) /* as after a drop */
+		r->call->cause = r->call->parties->cause;
+	r->call->silenced |=
+		!r->works && r->connected && call_route(r->call).audio == CALL_AUDIO_BOTH;
+	text_copy(r->call->calling, sizeof(r->call->calling), from);
+	text_copy(r->call->dialed, sizeof(r->call->dialed), order->number);
+	names = sim_why_names(copy);
+	call_forecast(&names, r, &text);
+	sim_why_say(&w, "%s%s.", line,
+		    r->reach == REACH_APPLICATION ? SIM_WHY_PARTIAL
+			    "an application decides what happens next"
+		    : r->reach ? SIM_WHY_PARTIAL "the far end is not simulated"
+			       : "");
+	if (r->hung_up)
+		sim_why_say(
+			&w,
+			"  The caller first hangs up its present call, and frees what that uses.");
+	sim_why_steps(&w, r->call, order->caller);
+	if ((r->works || r->reach) && sim_why_may_need_resource(copy, r->call))
+		sim_why_say(&w, "Not checked: an MTP or transcoder that %s needs.",
+			    r->works ? "a later hold, transfer or conference" : "the answer");
+	sim_why_followed(&w, r->reach, r->works || r->reach ? "offered" : "failed");
+	json_object_set_new(w.json, "suspects",
+			    sim_why_suspects(copy, r->call, order->caller, false));
+	if (r->works)
+		json_object_del(json_object_get(json_object_get(w.json, "suspects"), "names"),
+				r->device);
+	return w.json;
+}
+
 static json_t *place(struct sim_host *copy, void *arg)
 {
 	const struct question *q = arg;
 	const struct call_order order = { q->caller.device, (unsigned)q->caller.line.index,
-					  q->number, q->stays_inside };
+					  q->number, q->stays_inside, 0 };
 	struct sim_call call = *q->call;
-	struct sim_why w = sim_why_gather(&call, q->number);
-	char line[SIM_WHY_TEXT_SIZE];
-	struct sdl_text text = sdl_text_in(line, sizeof(line));
-	struct call_names names;
 	struct call_placed r;
 
 	call.host = copy;
-	calls_place(copy, &order, &r);
-	json_object_set_new(w.json, "uses", sim_twin_uses(copy, order.caller, r.call));
-	if (!r.call || (r.call->steps && r.call->steps->note->kind == NOTED(NO_SERVICE)))
-		return w.json;
-	r.call->trial = CALL_FORETOLD;
-	if (!r.works && !r.call->cause && r.call->parties) /* as after a drop */
-		r.call->cause = r.call->parties->cause;
-	r.call->silenced |= !r.works && r.connected && call_route(r.call).audio == CALL_AUDIO_BOTH;
-	text_copy(r.call->calling, sizeof(r.call->calling), q->caller.name);
-	text_copy(r.call->dialed, sizeof(r.call->dialed), q->number);
-	names = sim_why_names(copy);
-	call_forecast(&names, &r, &text);
-	sim_why_say(&w, "%s%s.", line,
-		    r.reach == REACH_APPLICATION ? SIM_WHY_PARTIAL
-			    "an application decides what happens next"
-		    : r.reach ? SIM_WHY_PARTIAL "the far end is not simulated"
-			      : "");
-	if (r.hung_up)
-		sim_why_say(
-			&w,
-			"  The caller first hangs up its present call, and frees what that uses.");
-	sim_why_steps(&w, r.call, order.caller);
-	if ((r.works || r.reach) && sim_why_may_need_resource(copy, r.call))
-		sim_why_say(&w, "Not checked: an MTP or transcoder that %s needs.",
-			    r.works ? "a later hold, transfer or conference" : "the answer");
-	sim_why_followed(&w, r.reach, r.works || r.reach ? "offered" : "failed");
-	json_object_set_new(w.json, "suspects",
-			    sim_why_suspects(copy, r.call, order.caller, false));
-	if (r.works)
-		json_object_del(json_object_get(json_object_get(w.json, "suspects"), "names"),
-				r.device);
-	return w.json;
+	return sim_predict_here(&call, &order, q->caller.name, &r);
 }
 
 /* Returns NULL with an error. Without a story, no CallManager serves the caller. */

@@ -34,7 +34,7 @@ struct audit_outcome audit_check_emergency_numbers(struct audit *a, const struct
 						      "such as %s; name yours with --dial",
 						      plan->dropped));
 	for (const struct audit_dial *d = plan->dials; d < plan->dials + plan->dials_n; d++)
-		if (d->emergency && (d->required || d->standing != AUDIT_GUESSED))
+		if (d->emergency && (d->required || d->standing != SIM_GUESSED))
 			return audit_passed();
 		else if (d->emergency && !guess)
 			guess = d->number;

@@ -197,7 +197,7 @@ static const char **hider_of_all(struct search *s, const char *const css[2], boo
 static bool is_dialed_as_emergency(const struct audit *a, const char *number)
 {
 	for (size_t i = 0; i < a->plan->dials_n; i++)
-		if (a->plan->dials[i].emergency && a->plan->dials[i].standing != AUDIT_GUESSED &&
+		if (a->plan->dials[i].emergency && a->plan->dials[i].standing != SIM_GUESSED &&
 		    !strcmp(a->plan->dials[i].number, number))
 			return true;
 	return false;

@@ -1,7 +1,6 @@
 /* The dial plan as the audit needs it: patterns, search spaces, and what an import left unknown. */
 #include "sim/tools/audit/simulate/service.h"
 
-#include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -103,42 +102,11 @@ const char *audit_partition_css(struct audit *a, size_t partition)
 	return partition ? audit_format(a, AUDIT_NAME "-%zu", partition) : "";
 }
 
-/* ---- numbers that match a pattern ---------------------------------------------------- */
-
-/* The first key, from that digit on, that a set such as [2-5] matches. */
-static char key_in(const char *set, size_t length, unsigned digit)
-{
-	static const char keys[] = "0123456789*#";
-	char glob[DB_DN + 1];
-
-	snprintf(glob, sizeof(glob), "%.*s", (int)length, set);
-	for (unsigned i = 0; i < strlen(keys); i++) {
-		const char key[] = { keys[i < 10 ? (digit + i) % 10 : i], '\0' };
-
-		if (fnmatch(glob, key, 0) == 0)
-			return key[0];
-	}
-	return '0';
-}
-
 const char *audit_instance(struct audit *a, const char *pattern, unsigned digit)
 {
 	char number[DB_DN];
-	size_t n = 0;
 
-	for (const char *c = pattern; *c && n < DB_DN - 1; c++) {
-		size_t set = *c == '[' ? strcspn(c, "]") : 0;
-
-		if (set && c[set]) {
-			number[n++] = key_in(c, set + 1, digit);
-			c += set;
-		} else if (*c == 'X' || *c == '!') {
-			number[n++] = (char)('0' + digit);
-		} else if (*c == '+' ? !n || c[-1] == '\\' || c[-1] == '.' : !strchr("\\.?", *c)) {
-			number[n++] = *c;
-		}
-	}
-	number[n] = '\0';
+	sim_pattern_instance(pattern, digit, number);
 	return sim_memory_text(a->memory, number);
 }
 

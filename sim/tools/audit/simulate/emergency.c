@@ -3,13 +3,6 @@
 
 #include <string.h>
 
-#include "callmanager/route/dial_pattern.h"
-
-/* The first two are emergency numbers wherever they appear. The others can also be extensions. */
-static const char *const emergency_numbers[] = { "911", "112", "999", "000", "110", "111", "119" };
-static const char *const access_codes[] = { "", "9", "0", "8" };
-#define UNAMBIGUOUS 2
-#define COUNT(list) (sizeof(list) / sizeof((list)[0]))
 #define GUESSES_MAX (AUDIT_DIALS_MAX * 3 / 4) /* with the numbers before them */
 
 static bool ends_with(const char *text, const char *end)
@@ -25,17 +18,7 @@ static const char *bare(const char *number)
 
 bool audit_is_unambiguous(const char *number)
 {
-	return !strcmp(bare(number), emergency_numbers[0]) ||
-	       !strcmp(bare(number), emergency_numbers[1]);
-}
-
-/* It may have a prefix. */
-static bool is_well_known(const char *digits)
-{
-	for (size_t i = 0; i < COUNT(emergency_numbers); i++)
-		if (ends_with(digits, emergency_numbers[i]))
-			return true;
-	return false;
+	return !strcmp(bare(number), "911") || !strcmp(bare(number), "112");
 }
 
 static bool is_literal(const struct audit_pattern *p)
@@ -45,15 +28,16 @@ static bool is_literal(const struct audit_pattern *p)
 
 /* ---- recognizing them ---------------------------------------------------------------- */
 
-static void add(struct audit *a, const char *number, enum audit_standing standing)
+static void add(void *arg, const char *number, enum sim_certainty standing)
 {
+	struct audit *a = arg;
 	struct audit_plan *plan = a->plan;
 	struct audit_dial *d = plan->dials;
 
 	while (d < plan->dials + plan->dials_n && strcmp(d->number, number) != 0)
 		d++;
 	if (d == plan->dials + plan->dials_n) {
-		if (plan->dials_n >= (standing == AUDIT_GUESSED ? GUESSES_MAX : AUDIT_DIALS_MAX)) {
+		if (plan->dials_n >= (standing == SIM_GUESSED ? GUESSES_MAX : AUDIT_DIALS_MAX)) {
 			plan->dropped = sim_memory_text(a->memory, number);
 			return;
 		}
@@ -63,82 +47,24 @@ static void add(struct audit *a, const char *number, enum audit_standing standin
 	d->standing = standing > d->standing ? standing : d->standing;
 }
 
-static bool says_emergency(const char *text)
-{
-	static const char *const words[] = { "emergen", "notruf", "urgence", "e911" };
-
-	for (size_t i = 0; i < COUNT(words); i++)
-		if (strcasestr(text, words[i]) && !strcasestr(text, "non-") &&
-		    !strcasestr(text, "non "))
-			return true;
-	return false;
-}
-
-/* Whether the pattern is made for the number: it has at most one wildcard, for a single digit. */
-static bool is_made_for(const struct cm_pattern *p, const char *number)
-{
-	size_t wildcards = 0;
-
-	if (p->n != strlen(number))
-		return false;
-	for (size_t i = 0; i < p->n; i++) {
-		const uint32_t key = 1u << (number[i] - '0'), set = p->element[i].set;
-
-		if (!(set & key) || p->element[i].many || p->element[i].optional)
-			return false;
-		wildcards += set != key;
-	}
-	return wildcards <= 1;
-}
-
-static void add_pattern(struct audit *a, const struct audit_pattern *p)
-{
-	const bool named =
-		p->emergency || says_emergency(p->description) || says_emergency(p->partition);
-	const char *macro = strchr(p->pattern, '@'), *plain = audit_instance(a, p->pattern, 0);
-	struct cm_pattern parsed;
-
-	if (macro) { /* the North American plan, which is the default, has 911 */
-		plain = audit_format(a, "%.*s911", (int)(macro - p->pattern), p->pattern);
-		add(a, audit_instance(a, plain, 0), AUDIT_GUESSED);
-	}
-	if (macro || !cm_pattern_parse(&parsed, p->pattern))
-		return;
-	if (!p->blocked && *plain &&
-	    (p->emergency || (named && is_literal(p) && strlen(plain) <= 5)))
-		add(a, plain, p->emergency ? AUDIT_CERTAIN : AUDIT_GUESSED);
-	for (size_t i = 0; parsed.n <= 4 && i < COUNT(emergency_numbers); i++)
-		for (size_t k = 0; k < COUNT(access_codes); k++) {
-			char number[8];
-
-			snprintf(number, sizeof(number), "%s%s", access_codes[k],
-				 emergency_numbers[i]);
-			/* 9112 and 8XXX are likely to be extensions, but 9.112 is not. */
-			if (is_made_for(&parsed, number) &&
-			    (!k || parsed.dot == 1 || !strcmp(plain, "9911")) &&
-			    ((!p->blocked && (named || !p->translation)) ||
-			     (i < UNAMBIGUOUS && is_literal(p))))
-				add(a, number,
-				    !is_literal(p)	       ? AUDIT_GUESSED
-				    : i < UNAMBIGUOUS || named ? AUDIT_CERTAIN
-							       : AUDIT_LITERAL);
-		}
-}
-
 /* Emergency Responder takes the calls at a route point. */
 void audit_add_emergency_numbers(struct audit *a)
 {
 	for (size_t i = 0; i < a->numbers_n; i++)
 		if (!strcmp(a->numbers[i].pattern, "911"))
-			add(a, a->numbers[i].pattern, AUDIT_CERTAIN);
-	for (size_t i = 0; i < a->plan->patterns_n; i++)
-		add_pattern(a, &a->plan->patterns[i]);
+			add(a, a->numbers[i].pattern, SIM_CERTAIN);
+	for (const struct audit_pattern *p = a->plan->patterns;
+	     p < a->plan->patterns + a->plan->patterns_n; p++)
+		sim_emergency_numbers(&(struct sim_pattern){ p->pattern, p->partition,
+							     p->description, p->translation,
+							     p->blocked, p->emergency },
+				      add, a);
 }
 
 void audit_share_emergency_numbers(struct audit *a, const struct audit *other)
 {
 	for (size_t i = 0; i < other->plan->dials_n; i++)
-		if (other->plan->dials[i].standing != AUDIT_GUESSED)
+		if (other->plan->dials[i].standing != SIM_GUESSED)
 			add(a, other->plan->dials[i].number, other->plan->dials[i].standing);
 }
 
@@ -146,16 +72,16 @@ bool audit_is_emergency_number(const struct audit *a, const char *number)
 {
 	for (size_t i = 0; i < a->plan->dials_n; i++)
 		if (!strcmp(a->plan->dials[i].number, number))
-			return a->plan->dials[i].standing == AUDIT_CERTAIN;
+			return a->plan->dials[i].standing == SIM_CERTAIN;
 	return false;
 }
 
 bool audit_is_side_number(const struct audit *a, const struct audit_dial *d)
 {
 	for (size_t i = 0;
-	     d->emergency && !d->required && d->standing == AUDIT_GUESSED && i < a->plan->dials_n;
+	     d->emergency && !d->required && d->standing == SIM_GUESSED && i < a->plan->dials_n;
 	     i++)
-		if (a->plan->dials[i].standing == AUDIT_CERTAIN)
+		if (a->plan->dials[i].standing == SIM_CERTAIN)
 			return true;
 	return false;
 }
@@ -182,7 +108,7 @@ bool audit_is_mangled(const struct audit_call *call)
 void audit_judge_call(const struct audit *a, const struct audit_dial *d, struct audit_call *call)
 {
 	const struct audit_pattern *p = call->first_pattern;
-	const bool has_own = d->standing != AUDIT_GUESSED;
+	const bool has_own = d->standing != SIM_GUESSED;
 
 	if (!d->emergency || call->unchecked || !(call->way || call->ringing_n))
 		return;
@@ -193,7 +119,8 @@ void audit_judge_call(const struct audit *a, const struct audit_dial *d, struct 
 	}
 	if (p && is_literal(p))
 		call->unchecked =
-			call->way && audit_is_unambiguous(d->number) && !is_well_known(call->digits)
+			call->way && audit_is_unambiguous(d->number) &&
+					!sim_is_known_emergency_number(call->digits)
 				? "the dial plan changes the number to one that is not a known "
 				  "emergency number"
 				: audit_unchecked(a, "schedule", p->partition);
@@ -239,14 +166,14 @@ static enum audit_need replacement(const struct audit *a, size_t dial, size_t ot
 	const struct audit_dial *d = &a->plan->dials[dial], *o = &a->plan->dials[other];
 
 	if (!d->emergency || d->required || !o->emergency || !strcmp(o->number + 1, d->number) ||
-	    (o->standing == AUDIT_GUESSED && d->standing != AUDIT_GUESSED))
+	    (o->standing == SIM_GUESSED && d->standing != SIM_GUESSED))
 		return AUDIT_NEEDED;
-	if (o->standing == AUDIT_GUESSED)
+	if (o->standing == SIM_GUESSED)
 		return AUDIT_PERHAPS_REPLACED;
 	if (!strcmp(d->number + 1, o->number) ||
-	    (d->standing != AUDIT_CERTAIN && o->standing == AUDIT_CERTAIN))
+	    (d->standing != SIM_CERTAIN && o->standing == SIM_CERTAIN))
 		return AUDIT_REPLACED;
-	return o->standing == AUDIT_CERTAIN &&
+	return o->standing == SIM_CERTAIN &&
 			       (!audit_is_unambiguous(d->number) || are_apart(a, dial, other))
 		       ? AUDIT_REPLACED
 		       : AUDIT_PERHAPS_REPLACED;

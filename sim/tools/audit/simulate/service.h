@@ -16,6 +16,7 @@
 
 #include "sim/base/data.h"
 #include "sim/tools/audit/audit.h"
+#include "sim/topology/sample_number.h"
 
 #define AUDIT_DIGITS_MIN 3  /* of an emergency number */
 #define AUDIT_DIALS_MAX	 64 /* half of them from --dial */
@@ -43,16 +44,9 @@ struct audit_caller {
 	const char *profile; /* the first device profile that has such a line, or NULL */
 };
 
-/* Why a number is taken for an emergency number. */
-enum audit_standing {
-	AUDIT_GUESSED, /* a description has a word, or a wildcard matches */
-	AUDIT_LITERAL, /* a pattern is that number, which can also be an extension, as 110 can */
-	AUDIT_CERTAIN,
-};
-
 struct audit_dial {
 	const char *number;
-	enum audit_standing standing;
+	enum sim_certainty standing;
 	bool emergency;
 	bool required; /* given with --dial; otherwise one working emergency number is enough */
 };
