@@ -125,7 +125,7 @@ static void answer_scores(unsigned id, const char *student)
 
 void browser_request(unsigned id, const char *path, const char *body)
 {
-	if (!strcmp(path, "/scores"))
+	if (!strcmp(path, "/grades"))
 		answer_scores(id, body);
 	else if (!console_request(&console, id, path, body))
 		abort();

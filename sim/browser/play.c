@@ -54,6 +54,7 @@ struct play *play_new(const char *path, const struct sim_lesson_taker *taker)
 					       .seed = PLAY_SEED,
 					       .quiet = true,
 					       .film = true,
+					       .scoring = SIM_SCORE_PLAYED,
 					       .ready = ready,
 					       .over = over,
 					       .over_arg = p };

@@ -107,7 +107,7 @@ function scoreForm() {
 	const name = el('input', { id: 'student-name', required: true, size: 16, maxlength: 60, value: stored('name'), onchange: () => store('name', name.value) });
 	return el('form', { id: 'scores', class: 'tools', onsubmit(e) {
 		e.preventDefault();
-		download('scores', 'rehome-scores.csv', name.value.trim());
+		download('grades', 'rehome-scores.csv', name.value.trim());
 	} }, el('label', {}, 'Your name ', name), el('button', { type: 'submit' }, 'Download your scores'), el('span', { class: 'hint' }, 'Scores stay in this browser.'));
 }
 

@@ -37,15 +37,15 @@ function storedNames(folder) {
 	return [...new Set(keys)].filter(key => key.startsWith(folder + '/') && stored(key) !== null).map(key => key.slice(folder.length + 1)).sort();
 }
 
-const scoreOf = lesson => /^\d{1,4}$/.test(stored('score/' + lesson)) ? Number(stored('score/' + lesson)) : -1;
+const bestScore = lesson => /^\d{1,4}$/.test(stored('score/' + lesson)) ? Number(stored('score/' + lesson)) : -1;
 
 // The file in which `rehome lesson` keeps the best scores.
 function savedScores() {
-	const points = Object.fromEntries(storedNames('score').map(lesson => [lesson, scoreOf(lesson)]).filter(([, score]) => score >= 0));
+	const points = Object.fromEntries(storedNames('score').map(lesson => [lesson, bestScore(lesson)]).filter(([, score]) => score >= 0));
 	return [['/home/.local/state/rehome/lessons.json', JSON.stringify({ points })]];
 }
 
 function saveScore(lesson, points) {
-	if (points > scoreOf(lesson))
+	if (points > bestScore(lesson))
 		store('score/' + lesson, String(points));
 }
