@@ -27,7 +27,7 @@ jobs:
           scripts/setup --web
           make -s -j"$(nproc)" web manual dist
           cp build/rehome-*.tar.gz build/manual/web # the license of Sofia-SIP requires the source
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: build/manual
 
@@ -40,4 +40,4 @@ jobs:
       id-token: write
     environment: github-pages
     steps:
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5

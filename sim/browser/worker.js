@@ -52,7 +52,8 @@ function showProgress() {
 	} };
 }
 
-async function start({ module, builtIn, files, args }) {
+async function start({ bytes, builtIn, files, args }) {
+	const module = await WebAssembly.compile(bytes);
 	const options = { print: text => page.send({ event: 'output', text: text + '\n' }), printErr() {},
 		preRun: [() => { options.ENV.HOME = '/home'; }],
 		instantiateWasm(imports, done) {

@@ -14,7 +14,7 @@ return {
 	},
 	-- Calls that come while nobody has the route point open go to 1007 (forward no answer), calls
 	-- that are there when its application dies to 1008 (forward on failure). It rings for longer
-	-- than two heartbeat intervals, or forward no answer would hide forward on failure (APF-07).
+	-- than two heartbeat intervals, or forward no answer would hide forward on failure.
 	route_points = {
 		{ "CTIRP_5000", dn = "5000", cfna = "1007", cfof = "1008", ring = 60 },
 	},

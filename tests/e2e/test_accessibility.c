@@ -71,8 +71,11 @@ static void check_panes(void)
 	     snprintf(name, sizeof(name), "%s", browser_askf("TABS[%d]?.[0] ?? ''", i)) > 0; i++) {
 		browser_askf("choose('%s'), drawNow()", name);
 		browser_showsf("$('pane-%s').innerText.length > 20", name);
-		check(name, "#panes");
+		check(name, "#inspector");
 	}
+	browser_ask("choose('lessons')");
+	browser_shows("!!document.querySelector('.lessons')");
+	check("lessons", "#course");
 	browser_ask("choose('')");
 }
 
@@ -97,7 +100,7 @@ START_TEST(the_console_with_its_menus_panes_and_lessons_is_accessible)
 	rehome_write("all.lua", topology);
 	console_page_open("--host=virtual", "all.lua");
 	add_axe();
-	browser_shows(DEVICES("1") " === 4 && !$('suggestion').hidden");
+	browser_shows(DEVICES("1") " === 4");
 	browser_shows("await act('open', { device: 'PORT' }, { subject: 'app', name: 'ivr' }) && "
 		      "await act('call', { number: '1002' }, { subject: 'phone', name: 'SEP1' })");
 	browser_shows("await act('answer', {}, { subject: 'phone', name: 'SEP2' })");
@@ -109,15 +112,17 @@ START_TEST(the_console_with_its_menus_panes_and_lessons_is_accessible)
 		    "act('fail_wan', { site: 'branch' })");
 	browser_shows(
 		"model.paused && !!document.querySelector('.wan.down') && player.t === player.to");
-	browser_ask("void ($('suggestion').hidden = false, drawSuggestion = () => {})");
 	check("console", "html");
 	browser_click("[data-server=ccm2]");
+	browser_click("#more");
 	check("menu of a node", "#menu");
+	browser_click("#break");
+	check("faults", "#menu");
 	browser_ask("$('start-app').click()");
 	check("new application", "#menu");
 	browser_ask("document.querySelector('[data-device=SEP3]').click()");
 	check("menu of a phone", "#menu");
-	browser_click_button("Open keypad");
+	browser_click_button("Keypad");
 	check("keypad", "#hands");
 	browser_ask("putAway('SEP3')");
 	check_panes();

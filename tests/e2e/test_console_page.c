@@ -95,14 +95,14 @@ END_TEST
 START_TEST(ovl_03_an_overloaded_node_says_so_and_keeps_its_devices_in_the_chart)
 {
 	open_console();
-	browser_click("#tab-chart");
+	console_page_inspect("chart");
 	browser_click("[data-server=ccm1]");
-	browser_click_button("Overload");
+	console_page_more("Overload");
 	browser_shows(WORD("ccm1:callmanager") " === 'Code Yellow'");
 	browser_shows(TEXT(".chart-fault text") ".includes('overload ccm1')");
 	browser_shows(TEXT("#chart .legend") ".includes('ccm1 8')");
 	browser_click(PROGRAM("ccm1:callmanager"));
-	browser_click_button("Relieve");
+	console_page_more("Relieve");
 	browser_shows(WORD("ccm1:callmanager") " === ''");
 	browser_shows(TEXT(".chart-fault.mends text") ".includes('relieve ccm1')");
 }
@@ -112,12 +112,12 @@ START_TEST(rep_05_replication_is_broken_and_repaired_from_the_node_menu)
 {
 	open_console();
 	browser_click("[data-server=ccm2]");
-	browser_click_button("Break replication");
+	console_page_more("Break replication");
 	browser_shows(DONE("c:break_replication(\"ccm2\")"));
 	browser_reload();
 	browser_shows("$('map').textContent.includes('lost database replication')");
 	browser_click("[data-server=ccm2]");
-	browser_click_button("Repair replication");
+	console_page_more("Repair replication");
 	browser_shows("!$('map').textContent.includes('replication')");
 }
 END_TEST
@@ -126,7 +126,7 @@ START_TEST(pwr_04_a_node_is_powered_off_and_booted_from_the_menus)
 {
 	console_page_open("--realistic", NULL);
 	browser_click("[data-server=ccm2]");
-	browser_click_button("Power off");
+	console_page_more("Power off");
 	browser_shows(WORD("ccm2:callmanager") " === 'no power'");
 	browser_click(PROGRAM("ccm2:ctimanager"));
 	browser_click("#menu .action.good");
@@ -158,7 +158,7 @@ START_TEST(what_was_clicked_is_saved_and_runs)
 		      "getSelection().toString() === document.activeElement.value");
 	browser_click("#menu form button");
 	browser_shows("document.querySelectorAll('.unit .call').length === 2");
-	browser_click("#tab-session");
+	console_page_inspect("session");
 	browser_shows(TEXT("#session") ".includes('call(\"1001\")')");
 	browser_click("#save button");
 	browser_shows("document.getElementById('saved').textContent.startsWith('Saved.')");
@@ -170,7 +170,7 @@ START_TEST(why_a_device_is_where_it_is_stands_in_whole_rows)
 {
 	open_console();
 	browser_click(PHONE("2"));
-	browser_click_button("Details");
+	console_page_more("Details");
 	browser_shows("!document.querySelector('#menu pre').hidden");
 	browser_ask("window.rows = new Range(), "
 		    "rows.selectNodeContents(document.querySelector('#menu pre'))");
@@ -216,7 +216,7 @@ START_TEST(a_phone_in_hand_calls_and_its_keys_are_lines)
 {
 	open_console();
 	browser_click(PHONE("1"));
-	browser_click_button("Open keypad");
+	browser_click_button("Keypad");
 	browser_type("1002");
 	browser_press("Enter");
 	browser_shows(HAND(" ul") " === 'calls 1002'");
@@ -237,7 +237,7 @@ END_TEST
 static void lose_the_callmanager_of_a_call(void)
 {
 	browser_click(PHONE("2"));
-	browser_click_button("Open keypad");
+	browser_click_button("Keypad");
 	browser_type("1001");
 	browser_press("Enter");
 	browser_shows(HAND(" ul") " === 'calls 1001'");
@@ -252,7 +252,7 @@ static void lose_the_callmanager_of_a_call(void)
 	browser_reload();
 	browser_shows("model.ready");
 	browser_click(PHONE("2"));
-	browser_click_button("Open keypad");
+	browser_click_button("Keypad");
 	browser_shows(HAND(" ul") " === 'still talks to 1001'");
 	browser_click_button("Hang up");
 	browser_shows(HAND(" ul") " === 'no calls' && " DEVICES("2") " === 8");
@@ -276,7 +276,7 @@ START_TEST(app_01_a_softphone_in_hand_shows_what_it_says_and_numbers_in_it_can_b
 {
 	open_virtual("softphones");
 	browser_click(PROGRAM("app:ada"));
-	browser_click_button("Open keypad");
+	browser_click_button("Keypad");
 	browser_type("Cleo");
 	browser_click_button("Directory");
 	browser_shows(HAND(" .said") " === '1003 Cleo Marsh'");
@@ -311,7 +311,7 @@ static void heal_what_was_cut(void)
 	browser_ask("await act('cut', { a: 'ccm1:callmanager', b: 'ccm2:callmanager' })");
 	browser_reload();
 	browser_shows("film.present('link').some(l => !l.value.up)");
-	browser_click("#tab-links");
+	console_page_inspect("links");
 	browser_click(".link-cell.cut");
 	browser_shows(DONE("c:heal(\"ccm1:callmanager\", \"ccm2:callmanager\")"));
 	browser_shows("film.present('link').every(l => l.value.up)");
@@ -336,7 +336,7 @@ START_TEST(app_03_who_calls_an_application_reads_what_it_says_to_him)
 {
 	open_virtual("front-desk");
 	browser_click(PHONE("2"));
-	browser_click_button("Open keypad");
+	browser_click_button("Keypad");
 	browser_type("5000");
 	browser_press("Enter");
 	browser_shows(HAND(" .said") ".startsWith('hears: Welcome. Dial an extension')");
@@ -347,7 +347,7 @@ START_TEST(app_07_an_agent_with_his_phone_in_hand_reads_who_calls)
 {
 	open_virtual("hotline");
 	browser_click(PHONE("2"));
-	browser_click_button("Open keypad");
+	browser_click_button("Keypad");
 	browser_type("5100");
 	browser_press("Enter");
 	browser_shows(HAND(" .said") ".includes('hears: Welcome to the hotline, Rosa Lindner.')");
@@ -355,7 +355,7 @@ START_TEST(app_07_an_agent_with_his_phone_in_hand_reads_who_calls)
 		    "'SEP000000000002' })");
 	browser_shows(HAND(" .said") ".includes('press 1')");
 	browser_click(PHONE("3"));
-	browser_click_button("Open keypad");
+	browser_click_button("Keypad");
 	browser_ask("await act('dial', { number: '1' }, { subject: 'phone', name: "
 		    "'SEP000000000002' })");
 	browser_shows(TEXT("[data-hand=SEP000000000003] .said") ".startsWith('1003 sees: number: "
@@ -389,7 +389,7 @@ START_TEST(a_scenario_is_played_and_what_is_done_after_it_runs_after_it)
 	browser_click(PROGRAM("ccm2:callmanager"));
 	browser_click_button("Kill");
 	browser_shows(DONE("c:kill(\"ccm2:callmanager\")"));
-	browser_click("#tab-session");
+	console_page_inspect("session");
 	browser_click("#save button");
 	browser_shows(TEXT("#saved") ".startsWith('Saved.')");
 	ck_assert(rehome_wrote("my-session.lua", "say \"It is killed.\""));
@@ -458,7 +458,7 @@ START_TEST(the_running_cluster_is_shown_and_a_click_kills_a_program)
 	browser_shows(STATE("ccm1:callmanager") " === 'down' && " DEVICES("2") " === 8");
 	browser_shows(DONE("c:kill(\"ccm1:callmanager\")"));
 	/* What the tab counts can be seen there: each link is in two places. */
-	browser_click("#tab-links");
+	console_page_inspect("links");
 	browser_shows("document.querySelectorAll('.link-cell.oos').length > 0 && " TEXT(
 		"#tab-links .tally") " === document.querySelectorAll('.link-cell.oos').length / 2 "
 				     "+ ' out'");
@@ -518,7 +518,7 @@ START_TEST(the_trunks_tab_follows_a_failure_and_the_calls_tab_lists_trunk_legs)
 		     " sip_trunks = { { 'loop', destinations = { '127.c.0.1' }, ping = true } },"
 		     " route_patterns = { { '9.XXXX', discard = 'PreDot', trunk = 'loop' } } }");
 	open_virtual("loop.lua");
-	browser_click("#tab-trunks");
+	console_page_inspect("trunks");
 	browser_shows(TEXT("#pane-trunks") ".includes('Full Service')");
 	press("SEP1", "call", "number: '91002'");
 	browser_shows("listCalls(film).flatMap(c => c.legs).filter(({ device }) => device.name === "

@@ -205,7 +205,7 @@ static void finish_step(const char *then)
 START_TEST(a_lesson_is_taken_by_keyboard_and_each_answer_follows_its_change)
 {
 	stop_the_player();
-	console_page_tab_to("#tab-lessons");
+	console_page_tab_to("#mode-learn");
 	browser_press("Enter");
 	browser_shows("document.querySelector('.lessons .next b').textContent === '0'");
 	console_page_tab_to("[data-lesson^='01']");

@@ -52,6 +52,7 @@ def main(program: str, directory: str, screenshot: str = "") -> None:
     session.update(call("Target.attachToTarget", flatten=True, **target))
     click("[data-program=\"ccm1:callmanager\"]", "")
     click("#menu button", "Kill")
+    click("#inspect", "")
     click("#tab-session", "")
     wait_for("document.getElementById('session').textContent.includes('c:kill')")
     click("#save button", "Save scenario")

@@ -49,7 +49,8 @@ void console_page_tear_down(void)
 
 void console_page_open(const char *first, const char *second)
 {
-	const char *const words[] = { "console", first, second, NULL };
+	const char *const words[] = { "console", first, second || !first ? second : "three-nodes",
+				      NULL };
 	char address[100];
 	uint16_t port;
 
@@ -65,6 +66,22 @@ void console_page_add_checks(void)
 
 	snprintf(path, sizeof(path), "%s/tests/lib/page_checks.js", console_page_root);
 	browser_run(path);
+}
+
+void console_page_inspect(const char *pane)
+{
+	char tab[40];
+
+	if (strcmp(browser_ask("$('inspector').hidden"), "true") == 0)
+		browser_click("#inspect");
+	snprintf(tab, sizeof(tab), "#tab-%s", pane);
+	browser_click(tab);
+}
+
+void console_page_more(const char *words)
+{
+	browser_click("#more");
+	browser_click_button(words);
 }
 
 void console_page_tab_to(const char *selector)

@@ -21,10 +21,15 @@ void console_page_set_up(void);
 void console_page_set_up_real(void);
 void console_page_tear_down(void);
 
-/* Runs `rehome console` with up to two arguments, and waits until its page has drawn the map. */
+/* Runs `rehome console` with up to two arguments, and waits until its page has drawn the map.
+ * After a first argument, the second is by default the topology three-nodes. */
 void console_page_open(const char *first, const char *second);
 /* Defines the functions of page_checks.js in the current page, which may also be a report. */
 void console_page_add_checks(void);
+/* Opens a pane of Inspect, such as "links". */
+void console_page_inspect(const char *pane);
+/* Clicks an action that is behind "More" in the open menu. */
+void console_page_more(const char *words);
 /* Presses Tab until the element has the focus. */
 void console_page_tab_to(const char *selector);
 

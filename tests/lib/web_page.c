@@ -15,7 +15,7 @@ void web_page_prepare(void)
 {
 	browser_run("sim/verify/bench/web.js");
 	browser_ask("window.saved = {}, saveAs = (name, data) => { saved[name] = data }, 0");
-	browser_shows("mode !== ''");
+	browser_shows("mode !== '' && !!contents");
 }
 
 void web_page_open(const char *fragment)

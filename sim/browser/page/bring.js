@@ -1,11 +1,13 @@
-// Bring your own: shows a topology, a database or a Bulk Administration export on the map, and audits it.
-/* global $, el, contents, clusters, openCluster, showCluster, runCommand, saveAs, setMode, mode, openText, decodeText, button, say */
-/* exported bring, bringing, startBring */
+// Audit: audits a topology, a database or a Bulk Administration export.
+/* global $, el, contents, loaded, clusters, openCluster, playFiles, runCommand, saveAs, setMode, mode, openText, decodeText, button, say */
+/* exported bring, bringing, exampleExport, startBring */
 const BYTES_MAX = 64 << 20, FILES_MAX = 2000, EXAMPLE_EXPORT = '/docs/examples/three-sites/';
 const REPORT = 'report/audit/';
-// What is shown stays until other files have been opened. `files` are those of the cluster on the map.
-const bringing = { process: null, turn: 0, files: new Map() };
+// What is shown stays until other files have been opened. `files` are those of the audited cluster.
+const bringing = { process: null, turn: 0, files: new Map(), audit: {} };
 
+const exampleExport = () => new Map(Object.entries(contents.files).filter(([path]) => path.startsWith(EXAMPLE_EXPORT))
+	.map(([path, text]) => [path.slice(EXAMPLE_EXPORT.length), text]));
 const begins = (data, signature) => typeof data !== 'string' && [...signature].every((c, i) => data[i] === c.charCodeAt(0));
 const failure = (text, ...more) => $('bringing').append(el('pre', { class: 'r1', role: 'alert' }, text), ...more);
 
@@ -79,17 +81,14 @@ function begin() {
 	return ++bringing.turn;
 }
 
-async function showAndAudit(cluster, name, files, about) {
-	const tools = el('p', { class: 'tools' }, el('b', {}, name), button('Write a test', () => writeTest(name, files), { id: 'write-test' }),
+async function showAudit(name, files, about) {
+	const tools = el('p', { class: 'tools' }, el('b', {}, name), button('Break it in Play', () => playFiles(name, files), { id: 'play-brought' }),
+		button('Write a test', () => writeTest(name, files), { id: 'write-test' }),
 		button('Download the database', () => downloadDatabase(name, files), { id: 'download-database' }));
-	cancelStep(clusters.get('bring'));
-	clusters.get('bring')?.stop();
-	clusters.set('bring', Object.assign(cluster, { isDatabase: !/\.lua$/i.test(name) })).delete('next');
+	cancelStep(bringing.audit);
 	bringing.files = files;
-	showCluster(mode);
-	$('brought').replaceChildren(tools, about || '', el('p', { id: 'trunk-note', class: 'hint' },
-		'On the live map, a SIP trunk is out of service if its far end is not simulated. The audit assumes that it answers.'));
-	const result = await step('Auditing', ['audit', '--jobs', '1', '--report', 'report', '--', name], files, cluster, $('brought'));
+	$('brought').replaceChildren(tools, about || '');
+	const result = await step('Auditing', ['audit', '--jobs', '1', '--report', 'report', '--', name], files, bringing.audit, $('brought'));
 	if (result?.status > 1)
 		return $('brought').append(el('pre', { class: 'r1', role: 'alert' }, result.error));
 	if (!result)
@@ -116,10 +115,8 @@ async function bring(brought, skipInvalid) {
 	$('bringing').replaceChildren();
 	if (cluster.stopped)
 		return failure(cluster.error);
-	if (!cluster.isScenario)
-		return showAndAudit(cluster, name, files, about);
 	cluster.stop();
-	return openText(name, decodeText(files.get(name)), { others: files });
+	return cluster.isScenario ? openText(name, decodeText(files.get(name)), { others: files }) : showAudit(name, files, about);
 }
 
 // ---- reading what was dropped or chosen ----
@@ -153,12 +150,12 @@ async function receive(list, entries = []) {
 
 function startBring() {
 	const chooser = el('input', { type: 'file', id: 'chooser', multiple: true, hidden: true, onchange: () => receive(chooser.files).then(() => { chooser.value = ''; }) });
-	const example = () => bring(new Map(Object.entries(contents.files).filter(([path]) => path.startsWith(EXAMPLE_EXPORT)).map(([path, text]) => [path.slice(EXAMPLE_EXPORT.length), text])));
 	$('side').append(el('section', { id: 'bring', 'aria-label': 'Your cluster' }, el('div', { id: 'drop' },
-		el('p', { class: 'first' }, 'Drop a file or folder anywhere on this page, to see the cluster on the map and find out what each failure would break:'),
+		el('p', { class: 'first headline' }, 'Audit your export'),
+		el('p', { class: 'first' }, 'Drop a file or folder anywhere on this page, to find out what each failure would break:'),
 		el('ul', { class: 'first' }, el('li', {}, 'an export from CUCM (Bulk Administration > Import/Export > Export), as tar, zip or CSV files'),
 			el('li', {}, 'a Rehome topology (.lua) or a saved database (.db)')),
-		el('p', { class: 'tools' }, button('Choose files', () => chooser.click(), { class: 'primary' }), chooser, button('Try the example export', example, { id: 'example-export' }),
+		el('p', { class: 'tools' }, button('Choose files', () => chooser.click(), { class: 'button primary' }), chooser, button('Try the example export', () => loaded.then(() => bring(exampleExport())), { id: 'example-export' }),
 			el('span', {}, el('b', {}, 'Nothing leaves your computer.'), el('span', { class: 'first' }, ' The files are read in this page, which cannot use the network and forgets them when you leave it.')))),
 	el('div', { id: 'bringing' }), el('div', { id: 'brought' })));
 	// CodeMirror would insert a file's text.

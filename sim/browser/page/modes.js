@@ -1,14 +1,13 @@
-// The frame around the console: Play, Learn, Write and Bring your own. Each has its own cluster.
-/* global $, el, model, story, telling, goToStep, tab, start, choose, say, notice, startLesson, openMenu, contents, loaded, clusters, openCluster, showCluster,
-   startTransport, download, stored, store, saveScore, startWrite, enterWrite, openText, onWrittenStory, startBring, readLink, showLink */
+// The frame around the console: the front page and the modes. Play, Learn and Test have a cluster each.
+/* global $, el, symbol, button, toolButton, addModes, story, telling, goToStep, start, choose, say, notice, startLesson, openMenu,
+   contents, loaded, clusters, openCluster, showCluster, startTransport, download, stored, store, saveScore, startWrite, enterWrite, openText,
+   onWrittenStory, startBring, readLink, showLink, frontPage, startPlay, restartPlay, playFiles, onPlayedStory */
 /* exported mode, onClusterEvent, forgetLink */
-const MODES = [['play', 'Play'], ['learn', 'Learn'], ['write', 'Write'], ['bring', 'Bring your own']];
+const MODES = [['play', 'Play'], ['learn', 'Learn'], ['bring', 'Audit'], ['write', 'Test']]; // the names are stored
 const NEEDS_A_MACHINE = [['Real processes, which you can kill yourself', 'rehome up'], ['Testing your own application', 'rehome drill'],
 	['Scenarios that start other programs', 'rehome run --host=real --allow-spawn'], ['Real SIP phones, with sound', 'rehome up sip-lab'],
 	['AXL, RisPort70 and the administration pages', 'rehome up --management'], ['Further options of the audit', 'rehome audit']];
 let mode = '', lessonStep = 0; // where the open lesson was left for another mode
-
-const button = (text, onclick, attributes) => el('button', { type: 'button', onclick: e => onclick(e), ...attributes }, text);
 
 function setMode(name) {
 	if (mode === name)
@@ -16,51 +15,46 @@ function setMode(name) {
 	if (mode === 'learn' && story)
 		lessonStep = telling.at;
 	document.body.dataset.mode = mode = name;
-	MODES.forEach(([other]) => $('mode-' + other).setAttribute('aria-pressed', other === name));
 	choose('');
 	showCluster(name);
 	store('mode', name);
 }
 
-async function openExample(name) {
-	const cluster = await openCluster(name, 'hotline.lua', [['hotline.lua', contents.files['/sim/topologies/hotline.lua']]]);
+// The list of lessons comes from a console, which needs some cluster.
+async function startLearn() {
+	const cluster = await openCluster('learn', 'one.lua', [['one.lua', contents.files['/sim/browser/clusters/one-server.lua']]]);
 	if (cluster?.stopped)
 		notice(cluster.error);
-	return cluster;
-}
-
-// The example has an application, and begins with a call.
-async function startPlay() {
-	const cluster = await openExample('play');
-	if (!cluster)
-		return;
-	const ask = (path, body) => cluster.ask({ path, body: JSON.stringify(body) });
-	cluster.prepared = 2;
-	ask('/do', { subject: 'phone', name: '1001', verb: 'call', args: { number: '1002' } });
-	ask('/time', { time: 'skip' }); // until it rings
-	ask('/do', { subject: 'phone', name: '1002', verb: 'answer', args: {} });
 }
 
 async function enter(name) {
 	const again = mode === name, running = clusters.has(name) && !clusters.get(name).stopped;
 	setMode(name);
-	if (name === 'write')
-		enterWrite();
 	if (name === 'learn' && (again || !lessonStep))
 		choose('lessons');
+	if (!contents && (await loaded, mode !== name))
+		return;
+	if (name === 'write')
+		enterWrite();
 	if (name === 'learn' && !running)
-		await openExample('learn');
+		await startLearn();
 	if (name === 'play' && !running)
-		await startPlay();
+		await restartPlay();
+}
+
+function go(name) {
+	forgetLink();
+	return enter(name);
 }
 
 function onClusterEvent(name) {
-	model.prepared = clusters.get(mode)?.prepared || 0;
-	document.body.classList.toggle('film', mode === 'write' && !!story && !story.max);
+	document.body.classList.toggle('film', !!story && (mode === 'play' || mode === 'write' && !story.max));
 	if (story?.over && story.lesson && !story.verdict)
 		saveScore(story.lesson, story.points);
 	if (story && mode === 'write')
 		onWrittenStory();
+	if (story && mode === 'play')
+		onPlayedStory();
 	if (mode !== 'learn')
 		return;
 	if (name === 'snapshot' && !story)
@@ -83,10 +77,11 @@ async function followLink(fragment) {
 	const { lesson, files, t, error } = await readLink(fragment);
 	if (files) {
 		const [[name, text]] = files;
-		return openText(name, text, { others: files, moment: t });
+		await loaded;
+		return name === 'actions.lua' ? playFiles(name, files, { title: 'Shared replay', moment: t }) : openText(name, text, { others: files, moment: t });
 	}
 	if (lesson || !mode)
-		await enter(lesson ? 'learn' : 'play');
+		await enter(lesson ? 'learn' : 'front');
 	return lesson ? startLesson(lesson) : say(error);
 }
 
@@ -108,19 +103,19 @@ function scoreForm() {
 	return el('form', { id: 'scores', class: 'tools', onsubmit(e) {
 		e.preventDefault();
 		download('grades', 'rehome-scores.csv', name.value.trim());
-	} }, el('label', {}, 'Your name ', name), el('button', { type: 'submit' }, 'Download your scores'), el('span', { class: 'hint' }, 'Scores stay in this browser.'));
+	} }, el('label', {}, 'Your name ', name), el('button', { type: 'submit', class: 'button' }, 'Download your scores'), el('span', { class: 'hint' }, 'Scores stay in this browser.'));
 }
 
 function startFrame() {
-	const inner = [document.querySelector('header'), document.querySelector('main')];
 	document.body.classList.add('page', 'empty');
-	document.body.prepend(el('nav', { id: 'modes', 'aria-label': 'Modes' }, el('b', {}, 'Rehome'),
-		MODES.map(([name, title]) => button(title, () => { forgetLink(); enter(name); }, { id: 'mode-' + name })), el('span'),
-		button('Start over', startPlay, { id: 'restart' }), button('Share', e => showLink(e.currentTarget), { id: 'share', 'aria-haspopup': 'dialog' }),
-		button('About', e => showAbout(e.currentTarget), { id: 'show-about', 'aria-haspopup': 'dialog' })),
-	el('div', { id: 'workspace' }, el('aside', { id: 'side' }), el('div', { id: 'console' }, inner)));
+	addModes(MODES, go);
+	$('brand').append(button([...$('brand').childNodes], () => go('front'), { id: 'home', class: '', title: 'Front page' }));
+	$('cluster').after(el('span', { id: 'offline' }, symbol('lock'), 'Runs offline. Nothing leaves your computer.'));
+	$('inspect').before(toolButton('restart', 'restart', 'Start over', restartPlay),
+		toolButton('share', 'share', 'Share', e => showLink(e.currentTarget), 'dialog'));
+	$('inspect').after(toolButton('show-about', '', 'About', e => showAbout(e.currentTarget), 'dialog'));
+	$('bar').after(frontPage(go), el('div', { id: 'workspace' }, el('aside', { id: 'side' }), document.querySelector('main')));
 	$('pane-lessons').after(scoreForm());
-	new MutationObserver(() => tab === 'lessons' && mode !== 'learn' && enter('learn')).observe($('pane-lessons'), { attributeFilter: ['hidden'] });
 	addEventListener('hashchange', () => location.hash && followLink(location.hash.slice(1)));
 	addEventListener('paste', e => {
 		const fragment = /^\S*#((?:lesson|t|files)=\S+)$/.exec(e.clipboardData.getData('text').trim());
@@ -137,8 +132,12 @@ startFrame();
 startTransport();
 startWrite();
 startBring();
-$('modes').inert = true;
-loaded.then(() => {
-	$('modes').inert = false;
-	return location.hash ? followLink(location.hash.slice(1)) : enter(MODES.some(([name]) => name === stored('mode')) ? stored('mode') : 'play');
-}, e => notice(`This browser cannot run the simulator (${e.message}). Use a current version of Chrome, Edge, Firefox or Safari.`));
+startPlay();
+if (location.hash)
+	followLink(location.hash.slice(1));
+else
+	enter(MODES.some(([name]) => name === stored('mode')) ? stored('mode') : 'front');
+loaded.catch(e => {
+	setMode('play');
+	notice(`This browser cannot run the simulator (${e.message}). Use a current version of Chrome, Edge, Firefox or Safari.`);
+});

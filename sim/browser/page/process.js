@@ -34,24 +34,28 @@ function fromAscii85(text) {
 	return new Uint8Array(words.buffer, 0, Math.floor(text.length * 4 / 5));
 }
 
+// The packed parts follow this script, so that the front page need not wait for them.
 const loaded = (async () => {
+	await new Promise(resolve => addEventListener('DOMContentLoaded', () => setTimeout(resolve)));
 	const unpack = id => transform(fromAscii85($(id).textContent), new DecompressionStream('gzip'));
-	const [module, rest] = await Promise.all([unpack('engine').then(WebAssembly.compile), unpack('contents')]);
+	const [engine, rest] = await Promise.all([unpack('engine'), unpack('contents')]);
+	// Safari may refuse to post a Module, so each Worker gets the bytes. While this Module exists, Chromium reuses its code for them.
+	const module = await WebAssembly.compile(engine);
 	contents = JSON.parse(new TextDecoder().decode(rest));
-	return { module, url: URL.createObjectURL(new Blob([contents.worker], { type: 'text/javascript' })) };
+	return { engine, module, url: URL.createObjectURL(new Blob([contents.worker], { type: 'text/javascript' })) };
 })();
 
 class Process {
 	// `files` maps names in its working directory to text or bytes. `started` resolves when main() has returned.
 	constructor(args, files, onEvent, state = []) {
 		Object.assign(this, { waiting: new Map(), next: 1, error: '', stopped: false });
-		this.started = loaded.then(({ module, url }) => {
+		this.started = loaded.then(({ engine, url }) => {
 			if (!this.stopped) {
 				this.worker = new Worker(url);
 				this.worker.onerror = e => this.stop(`The simulator could not start (${e.message || 'no details'}).`);
 				this.worker.onmessage = ({ data }) => this.receive(data, onEvent);
 			}
-			return this.ask({ module, args, files, builtIn: [...Object.entries(contents.files), ...state] });
+			return this.ask({ bytes: engine, args, files, builtIn: [...Object.entries(contents.files), ...state] });
 		});
 	}
 

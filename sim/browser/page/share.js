@@ -1,6 +1,6 @@
 // Links. The fragment is a query string with `lesson`, or with `files` and `t`. `files` is a list of [name, text] as JSON,
 // compressed with gzip, in base64url; the first file is opened. `t` is the moment in milliseconds.
-/* global el, listOf, model, player, story, clusters, openMenu, ask, transform, fromBase64, mode, writing, filesToRun, FILE_NAME, TEXT_MAX */
+/* global el, listOf, model, player, story, playing, openMenu, ask, transform, fromBase64, mode, writing, filesToRun, FILE_NAME, TEXT_MAX */
 /* exported readLink, showLink */
 const LINK_FILES_MAX = 20;
 
@@ -31,9 +31,9 @@ async function readLink(fragment) {
 async function shareable() {
 	if (story?.lesson)
 		return { fields: new URLSearchParams({ lesson: story.lesson }), about: 'The link opens this lesson, without your answers.' };
-	let files = mode === 'write' ? [...filesToRun()] : [];
-	if (mode === 'bring' && clusters.get(mode)?.isDatabase)
-		return { about: 'A link cannot hold a database. Download the database or the report, and send the file.' };
+	let files = [...mode === 'write' ? filesToRun() : mode === 'play' ? playing.files : []];
+	if (mode === 'play' && !/\.lua$/i.test(files[0]?.[0] ?? '.lua'))
+		return { about: 'This cluster is a database, which a link cannot hold.' };
 	if (model.ready && (mode !== 'write' || model.session.length && !writing.changed))
 		files = [['actions.lua', (await ask('scenario', '')).text], ...files.slice(1)];
 	if (!files.length || files.some(([, text]) => typeof text !== 'string'))
@@ -47,7 +47,7 @@ async function shareable() {
 async function showLink(from) {
 	const { fields, about } = await shareable();
 	const link = el('input', { id: 'link', readonly: true, 'aria-label': 'Link', value: location.href.split('#')[0] + '#' + fields });
-	const copy = el('button', { type: 'button', class: 'primary', onclick() {
+	const copy = el('button', { type: 'button', class: 'button primary', onclick() {
 		link.select();
 		copy.textContent = document.execCommand('copy') ? 'Copied' : 'Press Ctrl+C';
 	} }, 'Copy');

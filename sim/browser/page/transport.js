@@ -1,6 +1,6 @@
 // The console's transport in the web page; see http.js of the console. Each mode has its own cluster, and only the one
 // that is shown advances.
-/* global $, el, handlers, live, notice, closeMenu, Process, savedScores, onClusterEvent */
+/* global $, el, button, handlers, live, notice, closeMenu, Process, savedScores, onClusterEvent */
 /* exported post, get, download, saveAs, openCluster, showCluster, clusters, startTransport */
 const TICK_MS = 40, SLOW_MS = 1000, PATIENCE_MS = 60000;
 const clusters = new Map(); // by mode
@@ -38,7 +38,6 @@ function showCluster(mode) {
 	closeMenu();
 	dispatch('anew', '{}');
 	notice(cluster?.ready && cluster.stopped ? cluster.error : '');
-	Object.assign($('suggestion'), { followed: false, repair: undefined });
 	document.body.classList.toggle('empty', !cluster?.ready || cluster.stopped);
 	if (cluster?.ready)
 		cluster.worker.postMessage({ path: '/events', body: '', id: -1 }); // which has no answer
@@ -46,15 +45,18 @@ function showCluster(mode) {
 
 // Replaces the mode's cluster with that of a topology, database or scenario among the files. Resolves with its process,
 // which has an `error` if it did not start, or with null if another one has replaced it meanwhile.
-async function openCluster(mode, name, files) {
+// With `keep`, the mode goes back to its last good cluster if this one does not start.
+async function openCluster(mode, name, files, keep) {
 	const cluster = new Process(['console', '--', name], files, (event, text) => {
 		if (event === 'scenario')
 			cluster.isScenario = true;
 		else if (cluster === shown)
 			dispatch(event, text);
 	}, savedScores());
-	clusters.get(mode)?.stop();
-	clusters.set(mode, Object.assign(cluster, { busy: TICK_MS }));
+	const old = clusters.get(mode), lastGood = !keep ? null : old?.ready ? old : old?.lastGood;
+	if (old !== lastGood)
+		old?.stop();
+	clusters.set(mode, Object.assign(cluster, { busy: TICK_MS, lastGood }));
 	if (document.body.dataset.mode === mode)
 		showCluster(mode);
 	if ((await cluster.started).status)
@@ -62,6 +64,11 @@ async function openCluster(mode, name, files) {
 	if (cluster !== clusters.get(mode))
 		return null;
 	Object.assign(cluster, { ready: !cluster.stopped, busy: 0 });
+	if (cluster.stopped && lastGood)
+		clusters.set(mode, lastGood);
+	else
+		lastGood?.stop();
+	cluster.lastGood = null;
 	if (cluster === shown)
 		showCluster(mode);
 	return cluster;
@@ -87,6 +94,6 @@ function tick() {
 
 function startTransport() {
 	$('workspace').before(el('p', { id: 'working', role: 'status', hidden: true }, 'Simulating\u2026 ',
-		el('button', { type: 'button', onclick: () => shown.stop('You stopped the simulation.') }, 'Stop')));
+		button('Stop', () => shown.stop('You stopped the simulation.'))));
 	setInterval(tick, TICK_MS);
 }

@@ -1,6 +1,6 @@
 // Write: an editor for topologies and scenarios. An example or a link becomes a file of the user's with the first edit.
 /* global CodeMirror, $, el, plural, model, player, film, story, telling, leaveSteps, showReference, contents, clusters, openCluster, runCommand,
-   saveAs, stored, store, storedNames, say, setMode, bring, bringing, forgetLink, button, startCompletion */
+   saveAs, stored, store, storedNames, say, setMode, bring, bringing, forgetLink, button, startCompletion, openMenu, closeMenu */
 /* exported writing, startWrite, enterWrite, openText, filesToRun, decodeText, onWrittenStory, FILE_NAME, TEXT_MAX */
 const FILE_NAME = /^\w[\w.-]{0,59}\.lua$/, TEXT_MAX = 1 << 20;
 const EXAMPLES = [['Example scenarios', '/sim/scenarios/'], ['Example topologies', '/sim/topologies/']];
@@ -36,7 +36,7 @@ function drawFiles() {
 	const option = (value, name) => el('option', { value }, name), group = (label, options) => options.length ? el('optgroup', { label }, options) : '';
 	$('files').replaceChildren(writing.saved ? '' : option('', writing.name + ' (not saved)'), group('Your files', storedNames('file').map(name => option(name, name))),
 		group('Files that came with this one', companions().map(([name]) => option('with/' + name, name))),
-		group('New', [option('new/scenario', 'New scenario\u2026'), option('new/topology', 'New topology\u2026')]), ...EXAMPLES.map(([label, folder]) =>
+		group('New', [option('new/scenario', 'New scenario'), option('new/topology', 'New topology')]), ...EXAMPLES.map(([label, folder]) =>
 			group(label, Object.keys(contents.files).filter(path => path.startsWith(folder)).map(path => option(path, baseName(path).slice(0, -4))))));
 	$('files').value = writing.saved ? writing.name : '';
 	$('rename').disabled = $('delete').disabled = !writing.saved;
@@ -64,16 +64,6 @@ function saveText() {
 	}
 }
 
-// Returns a name that is free, or nothing.
-function askName(suggestion) {
-	const typed = prompt('Name of the file', suggestion)?.trim(), name = typed?.replace(/(\.lua)?$/, '.lua').replace(/\s+/g, '-');
-	if (!typed || name === writing.name && writing.saved)
-		return;
-	if (!FILE_NAME.test(name))
-		return say('A name can have only letters, digits, hyphens, underscores and periods, and at most 60 of them.');
-	return stored('file/' + name) === null ? name : say(`You already have a file ${name}.`);
-}
-
 function openText(name, text, options = {}) {
 	if (text.length > TEXT_MAX)
 		return say(`${name} is larger than 1 MB, which is the most that the editor takes.`);
@@ -90,9 +80,7 @@ function openFile(value) {
 		return openText(baseName(value), contents.files[value]);
 	if (value.startsWith('with/'))
 		return openText(baseName(value), writing.others.get(baseName(value)), { others: writing.others });
-	const name = value in TEMPLATES ? askName(unusedName(`my-${baseName(value)}.lua`)) : value;
-	if (!name)
-		return drawFiles();
+	const name = value in TEMPLATES ? unusedName(`my-${baseName(value)}.lua`) : value;
 	if (value in TEMPLATES)
 		store('file/' + name, contents.files[TEMPLATES[value]]);
 	store('open', name);
@@ -136,9 +124,10 @@ function report(text, look) {
 async function run() {
 	Object.assign(writing, { changed: false, told: false, ran: filesToRun() });
 	clearResult(el('p', { class: 'hint' }, 'Running\u2026'));
-	const cluster = await openCluster('write', writing.name, writing.ran);
+	const cluster = await openCluster('write', writing.name, writing.ran, true);
 	if (cluster?.stopped) {
-		clearResult(el('b', { class: 'r1' }, 'No result'));
+		Object.assign(writing, { told: true, moment: Infinity });
+		clearResult(el('p', {}, el('b', { class: 'r1' }, 'No result'), clusters.get('write').stopped ? '' : '. The map shows the previous run.'));
 		report(cluster.error, 'r1');
 	} else if (cluster) {
 		clearResult(el('p', {}, el('b', { class: 'r0' }, 'The cluster is running. '), 'Click anything on the map to break it. ',
@@ -203,10 +192,21 @@ function followFilm() {
 
 // ---- the panel ----
 
-function rename() {
-	const name = askName(writing.name);
-	if (!name)
-		return;
+function askName(e) {
+	const input = el('input', { id: 'new-name', value: writing.name, required: true, autocomplete: 'off', 'aria-label': 'Name' });
+	openMenu(e.currentTarget, 'Rename the file', el('form', { class: 'tools', onsubmit(submit) {
+		submit.preventDefault();
+		rename(input.value.trim().replace(/(\.lua)?$/, '.lua').replace(/\s+/g, '-'));
+	} }, input, el('button', { type: 'submit', class: 'button primary' }, 'Rename')));
+}
+
+function rename(name) {
+	if (name === writing.name)
+		return closeMenu();
+	if (!FILE_NAME.test(name))
+		return say('A name can have only letters, digits, hyphens, underscores and periods, and at most 60 of them.');
+	if (stored('file/' + name) !== null)
+		return say(`You already have a file ${name}.`);
 	for (const folder of ['file/', 'with/']) {
 		store(folder + name, stored(folder + writing.name));
 		store(folder + writing.name, null);
@@ -231,10 +231,10 @@ function enterWrite() {
 function startWrite() {
 	const box = el('div', { id: 'editor' });
 	$('side').append(el('section', { id: 'write', 'aria-label': 'Editor' }, el('div', { class: 'tools' },
-		button('Run', run, { id: 'run', class: 'primary', title: 'Ctrl+Enter' }),
-		el('select', { id: 'files', 'aria-label': 'File', onchange: e => { forgetLink(); openFile(e.target.value); } }),
-		button('Download', () => saveAs(writing.name, writing.editor.getValue()), { id: 'download-text', title: 'The same file runs with: rehome run FILE' }),
-		button('Rename', rename, { id: 'rename' }), button('Delete', remove, { id: 'delete' }),
+		button('Run', run, { id: 'run', class: 'button primary', title: 'Ctrl+Enter' }),
+		el('select', { id: 'files', class: 'button', 'aria-label': 'File', onchange: e => { forgetLink(); openFile(e.target.value); } }),
+		button('Download', () => saveAs(writing.name, writing.editor.getValue()), { id: 'download-text' }),
+		button('Rename', askName, { id: 'rename', 'aria-haspopup': 'dialog' }), button('Delete', remove, { id: 'delete' }),
 		button('Reference', showReference, { id: 'show-reference', 'aria-haspopup': 'dialog' })), box, el('div', { id: 'result', role: 'status' })));
 	writing.editor = new CodeMirror(box, { mode: 'lua', theme: 'rehome', lineNumbers: true, lineWrapping: true, matchBrackets: true, indentWithTabs: true, indentUnit: 4,
 		gutters: ['verdicts', 'CodeMirror-linenumbers'], screenReaderLabel: 'Topology or scenario; press Escape to leave',

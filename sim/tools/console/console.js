@@ -1,15 +1,13 @@
 // What ties the page together: the stream of news, frames, menus and requests.
-const TABS = [['signals', 'Signals'], ['calls', 'Calls'], ['devices', 'Devices'], ['chart', 'Chart'], ['trunks', 'Trunks'], ['links', 'Links'], ['alarms', 'Alarms'], ['session', 'Actions'], ['lessons', 'Lessons']];
-const DEVICE_ROW = 26;
+const TABS = [['signals', 'Signals'], ['calls', 'Calls'], ['devices', 'Devices'], ['chart', 'Chart'], ['trunks', 'Trunks'],
+	['links', 'Links'], ['alarms', 'Alarms'], ['events', 'Events'], ['session', 'Actions']];
+const DEVICE_ROW = 26, EVENTS_LISTED = 40;
 const PANE_MS = 100; // nobody reads faster than that; what one does oneself is shown at once
 let tab = '', frame = 0, paneDrawn = 0, paneTimer = 0;
 
-// As shell_text() in C.
-const shellWord = text => /^[-\w./:,+@%=]+$/.test(text) ? text : `'${text.replaceAll("'", `'"'"'`)}'`;
-
 // ---- requests --------------------------------------------------------------------------------
 function say(text) {
-	$('said').textContent = text;
+	$('said').replaceChildren(...withButtons(text));
 	clearTimeout(say.timer);
 	say.timer = setTimeout(() => { $('said').textContent = ''; }, 12000);
 }
@@ -38,14 +36,16 @@ const player = new Player($('player'), {
 	isPaused: () => isVirtual() && model.paused,
 	onPlay: () => player.live && isVirtual() && moveTime(model.paused ? 'go' : 'pause'),
 	onSkip: () => isVirtual() && !storyPlays() && showPresent().then(() => moveTime('skip')),
+	onScores: () => post('scores', {}),
 	onStep: way => stepStory(way),
 	onMove() {
 		$('now').hidden = player.live || storyPlays();
 		document.body.classList.toggle('replaying', !$('now').hidden);
 		if (film.version !== player.drawn || !player.live)
-			changed.add('devices').add('calls').add('links').add('ladder');
+			changed.add('devices').add('calls').add('links').add('events').add('ladder');
 		player.drawn = film.version;
 		storyMoved();
+		handlers.get('moved')?.();
 		draw();
 	},
 });
@@ -165,6 +165,14 @@ function drawAlarms() {
 		el('p', { class: 'hint' }, 'No alarms.'));
 }
 
+function drawEvents() {
+	const item = ({ event, number }) => el('li', { value: number }, eventWords(film, event), ' ', el('small', {}, event.error || event.event));
+	const lists = film.present('program').filter(program => program.role === 'application')
+		.flatMap(app => [el('h3', {}, programLabel(app)), el('ol', {}, eventsOf(film, app, EVENTS_LISTED).map(item))]);
+	const hint = lists.length ? 'What each application was told since the last fault or step.' : 'No application is running.';
+	$('pane-events').replaceChildren(el('p', { class: 'hint' }, hint), ...lists);
+}
+
 function drawSession() {
 	const start = model.session.length ? model.session[0][0] : 0;
 	$('session').replaceChildren(...model.session.slice(-200).map(([at, line]) => el('li', {},
@@ -177,24 +185,27 @@ function drawSession() {
 	$('save').hidden = !model.session.length;
 }
 
-const PANES = { signals: drawLadder, calls: drawCalls, devices: drawList, chart: drawChartPane, trunks: drawTrunks, links: drawLinks, alarms: drawAlarms, session: drawSession, lessons: drawLessons };
-const PARTS = { signals: 'ladder', calls: 'calls', devices: 'devices', chart: 'chart', trunks: 'trunks', links: 'links', alarms: 'alarms', session: 'session', lessons: 'lessons' };
+const PANES = { signals: drawLadder, calls: drawCalls, devices: drawList, chart: drawChartPane, trunks: drawTrunks, links: drawLinks,
+	alarms: drawAlarms, events: drawEvents, session: drawSession, lessons: drawLessons };
+const partOfPane = name => name === 'signals' ? 'ladder' : name; // its name in `changed`
 
-// Opens a pane, or with '' none.
+// Opens a pane of Inspect or the list of lessons, or with '' none.
 function choose(name) {
 	tab = name;
-	for (const [key] of TABS) {
+	for (const key of Object.keys(PANES)) {
 		$('pane-' + key).hidden = key !== name;
 		$('tab-' + key).setAttribute('aria-expanded', key === name);
 	}
-	$('panes').hidden = !name;
-	changed.add(PARTS[name]).add('at once');
+	$('course').hidden = name !== 'lessons';
+	$('inspector').hidden = !name || name === 'lessons';
+	drawToolbar();
+	changed.add(partOfPane(name)).add('at once');
 	draw();
 }
 
 function makeTabs() {
 	$('tabs').replaceChildren(...TABS.map(([key, title]) => el('button', { type: 'button', id: 'tab-' + key,
-		'aria-controls': 'pane-' + key, onclick: () => choose(key === tab ? '' : key) }, title, el('span', { class: 'tally' }))));
+		'aria-controls': 'pane-' + key, onclick: () => choose(key) }, title, el('span', { class: 'tally' }))));
 }
 
 // ---- frames ----------------------------------------------------------------------------------
@@ -218,10 +229,9 @@ function drawAdmin() {
 		box.replaceChildren();
 		return;
 	}
-	const command = 'rehome ' + (own[0].state === 'frozen' ? 'thaw ' : 'start ') +
-		shellWord(own[0].power === 'off' ? model.nodes[own[0].node - 1] : own[0].name);
-	if (!box.textContent.endsWith(command))
-		box.replaceChildren('For administration pages, run ', el('code', {}, command));
+	const command = own[0].state === 'frozen' ? 'thaw' : 'start', target = own[0].power === 'off' ? model.nodes[own[0].node - 1] : own[0].name;
+	if (box.firstChild?.title !== `${command} ${target}`)
+		box.replaceChildren(button(capital(command) + ' the administration pages', () => act(command, { target }), { title: `${command} ${target}` }));
 }
 
 function drawHead() {
@@ -236,10 +246,10 @@ function drawHead() {
 	drawAdmin();
 	$('cluster').textContent = story || model.topology === 'own' ? '' : model.topology;
 	$('where').textContent = (model.host === 'virtual' ? 'virtual time' : model.address + '.0/24') + (model.realistic ? ', realistic mode' : '');
-	$('virtual').hidden = !isVirtual() || storyPlays();
+	$('speed').hidden = !isVirtual() || storyPlays();
 	$('signal-time').hidden = !isVirtual() || !!story;
 	$('start-app').hidden = storyPlays();
-	drawSuggestion();
+	drawToolbar();
 }
 
 // At most once a frame, and only what has changed.
@@ -254,7 +264,7 @@ function drawNow() {
 		return;
 	drawHead();
 	refreshTrunks();
-	const part = PARTS[tab], wanted = tab && changed.has(part), now = performance.now();
+	const part = partOfPane(tab), wanted = tab && changed.has(part), now = performance.now();
 	const late = wanted && !changed.has('at once') && now - paneDrawn < PANE_MS;
 	changed.clear();
 	if (late) {
@@ -325,6 +335,7 @@ function handleEvents() {
 
 function start() {
 	makeTabs();
+	startToolbar();
 	startLadder();
 	startTime();
 	choose('');

@@ -1,5 +1,5 @@
 // The console's transport over HTTP. The web page has another one with the same functions.
-/* global el, live, notice, handlers, start, studentSecret, startStudent */
+/* global el, live, notice, handlers, start, addModes, choose, leaveLessons, studentSecret, startStudent */
 /* exported post, get, download */
 const token = studentSecret || location.hash.slice(1);
 
@@ -30,6 +30,7 @@ function listen() {
 }
 
 start();
+addModes([['play', 'Play'], ['learn', 'Learn']], name => name === 'learn' ? choose('lessons') : leaveLessons());
 if (token) {
 	listen();
 } else {

@@ -13,6 +13,12 @@ async function startLesson(name) {
 		choose('');
 }
 
+function leaveLessons() {
+	choose('');
+	if (story && !$('story-leave').hidden)
+		tell('lesson', {});
+}
+
 const isSolved = l => l.done && (!l.challenge || l.points === l.max);
 const lessonNumber = name => /^\d/.test(name || '') ? String(parseInt(name, 10)) : '';
 
@@ -32,10 +38,11 @@ async function drawLessons() {
 			chapters.push([]);
 		chapters.at(-1).push(l);
 	}
-	pane.replaceChildren(el('p', { class: 'hint' }, 'A lesson asks you to predict a failure, and then shows it on its own simulated cluster. ' +
+	pane.replaceChildren(el('p', { class: 'headline' }, 'Learn how failover works'),
+		el('p', { class: 'hint' }, 'A lesson asks you to predict a failure, and then shows it on its own simulated cluster. ' +
 		`Done: ${lessons.filter(l => l.done).length} of ${lessons.length}, with ${sum('points')} of ${sum('max')} points.`),
 	el('div', { class: 'lessons' }, chapters.map((all, i) => el('div', {},
-		(i > 0 || !!all[0].chapter) && el('h2', {}, all[0].chapter || 'Other lessons'), el('ol', {}, all.map(item))))));
+		(i > 0 || !!all[0].chapter) && el('h2', { class: 'eyebrow' }, all[0].chapter || 'Other lessons'), el('ol', {}, all.map(item))))));
 }
 
 let displayed = {}; // the latest question and its order, which must survive a redraw
@@ -56,9 +63,9 @@ function choiceForm(q, question) {
 		return el('div', { class: 'choices' }, all.map(n => choice(n, () => tell('answer', { question, answer: String(n) }))));
 	// All are put in order by pressing one after another.
 	const order = [];
-	const done = el('button', { type: 'button', disabled: true, onclick: () => tell('answer', { question, answer: order.join(' ') }) }, 'Submit');
+	const done = el('button', { type: 'button', class: 'button primary', disabled: true, onclick: () => tell('answer', { question, answer: order.join(' ') }) }, 'Submit');
 	const buttons = all.map(n => choice(n, () => { order.push(n); show(); }));
-	const again = el('button', { type: 'button', onclick: () => { order.length = 0; show(); } }, 'Reset');
+	const again = el('button', { type: 'button', class: 'button flat', onclick: () => { order.length = 0; show(); } }, 'Reset');
 	function show() {
 		buttons.forEach((b, i) => {
 			b.disabled = order.includes(all[i]);

@@ -10,7 +10,6 @@ const model = {
 	trunks: [], routeLists: [], trunksStale: false, // as in `rehome status --json`
 	chart: { nodes: [], samples: [], faults: [], complete: true }, // see sim/report/chart.h
 	rows: [], rowsGone: 0, alarms: [], alarmsGone: 0, session: [],
-	prepared: 0, // actions of the session that the page has taken by itself
 };
 let film = new Film();
 const changed = new Set(); // parts of the page that have to be drawn anew

@@ -82,6 +82,7 @@ function makeHand(hand) {
 
 function takeInHand(who, device, title) {
 	closeMenu();
+	choose('');
 	if (!hands.has(who.name)) {
 		hands.set(who.name, { who, device, title, shown: [] });
 		makeHand(hands.get(who.name));

@@ -71,18 +71,18 @@ function stepContents(step) {
 	const cards = ask ? [] : numbers.map(n => fillElement(answerCard(story.answers[n], story.answers[n].right !== null && shown && step.reveals.includes(n)), {}, [answerLink(step, n)]));
 	const count = step.asks.length > 1 ? ` ${step.asks.findIndex(a => a === ask) + 1}` : '';
 	return [title && el('h3', {}, title), ...said.flatMap(text => text.split(/\n\s*\n/)).map(text => el('p', {}, text)), ...cards,
-		ask && el('div', { class: 'question' }, el('b', {}, story.asks.setting ? 'Your choice' : 'Predict' + count), el('p', {}, story.asks.text),
+		ask && el('div', { class: 'question' }, el('b', { class: 'eyebrow' }, story.asks.setting ? 'Your choice' : 'Predict' + count), el('p', {}, story.asks.text),
 			choiceForm(story.asks, ask.n + 1))];
 }
 
 function resultContents() {
-	const way = (text, onclick, primary) => el('button', { type: 'button', class: primary && 'primary', onclick }, text);
+	const way = (text, onclick, primary) => el('button', { type: 'button', class: primary ? 'button primary' : 'button', onclick }, text);
 	const again = story.challenge && story.lesson && story.points < story.max;
 	if (story.verdict)
 		return [el('h3', {}, 'The scenario did not finish'), el('p', { class: 'bad' }, story.error)];
 	return [el('h3', {}, !story.max ? 'The scenario passed' : again ? 'The cluster did not survive every test' : 'Done'),
 		story.max > 0 && !skipped() && el('p', { class: 'score' }, `${story.points} of ${story.max} points`),
-		el('div', { class: 'choices ways' }, again && way('Try again', () => startLesson(story.lesson), true),
+		el('div', { class: 'ways' }, again && way('Try again', () => startLesson(story.lesson), true),
 			story.next && way(`Next lesson: ${story.next.title}`, () => startLesson(story.next.name), !again),
 			story.max > 0 && way('All lessons', () => choose('lessons')), !telling.left && way('Try this cluster yourself', () => leaveSteps())),
 		telling.left && el('p', { class: 'hint' }, 'Click anything on the map to break or repair it.')];

@@ -19,5 +19,5 @@ async function startStudent(events) {
 	if (answer.status === 403)
 		location.replace('./' + location.hash);
 	else
-		$('live').before(el('b', {}, el('bdi', { id: 'student' }, (await answer.json()).student)), ' ');
+		$('brand').append(el('bdi', { id: 'student' }, (await answer.json()).student));
 }

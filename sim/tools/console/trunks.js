@@ -1,5 +1,5 @@
 // The Trunks tab. It reads the state again whenever a trunk raises an alarm or a program changes its state.
-/* global model, el, $, post, changed, draw, openMenu */
+/* global model, el, $, post, changed, draw, openMenu, withButtons */
 /* exported drawTrunks, refreshTrunks, trunksTally */
 let trunksAsked = false;
 
@@ -33,7 +33,7 @@ function whyButton(name) {
 		const text = el('pre');
 		openMenu(e.currentTarget, name, text);
 		const answer = await post('do', { verb: 'why', args: { name } });
-		text.textContent = answer.output || answer.error;
+		text.append(...withButtons(answer.output || answer.error));
 	} }, name);
 }
 

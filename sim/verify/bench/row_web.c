@@ -18,7 +18,7 @@
 
 static const char functions[] =
 #include "page/verify/bench/web.js.inc"
-	"window.liveAt = until(mapIsLive).then(() => performance.now());";
+	"window.liveAt = enterPlay().then(() => performance.now());";
 
 struct browser {
 	struct bench_external process;

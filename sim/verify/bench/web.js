@@ -1,6 +1,6 @@
 // Uses the web page as a person would, for `rehome bench web` and for the page's tests.
 /* global $, story, telling, model, film, pendingAsk, runCommand */
-/* exported until, takeLesson, runScenarios, mapIsLive */
+/* exported until, takeLesson, runScenarios, mapIsLive, enterPlay */
 const pause = () => new Promise(resolve => setTimeout(resolve, 2));
 
 async function until(condition) {
@@ -12,6 +12,12 @@ async function until(condition) {
 
 const mapIsLive = () => typeof model !== 'undefined' && model.ready && film.things.length > 0 && !document.body.classList.contains('empty') &&
 	!!document.querySelector('#map svg path');
+
+// From the front page, as soon as that is there.
+async function enterPlay() {
+	(await until(() => document.getElementById('mode-play'))).click();
+	await until(mapIsLive);
+}
 
 // Takes the lesson from the list with the first choice of each question, and skips each film. Returns the answers as in an answer file.
 async function takeLesson(name) {

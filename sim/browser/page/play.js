@@ -1,0 +1,123 @@
+// Play: a cluster to break. It begins as one of CLUSTERS, with a disaster of the front page, or with the replay of a link.
+/* global $, el, symbol, button, act, notice, say, model, film, player, story, telling, handlers, leaveSteps, moveTime, contents, loaded, mode,
+   setMode, forgetLink, openCluster, runCommand, exampleExport, openText, DISASTERS */
+/* exported playing, playFiles, playDisaster, restartPlay, onPlayedStory, startPlay */
+const LEAD_IN_MS = 1500; // of the healthy cluster, before a disaster
+// `calls` are [caller, number, the phone that answers].
+const CLUSTERS = [
+	{ title: 'Three-site company', path: '/sim/topologies/call-center.lua',
+		calls: [['2001', '2002', '2002'], ['1002', '1003', '1003'], ['denver-gw', '5553004', '3004'], ['office-gw', '5555000']] },
+	{ title: 'Three servers, one site', path: '/sim/topologies/hotline.lua', calls: [['1001', '1002', '1002']] },
+	{ title: 'One branch office', path: '/sim/topologies/gateways.lua', calls: [['1001', '2001', '2001']] },
+	{ title: 'A single server', path: '/sim/browser/clusters/one-server.lua', calls: [['1001', '1002', '1002']] },
+	{ title: 'Large company', path: '/sim/browser/clusters/large-company.lua', calls: [['1001', '2001', '2001']] },
+	{ title: 'Example CUCM export' },
+];
+// The arguments of the last playFiles(). `ended`: its scenario has been shown to the end.
+let playing = { files: new Map() };
+
+function playBuiltIn(path, options) {
+	const name = path.split('/').at(-1);
+	return playFiles(name, new Map([[name, contents.files[path]]]), options);
+}
+
+async function playCluster(choice) {
+	if (choice.path)
+		return playBuiltIn(choice.path, choice);
+	const before = playing, files = [...exampleExport()].map(([path, text]) => ['export/' + path, text]);
+	const { files: written, status, error } = await runCommand(['import', '--database', 'example.db', 'export'], files).result;
+	if (status)
+		say(error);
+	else if (playing === before && mode === 'play')
+		await playFiles('example.db', new Map([['example.db', written.get('example.db')]]), choice);
+}
+
+async function playDisaster(disaster) {
+	setMode('play');
+	await loaded;
+	return playBuiltIn(`/sim/browser/disasters/${disaster.name}.lua`, { title: CLUSTERS[0].title, disaster });
+}
+
+function restartPlay() {
+	const { name, files, options } = playing;
+	return name && !options.disaster ? playFiles(name, files, options) : playCluster(CLUSTERS[0]);
+}
+
+function placeCalls(cluster, calls) {
+	const ask = (path, body) => cluster.ask({ path, body: JSON.stringify(body) });
+	for (const [caller, number, answerer] of calls) {
+		ask('/do', { subject: 'phone', name: caller, verb: 'call', args: { number } });
+		ask('/time', { time: 'skip' }); // until it rings
+		if (answerer)
+			ask('/do', { subject: 'phone', name: answerer, verb: 'answer', args: {} });
+	}
+}
+
+// Options: a `title`, and `calls` to place, a `disaster`, or the `moment` at which a replay opens.
+async function playFiles(name, files, options = {}) {
+	const { title = name, calls = [] } = options, titles = new Set([...CLUSTERS.map(choice => choice.title), title]);
+	playing = { name, files: new Map([[name, files.get(name)], ...files]), options, ended: false };
+	$('clusters').replaceChildren(...[...titles].map(text => el('option', { selected: text === title }, text)));
+	setMode('play');
+	drawEnding();
+	const cluster = await openCluster('play', name, files);
+	if (cluster?.stopped && mode === 'play')
+		notice(cluster.error);
+	else if (cluster)
+		placeCalls(cluster, calls);
+}
+
+// The bar under the map keeps its place from the start, so that the map does not move at the end.
+function drawEnding() {
+	const { name, files, options: { disaster }, ended } = playing, bar = $('ending');
+	const lua = button([symbol('code'), 'Show the Lua'], () => openText(name, files.get(name), { others: files, moment: player.t }),
+		{ id: 'show-lua', class: 'button flat' });
+	const close = button(symbol('cross'), () => { bar.hidden = true; }, { class: 'button flat', 'aria-label': 'Close' });
+	bar.hidden = !disaster && name !== 'actions.lua';
+	if (!disaster)
+		return bar.replaceChildren(el('p', {}, el('b', {}, 'A shared replay.'), ' Play it, or break something yourself.'), lua, close);
+	if (!ended)
+		return bar.replaceChildren(el('p', {}, el('b', {}, disaster.title + '.'), ' ' + disaster.question),
+			button('Skip to the end', () => player.goTo(Infinity), { id: 'skip-disaster', class: 'button flat' }));
+	const [question, label, command, args] = disaster.then, next = DISASTERS[(DISASTERS.indexOf(disaster) + 1) % DISASTERS.length];
+	const answer = story.events.findLast(([, kind]) => kind === 'said')?.[2] ?? '';
+	bar.replaceChildren(el('p', {}, story.verdict ? story.error : answer, ' ', el('b', {}, question)),
+		button(label, e => { e.currentTarget.disabled = true; act(command, args); }, { id: 'try-next', class: 'button primary' }),
+		button(['Next: ' + next.title, symbol('right')], () => playDisaster(next), { id: 'next-disaster' }), close);
+}
+
+// The scenario has run to its end, and the player shows its film.
+async function onPlayedStory() {
+	if (!story.over || !model.ready || !film.marks.some(mark => mark.over) || telling.left)
+		return;
+	const { options: { disaster, moment }, ended } = playing;
+	playing.started = false;
+	await leaveSteps(!ended);
+	if (disaster && !ended)
+		player.play(film.beats.find(beat => beat.fault).start - LEAD_IN_MS);
+	else if (!ended && moment === undefined)
+		player.play(player.from);
+	else if (!ended)
+		player.goTo(moment);
+	playing.started = true;
+	onPlayerMoved();
+}
+
+// At the end of the film, the cluster runs on.
+function onPlayerMoved() {
+	if (mode !== 'play' || !story?.over || !telling.left || !playing.started || playing.ended || !player.live)
+		return;
+	playing.ended = true;
+	if (playing.options.disaster)
+		drawEnding();
+	moveTime('go');
+}
+
+function startPlay() {
+	$('cluster').after(el('select', { id: 'clusters', class: 'button flat', 'aria-label': 'Cluster', onchange(e) {
+		forgetLink();
+		playCluster(CLUSTERS[e.target.selectedIndex]);
+	} }));
+	$('player').after(el('div', { id: 'ending', role: 'status', hidden: true }));
+	handlers.set('moved', onPlayerMoved);
+}
