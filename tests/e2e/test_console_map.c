@@ -1,4 +1,4 @@
-/* The console's timeline, its suggestion and its applications, in a browser. */
+/* The console's timeline and its applications, in a browser. */
 #include "tests/lib/browser.h"
 #include "tests/lib/console_page.h"
 #include "tests/lib/rehome.h"
@@ -18,12 +18,12 @@ static void press_until(const char *key, const char *script)
 	}
 }
 
-static void follow_the_suggestion_and_go_back(void)
+static void kill_and_go_back(void)
 {
 	browser_shows(HEALTHY);
-	browser_click_button("Kill the CallManager on ccm1");
-	browser_shows(MOVED " && $('suggestion').innerText.includes('Start it again') && "
-			    "player.live && $('now').hidden");
+	browser_click(PROGRAM("ccm1:callmanager"));
+	browser_click_button("Kill");
+	browser_shows(MOVED " && player.live && $('now').hidden");
 	browser_shows("/fails? over to ccm2/.test($('caption').textContent)");
 
 	console_page_tab_to("#slider");
@@ -50,20 +50,20 @@ static void follow_the_suggestion_and_go_back(void)
 	browser_click("#menu .action.good");
 	browser_shows(HEALTHY " && player.live && " STATE("ccm2:ctimanager") " === 'down'");
 	browser_reload();
-	browser_shows(HEALTHY " && $('cluster').textContent !== '' && $('suggestion').hidden");
+	browser_shows(HEALTHY " && $('cluster').textContent !== ''");
 }
 
-START_TEST(the_timeline_goes_back_to_before_the_suggested_fault)
+START_TEST(the_timeline_goes_back_to_before_a_fault)
 {
 	console_page_open("--host=virtual", NULL);
-	follow_the_suggestion_and_go_back();
+	kill_and_go_back();
 }
 END_TEST
 
 START_TEST(so_it_does_in_the_running_cluster)
 {
 	console_page_open(NULL, NULL);
-	follow_the_suggestion_and_go_back();
+	kill_and_go_back();
 }
 END_TEST
 
@@ -72,9 +72,8 @@ START_TEST(a_paused_simulation_skips_to_the_next_change)
 {
 	console_page_open("--realistic", NULL);
 	browser_shows(HEALTHY);
-	browser_click("#suggestion .close");
 	browser_click("#play");
-	browser_shows("model.paused && $('suggestion').hidden");
+	browser_shows("model.paused");
 	browser_ask("await act('freeze', { target: 'ccm1:callmanager' })");
 	browser_shows("document.querySelectorAll('.unit.unaware[data-node=ccm1]').length === 8");
 	browser_ask("window.frozen = film.marks.at(-1).t");
@@ -107,6 +106,8 @@ START_TEST(an_application_is_started_by_keyboard_and_the_saved_scenario_runs)
 	browser_ask("await act('kill', { target: 'ccm1' })");
 	browser_shows(NODE("CTIRP_5000") " === 'ccm2' && " TEXT(
 		".application .member.use b") ".endsWith('ccm2:')");
+	console_page_tab_to("#inspect");
+	browser_press("Enter");
 	console_page_tab_to("#tab-session");
 	browser_press("Enter");
 	console_page_tab_to("#save-name");
@@ -123,6 +124,7 @@ START_TEST(an_application_can_be_started_in_a_cluster_from_a_database)
 	ck_assert_int_eq(rehome_run("admin create lab.db --topology three-nodes"), 0);
 	console_page_open("--host=virtual", "lab.db");
 	browser_shows("model.now > 500"); /* after the first beat */
+	browser_click("#inspect");
 	browser_click("#start-app");
 	browser_click("#menu [type=submit]");
 	browser_shows(DEVICES("1") " === 13");
@@ -148,7 +150,7 @@ int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, console_page_set_up, console_page_tear_down)
 	const struct suite_case cases[] = {
-		CASE(the_timeline_goes_back_to_before_the_suggested_fault),
+		CASE(the_timeline_goes_back_to_before_a_fault),
 		SUITE_CASE_WITH(so_it_does_in_the_running_cluster, console_page_set_up_real,
 				console_page_tear_down),
 		CASE(an_application_can_be_started_in_a_cluster_from_a_database),

@@ -149,6 +149,49 @@ START_TEST(phn_09_a_phone_is_unplugged_and_plugged_in_from_its_menu)
 }
 END_TEST
 
+/* Each fault is undone by the repair that the menu then offers. */
+START_TEST(the_break_menu_has_the_faults_and_repairs_of_its_cluster)
+{
+	static const char *const rows[][3] = {
+		{ "ccm2", "Kill", "Start ccm2" },
+		{ "ccm3", "Freeze", "Thaw ccm3" },
+		{ "Denver", "Fail WAN", "Restore the WAN link of Denver" },
+		{ "boston-gw", "Unplug", "Plug in boston-gw" },
+		{ "Call-center", "Cut off", "Reconnect Call-center and ccm" },
+	};
+
+	open_virtual("call-center");
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		browser_click("#break");
+		browser_showsf("[...document.querySelectorAll('#faults [aria-label=%s] button')]"
+			       ".find(b => b.textContent === '%s').click() ?? true",
+			       rows[i][0], rows[i][1]);
+		browser_click("#break");
+		browser_click_button(rows[i][2]);
+		browser_showsf("model.session.length === %zu && !repairActions().length",
+			       2 * i + 2);
+	}
+	browser_ask("player.map.parts.onPick(film.named.device.get('denver-gw'), $('break'))");
+	browser_click_button("Call in");
+	browser_shows("latestCalls('denver-gw').length === 1");
+}
+END_TEST
+
+START_TEST(the_default_cluster_has_an_application_and_details_offer_a_repair)
+{
+	console_page_open("--host=virtual", "--port=0");
+	browser_shows(DEVICES("1") " === 13");
+	browser_ask("await act('kill', { target: 'app:aa' })");
+	browser_click(PROGRAM("app:aa"));
+	console_page_more("Details");
+	browser_shows("/press Start aa/.test(" TEXT("#menu pre") ")");
+	browser_click("#menu pre button");
+	browser_shows(STATE("app:aa") " === 'ready'");
+	console_page_inspect("events");
+	browser_shows(TEXT("#pane-events") ".includes('LineInService')");
+}
+END_TEST
+
 START_TEST(what_was_clicked_is_saved_and_runs)
 {
 	open_console();
@@ -685,6 +728,8 @@ int main(int argc, char **argv)
 		CASE(rep_05_replication_is_broken_and_repaired_from_the_node_menu),
 		CASE(pwr_04_a_node_is_powered_off_and_booted_from_the_menus),
 		CASE(phn_09_a_phone_is_unplugged_and_plugged_in_from_its_menu),
+		CASE(the_break_menu_has_the_faults_and_repairs_of_its_cluster),
+		CASE(the_default_cluster_has_an_application_and_details_offer_a_repair),
 		CASE(what_was_clicked_is_saved_and_runs),
 		CASE(why_a_device_is_where_it_is_stands_in_whole_rows),
 		CASE(on_a_telephone_no_tab_makes_the_page_scroll_sideways),

@@ -17,7 +17,7 @@
 
 #define RESULT	"$('result').textContent"
 #define BROUGHT "$('bringing').textContent"
-#define CAPTION "$('caption').textContent"
+#define MOVED	"film.named.device.get('SEP000000001005').value.at === 3"
 #define AUDIT                                                                                      \
 	"audit export.db --json --no-report --maintenance hq-sub1.example.com,hq-sub2.example.com"
 #define EXPORT "docs/examples/three-sites"
@@ -69,31 +69,77 @@ static char *share(void)
 	return strdup(browser_ask("new URL($('link').value).hash"));
 }
 
+static void enter_play(void)
+{
+	browser_click("#mode-play");
+	browser_shows("mapIsLive() && listCalls(film).length === 4 && listCalls(film).every("
+		      "call => call.legs.every(({ leg }) => leg.state === 'CONNECTED'))");
+}
+
+/* Its scenario checks the answer that the page gives. */
+START_TEST(each_disaster_passes_and_ends_with_something_to_try)
+{
+	const int n = atoi(browser_ask("document.querySelectorAll('.disaster').length"));
+
+	ck_assert_int_eq(n, 6);
+	browser_ask("void (player.advance = () => {})");
+	browser_click(".disaster");
+	for (int i = 0; i < n; i++) {
+		browser_showsf("playing.options.disaster === DISASTERS[%d] && playing.started", i);
+		ck_assert_str_eq(browser_ask("story.error || ''"), "");
+		browser_shows(
+			"player.rate > 0 && !film.faults.length && listCalls(film).length > 0");
+		browser_click("#skip-disaster");
+		says("$('ending').textContent",
+		     browser_ask("/say \"(.*)\"/.exec(playing.files.get(playing.name))[1]"));
+		browser_click("#try-next");
+		browser_shows("model.session.length === 1 && !model.paused");
+		browser_click(i + 1 < n ? "#next-disaster" : "#home");
+	}
+	browser_shows("$('front').checkVisibility() && !$('break').checkVisibility()");
+}
+END_TEST
+
+START_TEST(each_cluster_of_play_starts_with_its_calls)
+{
+	enter_play();
+	for (int i = 1; *browser_askf("CLUSTERS[%d]?.title ?? ''", i); i++) {
+		browser_askf("$('clusters').selectedIndex = %d, "
+			     "$('clusters').dispatchEvent(new Event('change'))",
+			     i);
+		browser_showsf("playing.options === CLUSTERS[%d] && mapIsLive() && "
+			       "listCalls(film).filter(call => call.legs[0].leg.state === "
+			       "'CONNECTED').length === (playing.options.calls?.length ?? 0)",
+			       i);
+	}
+}
+END_TEST
+
 START_TEST(play_opens_with_a_call_and_its_failover_can_be_shared)
 {
 	struct stat file;
 	char *link;
 
-	ck_assert(stat(web_page_path, &file) == 0 && file.st_size < 4000000);
+	ck_assert(stat(web_page_path, &file) == 0 && file.st_size < 5000000);
 	says("document.querySelector('meta[http-equiv]').content", "default-src 'none';");
-	says(CAPTION, "1001 and 1002 are in a call");
-	says("$('map').textContent", "hotline");
-	browser_click_button("Kill the CallManager on ccm1");
-	says(CAPTION, "fail over to ccm2");
-	says("(await post('do', { verb: 'why', args: { name: '1001' } })).output", "preserved");
-	says("(await post('do', { verb: 'why', args: { name: '1004', from: '1003' } })).output",
+	enter_play();
+	browser_click("#break");
+	browser_click("#faults [aria-label=ccm2] button");
+	browser_shows("player.t === player.to && " MOVED);
+	says("(await post('do', { verb: 'why', args: { name: '1002' } })).output", "preserved");
+	says("(await post('do', { verb: 'why', args: { name: '1004', from: '1005' } })).output",
 	     "1004 answers");
 	link = share();
 	open_page(link);
-	says("writing.editor.getValue()", "c:kill(\"ccm1:callmanager\")");
-	says(RESULT, "Passed");
-	browser_showsf(
+	browser_shows(
 		"Math.abs(player.t - new URLSearchParams(location.hash.slice(1)).get('t')) < 0.01");
-	says(CAPTION, "fail over to ccm2");
+	browser_shows("mode === 'play' && !$('side').checkVisibility() && " MOVED);
+	browser_click("#show-lua");
+	says("writing.editor.getValue()", "c:kill(\"ccm2\")");
+	says(RESULT, "Passed");
 	free(link);
 
 	/* A later fault of the same kind does not change when this one was. */
-	browser_click("#mode-write");
 	write_and_run("local c = cluster 'three-nodes'\nc:kill 'ccm1'\nadvance '20s'\nc:kill "
 		      "'ccm2'\nadvance '5s'\n");
 	says(RESULT, "kill ccm2");
@@ -102,6 +148,7 @@ START_TEST(play_opens_with_a_call_and_its_failover_can_be_shared)
 		      "film.named.program.get('ccm1:callmanager'), 0).flat().map(e => "
 		      "e?.textContent ?? e))");
 
+	browser_click("#home");
 	browser_click("#show-about");
 	says("$('about').textContent", "rehome drill");
 	says("$('about').textContent", "GNU LESSER GENERAL PUBLIC LICENSE");
@@ -128,8 +175,7 @@ START_TEST(every_lesson_gives_the_native_score_which_is_kept)
 	open_page("#lesson=03-no-member-left");
 	says("$('story-title').textContent", "Lesson 3");
 	browser_ask("await until(() => telling.steps.length > 1), goToStep(1)");
-	browser_click("#mode-play");
-	says(CAPTION, "1001 and 1002 are in a call");
+	enter_play();
 	browser_click("#mode-learn");
 	browser_shows("telling.begun && telling.at === 1");
 	browser_click("#story-leave");
@@ -166,6 +212,10 @@ START_TEST(a_written_test_survives_a_reload_and_runs_natively)
 	browser_ask("run(), writing.editor.replaceRange('error()', { line: 3, ch: 0 })");
 	says(RESULT, "Press Run or Ctrl+Enter for a new result.Passed");
 	ck_assert_str_eq(browser_ask("document.querySelectorAll('#editor .r0').length"), "0");
+	browser_click("#rename");
+	browser_type("my test");
+	browser_press("Enter");
+	browser_shows("storedNames('file').join() === 'my-test.lua'");
 	browser_click("#show-reference");
 	says("[...document.querySelectorAll('#reference td code')].map(e => e.textContent)",
 	     "c:talk(FROM, TO)");
@@ -247,8 +297,9 @@ START_TEST(a_mistake_is_shown_at_its_line_and_the_page_stays_usable)
 	write_and_run("local c = cluster 'three-nodes'\nc:talk('1001', '1002')\nadvance '9000h'\n");
 	browser_click("#working button");
 	says(RESULT, "You stopped the simulation.");
-	browser_click("#mode-play");
-	says(CAPTION, "1001 and 1002 are in a call");
+	says(RESULT, "The map shows the previous run.");
+	browser_shows("mapIsLive() && film.of.device.length === 13");
+	enter_play();
 }
 END_TEST
 
@@ -286,7 +337,7 @@ START_TEST(an_export_is_audited_with_the_native_findings)
 	says("$('drop').textContent", "Nothing leaves your computer");
 	choose_file("export.tar.gz");
 	says("$('audit').contentDocument.body.textContent", "Add a CallManager to group CMG-West");
-	says("$('map').textContent", "hq-sub1");
+	browser_shows("!mapIsLive()");
 	says("$('audit').contentDocument.getElementById('player').textContent", "hq-sub1");
 	browser_click("#download-report");
 	says("decodeText(saved['audit.html'])", "Redundancy audit of export.db");
@@ -330,7 +381,9 @@ START_TEST(a_dropped_topology_is_shown_and_a_damaged_file_is_explained)
 	says("$('audit').contentDocument.body.textContent", "Redundancy audit of lab.lua");
 	choose_file("junk");
 	says(BROUGHT, "nothing to import");
-	browser_shows("mapIsLive() && !!$('audit')");
+	browser_click("#play-brought");
+	browser_shows("mapIsLive() && film.named.site.has('branch')");
+	browser_click("#mode-bring");
 	browser_click("#download-database");
 	web_page_keep_download("lab.db");
 	ck_assert_int_eq(rehome_run("admin --database %s/lab.db list srst", rehome_place), 0);
@@ -486,6 +539,9 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_CASE_WITH(play_opens_with_a_call_and_its_failover_can_be_shared, set_up,
 				tear_down),
+		SUITE_CASE_WITH(each_disaster_passes_and_ends_with_something_to_try, set_up,
+				tear_down),
+		SUITE_CASE_WITH(each_cluster_of_play_starts_with_its_calls, set_up, tear_down),
 		SUITE_CASE_WITH(every_lesson_gives_the_native_score_which_is_kept, set_up,
 				tear_down),
 		SUITE_CASE_WITH(a_written_test_survives_a_reload_and_runs_natively, set_up,
