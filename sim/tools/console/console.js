@@ -165,7 +165,7 @@ function drawAlarms() {
 		el('p', { class: 'hint' }, 'No alarms.'));
 }
 
-function drawEvents() {
+function drawEventsPane() {
 	const item = ({ event, number }) => el('li', { value: number }, eventWords(film, event), ' ', el('small', {}, event.error || event.event));
 	const lists = film.present('program').filter(program => program.role === 'application')
 		.flatMap(app => [el('h3', {}, programLabel(app)), el('ol', {}, eventsOf(film, app, EVENTS_LISTED).map(item))]);
@@ -186,7 +186,7 @@ function drawSession() {
 }
 
 const PANES = { signals: drawLadder, calls: drawCalls, devices: drawList, chart: drawChartPane, trunks: drawTrunks, links: drawLinks,
-	alarms: drawAlarms, events: drawEvents, session: drawSession, lessons: drawLessons };
+	alarms: drawAlarms, events: drawEventsPane, session: drawSession, lessons: drawLessons };
 const partOfPane = name => name === 'signals' ? 'ladder' : name; // its name in `changed`
 
 // Opens a pane of Inspect or the list of lessons, or with '' none.
