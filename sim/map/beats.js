@@ -1,7 +1,7 @@
 // Groups the changes of a film into beats. A beat is what one caption tells:
-//   { start, end, fault, marks, events, counts, wanted }
+//   { start, end, fault, marks, events, wanted, missing }
 // `marks` are the faults and repairs of a `fault` beat. An event is { type, node, from, app, subjects, causes }, and
-// has all subjects to which the same has happened. `counts` has the devices in service at each node, out of `wanted`.
+// has all subjects to which the same has happened. Of `wanted` devices, `missing` have no service.
 /* global obstacle */
 /* exported BeatWriter, isTold */
 const CALL_EVENTS = {
@@ -33,16 +33,16 @@ class BeatWriter {
 		this.cause = 0; // of the change that is being noticed
 	}
 
-	// Records the devices in service after the newest beat.
+	// Records the devices without service after the newest beat.
 	count() {
 		const { film } = this, beat = this.beats.at(-1), view = { film, key: 'last', faults: [...film.lasting] };
 		if (!beat)
 			return;
-		Object.assign(beat, { counts: new Map(), wanted: this.wanted });
+		Object.assign(beat, { wanted: this.wanted, missing: this.wanted });
 		for (const pool of film.of.pool)
 			for (const [node, n] of pool.last ? pool.counts : [])
 				if (node && n && !obstacle(view, pool.last.site, film.program(node)))
-					beat.counts.set(node, (beat.counts.get(node) || 0) + n);
+					beat.missing -= n;
 	}
 
 	begin(t, fault) {

@@ -1,8 +1,9 @@
 // Captions: what a beat means, in words for somebody who is new to CUCM. The cause comes before the effect.
 /* global lastAtMost, plural, listOf, capital, ROLE_NAMES, deviceLabel, devicesTitle, nodeTitle, serverTitle, programTitle, duration,
    faultIs, causeOfBeat, eventWords */
-/* exported caption, faultLabel */
+/* exported caption, faultSentences, asSentences */
 const DETECTIONS = ['failsOver', 'twice', 'leaves', 'preserved', 'unlisted', 'disconnects', 'switches', 'givenUp', 'linkLost'];
+const STARTUP_EVENTS = ['ready', 'registers', 'connects', 'routes', 'trunkRuns', 'told'];
 const AT_ONCE_MS = 500;
 const SENTENCES_MAX = 3, SUBJECTS_NAMED = 4;
 
@@ -70,9 +71,6 @@ function faultSentences(film, marks) {
 	}
 	return [...alike.values()].map(same => faultSentence(film, same));
 }
-
-// For the timeline.
-const faultLabel = (film, beat) => faultSentences(film, beat.marks).join('; ').replace(/\b(the|was|were|site) /g, '');
 
 // ---- effects ----
 
@@ -210,23 +208,24 @@ function detection(marks, beat) {
 
 // Leads a caption about lost links or registrations, if devices have been without service since its cause.
 function outageSentences(film, beat, marks, events) {
-	const missing = b => b?.counts ? [...b.counts.values()].reduce((n, served) => n - served, b.wanted) : 0, n = missing(beat);
 	const lost = !beat.fault && marks.length && events.some(event => ['leaves', 'unlisted', 'linkLost'].includes(event.type));
-	return lost && n > missing(film.beats[film.beats.lastIndexOf(marks[0].beat) - 1]) ? [plural(n, 'device has', 'devices have') + ' no service'] : [];
+	const grown = lost && beat.missing > (film.beats[film.beats.lastIndexOf(marks[0].beat) - 1]?.missing ?? 0);
+	return grown ? [plural(beat.missing, 'device has', 'devices have') + ' no service'] : [];
 }
 
 // Names keep their case.
-const asSentences = texts => texts.map(text => (/^(a|the|no|pool|phone|gateway|media|audio|each|calls) /.test(text) ? capital(text) : text).replace(/\.?$/, '.')).join(' ');
+const asSentences = texts => texts.filter(text => text).map(text => (/^(a(?= c| node)|the|no|pool|phone|port|route|trunk|gateway|media|audio|each|calls) /.test(text) ? capital(text) : text).replace(/\.?$/, '.')).join(' ');
 
-// Returns { cause, repair, delay, effect }, all of which but `repair` are text. A cause before `from` is left out.
+// Returns { marks, news, cause, delay, effect }. The cluster's start is not `news`. A cause before `from` is left out.
 function caption(film, beat, from) {
 	const told = toldEvents(film, beat), marks = beat.fault ? beat.marks : causeOfBeat(film, beat, told).filter(mark => mark.t >= from);
 	const events = told.slice(0, SENTENCES_MAX - !!marks.length);
 	const outage = outageSentences(film, beat, marks, events);
 	const effects = [...outage, ...events.map(event => effectSentence(film, event, beat.end))];
 	return {
+		marks,
+		news: told.some(event => !STARTUP_EVENTS.includes(event.type)) || !!film.lastMark(beat.start, mark => mark.ready || mark.beat),
 		cause: asSentences(faultSentences(film, outage.length ? marks[0].beat.marks : marks)), // together, they left no server
-		repair: marks.every(mark => mark.role !== 'begins'),
 		delay: !beat.fault && marks.length && effects.length ? duration(beat.end - marks[0].t) + ` later${detection(marks, beat)}:` : '',
 		effect: asSentences(effects),
 	};

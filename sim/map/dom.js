@@ -1,6 +1,6 @@
 'use strict';
 // Helpers for the pages that show the map. Text from a cluster only ever becomes text nodes and attributes.
-/* exported $, fillElement, el, svg, plural, listOf, setChildren, setText, setAttributes, lastAtMost, openMenu */
+/* exported $, fillElement, el, svg, plural, listOf, setChildren, setText, setAttributes, lastAtMost */
 const $ = id => document.getElementById(id);
 
 // An attribute that begins with "on" is a listener. False, null and undefined are left out.
@@ -59,42 +59,4 @@ function lastAtMost(list, x, key = element => element) {
 			high = middle;
 	}
 	return low - 1;
-}
-
-// ---- the one menu of a page ----
-
-const popup = { box: null, from: null };
-
-function closeMenu() {
-	if (!popup.box || popup.box.hidden)
-		return;
-	popup.box.hidden = true;
-	if (popup.from.isConnected)
-		popup.from.focus();
-}
-
-// Beside what was clicked, and inside the window.
-function placeMenu() {
-	const { box } = popup, at = popup.from.getBoundingClientRect();
-	const left = at.right + box.offsetWidth + 16 < innerWidth ? at.right + 6 : at.left - box.offsetWidth - 6;
-	box.style.left = Math.max(8, left) + 'px';
-	box.style.top = Math.max(8, Math.min(at.top, innerHeight - box.offsetHeight - 8)) + 'px';
-}
-
-function openMenu(from, title, ...items) {
-	if (!popup.box) {
-		document.body.append(popup.box = el('div', { id: 'menu', role: 'dialog', tabindex: -1, 'aria-labelledby': 'menu-title' }));
-		document.addEventListener('keydown', e => e.key === 'Escape' && closeMenu());
-		document.addEventListener('pointerdown', e => { popup.box.hidden = popup.box.hidden || !popup.box.contains(e.target); });
-		new ResizeObserver(() => popup.box.hidden || placeMenu()).observe(popup.box);
-	}
-	const { box } = popup;
-	box.replaceChildren(el('h2', { id: 'menu-title' }, title), ...items.flat().filter(item => item),
-		el('button', { type: 'button', class: 'close', 'aria-label': 'Close', onclick: closeMenu }, '×'));
-	box.hidden = false;
-	popup.from = from;
-	placeMenu();
-	const first = box.querySelector('button:not(.close), input, select') || box;
-	first.focus();
-	first.select?.();
 }

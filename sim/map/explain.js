@@ -1,7 +1,8 @@
 // Why a part of the map is in its state at the film's position. It needs no server, so reports have it too.
 /* global el, listOf, plural, capital, clockOf, countdown, deviceLabel, nodeTitle, programTitle, serverTitle, viewOf, obstacle, placeOf, waitOf,
-   waitWords, poolSummary, programWord, sessionsOf, nodePairs, callsOf, callWords, failureOf, wanFault, directoryDown, eventsOf, eventWords */
-/* exported explainPart */
+   waitWords, poolSummary, programWord, sessionsOf, nodePairs, callsOf, callWords, failureOf, wanFault, directoryDown, eventsOf, eventWords,
+   scoreOf, programLabel, abilityWords */
+/* exported explainPart, listPart */
 const ABOUT = {
 	callmanager: 'A CallManager registers devices and sets up their calls.',
 	ctimanager: 'A CTIManager connects applications to the CallManagers.',
@@ -13,6 +14,10 @@ const ABOUT = {
 	trunk: 'A trunk carries calls to and from another system, and is in service while that responds.',
 	gateway: 'A gateway leads to the public telephone network.',
 	'media resource': 'A media resource mixes, relays or converts the audio of calls, or plays music on hold.',
+	node: 'A node is one server of the cluster.',
+	directory: 'End users can log in only at a node that reaches a directory server. Application users and PINs need none.',
+	pair: 'The programs of a cluster exchange messages over these links, and give one up when it stays silent.',
+	ability: 'These calls were placed in a copy of the cluster, one for each group of phones with the same state and rights.',
 };
 const OUT_SENTENCES = {
 	off: 'It is unplugged.',
@@ -21,7 +26,7 @@ const OUT_SENTENCES = {
 const LINK_WORDS = {
 	use: 'works', belief: 'is silent, which has not been noticed yet', broken: 'has been given up', dead: 'is down with the node',
 };
-const ITEMS_MAX = 4, EVENTS_MAX = 12;
+const ITEMS_MAX = 4, EVENTS_MAX = 12, WHY_MAX = 4, UNFILTERED_MAX = 12;
 
 const waitSentence = (film, wait, who = 'it') => wait && capital(waitWords(film, wait, who)) + '.';
 
@@ -78,17 +83,16 @@ function explainDevice(film, device) {
 	const group = device.value.group || pool.group, rank = group.indexOf(place.node), title = node => serverTitle(film, node);
 	const stale = device.value.group || twice ? [] : listed.filter(node => node !== place.node);
 	return [
-		capital(device.type) + ' ' + deviceLabel(device) + (device.number ? ` (${device.name})` : ''),
+		[deviceLabel(device), device.type + (device.number ? ' ' + device.name : '')],
 		placeSentence(film, device, place),
 		...group.slice(0, rank < 0 ? group.length : rank + 1).map(node => whyBlocked(film, pool.site, film.program(node), device.type === 'phone' && 'phones')),
 		device.type !== 'trunk' && groupSentence(film, pool.site, group, device.type === 'phone' && 'phones'),
-		...stale.map(node => `${title(node)} still lists it as registered.`),
 		waitSentence(film, waitOf(film, device.name, place.look === 'unaware' || place.look === 'out')),
 		...callSentences(film, device),
+		...stale.map(node => `${title(node)} still lists it as registered.`),
 		...seen.map(({ app, at }) => capital(programTitle(film, film.program(app, 'application'))) + ' sees it ' +
 			(at ? `in service on ${title(at)}.` : 'out of service.')),
 		media && `It uses ${media} media.`,
-		ABOUT[device.type],
 	];
 }
 
@@ -100,15 +104,16 @@ const lastingFaults = (film, name) => film.faults.filter(fault => fault.target =
 function explainProgram(film, program) {
 	const word = programWord(film, program), wait = waitOf(film, program.name), names = [program.name, film.node(program.node)?.name];
 	const stop = program.value.fault && film.lastMark(film.time, mark => mark.fault === program.value.fault && names.includes(mark.target), Infinity);
-	const sessions = program.role === 'application' && sessionsOf(film, program);
+	const sessions = program.role === 'application' && sessionsOf(film, program), { site } = program.value;
+	const running = !sessions ? 'It is running.' : sessions.members.some(member => member.look === 'use') ? 'It is online.' : 'It is offline.';
 	return [
-		capital(programTitle(film, program)),
-		stop ? `It ${stop.wording} ${countdown(film.time - stop.t)} ago.` : word ? `Its state: ${word}.` : 'It is running.',
+		[programLabel(program), program.role === 'application' ? program.role : 'on ' + (film.node(program.node)?.name ?? site)],
+		stop ? `It ${stop.wording} ${countdown(film.time - stop.t)} ago.` : word ? `Its state: ${word}.` : running,
 		...lastingFaults(film, program.name),
-		...sessions ? sessions.members.map(member => `CTIManager on ${nodeTitle(film, member.node)}: ${member.word}.`) : [],
-		sessions && `It has ${sessions.summary}.`,
 		wait?.until && waitSentence(film, wait),
-		ABOUT[program.role],
+		...(sessions?.members ?? []).map(({ node, word: use }) => whyBlocked(film, site, film.program(node, 'ctimanager'), program.name) ||
+			`It ${use === 'active' ? 'uses' : 'can use'} the CTIManager on ${nodeTitle(film, node)}.`),
+		sessions && `It has ${sessions.summary}.`,
 	];
 }
 
@@ -116,20 +121,20 @@ const pairSentence = (film, pair) => `The link between ${nodeTitle(film, pair.fi
 
 function explainNode(film, node) {
 	const troubled = nodePairs(film).filter(pair => [pair.first, pair.second].includes(node.number) && pair.look !== 'use');
+	const programs = film.present('program').filter(program => program.node === node.number);
+	const words = programs.map(program => programWord(film, program) || 'running');
 	return [
-		'Node ' + node.name,
-		...film.present('program').filter(program => program.node === node.number)
-			.map(program => `${capital(programTitle(film, program))}: ${programWord(film, program) || 'running'}.`),
+		[node.name, 'server'],
+		...new Set(words).size === 1 ? [explainProgram(film, programs[0])[1]] : programs.map((p, i) => `${programLabel(p)}: ${words[i]}.`),
 		...lastingFaults(film, node.name),
 		...troubled.slice(0, ITEMS_MAX).map(pair => pairSentence(film, pair)),
-		'A node is one server of the cluster.',
 	];
 }
 
 function explainPool(film, pool) {
 	const { size, places, members } = poolSummary(film, pool);
 	return [
-		'Pool ' + pool.name,
+		[pool.name, 'device pool'],
 		`It has ${plural(size, 'device')}: ${listOf(places.map(place => place.n.toLocaleString('en') + ' ' + place.word))}.`,
 		`Each registers with the first of these that works: ${members.filter(m => m.rank).map(m => serverTitle(film, m.node)).join(', then ')}.`,
 		...members.map(member => whyBlocked(film, pool.value.site, film.program(member.node), 'phones')),
@@ -137,24 +142,28 @@ function explainPool(film, pool) {
 	];
 }
 
+function explainAbility(film, { site, index }) {
+	const ability = scoreOf(film, site)[index], { yes, no, calls = [] } = ability ?? {};
+	const stories = calls.toSorted((a, b) => a.works - b.works || b.phones - a.phones)
+		.map(({ phones, story }) => `For ${plural(phones, 'phone')}: ${story.join(' ')}`);
+	const answer = !calls.length ? 'Not known: no call was tried at this moment.' : !no ? 'Yes.' : !yes ? 'No.' : `${yes} of ${yes + no} phones can.`;
+	return [[ability ? capital(abilityWords(ability)) : 'Calls', site === 'main' ? 'from the main site' : 'from ' + site], answer, ...stories];
+}
+
+// Each returns [name, kind], the answer, and further sentences in the order of their importance.
 const EXPLAINERS = {
+	ability: explainAbility,
 	device: explainDevice,
 	program: explainProgram,
 	node: explainNode,
 	pool: explainPool,
-	directory: (film, { name }) => [
-		'Directory server ' + name,
-		directoryDown(film, name) ? 'It is down.' : 'It is running.',
-		'End users can log in only at a node that reaches a directory server. Application users and PINs need none.',
-	],
-	pair: (film, pair) => [
-		'SDL link',
-		pair.cut && 'The network between the nodes is cut.',
-		pairSentence(film, pair),
-		'The programs of a cluster exchange messages over these links, and give one up when it stays silent.',
-	],
+	directory: (film, { name }) => [[name, 'directory server'], directoryDown(film, name) ? 'It is down.' : 'It is running.'],
+	pair(film, { first, second }) {
+		const pair = nodePairs(film).find(other => other.first === first && other.second === second);
+		return [['SDL link', 'between servers'], pair && pairSentence(film, pair), pair?.cut && 'The network between the nodes is cut.'];
+	},
 	site: (film, site) => [
-		'Site ' + site.name,
+		[site.name, 'site'],
 		wanFault(viewOf(film), site.name) ? 'Its WAN link is down, so nothing passes between it and the other sites.' : 'Its WAN link works.',
 		waitSentence(film, waitOf(film, site.name), 'the'),
 	],
@@ -172,9 +181,20 @@ function historyOf(film, part, zero) {
 		el('li', {}, el('time', {}, clockOf(t - zero, 1)), at ? ' registered with ' + serverTitle(film, at) : ' not registered'));
 }
 
-// Returns the title and the contents of a menu. A part is a thing, or a pair of nodes.
+function listPart({ title, items }) {
+	const rows = items.map(({ label, note, onclick }) => el('button', { type: 'button', class: 'button flat', onclick }, label, el('small', {}, note)));
+	const oninput = e => rows.forEach(row => { row.hidden = !row.textContent.toLowerCase().includes(e.target.value.toLowerCase()); });
+	return [title, rows.length > UNFILTERED_MAX && el('input', { type: 'search', placeholder: 'Filter', 'aria-label': 'Filter', oninput }),
+		el('div', { class: 'list' }, rows)];
+}
+
+// Returns the title of the panel, its why, and its details. A part is a thing, a pair of nodes or an ability.
 function explainPart(film, part, zero) {
-	const [title, ...sentences] = EXPLAINERS[part.kind](film, part), history = historyOf(film, part, zero);
-	return [title, el('p', { class: 'why' }, sentences.filter(text => text).join(' ')),
-		history.length > 0 && el('ol', { class: 'history', 'aria-label': 'History' }, history)];
+	const absent = part.value === null, [[name, kind], ...sentences] = absent ? [[part.name]] : EXPLAINERS[part.kind](film, part);
+	const [answer = 'It does not exist at this moment.', ...rest] = sentences.filter(text => text);
+	const more = [...rest.splice(part.kind === 'ability' ? 1 : WHY_MAX - 1), ABOUT[part.role ?? part.type ?? part.kind]].filter(text => text);
+	const history = absent ? [] : historyOf(film, part, zero);
+	return [[name + ' ', el('small', {}, kind)], el('p', { class: 'why' }, el('b', {}, answer), ' ' + rest.join(' ')),
+		el('details', { class: 'about' }, el('summary', {}, 'More about it'), el('div', {}, more.map(text => el('p', {}, text)),
+			history.length > 0 && el('ol', { class: 'history', 'aria-label': 'History' }, history)))];
 }

@@ -1,16 +1,13 @@
 // Plays a film on the map, with its caption, controls and timeline. It dwells on each beat long enough for its caption to be
 // read, and shortens long waits.
-/* global el, setText, setAttributes, lastAtMost, openMenu, ClusterMap, Track, scaleOf, alongScale, explainPart, caption, clockOf, sendMessages,
-   findHighlight, applyHighlights, presentButton */
+/* global el, symbol, setText, setAttributes, lastAtMost, openMenu, closeMenu, popup, ClusterMap, Track, scaleOf, alongScale, explainPart,
+   listPart, caption, situationOf, headlineOf, nextOf, nextWords, clockOf, findHighlight, applyHighlights, timelineButton,
+   presentButton, showHelp, listenToKeys */
 /* exported Player */
 const BEAT_MS = 1700, LIVE_BEAT_MS = 700, LIVE_BACKLOG = 4, LIVE_LAG_MS = 5000;
 const STEP_MIN_MS = 2000, STEP_MAX_MS = 15000;
 const LONG_BEAT_MS = 400; // its caption is shown from its start
 const SILENT_BEATS_MAX = 4;
-const SLIDER_KEYS = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 };
-const KEY = {
-	use: 'in use', standby: 'standby', belief: 'not noticed yet', away: 'on a backup', talk: 'call with audio', held: 'silent or held', path: 'passed on', timer: 'timer',
-};
 
 class Player {
 	// All options are optional. actions(part) gives more items for a menu, and onMove() follows the position. onPlay(),
@@ -20,35 +17,33 @@ class Player {
 		const stage = el('div', { id: 'map', role: 'group', 'aria-label': 'Map of the cluster', tabindex: 0 });
 		Object.assign(this, { options, box, film: null, t: 0, zero: 0, from: 0, to: 0, failure: null, highlights: [] });
 		Object.assign(this, { live: false, rate: 0, frame: 0 });
-		this.map = new ClusterMap(stage, (part, e) => openMenu(e, ...explainPart(this.film, part, this.zero), options.actions?.(part)));
-		this.track = new Track(t => this.goTo(t), e => this.onKey(e));
-		this.caption = el('p', { id: 'caption', 'aria-live': 'polite' }, el('b', { class: 'cause' }), el('span'), el('b'));
-		this.controls = this.makeControls();
-		const key = el('p', { class: 'key', 'aria-hidden': 'true' },
-			Object.entries(KEY).map(([look, text]) => el('span', {}, el('i', { class: look }), text)), el('b', {}, 'Click anything to see why.'));
+		this.map = new ClusterMap(stage, (part, e) => this.select(part, e), options);
+		this.track = new Track(t => this.goTo(t));
+		this.caption = el('div', { id: 'caption', 'aria-live': 'polite' }, el('b', { class: 'cause' }), el('span'), el('small'));
 		box.classList.add('player');
-		box.append(stage, key, el('div', { class: 'caption' }, this.caption), el('div', { class: 'timeline' }, this.controls, this.track.box));
+		box.append(stage, el('div', { class: 'caption' }, this.caption), this.makeTimeline());
+		listenToKeys(box);
+		popup.onClose = () => this.selected && this.map.select?.(this.selected = null);
 		new ResizeObserver(() => this.fitCaption()).observe(this.caption.parentNode);
 	}
 
-	makeControls() {
-		const button = (id, label, text, onclick) => el('button', { type: 'button', id, 'aria-label': label, title: label, onclick }, text);
-		this.toggle = button('play', 'Play', '\u25b6', () => this.options.onPlay?.() || this.playOrPause());
+	makeTimeline() {
+		this.toggle = timelineButton('play', 'Play', [symbol('play'), symbol('pause')], () => this.options.onPlay?.() || this.playOrPause());
 		this.clock = el('span', { id: 'position' });
-		this.speed = el('span', { id: 'fast' });
 		this.awaited = el('span', { id: 'awaited' });
-		return el('div', { class: 'controls' }, this.toggle,
-			button('previous', 'Previous change', '|\u25c0', () => this.skip(-1)),
-			button('skip', 'Next change', '\u25b6|', () => this.skip(1)),
-			this.clock, this.speed, this.awaited,
+		this.controls = el('div', { class: 'controls' }, timelineButton('help', 'Help', '?', showHelp),
 			presentButton(way => this.options.onStep?.(way) || this.skip(way)));
+		return el('div', { class: 'timeline' }, this.toggle, timelineButton('previous', 'Previous change', symbol('previous'), () => this.skip(-1)),
+			timelineButton('skip', 'Next change', symbol('next'), () => this.skip(1)), this.clock, this.track.box, this.awaited, this.controls);
 	}
 
 	// Sets the film, or the part of it that the timeline has.
 	load(film, from, to) {
+		if (film !== this.film && this.selected)
+			closeMenu();
 		this.pace = scaleOf(film.beats, from, to, BEAT_MS);
 		Object.assign(this, { film, from, to, length: Math.max(this.pace.at(-1).x, 1) });
-		this.track.load({ film, from, to, zero: this.zero, failure: this.failure });
+		this.track.load({ film, from, to, failure: this.failure });
 		if (this.live)
 			this.run();
 		else
@@ -88,13 +83,6 @@ class Player {
 		const { beats } = this.film, beat = beats[way > 0 ? lastAtMost(beats, this.t, b => b.end) + 1 : lastAtMost(beats, this.t - 1e-4, b => b.end)];
 		if (way < 0 || beat || !this.options.onSkip?.())
 			this.goTo(beat ? beat.end : way > 0 ? this.to : this.from);
-	}
-
-	onKey(e) {
-		if (e.key in SLIDER_KEYS) {
-			e.preventDefault();
-			this.skip(SLIDER_KEYS[e.key]);
-		}
 	}
 
 	run() {
@@ -146,7 +134,7 @@ class Player {
 		this.drawHighlights();
 	}
 
-	namedParts() { return new Map([...this.map.parts.named, ['caption', [this.caption]]]); }
+	namedParts() { return new Map([...this.map.parts.named, ['caption', [el('p', {}, el('b', {}, this.captionLines().join(' ')))]]]); }
 
 	drawHighlights() {
 		if (this.highlights.length || this.highlighted)
@@ -168,56 +156,86 @@ class Player {
 
 	// ---- drawing ----
 
+	select(part, element) {
+		if (part.kind === 'list')
+			return openMenu(element, ...listPart(part));
+		const [title, why, details] = explainPart(this.film, part, this.zero);
+		openMenu(element, title, why, this.options.actions?.(part), details);
+		this.selected = { part, why, details };
+		this.map.select?.(part, element);
+		element.scrollIntoView({ block: 'nearest' });
+	}
+
+	// Only the explanation changes, so the actions keep their focus and input.
+	drawPanel() {
+		const { film, selected } = this, moment = film.version + ' ' + Math.floor(film.time / 250);
+		if (!selected || selected.moment === moment)
+			return;
+		const [, why, details] = explainPart(film, selected.part, this.zero);
+		selected.moment = moment;
+		for (const [shown, now] of [[selected.why, why], [selected.details.lastChild, details.lastChild]])
+			if (shown.textContent !== now.textContent)
+				shown.replaceChildren(...now.childNodes);
+	}
+
 	show(t) {
-		const { film, map } = this, before = this.t, told = this.told, forward = t > before && map.film === film;
-		const expired = forward ? map.timers.filter(({ wait }) => wait.until > before && wait.until <= t) : [];
+		const { film, map } = this;
 		this.t = t;
 		if (film.seek(t) || map.film !== film)
 			map.draw(film);
-		setText(this.awaited, map.tick());
+		map.tick();
 		this.drawCaption();
 		this.drawControls();
+		this.drawPanel();
 		this.drawHighlights();
-		if (forward)
-			sendMessages(map, this.told !== told ? this.told : null, expired);
 		this.options.onMove?.();
 	}
 
 	drawControls() {
-		const { t, pace } = this, { beats } = this.film, moving = this.rate || this.live && !this.options.isPaused?.();
-		const i = lastAtMost(pace, this.x, knot => knot.x), [a, b] = pace.slice(i, i + 2), speed = this.rate && b ? (b.t - a.t) / (b.x - a.x) * this.rate : 1;
+		const { t } = this, { beats } = this.film, moving = this.rate || this.live && !this.options.isPaused?.();
 		const near = lastAtMost(beats, t, beat => beat.end), close = !this.live && [beats[near - 1], beats[near + 1]].some(beat => Math.abs(beat?.end - t) < 100);
-		const clock = clockOf(t - this.zero, close ? 3 : 1), label = moving ? 'Pause' : 'Play';
+		const clock = clockOf(t - this.zero, close ? 3 : 0), label = moving ? 'Pause' : 'Play';
 		setText(this.clock, clock);
-		setText(this.speed, speed > 1.9 ? `\u00bb ${Math.round(speed)}\u00d7 faster` : speed ? '' : 'clock stopped');
-		setAttributes(setText(this.toggle, moving ? '\u275a\u275a' : '\u25b6'), { 'aria-label': label, title: label });
-		setAttributes(this.track.slider, { 'aria-valuetext': clock }).value = this.track.position(t);
+		setAttributes(this.toggle, { 'aria-label': label, title: label });
+		setAttributes(this.track.slider, { 'aria-valuetext': clock });
+		this.track.moveTo(t);
 	}
 
-	// The newest beat that has something to tell.
-	drawCaption() {
-		const { film, t } = this, i = lastAtMost(film.beats, t, b => b.end - b.start < LONG_BEAT_MS ? b.end : b.start);
-		const beat = film.beats[i]?.end >= this.from ? film.beats[i] : null, signature = [beat?.end, beat?.events.length, this.from].join();
-		if (beat === this.told && signature === this.toldSignature)
-			return;
-		Object.assign(this, { told: beat, toldSignature: signature });
-		let words = {};
+	// The result of caption() for the newest beat that has something to tell.
+	newestChange() {
+		const { film } = this, i = lastAtMost(film.beats, this.t, b => b.end - b.start < LONG_BEAT_MS ? b.end : b.start);
+		let words = { marks: [] };
 		for (let k = i; film.beats[k]?.end >= this.from && k > i - SILENT_BEATS_MAX; k--) {
 			words = caption(film, film.beats[k], this.from);
 			if (words.effect || film.beats[k].fault)
 				break;
 		}
-		const { cause = '', delay = '', effect = '', repair } = words;
-		[cause && cause + ' ', delay && delay + ' ', effect].forEach((text, k) => setText(this.caption.children[k], text));
-		this.caption.firstChild.classList.toggle('repair', !!repair);
-		this.fitCaption();
+		return words;
+	}
+
+	// The newest change in the words that the highlights of lessons refer to.
+	captionLines() { return ['cause', 'delay', 'effect'].flatMap(key => this.change?.[key] || []); }
+
+	drawCaption() {
+		const { film, told } = this, moment = [film.version, this.from].join();
+		if (film !== told?.film || moment !== told.moment || film.time >= told.next.from) {
+			const change = this.change = this.newestChange(), situation = situationOf(film, change.marks);
+			const { cause, effect, more, repair, named } = headlineOf(film, situation, change), before = this.caption.textContent;
+			this.told = { film, moment, next: nextOf(film, situation) };
+			[cause && cause + ' ', effect + ' ', more].forEach((text, k) => setText(this.caption.children[k], text));
+			setAttributes(this.caption.firstChild, { class: repair ? 'cause repair' : 'cause' });
+			this.map.mention?.(named);
+			if (this.caption.textContent !== before)
+				this.fitCaption();
+		}
+		setText(this.awaited, nextWords(film, this.told.next));
 	}
 
 	// A long caption gets smaller, so that the map keeps its size.
 	fitCaption() {
 		const { style, parentNode } = this.caption;
 		style.fontSize = '';
-		for (let percent = 90; percent >= 60 && this.caption.offsetHeight > parentNode.clientHeight; percent -= 10)
+		for (let percent = 95; percent >= 40 && this.caption.offsetHeight > parentNode.clientHeight; percent -= 5)
 			style.fontSize = percent + '%';
 	}
 }

@@ -25,6 +25,8 @@ const LINE_SYMBOLS = {
 	muted: 'M4 9.5h3l4.5-4v13L7 14.5H4zM16 9.5l5 5M21 9.5l-5 5',
 	panel: 'M4 5h16v14H4zM14.5 5v14',
 	person: circlePath(12, 8, 3.5) + 'M5 20q1-6 7-6t7 6',
+	next: 'M7 6.5l7.5 5.5L7 17.5zM17.5 6.5v11',
+	previous: 'M17 6.5L9.5 12l7.5 5.5zM6.5 6.5v11',
 	port: 'M5 7.5h14V15h-3.5v3h-7v-3H5zM10 7.5v3M14 7.5v3',
 	power: 'M12 3.5V11M7 6.5a7.5 7.5 0 1 0 10 0',
 	restart: 'M5.5 9A7.2 7.2 0 1 1 5 14M5 4v5h5',
@@ -33,6 +35,7 @@ const LINE_SYMBOLS = {
 	route: 'M12 19v-6.5L7.5 7M12 12.5L16.5 7',
 	router: circlePath(12, 12, 9) + circlePath(12, 12, 3.5) + 'M5.6 5.6l3.9 3.9M18.4 5.6l-3.9 3.9M5.6 18.4l3.9-3.9M18.4 18.4l-3.9-3.9',
 	share: 'M12 15V4M8 7.5L12 4l4 3.5M5 12v8h14v-8',
+	screen: 'M4 9V5h4M16 5h4v4M20 15v4h-4M8 19H4v-4',
 	siren: 'M7 16.5V12a5 5 0 0 1 10 0v4.5M5 16.5h14V20H5zM12 2.5V4M4.5 5.5l1 1M19.5 5.5l-1 1',
 	trunk: 'M5 9h14l-3.5-3.5M19 15H5l3.5 3.5',
 };

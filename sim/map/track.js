@@ -1,8 +1,8 @@
-// The timeline: the devices in service at each node, the faults, and an axis. It shortens long waits, and stretches nothing.
-/* global el, svg, lastAtMost, clockOf, countdown, faultLabel */
+// The line of the timeline, with a dot for each change and a badge for each fault. It shortens long waits, and stretches nothing.
+/* global el, symbol, lastAtMost, faultLabel */
 /* exported Track, scaleOf, alongScale */
 const WAIT_MS = 1500, WAIT_MAX_MS = 4500;
-const TRACK = { height: 58, top: 15, bottom: 42, margin: 6, letter: 6, label: 110, tick: 64 };
+const TRACK = { margin: 10, dot: 8, gap: 12 }; // pixels
 
 const shortened = ms => ms <= WAIT_MS ? ms : Math.min(WAIT_MS + 700 * Math.log2(ms / WAIT_MS), WAIT_MAX_MS);
 
@@ -30,19 +30,19 @@ function alongScale(knots, given, value) {
 
 class Track {
 	// onSeek(t) follows the slider.
-	constructor(onSeek, onkeydown) {
+	constructor(onSeek) {
 		const oninput = () => onSeek(alongScale(this.knots, 'x', this.slider.value / 1000 * this.length));
-		this.chart = svg('svg', { height: TRACK.height, 'aria-hidden': 'true' });
-		this.slider = el('input', { type: 'range', id: 'slider', min: 0, max: 1000, step: 'any', 'aria-label': 'Time', oninput, onkeydown });
+		this.chart = el('div', { class: 'marks', 'aria-hidden': 'true' });
+		this.slider = el('input', { type: 'range', id: 'slider', min: 0, max: 1000, step: 'any', 'aria-label': 'Time', oninput });
 		this.box = el('div', { class: 'track' }, this.chart, this.slider);
 		new ResizeObserver(() => this.shown && this.draw()).observe(this.slider);
 	}
 
-	// `shown` is { film, from, to, zero, failure }.
+	// `shown` is { film, from, to, failure }.
 	load(shown) {
 		this.knots = scaleOf(shown.film.beats, shown.from, shown.to, 0);
 		this.length = Math.max(this.knots.at(-1).x, 1e-3);
-		const signature = [shown.film.next, shown.from, shown.zero, Math.round(this.length / 100), Math.floor(shown.to / 1000)].join();
+		const signature = [shown.film.beats.length, shown.film.beats.at(-1)?.end, shown.from, Math.round(this.length / 100)].join();
 		const same = shown.film === this.shown?.film && signature === this.signature;
 		Object.assign(this, { shown, signature });
 		if (!same)
@@ -52,59 +52,41 @@ class Track {
 	// From 0 to 1000.
 	position(t) { return t >= this.shown.to ? 1000 : alongScale(this.knots, 't', t) / this.length * 1000; }
 
-	pixel(t) { return +(TRACK.margin + this.position(t) / 1000 * this.width).toFixed(1); }
+	pixel(t) { return Math.round(TRACK.margin + this.position(t) / 1000 * (this.width - 2 * TRACK.margin)); }
 
+	moveTo(t) {
+		this.slider.value = Math.round(this.position(t));
+		this.box.style.setProperty('--at', this.slider.value / 1000);
+	}
+
+	// [{ x, look, icon, label }] in order, without those that another would hide.
+	marks() {
+		const { film, from, to, failure } = this.shown, marks = new Map();
+		for (const beat of film.beats.filter(({ end }) => end >= from && end <= to)) {
+			const x = this.pixel(beat.end), look = !beat.fault ? 'change' : beat.marks.some(mark => mark.role === 'begins') ? 'fault' : 'repair';
+			const icon = { repair: 'check', fault: beat.marks[0]?.fault === 'freeze' ? 'frozen' : 'bolt' }[look];
+			marks.set(beat.fault + ' ' + Math.round(x / TRACK.dot), { x, look, icon, label: () => faultLabel(film, beat) });
+		}
+		const failed = failure === null ? [] : [{ x: this.pixel(failure), look: 'failure', icon: 'cross', label: () => 'check failed' }];
+		return [...marks.values(), ...failed].sort((a, b) => a.x - b.x);
+	}
+
+	// Labels are placed from the newest to the oldest, and keep clear of the badge before theirs if they can. One that no
+	// longer fits above its badge is left out.
 	draw() {
-		const { film, from, to } = this.shown;
-		const beats = film.beats.slice(Math.max(lastAtMost(film.beats, from, b => b.end), 0), lastAtMost(film.beats, to, b => b.end) + 1);
-		this.width = this.slider.clientWidth - 2 * TRACK.margin;
-		this.chart.replaceChildren(...this.bands(beats), ...this.waits(), ...this.axis(), ...this.marks(beats));
-	}
-
-	bands(beats) {
-		const { film } = this.shown, nodes = [...new Set(beats.flatMap(beat => [...beat.counts.keys()]))].sort((a, b) => a - b);
-		const most = beats.reduce((n, beat) => Math.max(n, beat.wanted), 1), y = n => (TRACK.bottom - n / most * (TRACK.bottom - TRACK.top - 2)).toFixed(1);
-		const columns = beats.map(beat => ({ x: this.pixel(beat.end), beat })).filter(({ x }, i, all) => Math.floor(all[i + 1]?.x) !== Math.floor(x));
-		const band = (look, count) => svg('path', { class: look, d: `M${TRACK.margin} ${TRACK.bottom}` +
-			columns.map(({ x, beat }) => `H${x}V${y(count(beat))}`).join('') + `H${this.width + TRACK.margin}V${TRACK.bottom}Z` });
-		const stacked = nodes.map((node, n) => band('band ' + (film.program(node)?.role === 'router' ? 'm0' : 'm' + ((node - 1) % 8 + 1)),
-			beat => nodes.slice(0, n + 1).reduce((sum, below) => sum + (beat.counts.get(below) || 0), 0)));
-		return [band('missing', beat => beat.wanted), ...stacked.reverse()];
-	}
-
-	waits() {
-		return this.knots.slice(1).map((b, i) => ({ ms: b.t - this.knots[i].t, left: this.pixel(this.knots[i].t), right: this.pixel(b.t) }))
-			.filter(({ ms, left, right }) => ms > 2 * WAIT_MS && right - left > TRACK.tick)
-			.map(({ ms, left, right }) => svg('text', { class: 'gap', x: (left + right) / 2, y: TRACK.bottom - 4 }, '\u00bb ' + countdown(ms - 500)));
-	}
-
-	// A tick at both ends, and at each change that has room for one.
-	axis() {
-		const { from, to, zero } = this.shown, decimals = to - from < 1000 ? 3 : to - from < 60000 ? 1 : 0, end = this.pixel(to), ticks = [from];
-		for (const { t } of this.knots)
-			if (this.pixel(t) - this.pixel(ticks.at(-1)) > TRACK.tick && end - this.pixel(t) > TRACK.tick)
-				ticks.push(t);
-		return [...to > from ? ticks : [], to].map(t => svg('g', { class: 'axis' },
-			svg('line', { x1: this.pixel(t), x2: this.pixel(t), y1: TRACK.bottom, y2: TRACK.bottom + 4 }),
-			svg('text', { x: this.pixel(t), y: TRACK.height - 3, 'text-anchor': t === to ? 'end' : t === from ? 'start' : 'middle' }, clockOf(t - zero, decimals))));
-	}
-
-	// Each label has the room up to the next mark. The last one may stand to the left of its line.
-	marks(beats) {
-		const { film, from, failure } = this.shown, width = this.width + 2 * TRACK.margin;
-		const all = beats.filter(beat => beat.fault && beat.end >= from).map(beat => {
-			const repair = beat.marks.every(mark => mark.role !== 'begins');
-			return { x: this.pixel(beat.end), look: repair ? 'repair' : 'fault', text: () => (repair ? '\u21ba ' : '\u26a1') + faultLabel(film, beat) };
-		});
-		if (failure !== null)
-			all.push({ x: this.pixel(failure), look: 'failure', text: () => '\u2718 check failed' });
-		const marks = all.sort((a, b) => a.x - b.x).filter((mark, i) => !(mark.x - all[i - 1]?.x < 1) || mark.look === 'failure');
-		const last = marks.at(-1), flipped = last && width - last.x < TRACK.label && last.x - (marks.at(-2)?.x ?? 0) > TRACK.label ? last : null;
-		return marks.map((mark, i) => {
-			const next = marks[i + 1], flip = mark === flipped, end = next ? next.x - (next === flipped ? TRACK.label : 0) : width;
-			const letters = Math.floor((flip ? TRACK.label : end - mark.x - 10) / TRACK.letter), text = letters > 5 ? mark.text() : '';
-			return svg('g', { class: mark.look }, svg('line', { x1: mark.x, x2: mark.x, y1: 2, y2: TRACK.bottom }),
-				svg('text', { x: mark.x + (flip ? -3 : 3), y: 11, 'text-anchor': flip ? 'end' : null }, text.length > letters ? text.slice(0, letters - 2) + '\u2026' : text));
+		let room = this.width = this.slider.clientWidth;
+		const marks = this.marks().reverse();
+		this.chart.replaceChildren();
+		marks.forEach(({ x, look, icon, label }, i) => {
+			const text = icon && x < room ? el('span', {}, label()) : null, dot = el('b', {}, icon && symbol(icon));
+			dot.style.left = x + 'px';
+			this.chart.prepend(el('div', { class: look }, dot, text));
+			const clear = text && Math.min((marks.find((mark, k) => k > i && mark.icon)?.x ?? -Infinity) + 3 * TRACK.gap, x - TRACK.margin);
+			const left = text ? Math.min(Math.max(x - text.offsetWidth / 2, clear, 0), room - text.offsetWidth) : -1;
+			if (left < 0)
+				return text?.remove();
+			text.style.left = left + 'px';
+			room = left - TRACK.gap;
 		});
 	}
 }

@@ -34,7 +34,7 @@ function showOnMap(ns) {
 }
 
 function signalsAction(part) {
-	return ['device', 'program', 'node'].includes(part.kind) && el('button', { type: 'button', onclick: () => {
+	return ['device', 'program', 'node'].includes(part.kind) && el('button', { type: 'button', class: 'button', onclick: () => {
 		const node = part.kind === 'node' ? part.number : part.node;
 		closeMenu();
 		$('device').value = part.kind === 'device' && texts.includes(part.name) ? part.name : '';
@@ -69,7 +69,7 @@ function startFilm() {
 		sourceLines[(failed?.[5] || film.line?.last) - 1]?.classList.add('failed');
 	}
 	player.load(film, Math.max(zero, film.start), film.now);
-	const link = el('a', { href: '#', title: 'The address of this moment' }, 'Link to this moment');
+	const link = el('a', { href: '#', class: 'button flat', title: 'The address of this moment' }, 'Link');
 	for (const type of ['pointerenter', 'focus'])
 		link.addEventListener(type, () => { link.href = `#t=${Math.ceil(player.t - zero) / 1000}s`; });
 	player.controls.append(link);

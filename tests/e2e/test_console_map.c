@@ -24,13 +24,13 @@ static void kill_and_go_back(void)
 	browser_click(PROGRAM("ccm1:callmanager"));
 	browser_click_button("Kill");
 	browser_shows(MOVED " && player.live && $('now').hidden");
-	browser_shows("/fails? over to ccm2/.test($('caption').textContent)");
+	browser_shows("/8 phones moved to ccm2/.test($('caption').textContent)");
 
 	console_page_tab_to("#slider");
 	press_until("ArrowLeft", HEALTHY);
 	browser_shows("!player.live && !$('now').hidden");
 	press_until("ArrowRight", STATE("ccm1:callmanager") " === 'down'");
-	browser_shows("$('caption').textContent.startsWith('The CallManager on ccm1 was killed.')");
+	browser_shows("$('caption').textContent.startsWith('The CallManager on ccm1 was killed,')");
 	browser_press("Home");
 	browser_shows("player.t === player.from && " DEVICES("2") " === 0");
 	browser_click("#now");

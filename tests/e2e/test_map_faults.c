@@ -294,9 +294,10 @@ static const char functions[] =
 	"  const mark = reel.marks.find(m => m.fault === fault && m.role === 'begins');"
 	"  if (!mark) return 'the film has no mark';"
 	"  player.goTo(reel.beats.find(beat => beat.fault && beat.end >= mark.t).end);"
-	"  const said = $('caption').textContent.replace(/ were /g, ' was ');"
+	"  const said = player.captionLines().join().replace(/ were /g, ' was ');"
 	"  return !said.includes(wording) ? 'the caption is: ' + said :"
 	"    !document.querySelector('.track .fault') ? 'the timeline has no fault' :"
+	"    !$('caption').firstChild.textContent ? 'the caption has no cause' :"
 	"    mapLook() === healthy ? 'the map looks healthy' : '' }";
 
 /* The rows share one browser. Any report has the map's scripts. */

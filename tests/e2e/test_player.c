@@ -8,6 +8,8 @@
 #include <string.h>
 
 #define COUNT(selector) "document.querySelectorAll('" selector "').length"
+#define CHANGE		"player.captionLines().join(' ').replace(/\\s+/g, ' ')"
+#define NEXT		"$('awaited').textContent"
 #define CAPTION		"$('caption').textContent.replace(/\\s+/g, ' ')"
 
 static void open_report(const char *scenario)
@@ -42,12 +44,12 @@ START_TEST(a_caption_begins_with_the_fault_that_caused_the_change)
 	open_report(two_faults);
 	browser_ask("player.goTo(film.beats.findLast(beat => beat.events.some(e => e.type === "
 		    "'failsOver')).end)");
-	ck_assert_str_eq(browser_ask(CAPTION ".replace(/\\d+ s/, 'N s')"),
+	ck_assert_str_eq(browser_ask(CHANGE ".replace(/\\d+ s/, 'N s')"),
 			 "ccm1 was frozen. N s later, after a timeout: 1001 fails over to ccm2.");
 	ck_assert_str_eq(browser_ask("$('caption').getBoundingClientRect().bottom <= "
 				     "$('map').getBoundingClientRect().top"),
 			 "true");
-	ck_assert_str_eq(browser_ask(COUNT(".unit.away.m2")), "1");
+	has(CAPTION, "ccm3 was killed. Earlier: ccm1 hangs, so phone 1001 moved to ccm2.");
 
 	/* The first failover takes milliseconds, and so has no width. */
 	ck_assert_str_eq(browser_ask("{ const i = film.beats.findIndex(beat => beat.fault), "
@@ -55,18 +57,6 @@ START_TEST(a_caption_begins_with_the_fault_that_caused_the_change)
 				     "fault.fault && player.track.pixel(effect.end) - "
 				     "player.track.pixel(fault.end) < 1 }"),
 			 "true");
-	has("[...document.querySelectorAll('.axis')].map(e => e.textContent).join()", "0:00,");
-
-	/* Its registration travels to the backup, unless the user prefers reduced motion. */
-	for (int calm = 1; calm >= 0; calm--)
-		ck_assert_str_eq(
-			browser_askf(
-				"player.map.parts.calm = { matches: %d }, "
-				"player.goTo(film.beats.find(beat => beat.fault).end),"
-				"player.skip(1), [...document.querySelectorAll('.message')].map(e "
-				"=> e.dataset.text).join()",
-				calm),
-			calm ? "" : "register");
 
 	/* A page has one scope for all its scripts, and the later of two functions would win. */
 	ck_assert_str_eq(
@@ -84,12 +74,14 @@ START_TEST(a_caption_takes_its_cause_from_the_film_and_does_without_one)
 		"c:kill 'ccm1:callmanager' advance '20s'");
 	browser_ask("window.atFailover = reel => player.goTo(reel.beats.findLast(beat => "
 		    "beat.events.some(e => e.type === 'failsOver')).end), atFailover(film)");
-	has(CAPTION, "ccm1 was cut off from the phones.");
+	has(CHANGE, "ccm1 was cut off from the phones.");
+	has(CAPTION, "was killed. Earlier: ccm1 was cut off from the phones, so 8 phones moved");
 
 	/* Films of earlier releases have no causes. */
 	browser_ask("{ const old = new Film(); old.add({ ...filmData, causes: undefined }), "
 		    "player.load(old, old.start, old.now), atFailover(old) }");
-	ck_assert_str_eq(browser_ask(CAPTION), "8 phones fail over to ccm2.");
+	ck_assert_str_eq(browser_ask(CHANGE), "8 phones fail over to ccm2.");
+	has(CAPTION, "from the phones. 8 phones moved to ccm2.");
 }
 END_TEST
 
@@ -97,7 +89,9 @@ START_TEST(lost_service_leads_the_caption_and_a_phone_names_its_group)
 {
 	open_report("local c = cluster 'three-nodes' advance '2s' c:kill 'ccm1:callmanager' "
 		    "advance '5s' c:freeze 'ccm2:callmanager' advance '20s' assert(c:why '1001')");
-	has(CAPTION, "timeout: 8 devices have no service.");
+	has(CHANGE, "timeout: 8 devices have no service.");
+	has(CAPTION, "ccm2 hangs, so 8 phones have no service.");
+	has(NEXT, "nothing changes until somebody repairs it");
 	has("explainDevice(film, film.of.device[0]).join()",
 	    "has only ccm1 and ccm2, so it cannot use ccm3");
 }
@@ -114,8 +108,81 @@ START_TEST(the_marks_of_one_command_are_one_event)
 		    "late.add(filmData), change.call(late, late.beats.at(-1).end + 1, ...held), "
 		    "late.writer.count();"
 		    "player.load(late, late.start, late.now), player.goTo(Infinity) }");
-	ck_assert_str_eq(browser_ask(CAPTION), "ccm1 was killed. 8 phones fail over to ccm2.");
+	ck_assert_str_eq(browser_ask(CHANGE), "ccm1 was killed. 8 phones fail over to ccm2.");
 	ck_assert_str_eq(browser_ask(COUNT(".track .fault")), "1");
+}
+END_TEST
+
+/* The faults hit different pools, so each pool has the counts of one of them. */
+START_TEST(each_of_two_faults_is_told_with_the_counts_of_its_own_phones)
+{
+	open_report("local c = cluster('call-center', { realistic = true }) advance '2s'\n"
+		    "c:talk('1001', '1002') c:fail_wan 'Denver' advance '20s' c:freeze 'ccm2' "
+		    "advance '2m'");
+	browser_ask(
+		"window.wrong = (name, text) => Object.entries({ out: 'ha', unaware: 'look', "
+		"in: 'moved', preserved: '(?:is|are) still talking' }).filter(([look, verb]) => {"
+		"  const told = text.match(`(?:(\\\\d+) phones|phone \\\\d+) ${verb}`);"
+		"  const there = film.named.pool.get(name).devices.filter(d => d.type === "
+		"'phone' && "
+		"    placeOf(film, d).look === look);"
+		"  return there.length !== (told ? +(told[1] ?? 1) : 0) }), 0");
+	ck_assert_str_eq(
+		browser_ask(
+			"{ const beats = film.beats.slice(film.beats.findLastIndex(b => b.fault));"
+			"beats.length > 20 && beats.flatMap(beat => { player.goTo(beat.end);"
+			"  const [lead, earlier] = " CAPTION ".split('Earlier:');"
+			"  return [...wrong('Office', lead), ...wrong('Denver', earlier)]"
+			"    .map(([look]) => look + ': ' + lead + earlier) }).join() }"),
+		"");
+	has(CAPTION, "ccm2 hangs, so 14 phones moved to ccm3");
+	has(CAPTION, "Earlier: Denver\u2019s WAN link failed, so 8 phones moved to SRST.");
+	has(NEXT, "2 phones move to ccm3 when their calls end");
+
+	for (int width = 390; width < 2000; width += 750) {
+		browser_size(width, 800);
+		browser_shows("player.track.width === $('slider').clientWidth && "
+			      "$('caption').offsetHeight <= $('caption').parentNode.clientHeight");
+		ck_assert_str_eq(
+			browser_ask(
+				"{ const labels = [...document.querySelectorAll('.marks span')];"
+				"labels.length > 0 && labels.every((e, i) => e.offsetLeft >= 0 && "
+				"e.offsetLeft + "
+				"e.offsetWidth <= (labels[i + 1]?.offsetLeft ?? player.track.width "
+				"+ 1)) }"),
+			"true");
+	}
+}
+END_TEST
+
+START_TEST(keys_move_the_film_and_the_panel_follows)
+{
+	open_report("local c = cluster 'three-nodes' advance '1s' c:freeze 'ccm1' advance '20s'");
+	browser_ask("player.goTo(film.beats.find(beat => beat.fault).end - 1)");
+	has(CAPTION, "8 phones are registered, and nothing is broken.");
+	browser_click(PHONE("1"));
+	has(TEXT("#menu .why b"), "It is registered with ccm1");
+	browser_press("ArrowRight");
+	has(TEXT("#menu .why b"), "It still believes");
+	has(CAPTION, "ccm1 hangs, so 8 phones look fine but cannot call.");
+	has(NEXT, "8 phones give up on ccm1 in 3 s and try ccm2");
+
+	/* Nothing changes on the page while nothing changes in the film. */
+	ck_assert_str_eq(
+		browser_ask(
+			"{ const seen = new MutationObserver(() => {});"
+			"for (const e of document.querySelectorAll('.timeline, .caption, #menu'))"
+			"  seen.observe(e, { subtree: true, childList: true, attributes: true });"
+			"player.load(film, player.from, player.to), seen.takeRecords().length }"),
+		"0");
+
+	browser_ask("void (player.advance = () => {})");
+	browser_press("Space");
+	browser_shows("player.rate > 0");
+	browser_press("Space");
+	browser_shows("player.rate === 0");
+	browser_press("?");
+	has(TEXT("#menu"), "Play or pause");
 }
 END_TEST
 
@@ -127,6 +194,8 @@ int main(int argc, char **argv)
 		CASE(a_caption_takes_its_cause_from_the_film_and_does_without_one),
 		CASE(lost_service_leads_the_caption_and_a_phone_names_its_group),
 		CASE(the_marks_of_one_command_are_one_event),
+		CASE(each_of_two_faults_is_told_with_the_counts_of_its_own_phones),
+		CASE(keys_move_the_film_and_the_panel_follows),
 	};
 
 	browser_share();

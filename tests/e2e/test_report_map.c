@@ -60,7 +60,7 @@ START_TEST(a_copied_report_opens_at_its_failure_or_at_the_time_in_its_address)
 	open_page("a copy.html", "#t=58s");
 	ck_assert_str_eq(browser_ask("[$('position').textContent, " DEVICES("2") ", " LINE(
 				 "[aria-current]") "].join()"),
-			 "0:58.0,8,4");
+			 "0:58,8,4");
 	for (size_t i = 0; i < sizeof(times) / sizeof(times[0]); i++) {
 		browser_askf("location.hash = 't=%s'", times[i].text);
 		browser_showsf("Math.round(player.t - zero) === %d && $('bad-time').hidden",
