@@ -61,7 +61,10 @@ static void write_application(FILE *f, const struct sim_topology *t, const struc
 		if (t->nodes[i].ctimanager)
 			fprintf(f, "%s\"%s\"", n++ ? ", " : " ", t->nodes[i].name);
 	fprintf(f, " } })\napp:open \"%s\"\n", device);
-	fprintf(f, "expect(app, \"LineInService\", { device = \"%s\" }, within \"5s\")\n", device);
+	fprintf(f,
+		"expect(app, \"LineInService\", { device = \"%s\" }, within \"5s\", clause "
+		"\"CMF-01\")\n",
+		device);
 }
 
 static bool starts_at(const struct sim_topology *t, const struct sim_device *d, const char *node)
@@ -82,7 +85,8 @@ static void write_failover(FILE *f, const struct sim_topology *t, const struct c
 	fprintf(f, "\nsay \"The CallManager of %s is killed.\"\nc:kill \"%s:callmanager\"\n", first,
 		first);
 	if (c->controlled)
-		fprintf(f, "expect_failover(app, \"%s\", \"%s\", within \"10s\")\n",
+		fprintf(f,
+			"expect_failover(app, \"%s\", \"%s\", within \"10s\", clause \"CMF-06\")\n",
 			c->controlled->name, group->nodes[1]);
 	if (touched)
 		fputs("call:expect_preserved(within \"2s\")\n\ncall:hangup()\n", f);
@@ -110,7 +114,7 @@ static void write_scenario(FILE *f, const struct sim_topology *t, const struct c
 	if (c->called)
 		fprintf(f,
 			"\nsay \"A phone calls another.\"\nlocal caller = c:phone \"%s\" -- %s\n"
-			"local call = c:talk(caller, \"%s\")\n",
+			"local call = c:talk(caller, \"%s\", clause \"CAL-01\")\n",
 			c->caller->name, c->caller->lines[0].dn, c->called->name);
 	if (c->called || c->controlled)
 		write_failover(f, t, c);

@@ -705,6 +705,7 @@ START_TEST(a_student_joins_and_the_teacher_sees_the_answer)
 	shows_the_full_score();
 	browser_click_button("Leave");
 	browser_shows("!story && !!document.querySelector('[data-device=CTIP_6001]')");
+	browser_click("#unfold"); /* the window is narrow */
 	browser_click("#inspect");
 	browser_click("#start-app");
 	browser_click("#menu [type=submit]");

@@ -69,9 +69,10 @@ async function downloadDatabase(name, files) {
 		saveAs(database, result.files.get(database));
 }
 
+// The numbers of requirements mean nothing to a user of the page, so they are removed.
 async function writeTest(name, files) {
 	const { files: written, error } = await runCommand(['new', 'scenario', 'my-cluster', '--topology', name], files).result;
-	return error ? say(error) : openText('my-cluster.lua', decodeText(written.get('my-cluster.lua')));
+	return error ? say(error) : openText('my-cluster.lua', decodeText(written.get('my-cluster.lua')).replace(/, clause "[\w-]+"/g, ''));
 }
 
 function begin() {

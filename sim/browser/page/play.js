@@ -13,7 +13,7 @@ const CLUSTERS = [
 	{ title: 'Large company', path: '/sim/browser/clusters/large-company.lua', calls: [['1001', '2001', '2001']] },
 	{ title: 'Example CUCM export' },
 ];
-// The arguments of the last playFiles(). `ended`: its scenario has been shown to the end.
+// The arguments of the last playFiles(). `started`, `ended`: how far the film of its scenario has been shown.
 let playing = { files: new Map() };
 
 function playBuiltIn(path, options) {
@@ -87,12 +87,12 @@ function drawEnding() {
 }
 
 // The scenario has run to its end, and the player shows its film.
-async function onPlayedStory() {
+function onPlayedStory() {
 	if (!story.over || !model.ready || !film.marks.some(mark => mark.over) || telling.left)
 		return;
 	const { options: { disaster, moment }, ended } = playing;
 	playing.started = false;
-	await leaveSteps(!ended);
+	leaveSteps(!ended);
 	if (disaster && !ended)
 		player.play(film.beats.find(beat => beat.fault).start - LEAD_IN_MS);
 	else if (!ended && moment === undefined)

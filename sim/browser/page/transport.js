@@ -63,12 +63,11 @@ async function openCluster(mode, name, files, keep) {
 		cluster.stop();
 	if (cluster !== clusters.get(mode))
 		return null;
-	Object.assign(cluster, { ready: !cluster.stopped, busy: 0 });
+	Object.assign(cluster, { ready: !cluster.stopped, busy: 0, lastGood: null });
 	if (cluster.stopped && lastGood)
 		clusters.set(mode, lastGood);
 	else
 		lastGood?.stop();
-	cluster.lastGood = null;
 	if (cluster === shown)
 		showCluster(mode);
 	return cluster;
