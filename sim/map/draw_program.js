@@ -1,113 +1,135 @@
-// Draws nodes, their programs, and applications.
-/* global el, capital, duration, nodeTitle, serverTitle, programTitle, programLabel, programWord, waitOf, sessionsOf, eventsOf, eventWords,
-   drawGroup, isTold, faultIs, lacksDirectory, DETAIL */
-/* exported drawProgram, drawNode, drawApplication */
-const PROGRAM_ORDER = ['ctimanager', 'service', 'callmanager'];
-const EVENTS_SHOWN = 8; // of all applications
+// Draws servers with their programs, applications, and the chips that list a pool's or an application's servers.
+/* global el, symbol, boxAt, plural, nodeTitle, programLabel, programWord, sessionsOf, directoryDown, fillSlots, restPart, TEXT */
+/* exported drawServers, drawApplications, drawChips, chipsWidth */
+const CHIP = { height: 21, gap: 4, ranked: 27, plain: 16 }, SERVER_NAME = { size: 16, bold: true };
+const STATE_SYMBOLS = { down: 'cross', frozen: 'frozen', starting: 'clock', strained: 'clock' };
 
-function drawProgram(map, program, label, key = 'program ' + program.name) {
-	const { film, parts } = map, word = programWord(film, program), { state } = program.value, title = programTitle(film, program);
-	const wait = state === 'starting' && waitOf(film, program.name);
-	const attributes = { class: 'program ' + (state === 'ready' && word ? 'strained' : state), 'data-program': program.name, 'data-state': state, title: capital(title) };
-	return parts.name(parts.button(key, program, attributes, [
-		parts.text(key + ' name', 'span', label + ' ', 'name'),
-		program.role === 'application' && parts.text(key + ' kind', 'small', 'application '),
-		parts.text(key + ' word', 'b', word && word + ' '),
-		wait?.until && map.timer(key, title, wait),
-	], state + word), program.name);
+// Returns { look, word }.
+function programState(film, program) {
+	const { state, stop } = program.value, word = programWord(film, program);
+	const killed = state === 'down' && stop && !stop.label && stop.wording.replace(/^was /, '').split(' ')[0];
+	return { look: state === 'ready' && word ? 'strained' : state, word: killed || word };
 }
 
-// The lasting faults of those names, and more notes: [{ words, whom }]. Those with the same words are joined.
-function drawNotes(map, key, names, more = []) {
-	const { film } = map, all = new Map();
-	const whom = name => {
-		const peer = film.named.program.get(name);
-		return !peer ? name : film.node(peer.node) ? nodeTitle(film, peer.node) : programLabel(peer);
-	};
-	const faults = film.faults.filter(fault => names.includes(fault.target) && !fault.value.label).map(({ value, peer }) =>
-		({ words: value.wording.replace(/^(was|got a) /, ''), whom: whom(peer) + (value.detail ? ` (${value.detail})` : '') }));
-	const incoming = film.faults.filter(fault => faultIs(fault.value, 'pair', 'divides') && names.includes(fault.peer) &&
-		!film.faults.some(back => back.target === fault.peer && back.peer === fault.target));
-	for (const note of [...faults, ...incoming.map(fault => ({ words: 'hears nothing from', whom: whom(fault.target) })), ...more])
-		all.set(note.words, (all.get(note.words) || new Set()).add(note.whom));
-	const texts = [...all].map(([words, set]) => words + ' ' + (set.size > 2 ? set.size + ' others' : [...set].sort().join(', ')));
-	return map.parts.text(key + ' notes', 'p', texts.join('; '), 'notes');
+const stateMark = look => STATE_SYMBOLS[look] && el('i', { class: 'mark ' + look }, symbol(STATE_SYMBOLS[look]));
+const programAttributes = program => ({ 'data-program': program.name, 'data-state': program.value.state });
+
+// ---- chips ----
+
+const chipName = (film, { node }, role) => film.program(node, role)?.role === 'router' ? 'SRST' : nodeTitle(film, node);
+const chipPadding = name => name === 'SRST' ? CHIP.plain : CHIP.ranked;
+const chipsWidth = (map, members) =>
+	members.map(member => chipName(map.film, member)).reduce((sum, name) => sum + map.ruler.width(name, TEXT.smallStrong) + chipPadding(name) + CHIP.gap, 0);
+
+// The members of a group in order, on the top edge of a pool or the bottom edge of an application. Their wires begin there.
+// In a narrow box, the members that are not in use lose their names first.
+function drawChips(map, thing, box, members, role) {
+	const { film, ruler } = map, names = members.map(member => chipName(film, member, role));
+	const widthOf = (name, i) => ruler.width(name, TEXT.smallStrong) + (name ? chipPadding(names[i]) : CHIP.height);
+	const totalOf = list => list.reduce((sum, name, i) => sum + widthOf(name, i) + CHIP.gap, -CHIP.gap), busy = i => ['use', 'belief'].includes(members[i].look);
+	const attempts = [[999, 999], [70, 70], [46, 46], [70, 0], [40, 0], [0, 0]]
+		.map(([used, spare]) => names.map((name, i) => ruler.fit(name, busy(i) ? used : spare, TEXT.smallStrong)));
+	const shown = attempts.find(list => totalOf(list) <= box.w - 6) || attempts.at(-1).slice(0, Math.floor(box.w / (CHIP.height + CHIP.gap)));
+	let x = box.x + (box.w - totalOf(shown)) / 2;
+	shown.forEach((name, i) => {
+		const member = members[i], chip = boxAt(x, (role ? box.y + box.h : box.y) - CHIP.height / 2, widthOf(name, i), CHIP.height);
+		const gone = member.look === 'dead' && member.word !== 'unused' || member.stale, look = gone ? 'gone' : member.look === 'dead' ? 'standby' : member.look;
+		const rank = names[i] === 'SRST' ? name ? '' : 'S' : String(member.rank || '');
+		map.parts.put(`chip ${thing.kind} ${thing.name} ${member.node}`, chip, { class: `chip ${look} ${map.hue(member.node)}`, 'aria-hidden': true },
+			gone ? symbol('cross') : rank && el('span', {}, rank), name && el('b', {}, name));
+		map.obstacles.push(chip);
+		map.members.push({ owner: thing, member, look, chip, role, server: film.program(member.node, role) });
+		x += chip.w + CHIP.gap;
+	});
 }
 
-function drawNode(map, node) {
-	const { film, parts } = map, key = 'node ' + node.number, title = nodeTitle(film, node.number), publisher = node === map.nodes[0];
-	const own = map.programs.filter(program => program.node === node.number).sort((a, b) => PROGRAM_ORDER.indexOf(a.role) - PROGRAM_ORDER.indexOf(b.role));
-	const shown = own.filter(program => map.detail < DETAIL.tiles || programWord(film, program) || map.points(program.name));
-	const dead = own.length && own.every(program => program.value.state === 'down');
-	const notes = map.pairs.map(pair => pair.notes.get(node.number)).filter(note => note);
-	if (!publisher && !dead && map.programs.some(program => program.node === map.nodes[0].number && program.value.state === 'down' && program.value.stop?.on === 'node'))
-		notes.push({ words: 'uses its own copy of', whom: 'the database' });
-	if (!dead && lacksDirectory(film, node.value.site))
-		notes.push({ words: 'reaches no', whom: 'directory server' });
-	const refused = publisher && film.lastMark(film.time, mark => mark.refused || mark.step || isTold(mark))?.refused;
-	const wait = own.map(program => program.value.state === 'ready' && waitOf(film, program.name)).find(w => w?.until);
-	return parts.name(parts.div(key, 'server' + map.color(node.number) + (dead ? ' dead' : ''), [
-		parts.button(key + ' name', node, { class: 'title', 'data-server': node.name, title: node.name }, [
-			parts.text(key + ' title', 'b', title + ' '),
-			publisher && parts.text(key + ' role', 'small', 'publisher '),
-		]),
-		...shown.map(program => drawProgram(map, program, programLabel(program))),
-		refused && parts.text(key + ' refusal', 'p', 'change refused ', 'refusal'),
-		drawNotes(map, key, [node.name, ...own.map(program => program.name)], notes),
-		map.timer(key, title, wait),
-	]), node.name, title);
+// ---- servers ----
+
+// `quiet` is set if the node's name says the same.
+function drawStrip(map, program, box, edge, quiet) {
+	const { ruler } = map, { look, word } = programState(map.film, program), label = programLabel(program), tells = word && !quiet;
+	const room = box.w - (tells ? 22 : 6), style = tells ? TEXT.smallStrong : TEXT.small;
+	const text = ruler.first(tells ? [label + ' ' + word, word] : [label], room, style) || ruler.fit(tells ? word : label, room, style);
+	map.putThing(program, box, { class: `strip ${edge} ${look} ${quiet ? 'quiet' : ''}`, ...programAttributes(program) },
+		tells && stateMark(look), el(tells ? 'b' : 'span', {}, text));
+}
+
+// The CTIManager is on top and the CallManager below, where their wires end.
+function drawNode(map, { thing: node, programs }, box, strip) {
+	const { film, ruler } = map, own = programs.filter(program => program.value), states = own.map(program => programState(film, program));
+	const whole = states.length && states.every(state => state.look === states[0].look) && states[0].look !== 'ready' ? states[0] : { look: 'ready', word: '' };
+	const services = programs.filter(program => program.role === 'service'), listsServices = box.h >= 2 * strip + 26 + services.length * 18;
+	const top = strip + (listsServices ? services.length * 18 : 0), band = boxAt(box.x + 4, box.y + top, box.w - 8, box.h - top - strip);
+	map.parts.put('server ' + node.name, box, { class: `server ${whole.look} ${map.hue(node.number)}` });
+	map.anchors.set(node, { box });
+	map.obstacles.push(box);
+	for (const program of own) {
+		const edge = { ctimanager: 'top', callmanager: 'bottom' }[program.role] || '', y = { top: 0, bottom: box.h - strip }[edge] ?? strip + services.indexOf(program) * 18;
+		if (edge || listsServices)
+			drawStrip(map, program, boxAt(box.x, box.y + y, box.w, edge ? strip : 18), edge, whole.look !== 'ready');
+		map.anchors.set(program, { box });
+	}
+	const faultyService = !listsServices && services.find(program => program.value && programWord(film, program));
+	const [trouble] = whole.word ? [whole.word] : faultyService ? ['service ' + programWord(film, faultyService)] : map.wording.nodeNotes(node);
+	const style = box.w < 120 || band.h < 30 ? TEXT.name : SERVER_NAME, room = band.w - (whole.word ? 26 : 6);
+	const name = ruler.fit(nodeTitle(film, node.number), room, style), note = trouble || (node === film.present('node')[0] ? 'publisher' : '');
+	const inline = ruler.first([note], room - ruler.width(name, style) - 8, TEXT.smallStrong);
+	const below = !inline && trouble && (ruler.first([trouble, trouble.split(' ').slice(0, 2).join(' ')], band.w - 4, { size: 10.5, bold: true }) || '!');
+	const looks = ['node', whole.look, map.hue(node.number), style === SERVER_NAME && !below && 'large', below && 'two-lines', trouble && 'troubled'];
+	map.putThing(node, band, { class: looks.filter(look => look).join(' '), 'data-server': node.name },
+		el('span', {}, stateMark(whole.look), el('b', {}, name)), (inline || below) && el('small', {}, inline || below));
+}
+
+// An SRST router or a directory server, on the floor of its slot.
+function drawMinorServer(map, site, item, slot) {
+	const { film, ruler } = map, height = Math.min(slot.h, map.layout.sizes.minor), box = boxAt(slot.x, slot.y + slot.h - height, slot.w, height);
+	const router = item.kind === 'router' && item.thing, down = !router && directoryDown(film, item.name);
+	const { look, word } = router ? programState(film, router) : { look: down ? 'down' : 'ready', word: down ? 'down' : '' };
+	const serves = router && site.pools.some(pool => pool.summary.members.some(member => member.node === router.node && member.using));
+	const names = (router ? ['SRST router', 'SRST'] : [item.name]).map(name => (name + ' ' + word).trim());
+	const name = ruler.first(names, box.w - 40, TEXT.name) || ruler.fit(names.at(-1), box.w - 40, TEXT.name);
+	map.putThing(router || { kind: 'directory', name: item.name, last: true }, box,
+		{ class: `minor m0 ${look} ${serves ? 'serves' : ''}`, ...router ? programAttributes(router) : { 'data-directory': item.name } },
+		stateMark(look) || symbol(item.kind), el('b', {}, name));
+	map.anchors.set(router, { box });
+	map.obstacles.push(box);
+}
+
+function drawServers(map, site, { servers, strip }) {
+	site.servers.forEach((item, i) => item.kind === 'node' ? drawNode(map, item, servers[i], strip) : drawMinorServer(map, site, item, servers[i]));
 }
 
 // ---- applications ----
 
-function seesWords(map, app, { open, at, summary }) {
-	const out = open.filter(seen => !seen.at).length;
-	if (app.value.state !== 'ready' || at && !open.length)
-		return '';
+function applicationState(film, app, { members, at, open }) {
+	const own = programState(film, app), out = open.filter(seen => !seen.at).length;
+	if (own.word)
+		return own;
 	if (!at)
-		return 'no session';
-	if (open.length > 2)
-		return summary + (out ? `, ${out.toLocaleString('en')} out of service` : '');
-	return 'sees ' + open.map(seen => map.short(seen.device) + (seen.at ? ' on ' + serverTitle(map.film, seen.at) : ' out of service')).join(', ');
+		return { look: 'strained', word: 'offline' };
+	if (members.some(member => member.node === at && member.look === 'belief'))
+		return { look: 'strained', word: 'has not noticed' };
+	return { look: 'ready', word: out ? plural(out, 'device') + ' out' : '' };
 }
 
-// Its events since the last fault, in order. The time is given where it changes.
-function drawEvents(map, key, app, most) {
-	const { film, parts } = map, events = eventsOf(film, app, most), time = told => told?.after >= 100 ? duration(told.after) : '';
-	const items = events.map((told, i) => {
-		const id = `${key} event ${told.number}`, words = eventWords(film, told.event), after = time(told) !== time(events[i - 1]) && time(told);
-		return Object.assign(parts.div(id, told.event.error ? 'refusal' : '', [
-			parts.text(id + ' number', 'b', told.number + '.\u00a0'),
-			after && parts.text(id + ' time', 'time', `after ${after}: `),
-			parts.text(id + ' words', 'span', words + ' '),
-		]), { title: told.event.error || told.event.event });
+function drawApplication(map, app, box) {
+	const { film, ruler } = map, sessions = sessionsOf(film, app), { look, word } = applicationState(film, app, sessions);
+	const name = ruler.fit(programLabel(app), box.w - 52, TEXT.name), room = box.w - 58 - ruler.width(name, TEXT.name);
+	const inline = ruler.first([word || 'application'], room, TEXT.strong), below = word && !inline && ruler.fit(word, box.w - 52, TEXT.smallStrong);
+	map.putThing(app, box, { class: `application ${look} ${word ? 'troubled' : ''} ${below ? 'two-lines' : ''}`, ...programAttributes(app) },
+		look !== 'strained' && stateMark(look) || symbol('application'), el('span', {}, el('b', {}, name), el('small', {}, inline || below || '')));
+	map.anchors.set(app, { box, open: sessions.open });
+	map.obstacles.push(box);
+	drawChips(map, app, box, sessions.members, 'ctimanager');
+}
+
+function drawApplications(map, site, boxes) {
+	fillSlots(site.apps, boxes.length).forEach((item, i) => {
+		if (!item.items)
+			return drawApplication(map, item.thing, boxes[i]);
+		const title = item.items.length + ' more', troubled = item.items.filter(other => other.urgency).length;
+		map.obstacles.push(boxes[i]);
+		map.parts.put('applications ' + site.name, boxes[i], { class: 'application two-lines troubled', part: restPart(map, 'More applications', item.items) },
+			symbol('application'), el('span', {}, el('b', {}, title), el('small', {}, troubled ? troubled + ' in trouble' : '')));
 	});
-	parts.get(key + ' events', () => el('div', { role: 'group', 'aria-label': 'Events' }));
-	return parts.div(key + ' events', 'events' + (most > EVENTS_SHOWN / 2 ? ' wide' : ''),
-		[app.value.state === 'ready' && parts.text(key + ' told', 'i', items.length ? 'It is told: ' : 'It is told nothing new. '), ...items]);
-}
-
-function drawApplication(map, app) {
-	const { film, parts } = map, key = 'app ' + app.name, sessions = sessionsOf(film, app), label = programLabel(app);
-	const sees = seesWords(map, app, sessions), wait = waitOf(film, app.name), troubled = !sessions.at || sessions.open.some(seen => !seen.at);
-	const stays = sessions.members[0]?.look === 'standby' && sessions.members.some(member => member.look === 'use');
-	const lists = map.detail === DETAIL.all && film.named.event.has(app.name);
-	const all = map.programs.filter(program => program.role === 'application'), apps = all.length;
-	// The list is on the side that keeps the application near its CTIManager.
-	const mirrored = apps > 1 ? app === all[0] : sessions.members[0]?.node > (map.nodes.length + 1) / 2;
-	return parts.name(parts.div(key + ' row', 'client' + (apps > 2 ? ' stacked' : mirrored ? ' mirrored' : ''), [
-		parts.div(key, 'application', [
-			parts.div(key + ' head', 'head', [
-				drawProgram(map, app, label),
-				parts.div(key + ' status', 'status', [
-					parts.text(key + ' sees', 'span', sees + (sees && wait?.until ? '; ' : ' '), troubled ? 'sees bad' : 'sees'),
-					wait?.until && map.timer(key, label, wait),
-				]),
-			]),
-			(stays || film.faults.some(fault => fault.target === app.name)) &&
-				drawNotes(map, key, [app.name], stays ? [{ words: 'moves only if it loses', whom: nodeTitle(film, sessions.at) }] : []),
-			drawGroup(map, key, app, sessions.members, 'ctimanager'),
-		]),
-		lists && drawEvents(map, key, app, apps > 2 ? 2 : EVENTS_SHOWN / apps),
-	]), label, app.name);
 }

@@ -51,23 +51,23 @@ function listCalls(film) {
 	});
 }
 
-// What a device has to say about calls besides callWords(): [{ look, text }]. `calls` is the result of listCalls().
+// What a device has to say about calls besides callWords(). `calls` is the result of listCalls().
 function callNotes(film, device, calls, short) {
 	const notes = [], failure = failureOf(film, device), [leg] = callsOf(film, device);
 	const own = leg && calls.find(call => call.gci === leg.gci), hop = own?.path.at(-1);
 	if (hop && !['PROCEEDING', 'RINGBACK'].includes(leg.state) && LEG_WORDS[leg.state])
-		notes.push({ look: 'path', text: leg.caller ? 'dialed ' + short(own.path[0].number) : `${hop.how} from ${short(hop.number)}` });
+		notes.push(leg.caller ? 'dialed ' + short(own.path[0].number) : `${hop.how} from ${short(hop.number)}`);
 	if (own?.look === 'held' && leg.state !== 'ONHOLD')
-		notes.push({ look: 'held', text: 'is on hold' });
+		notes.push('is on hold');
 	else if (leg?.deaf)
-		notes.push({ look: 'silent', text: 'hears nothing' });
+		notes.push('hears nothing');
 	else if (leg?.state === 'PRESERVED' && !leg.alone)
-		notes.push({ look: 'note', text: 'audio needs no server' });
+		notes.push('audio needs no server');
 	if (failure && (!leg || failure.outcome === 'dropped' && !LEG_WORDS[leg.state]))
-		notes.push({ look: 'silent', text: 'last call ' + failure.outcome + (failure.outcome === 'dropped' && device.value.drops ? ': H.323 does not preserve it' : '') });
+		notes.push('last call ' + failure.outcome + (failure.outcome === 'dropped' && device.value.drops ? ': H.323 does not preserve it' : ''));
 	const passed = device.number && calls.findLast(call => call !== own && call.path.some(h => h.number === device.number));
 	const passing = passed && passed.path.find(h => h.number === device.number);
 	if (HOP_WORDS[passing?.how])
-		notes.push({ look: 'path', text: leg ? `${passing.how} another call` : passing.rule || HOP_WORDS[passing.how] + ' the call' });
+		notes.push(leg ? `${passing.how} another call` : passing.rule || HOP_WORDS[passing.how] + ' the call');
 	return notes;
 }

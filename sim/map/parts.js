@@ -1,54 +1,65 @@
-// The elements of the map. A key gives the same element for as long as it is drawn, so that the focus and transitions survive.
-/* global el, setChildren, setText, setAttributes */
-/* exported Parts */
-const FLASHING_PARTS_MAX = 600;
+// The elements of the map. Each has a box { x, y, w, h } and a key. A key gives the same element for as long as it is
+// drawn, so that the focus and transitions survive.
+/* global el, setChildren, setAttributes */
+/* exported Parts, TextRuler, boxAt, middleOf, keyOf */
+const boxAt = (x, y, w, h) => ({ x, y, w, h });
+const middleOf = box => ({ x: box.x + box.w / 2, y: box.y + box.h / 2 });
+const keyOf = thing => thing.kind + ' ' + thing.name;
 
 class Parts {
-	// onPick(thing, element) is called for a click on a button.
-	constructor(onPick) {
-		Object.assign(this, { onPick, drawn: new Map(), old: new Map(), named: new Map() });
-		this.calm = matchMedia('(prefers-reduced-motion: reduce)');
+	// onPick(part, element) is called for a click on a part.
+	constructor(layer, onPick) {
+		Object.assign(this, { layer, onPick, drawn: new Map(), old: new Map() });
 	}
 
 	// Begins a drawing. With `keep`, it reuses the elements of the last one.
 	begin(keep) {
-		Object.assign(this, { old: keep ? this.drawn : new Map(), drawn: new Map(), named: new Map() });
+		this.old = keep ? this.drawn : new Map();
+		this.drawn = new Map();
 	}
 
-	get(key, make = () => el('div')) {
-		const e = this.drawn.get(key) || this.old.get(key) || make();
-		this.drawn.set(key, e);
+	// The order of drawing is that of the keyboard. With a `part` or an `action`, the element is a button.
+	put(key, box, { part, action, ...attributes }, ...contents) {
+		const e = this.old.get(key) || (part || action ? el('button', { type: 'button' }) : el('div'));
+		const children = contents.flat().filter(child => child), same = (child, i) => child.isEqualNode(e.childNodes[i]);
+		if (children.length !== e.childNodes.length || !children.every(same))
+			e.replaceChildren(...children);
+		Object.assign(e, { box, onclick: action || (part ? () => this.onPick(part, e) : null) });
+		Object.assign(e.style, { translate: box.x.toFixed(1) + 'px ' + box.y.toFixed(1) + 'px', width: box.w + 'px', height: box.h + 'px' });
+		this.drawn.set(key, setAttributes(e, part ? { ...attributes, 'aria-haspopup': 'dialog' } : attributes));
 		return e;
 	}
 
-	div(key, className, children) {
-		return setChildren(setAttributes(this.get(key), { class: className }), children);
+	end() { setChildren(this.layer, [...this.drawn.values()]); }
+}
+
+// Measures text in the font of an element. A style is { size, bold }.
+class TextRuler {
+	constructor(element) {
+		Object.assign(this, { element, widths: new Map(), context: el('canvas').getContext('2d') });
 	}
 
-	text(key, tag, text, className = '') {
-		return setText(setAttributes(this.get(key, () => el(tag)), { class: className }), text);
+	width(text, { size, bold }) {
+		const key = [size, bold, text].join();
+		if (!this.widths.has(key)) {
+			this.family = this.family || getComputedStyle(this.element).fontFamily;
+			this.context.font = `${bold ? 700 : 400} ${size}px ${this.family}`;
+			this.widths.set(key, Math.ceil(this.context.measureText(text).width * 1.02)); // scaled text is a little wider
+		}
+		return this.widths.get(key);
 	}
 
-	// A button that opens the thing's menu. It flashes when `state` changes.
-	button(key, thing, attributes, children, state) {
-		const e = this.get(key, () => el('button', { type: 'button', 'aria-haspopup': 'dialog', onclick: () => this.onPick(e.thing, e) }));
-		if (e.state !== undefined && e.state !== state && !this.calm.matches && this.drawn.size < FLASHING_PARTS_MAX)
-			e.animate([{ boxShadow: '0 0 0 0.5em color-mix(in srgb, currentColor 35%, transparent)' }, { boxShadow: 'none' }], 900);
-		Object.assign(e, { thing, state });
-		return setChildren(setAttributes(e, attributes), children);
-	}
+	// The first of the texts that fits, or ''.
+	first(texts, room, style) { return texts.find(text => this.width(text, style) <= room) ?? ''; }
 
-	// A button that folds or unfolds something.
-	toggle(key, attributes, children, onclick) {
-		const e = this.get(key, () => el('button', { type: 'button' }));
-		e.onclick = onclick;
-		return setChildren(setAttributes(e, attributes), children);
-	}
-
-	// Lets a lesson or a finding refer to the element by those names.
-	name(e, ...names) {
-		for (const name of names)
-			this.named.set(name, [...this.named.get(name) || [], e]);
-		return e;
+	// Shortens a name until it fits. Similar names tend to differ at their end, so both ends stay.
+	fit(name, room, style) {
+		if (this.width(name, style) <= room)
+			return name;
+		const letters = [...name], kept = n => letters.slice(0, n >> 1).join('') + '\u2026' + letters.slice(-Math.ceil(n / 2)).join('');
+		for (let n = Math.min(letters.length - 1, Math.ceil(room / 3)); n > 0; n--)
+			if (this.width(kept(n), style) <= room)
+				return kept(n);
+		return '';
 	}
 }

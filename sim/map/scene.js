@@ -85,7 +85,17 @@ function controlNote(film, device) {
 	return isSoftware(device) && film.program(controller, 'ctimanager')?.value?.state !== 'ready' ? 'no CTIManager' : '';
 }
 
-// Returns { look, word, note, node, away }. Devices with the same type, pool and value have the same place.
+// Why a registered port or route point answers no call, or ''.
+function idleReason(film, device) {
+	const owner = isSoftware(device) && device.value.seen.map(({ app }) => film.program(app, 'application')).find(app => app?.value);
+	const controller = film.program(device.value.controller, 'ctimanager');
+	if (controlNote(film, device))
+		return controlNote(film, device).replace('no ', 'without ');
+	const silent = owner && (owner.value.state !== 'ready' || obstacle(viewOf(film), owner.value.site, controller, owner.name));
+	return silent ? 'not answering' : '';
+}
+
+// Returns { look, word, note, idle, node, away }. Devices with the same type, pool and value have the same place.
 function placeOf(film, device) {
 	const { phase, at, listed, twice, move, away, timeout } = device.value, title = node => serverTitle(film, node);
 	if (device.type === 'trunk')
@@ -102,7 +112,8 @@ function placeOf(film, device) {
 	}
 	if (deviceObstacle(film, device, at) || !listed.includes(at))
 		return { look: 'unaware', node: at, word: 'has not noticed' };
-	return { look: 'in', node: at, word: film.program(at).role === 'router' ? 'on the router' : 'on ' + title(at), note: controlNote(film, device), away };
+	const word = film.program(at).role === 'router' ? 'on the router' : 'on ' + title(at);
+	return { look: 'in', node: at, word, note: controlNote(film, device), idle: idleReason(film, device), away };
 }
 
 // [{ device, n }]: one device for each type and value.
@@ -126,18 +137,18 @@ function memberUse(film, pool, { node, using, unaware, listed }) {
 	if (using)
 		return { look: 'use', word: 'serves ' + count(using) };
 	if (listed && server.value?.state === 'ready')
-		return { look: 'belief', word: 'still lists ' + count(listed) };
+		return { look: 'belief', word: 'still lists ' + count(listed), stale: true };
 	return blocked ? { look: 'dead', word: blocked } : { look: 'standby', word: 'standby' };
 }
 
 // Counts a pool's devices by place, and by node those that use it, only believe so, or are only listed there.
-function poolSummary(film, pool) {
+function poolSummary(film, pool, counts = () => true) {
 	const places = new Map(), members = new Map();
 	const member = node => members.get(node) || members.set(node, { node, using: 0, unaware: 0, listed: 0 }).get(node);
 	let size = 0;
 	[...pool.value.group, pool.value.router].filter(node => node).forEach((node, i) => { member(node).rank = i + 1; });
-	for (const { device, n } of alikeDevices(pool)) {
-		const place = placeOf(film, device), key = place.look + place.word, { twice, group, listed } = device.value;
+	for (const { device, n } of alikeDevices(pool).filter(alike => counts(alike.device))) {
+		const place = placeOf(film, device), key = place.look + place.word + place.idle, { twice, group, listed } = device.value;
 		const used = ownGroup(device) ? [] : twice || [place.node].filter(node => node);
 		places.set(key, { ...place, n: n + (places.get(key)?.n || 0) });
 		size += n;
@@ -205,7 +216,7 @@ function sessionUse(film, app, { at, listed }, node) {
 	if (node === at && ready)
 		return blocked ? { look: 'belief', word: 'still relies on it' } : { look: 'use', word: 'active' };
 	if (listed.includes(node) && (blocked === 'unreachable' || !ready))
-		return { look: 'belief', word: 'still lists it' };
+		return { look: 'belief', word: 'still lists it', stale: true };
 	if (blocked || !ready || !at)
 		return { look: 'dead', word: blocked || 'unused' };
 	return { look: 'standby', word: 'backup' };

@@ -1,111 +1,99 @@
-// The lines of the map, and the messages that travel along them. The browser lays out the boxes and all text, so a line
-// needs no label and covers none.
-/* global el, svg, setAttributes, setChildren */
+// Draws the wires of connect.js, with their heartbeats. The rhythm is symbolic: the film has no heartbeats.
+/* global el, svg, symbol, boxAt, WireRouter, wirePath, splitWay, sharedArea, TEXT */
 /* exported Wires */
-const CALL_LANES = 3, MESSAGE_MS = 1000;
+const PULSE_SHAPE = 'M0 9h2l3.5-8l5.5 15l3-7h4', PULSE_WIDTH = 18, STOP_DISTANCE = 7;
 
-const wirePoint = (x, y) => x.toFixed(1) + ' ' + y.toFixed(1);
+const isWithin = (box, { x, y }) => x >= box.x && x <= box.x + box.w && y >= box.y && y <= box.y + box.h;
 
-// A curve that leaves and arrives vertically (v) or horizontally (h).
-function wireBend(from, to, leaves, arrives) {
-	const handle = ([x, y], [otherX, otherY], how) => how === 'v' ? wirePoint(x, y + (otherY - y) * 0.6) : wirePoint(x + (otherX - x) * 0.6, y);
-	return `C${handle(from, to, leaves)} ${handle(to, from, arrives)} ${wirePoint(...to)}`;
+// A mark across the end of a way: a bar, or an arrow head.
+function endMark(way, arrow) {
+	const [a, b] = way.slice(-2), dx = Math.sign(b.x - a.x), dy = Math.sign(b.y - a.y), back = arrow ? 7 : 0, side = arrow ? 4.5 : 6;
+	const wing = sign => [b.x - dx * back + dy * side * sign, b.y - dy * back + dx * side * sign];
+	return ['M', ...wing(1), 'L', b.x, b.y, 'L', ...wing(-1), arrow ? 'Z' : ''].join(' ');
 }
 
-// Each gets the boxes of the wire's ends and of its WAN link, if any, and the size of the text. It returns a path.
-const WIRE_SHAPES = {
-	// From a group's member to its server: up from a pool, or down from an application.
-	member(wire, a, b, via, em) {
-		const up = a.top > b.top, from = [a.x, up ? a.top : a.bottom];
-		const to = [b.x + Math.max(-0.35, Math.min(0.35, (a.x - b.x) / (b.width * 5))) * b.width, up ? b.bottom : b.top];
-		if (!via)
-			return 'M' + wirePoint(...from) + wireBend(from, to, 'v', 'v');
-		const gate = [via.x, via.y + (wire.lane || 0) * em / 5];
-		// A pool that is level with the WAN link is reached over the members before this one.
-		const arch = up && gate[1] > from[1] - em &&
-			`C${wirePoint(a.x, a.top - 1.6 * em)} ${wirePoint(via.x < a.x ? via.right : via.left, a.top - 2.1 * em)} ${wirePoint(...gate)}`;
-		return 'M' + wirePoint(...from) + (arch || wireBend(from, gate, 'v', 'h')) + wireBend(gate, to, 'h', 'v');
-	},
-
-	// Neighbors are joined directly, and other nodes by an arch.
-	link(wire, first, second, via, em) {
-		const [a, b] = first.x < second.x ? [first, second] : [second, first], left = a.right - em, right = b.left + em;
-		const straight = `M${wirePoint(a.x, a.y)}L${wirePoint(b.x, b.y)}`, top = Math.min(a.top, b.top) - em;
-		if (via)
-			return `M${wirePoint(left, a.bottom)}${wireBend([left, a.bottom], [via.x, via.y], 'v', 'h')}M${wirePoint(right, b.bottom)}` +
-				`C${wirePoint(right, Math.max(b.bottom + 2 * em, via.y))} ${wirePoint(via.right + 2 * em, Math.max(b.bottom + 1.7 * em, via.y))} ${wirePoint(via.x, via.y)}`;
-		if (a.bottom < b.top || b.bottom < a.top)
-			return wire.look.includes('cut') ? straight : '';
-		return wire.near ? straight : `M${wirePoint(left, a.top)}Q${wirePoint(left, top)} ${wirePoint(a.right, top)}H${b.left.toFixed(1)}` +
-			`Q${wirePoint(right, top)} ${wirePoint(right, b.top)}`;
-	},
-
-	// Between two devices, above their rows. It changes rows beside the upper device, where there is no text.
-	call(wire, first, second, via, em) {
-		const [a, b] = first.top <= second.top ? [first, second] : [second, first];
-		const above = box => (box.top - (0.85 + wire.lane % CALL_LANES * 0.33) * em).toFixed(1);
-		const turn = b.top - a.top > em / 3 ? `H${(b.x < a.x ? a.cell.left : a.cell.right).toFixed(1)}V${above(b)}` : '';
-		return `M${wirePoint(a.x, a.top - 0.15 * em)}V${above(a)}${turn}H${b.x.toFixed(1)}V${(b.top - 0.15 * em).toFixed(1)}`;
-	},
-};
-
-// It points down at a device.
-const arrowAt = ({ x, top }, em) => `M${wirePoint(x, top)}l${wirePoint(-0.3 * em, -0.55 * em)}h${(0.6 * em).toFixed(1)}z`;
-
 class Wires {
-	constructor(className) {
-		this.svg = svg('svg');
-		this.layer = el('div', { class: 'wires ' + className, 'aria-hidden': 'true' }, this.svg);
-		this.paths = new Map();
+	constructor() {
+		this.layers = [svg('svg', { class: 'wires', 'aria-hidden': true }), svg('svg', { class: 'wires above', 'aria-hidden': true })];
 	}
 
-	// The box of an element. The calls of a device end side by side: `nth` of `all`.
-	box(e, origin, nth = 0, all = 1) {
-		const r = e.getBoundingClientRect(), left = r.left - origin.left, top = r.top - origin.top;
-		return {
-			left, top, right: left + r.width, bottom: top + r.height, x: left + r.width * (nth + 1) / (all + 1), y: top + r.height / 2, width: r.width,
-			cell: e.matches('.icon') && this.box(e.parentNode, origin),
-		};
-	}
-
-	// A wire is { key, shape, from, to, via, look, width, arrows, onclick }; from, to and via are elements, and its width
-	// is in em. It is left out if one of the obstacles is in its way.
-	draw(all, em, obstacles = []) {
-		const origin = this.layer.getBoundingClientRect(), walls = obstacles.map(e => ({ e, ...this.box(e, origin) })), paths = new Map();
-		const wires = all.filter(wire => wire.from?.isConnected && wire.to?.isConnected);
-		const endOf = (wire, e) => {
-			const sharing = wire.shape === 'call' ? wires.filter(other => other.from === e || other.to === e) : [wire];
-			return this.box(e, origin, sharing.indexOf(wire), sharing.length);
-		};
-		const isBlocked = (wire, a, b) => !wire.via && walls.some(({ e, y, left, right }) => e !== wire.to && !e.contains(wire.from) &&
-			y > Math.min(a.bottom, b.bottom) && y < Math.max(a.top, b.top) && left < Math.max(a.x, b.x) && right > Math.min(a.x, b.x));
-		const shapes = wires.flatMap((wire, lane) => {
-			const ends = [endOf(wire, wire.from), endOf(wire, wire.to)], via = wire.via?.isConnected && this.box(wire.via, origin);
-			const arrows = ends.filter((end, i) => wire.arrows?.[i]).map(end => arrowAt(end, em)).join('');
-			return isBlocked(wire, ...ends) ? [] : [
-				{ ...wire, d: WIRE_SHAPES[wire.shape]({ lane, ...wire }, ...ends, via, em) },
-				...arrows ? [{ key: wire.key + ' arrows', shape: 'arrows', look: wire.look, d: arrows }] : [],
-			];
-		});
-		for (const { key, shape, look, d, width, onclick } of shapes) {
-			const path = setAttributes(this.paths.get(key) || svg('path'), { d, class: shape + ' ' + look });
-			path.style.strokeWidth = width ? width + 'em' : '';
-			path.onclick = onclick || null;
-			paths.set(key, path);
+	// Sets each wire's `way`. It is null if the boxes leave none.
+	route(map, wires) {
+		const signature = JSON.stringify([map.layout.signature, map.obstacles, wires.map(({ starts, goals, through }) => [starts, goals, through])]);
+		if (signature !== this.signature) {
+			const router = new WireRouter(map.layout);
+			this.ways = wires.map(({ starts, goals, through = [] }) => starts && router.route(starts, goals,
+				[...map.obstacles.filter(box => !through.some(pool => pool.box === box)), ...through.flatMap(pool => pool.obstacles)],
+				{ xs: through.flatMap(pool => pool.xs), ys: through.flatMap(pool => pool.ys) }));
+			this.signature = signature;
 		}
-		this.paths = paths;
-		setChildren(this.svg, [...paths.values()]);
+		this.all = wires.map((wire, i) => ({ way: this.ways[i], ...wire }));
 	}
 
-	// Sends { wire, text, back, look } along a wire: to its server, or `back` from it. A `lost` one gets only halfway.
-	send({ wire, text, back, look = '' }, delay) {
-		const d = this.paths.get(wire)?.getAttribute('d');
-		if (!d)
+	// The part of a wire that works and the part beyond its stop, or null if nothing stops it.
+	divide(map, { way, stop, tears }) {
+		const atTear = (stop === 'tear' || tears) && splitWay(way, point => map.tears.some(tear => isWithin(tear, point))), end = way.at(-1);
+		if (atTear || !stop)
+			return atTear || null;
+		return splitWay(way, (point, part) => stop === 'middle' ? part >= 0.5 : Math.abs(point.x - end.x) + Math.abs(point.y - end.y) <= STOP_DISTANCE);
+	}
+
+	// A pulse travels along the longest horizontal run. On a vertical one it would look like a break, so that gets a dot.
+	drawPulse(map, way, look, index) {
+		const runs = way.slice(1).map((b, i) => ({ a: way[i], dx: b.x - way[i].x, dy: b.y - way[i].y }));
+		const longest = measure => runs.reduce((best, run) => Math.abs(run[measure]) > Math.abs(best[measure]) ? run : best);
+		const level = Math.abs(longest('dx').dx) >= 46, { a, dx, dy } = longest(level ? 'dx' : 'dy'), [w, h] = level ? [PULSE_WIDTH, PULSE_WIDTH] : [7, 7];
+		const travel = length => Math.sign(length) * Math.max(Math.abs(length) / 2 - (level ? 19 : 3), 0) + 'px';
+		const e = map.parts.put('pulse ' + index, boxAt(a.x + (dx - w) / 2, a.y + (dy - h) / 2, w, h), { class: `pulse ${look} ${level ? '' : 'dot'}` },
+			level && svg('svg', { viewBox: '0 0 18 18' }, svg('path', { d: PULSE_SHAPE })));
+		e.style.setProperty('--dx', travel(dx));
+		e.style.setProperty('--dy', travel(dy));
+		e.style.animationDelay = -index * 0.7 % 3 + 's';
+	}
+
+	// Words beside a point, if there is a free place for them.
+	drawNote(map, { x, y }, text, index) {
+		const w = map.ruler.width(text, TEXT.smallStrong), runs = this.all.flatMap(({ way }) => (way || []).slice(1).map((b, i) =>
+			boxAt(Math.min(b.x, way[i].x) - 1, Math.min(b.y, way[i].y) - 1, Math.abs(b.x - way[i].x) + 2, Math.abs(b.y - way[i].y) + 2)));
+		const box = [[9, -2], [-w - 9, -2], [9, -12], [-w - 9, -12], [26, -24], [-w - 26, -24], [26, 9], [-w - 26, 9]].map(([dx, dy]) => boxAt(x + dx, y + dy, w, 14))
+			.find(place => place.x >= 0 && place.x + w <= map.layout.width && ![...map.obstacles, ...runs, ...this.notes].some(other => sharedArea(place, other)));
+		if (box) {
+			map.parts.put('wire note ' + index, box, { class: 'label unaware' }, el('b', { class: 'small' }, text));
+			this.notes.push(box);
+		}
+	}
+
+	// The sign of a link's fault, in the middle of its longest horizontal run.
+	drawLinkSign(map, { way, label: { text, part } }) {
+		const runs = way.slice(1).map((b, i) => [way[i], b]).sort(([a, b], [c, d]) => Math.abs(d.x - c.x) - Math.abs(b.x - a.x)), [[a, b]] = runs;
+		const box = boxAt((a.x + b.x) / 2 - 23, (a.y + b.y) / 2 - 7.5, 46, 15), name = [text, 'link between', map.film.nodeName(part.first), 'and', map.film.nodeName(part.second)];
+		if (this.notes.some(other => sharedArea(box, other)) || map.obstacles.some(other => sharedArea(box, other) > 4 * box.w))
 			return;
-		const e = el('span', { class: 'message ' + look, 'data-text': text }), end = look === 'lost' ? 55 : 100;
-		const at = (part, opacity, offset) => ({ offsetDistance: (back ? 100 - part : part) + '%', opacity, offset });
-		e.style.offsetPath = `path('${d}')`;
-		this.layer.append(e);
-		e.animate([at(0, 0, 0), at(end * 0.1, 1, 0.1), at(end * 0.9, 1, 0.85), at(end, 0, 1)], { duration: MESSAGE_MS, delay }).onfinish = () => e.remove();
+		map.parts.put(`link ${part.first} ${part.second}`, box, { class: 'link-sign ' + text, part, 'aria-label': name.join(' ') },
+			symbol(text === 'cut' ? 'cross' : 'clock'), el('b', {}, text));
+		this.notes.push(box);
+	}
+
+	draw(map, wires) {
+		const paths = [[], []];
+		this.route(map, wires);
+		this.notes = [];
+		this.all.filter(wire => wire.way).forEach((wire, index) => {
+			const { way, look, arrows = [] } = wire, [near, far] = this.divide(map, wire) || [way];
+			const add = (d, className) => paths[+!!wire.above].push(svg('path', { d, class: className }));
+			if (far)
+				paths[0].unshift(svg('path', { d: wirePath(far), class: 'lost' }));
+			add(wirePath(near), look);
+			if (far && wire.stop) {
+				add(endMark(near), 'stop ' + look);
+				this.drawNote(map, near.at(-1), 'no answer', index);
+			}
+			[[...way].reverse(), way].forEach((towardEnd, i) => arrows[i] && add(endMark(towardEnd, true), 'arrow ' + look));
+			if (wire.beats)
+				this.drawPulse(map, near, look, index);
+			if (wire.label)
+				this.drawLinkSign(map, wire);
+		});
+		this.layers.forEach((layer, i) => layer.replaceChildren(...paths[i].sort((a, b) => b.matches('.lost') - a.matches('.lost'))));
 	}
 }

@@ -1,0 +1,62 @@
+// Where the devices of a pool are: one block with one label for each state.
+/* exported layoutBlocks, BLOCK_LABEL, NUMBER_LABEL */
+const BLOCK_LABEL = { size: 12.5, bold: true }, NUMBER_LABEL = { size: 11 };
+const LABEL_HEIGHT = 19, NUMBER_HEIGHT = 12, BLOCK_GAP = 10, CAPSULE_CELLS = 2.8;
+
+// A cell is { devices, numbers }: one device, or the two of a call. `numbers` are the texts below them, or null.
+function sizeCell(cell, pitch, ruler) {
+	const each = Math.max(pitch, ...(cell.numbers || []).map(text => ruler.width(text, NUMBER_LABEL) + 4));
+	return { ...cell, each, w: cell.devices.length > 1 ? 2 * each + (CAPSULE_CELLS - 2) * pitch : each, h: pitch + (cell.numbers ? NUMBER_HEIGHT : 0) };
+}
+
+// Sets x and y of things with w and h, in rows. Returns the size of the whole.
+function flowInRows(things, width, gap = 0, rowGap = 0) {
+	let x = 0, y = 0, w = 0, h = 0;
+	for (const thing of things) {
+		if (x && x + thing.w > width + 0.1)
+			[x, y] = [0, h + rowGap];
+		Object.assign(thing, { x, y });
+		w = Math.max(w, x + thing.w);
+		h = Math.max(h, y + thing.h);
+		x += thing.w + gap;
+	}
+	return { w, h };
+}
+
+// The block with its cells in at most that many rows, and as narrow as that allows.
+function sizeBlock(block, pitch, rows, label, ruler) {
+	const cells = block.cells.map(cell => sizeCell(cell, pitch, ruler)), labelWidth = ruler.width(label, BLOCK_LABEL) + 3;
+	const rowsAt = width => flowInRows(cells, width) && new Set(cells.map(cell => cell.y)).size;
+	let width = Math.max(labelWidth, ...cells.map(cell => cell.w), cells.reduce((sum, cell) => sum + cell.w, 0) / rows);
+	while (rowsAt(width) > rows)
+		width += pitch / 4;
+	const { w, h } = flowInRows(cells, width);
+	return { ...block, cells, label, labelWidth, w: Math.max(w, labelWidth), h: h + LABEL_HEIGHT };
+}
+
+// The blocks of one row keep their distance, and a lone one stays at the left.
+function spreadBlocks(blocks, width) {
+	for (const y of new Set(blocks.map(block => block.y))) {
+		const row = blocks.filter(block => block.y === y), spare = width - row.at(-1).x - row.at(-1).w;
+		row.forEach((block, i) => { block.x += i && Math.min(spare / (row.length - 1), 2 * block.w) * i; });
+	}
+}
+
+// A block is { labels, cells }, with a long and a short label. Returns { pitch, blocks } at the first pitch that fits, with
+// positions relative to the room and to the block's cells, or null.
+function layoutBlocks(blocks, { w: width, h: height }, pitches, ruler) {
+	for (const pitch of pitches)
+		for (const length of [0, 1]) {
+			const most = Math.floor((height - LABEL_HEIGHT) / pitch), small = blocks.every(block => block.cells.length <= 8 && block.cells.some(cell => cell.numbers));
+			for (const rows of [...new Set([small ? 1 : Math.min(most, 2), ...Array.from({ length: most }, (_, i) => i + 1)])].filter(n => n > 0)) {
+				const sized = blocks.map(block => sizeBlock(block, pitch, rows, block.labels.at(-length), ruler));
+				const { w, h } = flowInRows(sized, width, BLOCK_GAP, 2);
+				if (w > width || h > height)
+					continue;
+				spreadBlocks(sized, width);
+				sized.forEach(block => block.cells.forEach(cell => { cell.y += LABEL_HEIGHT; }));
+				return { pitch, blocks: sized };
+			}
+		}
+	return null;
+}
