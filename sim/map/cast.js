@@ -19,8 +19,8 @@ function addPool(film, site, pool, wanted) {
 		site.pools.push({ ...rowItem(pool, wanted.has(pool), summary.places.some(place => place.look === 'off'), summary.troubled), summary });
 	for (const device of pool.devices)
 		if (isGateway(device) && device.value) {
-			const place = placeOf(film, device);
-			site.gateways.push({ ...rowItem(device, wanted.has(device), place.look === 'off', place.look !== 'in'), place, alone: !summary.size });
+			const found = placeOf(film, device), place = found.unused ? { ...found, look: 'closed' } : found;
+			site.gateways.push({ ...rowItem(device, wanted.has(device), place.look === 'off', !['in', 'closed'].includes(place.look)), place, alone: !summary.size });
 		}
 }
 

@@ -18,11 +18,11 @@ function edgeEnds(box, side, facing) {
 }
 
 // A device that is not drawn is reached at its pool.
-function deviceEnds(map, device) {
+function deviceEnds(map, device, facing) {
 	const anchor = map.anchors.get(device) || map.anchors.get(device.pool);
 	if (!anchor?.inside)
-		return anchor && (anchor.gateway ? [endAt(middleOf(anchor.box).x, anchor.box.y, 'top', 3), ...sideEnds(anchor.box, 3, 20)] : edgeEnds(anchor.box, 'bottom'));
-	const { box, pitch } = anchor, { x } = middleOf(box), distance = (pitch - box.w) / 2;
+		return anchor && (anchor.gateway ? [...edgeEnds(anchor.box, 'top', facing), ...sideEnds(anchor.box, 3, 60)] : edgeEnds(anchor.box, 'bottom'));
+	const { box } = anchor, { x } = middleOf(box), distance = Math.min((anchor.pitch - box.w) / 2, 9);
 	return [endAt(x, box.y + box.h, 'bottom', distance), endAt(x, box.y, 'top', distance, 10), ...sideEnds(box, distance, 10)];
 }
 
@@ -31,12 +31,10 @@ const insidesOf = (map, devices) => [...new Set(devices.flatMap(device => map.an
 
 // ---- to servers ----
 
-// Where a wire gets no further: at a torn WAN link, at a silent server, or at a cut on the way.
+// Where a wire gets no further, unless a torn WAN link comes first: at a silent server, or at a cut on the way.
 function stopOf(film, site, server, client) {
 	const blocked = obstacle(viewOf(film), site, server, client);
-	if (blocked !== 'unreachable')
-		return blocked ? 'end' : 'middle';
-	return site !== server.value.site && [site, server.value.site].some(name => wanFault(viewOf(film), name)) ? 'tear' : 'middle';
+	return blocked && blocked !== 'unreachable' ? 'end' : 'middle';
 }
 
 function memberWire(map, { owner, member, look, chip, role, server }) {
@@ -50,7 +48,7 @@ function memberWire(map, { owner, member, look, chip, role, server }) {
 		goals: edgeEnds(target.box, role ? 'top' : 'bottom', x),
 		stop: look === 'belief' && stopOf(map.film, owner.value.site, server, role ? owner.name : 'phones'),
 		beats: look === 'use' || look === 'belief',
-		rank: (look === 'belief' ? 0 : look === 'use' ? 2 : 4) + (owner.value.site === server.value.site),
+		rank: (look === 'belief' ? 0 : look === 'use' ? 2 : 4) + (owner.value.site === server.value.site) + Math.abs(x - middleOf(target.box).x) / 1e4,
 	};
 }
 
@@ -72,21 +70,29 @@ function gatewayWires(map) {
 
 // ---- between servers ----
 
+const areNeighbors = (a, b) => a.y === b.y && b.x > a.x && b.x - a.x - a.w < 30;
+
 function linkWires(map) {
 	const { film } = map, nodeOf = name => film.named.program.get(name)?.node;
 	const slowed = ({ first, second }) => film.faults.some(({ value, target, peer }) =>
 		value.on === 'pair' && !faultIs(value, 'pair', 'divides') && [first, second].every(node => [nodeOf(target), nodeOf(peer)].includes(node)));
 	const chosen = map.selected?.kind === 'node' && map.selected.number;
-	return map.wording.pairs.filter(pair => pair.cut || slowed(pair) || pair.first === chosen || pair.second === chosen).flatMap(pair => {
-		const boxes = [pair.first, pair.second].map(node => map.anchors.get(film.node(node))?.box), fault = pair.cut ? 'cut' : slowed(pair) && 'slow';
-		return boxes.includes(undefined) ? [] : {
+	const boxesOf = pair => [pair.first, pair.second].map(node => map.anchors.get(film.node(node))?.box);
+	const wanted = map.wording.pairs.filter(pair => (pair.cut || slowed(pair) || [pair.first, pair.second].includes(chosen)) && !boxesOf(pair).includes(undefined));
+	const cracks = wanted.filter(pair => pair.cut && areNeighbors(...boxesOf(pair)));
+	// A crack beside one of its nodes also stands for a cut link to a farther node.
+	const cracked = pair => pair.cut && cracks.some(({ first, second }) => first === pair.first || second === pair.second);
+	const wires = wanted.filter(pair => !cracked(pair)).map(pair => {
+		const [a, b] = boxesOf(pair), fault = pair.cut ? 'cut' : slowed(pair) && 'slow';
+		return {
 			look: 'link ' + (fault || pair.look),
-			starts: edgeEnds(boxes[0], 'top'),
-			goals: edgeEnds(boxes[1], 'top'),
+			starts: edgeEnds(a, 'top'),
+			goals: edgeEnds(b, 'top'),
 			label: fault && { text: fault, part: pair },
-			length: Math.hypot(boxes[0].x - boxes[1].x, boxes[0].y - boxes[1].y),
+			rank: Math.hypot(a.x - b.x, a.y - b.y) + (fault ? 0 : 1e4),
 		};
-	}).sort((a, b) => !a.label - !b.label || a.length - b.length).slice(0, WIRES_MAX.links);
+	});
+	return [...cracks.map(pair => ({ crack: pair, between: boxesOf(pair) })), ...wires.sort((a, b) => a.rank - b.rank).slice(0, WIRES_MAX.links)];
 }
 
 // ---- calls ----
@@ -94,8 +100,10 @@ function linkWires(map) {
 const isCaller = leg => !!leg.caller || leg.state === 'PROCEEDING' || leg.state === 'RINGBACK';
 
 function deviceWire(map, from, to, more) {
-	const [starts, goals] = [from, to].map(device => device && deviceEnds(map, device)), boxOf = device => (map.anchors.get(device) || map.anchors.get(device.pool)).box;
-	return starts && goals && boxOf(from) !== boxOf(to) ? { starts, goals, through: insidesOf(map, [from, to]), above: true, ...more } : [];
+	const [a, b] = [from, to].map(device => (map.anchors.get(device) || map.anchors.get(device?.pool))?.box);
+	if (!a || !b || a === b)
+		return [];
+	return { starts: deviceEnds(map, from, middleOf(b).x), goals: deviceEnds(map, to, middleOf(a).x), through: insidesOf(map, [from, to]), above: true, ...more };
 }
 
 // A line between the parties, and lines along the call's path. Arrows show who is rung, and the direction of one-way audio.

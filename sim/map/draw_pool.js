@@ -1,8 +1,8 @@
 // Draws device pools: their devices in one block for each state, or a bar if there is no room for them.
 /* global el, symbol, boxAt, plural, nodeTitle, placeOf, callsOf, failureOf, waitOf, isGateway, fillSlots, restPart, drawChips, chipsWidth,
-   layoutBlocks, BLOCK_LABEL, TEXT */
+   layoutBlocks, deviceSize, BLOCK_LABEL, TEXT */
 /* exported drawPools, drawStateBar, wantedPoolWidth, deviceAttributes, deviceLook, callLook */
-const POOL_SIZES = { numbered: 12, drawn: 36, roomy: 150 };
+const POOL_SIZES = { numbered: 8, drawn: 36, roomy: 150 };
 const DEVICE_SYMBOLS = { port: 'port', 'route point': 'route', 'media resource': 'media' };
 const CALL_SYMBOLS = { talk: 'media', preserved: 'media', ring: 'ring', held: 'pause', silent: 'muted' };
 const STATE_ORDER = ['in', 'twice', 'unaware', 'idle', 'preserved', 'recovering', 'out', 'off', 'closed'];
@@ -62,7 +62,8 @@ function drawStateBar(map, places, members) {
 // The look of a call; a call without audio in either direction is silent.
 const callLook = call => ['talk', 'preserved'].includes(call.look) && call.legs.every(({ leg }) => leg.deaf || leg.alone) ? 'silent' : call.look;
 
-// Two devices of one block that have only each other share a cell. Devices with other calls come last, where their lines can leave.
+// Two devices of one block that have only each other share a cell. Devices with other calls come last, where their lines can leave,
+// unless all show their numbers.
 function cellsOf(map, devices, numbered) {
 	const callsAt = device => map.wording.calls.filter(call => call.legs.some(end => end.device === device)), idle = [], pairs = [], busy = [];
 	for (const device of devices) {
@@ -74,7 +75,10 @@ function cellsOf(map, devices, numbered) {
 		else if (!pairs.some(pair => pair.call === call))
 			pairs.push({ devices: devices.filter(other => ends.includes(other)), call });
 	}
-	return [...idle, ...pairs, ...busy].map(cell => ({ ...cell, numbers: cell.devices.some(numbered) ? cell.devices.map(device => map.wording.short(device)) : null }));
+	const cells = [...idle, ...pairs, ...busy];
+	if (devices.every(numbered))
+		cells.sort((a, b) => devices.indexOf(a.devices[0]) - devices.indexOf(b.devices[0]));
+	return cells.map(cell => ({ ...cell, numbers: cell.devices.some(numbered) ? cell.devices.map(device => map.wording.short(device)) : null }));
 }
 
 // A small sign for what its block does not tell.
@@ -103,7 +107,7 @@ function drawDevice(map, device, box, cell, look) {
 
 // Draws the blocks that layoutBlocks() has placed in that room. `inside` collects what a call's line must avoid.
 function drawBlocks(map, pool, { pitch, blocks }, room, inside) {
-	const size = pitch - (pitch > 30 ? 5 : 4);
+	const size = deviceSize(pitch), margin = (pitch - size) / 2;
 	blocks.forEach((block, index) => {
 		const label = boxAt(room.x + block.x + 2, room.y + block.y, block.labelWidth - 2, 16);
 		if (block.label) {
@@ -111,23 +115,23 @@ function drawBlocks(map, pool, { pitch, blocks }, room, inside) {
 			inside.obstacles.push(label);
 		}
 		for (const cell of block.cells) {
-			const left = room.x + block.x + cell.x, top = room.y + block.y + cell.y, inset = (cell.each - pitch) / 2;
+			const left = room.x + block.x + cell.x, top = room.y + block.y + cell.y, inset = (cell.each - size) / 2 - 2.5;
 			if (cell.devices.length > 1) {
-				const capsule = boxAt(left + inset + 0.5, top + 0.5, cell.w - 2 * inset - 1, pitch - 1), look = callLook(cell.call);
+				const capsule = boxAt(left + inset, top + margin - 2.5, cell.w - 2 * inset, size + 5), look = callLook(cell.call);
 				map.parts.put('capsule ' + cell.call.gci, capsule, { class: 'capsule ' + look }, symbol(CALL_SYMBOLS[look]));
-				inside.obstacles.push(boxAt(capsule.x + 2, capsule.y + 2, capsule.w - 4, capsule.h - 4));
+				inside.obstacles.push(boxAt(capsule.x + 2.5, capsule.y + 2.5, capsule.w - 5, size));
 			}
 			cell.devices.forEach((device, i) => {
-				const x = left + i * (cell.w - cell.each), box = boxAt(x + (cell.each - size) / 2, top + (pitch - size) / 2, size, size);
+				const x = left + i * (cell.w - cell.each), box = boxAt(x + (cell.each - size) / 2, top + margin, size, size);
 				drawDevice(map, device, box, cell, block.look === 'recovering' && block.look);
 				map.anchors.set(device, { box, inside, pitch, paired: cell.devices.length > 1 });
 				inside.obstacles.push(box);
 				inside.xs.push(x, x + cell.each);
-				inside.ys.push(top, top + cell.h + (cell.numbers ? 2 : 0));
+				inside.ys.push(top, top + cell.h + (cell.numbers ? 2 : 0), top + cell.h + 8);
 				if (cell.numbers) {
-					const number = boxAt(x + 2, top + pitch - 1, cell.each - 4, 12);
+					const number = boxAt(x + 3, box.y + size + 3, cell.each - 6, 12);
 					map.parts.put('number ' + device.name, number, { class: 'number', 'aria-hidden': true }, el('span', {}, cell.numbers[i]));
-					inside.obstacles.push({ ...number, y: number.y + 3, h: 8 });
+					inside.obstacles.push({ ...number, h: 11 });
 				}
 			});
 		}
@@ -153,7 +157,7 @@ function arrangeDevices(map, { pool, size, members }, room) {
 		cells: cellsOf(map, devices.filter(device => stateKey(places.get(device)) === stateKey(state)), numbered),
 	})), room, pitches, map.ruler);
 	const pitches = size > POOL_SIZES.drawn ? [33, 28, 24, 21] : [33, 30, 27, 24, 21, 18];
-	return size <= POOL_SIZES.numbered && attempt(() => true, [38, 33, 30]) || attempt(device => map.named.has(device), pitches) || attempt(() => false, pitches);
+	return size <= POOL_SIZES.numbered && attempt(() => true, [56, 46, 38, 33, 30]) || attempt(device => map.named.has(device), pitches) || attempt(() => false, pitches);
 }
 
 // A bar with a label for each state. If there are too many, those of the worst states stay.
@@ -225,6 +229,6 @@ function drawPools(map, site, boxes) {
 // Room for its chips, and for its devices in two blocks.
 function wantedPoolWidth(map, { pool, size }) {
 	const chips = chipsWidth(map, [...pool.value.group, pool.value.router].filter(node => node).map(node => ({ node }))) + 12;
-	const devices = size > POOL_SIZES.drawn ? 240 : size <= 6 ? size * 40 + 60 : Math.ceil(size / 2) * 33 + 80;
+	const devices = size > POOL_SIZES.drawn ? 240 : size <= 6 ? size * 34 + 30 : Math.ceil(size / 2) * 33 + 80;
 	return Math.max(170, Math.min(chips, 300), Math.min(devices, 420));
 }

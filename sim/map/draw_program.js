@@ -91,7 +91,7 @@ function drawMinorServer(map, site, item, slot) {
 	map.putThing(router || { kind: 'directory', name: item.name, last: true }, box,
 		{ class: `minor m0 ${look} ${serves ? 'serves' : ''}`, ...router ? programAttributes(router) : { 'data-directory': item.name } },
 		stateMark(look) || symbol(item.kind), el('b', {}, name));
-	map.anchors.set(router, { box });
+	map.anchors.set(router || item, { box });
 	map.obstacles.push(box);
 }
 

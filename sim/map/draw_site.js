@@ -74,16 +74,16 @@ function drawOutsideParty(map, site, gateway, legs, box) {
 	const { sea } = map.layout, emergency = site.abilities.some(ability => ability.kind === 'emergency' && legs.some(leg => leg.line === ability.number));
 	const text = legs.length > 1 ? plural(legs.length, 'call') : emergency ? legs[0].line : 'Outside';
 	const talks = legs.some(leg => leg.state === 'CONNECTED' || leg.state === 'PRESERVED'), room = Math.min(box.w / 2 + 30, sea.w - box.x - box.w / 2) - 24;
-	const name = map.ruler.first([text + ' caller', text].slice(text === 'Outside' ? 0 : 1), room, TEXT.strong);
+	const name = map.ruler.first([text + ' call', text].slice(text === 'Outside' ? 0 : 1), room, TEXT.strong);
 	map.parts.put('party ' + gateway.name, boxAt(middleOf(box).x - 13, middleOf(sea).y - 13, name ? room + 32 : 26, 26),
 		{ class: 'party' + (talks ? ' talks' : ''), title: legs.map(leg => callWords(leg)).join(', ') },
 		el('i', {}, symbol(emergency ? 'siren' : 'person')), name && el('b', {}, name));
 }
 
 function drawGateway(map, site, item, slot, index) {
-	const { ruler, layout: { sea, trench } } = map, { thing: device, place } = item, sole = site.gateways.length === 1 && !map.named.has(device);
+	const { ruler, layout: { sea, trench } } = map, { thing: device, place } = item, sole = site.gateways.length === 1 && !map.asked.includes(device);
 	const title = item.items ? item.items.length + ' more' : sole ? capital(device.type) : map.wording.short(device);
-	const name = ruler.fit(title, slot.w - 42, TEXT.strong), width = Math.max(ruler.width(item.items ? name : map.wording.short(device), TEXT.strong), 52) + 44;
+	const name = ruler.fit(title, slot.w - 42, TEXT.strong), width = Math.max(ruler.width(name, TEXT.strong), 52) + 44;
 	const box = boxAt(middleOf(slot).x - Math.min(width, slot.w) / 2, slot.y, Math.min(width, slot.w), slot.h), { x } = middleOf(box);
 	const legs = device ? callsOf(map.film, device) : [], trouble = item.items ? item.items.filter(other => other.urgency).length : place.look !== 'in';
 	const below = site.main && trench ? [{ x, y: trench.y }, trench, { x: trench.x, y: sea.y }] : [{ x, y: sea.y }], foot = below.at(-1).x;

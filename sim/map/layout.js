@@ -6,7 +6,7 @@ const MAP_SIZES = {
 	stacked: { pad: 16, title: 30, score: 42, app: 42, server: 64, strip: 18, minor: 28, pool: 110, poolMin: 104, upper: 36, lower: 46, floor: 22, sea: 30 },
 };
 // The least and the most that a box is wide.
-const BOX_WIDTHS = { app: [150, 250], server: [92, 156], pool: [140, 420], gateway: [104, 170], ability: [68, 400] };
+const BOX_WIDTHS = { app: [150, 250], server: [92, 156], pool: [140, 420], gateway: [104, 170], ability: [64, 400] };
 const MAP_SCALES = { least: 0.8, step: 0.04, small: 1.28 }, PROJECTED_HEIGHT = 560, STACKED_BELOW = 600;
 const TILE = { height: 32, pitch: 38, most: 6 };
 const SERVICE_HEIGHT = 18, LANE_PITCH = 8, PIPE_WIDTH = 26, SEA_GAP = 26;
@@ -26,15 +26,15 @@ function gridOf(count, room, [least, most], gap, rowsMax) {
 
 // A site is { apps, nodes, minor, services, pools, gateways, abilities }: counts, except for the widths that its pools want.
 function wantedWidth(site) {
-	const servers = site.nodes > 5 ? Math.min(site.nodes, 10) * 102 : (site.nodes + site.minor) * 172;
-	return 32 + Math.max(258, servers, Math.min(site.apps, 4) * 230, sumOf(site.pools.slice(0, 3)), Math.min(site.gateways, 5) * 120);
+	const servers = site.nodes > 3 ? Math.min(site.nodes + site.minor, 10) * 112 : (site.nodes + site.minor) * 172;
+	return 32 + Math.max(site.abilities > 3 ? 290 : 240, servers, Math.min(site.apps, 4) * 230, sumOf(site.pools.slice(0, 3)), Math.min(site.gateways, 5) * 120);
 }
 
 function planSite(site, width, sizes) {
 	const room = width - 2 * sizes.pad, count = site.nodes + site.minor;
 	const servers = gridOf(count, room, BOX_WIDTHS.server, count * 170 < room + 22 ? 22 : 10, Infinity);
 	const pools = gridOf(site.pools.length, room, BOX_WIDTHS.pool, 12, 2);
-	const abilities = gridOf(site.abilities, width - 20, BOX_WIDTHS.ability, 0, width < 200 ? 3 : 2), roomy = servers.rows === 1;
+	const abilities = gridOf(site.abilities, width - 28, BOX_WIDTHS.ability, 0, width < 200 ? 3 : 2), roomy = servers.rows === 1;
 	const serverHeight = !site.nodes ? sizes.minor : roomy ? sizes.server + site.services * SERVICE_HEIGHT : 60;
 	const scoreHeight = abilities.rows > 1 ? 24 : sizes.score;
 	return {
@@ -82,14 +82,13 @@ function placePools(layout, plan, x, y, height) {
 // `rows` is the result of planRows().
 function placeSite(layout, plan, x, rows) {
 	const { sizes } = layout, center = x + plan.width / 2, { site } = plan;
-	const serversTop = rows.serversEnd - stackHeight(plan.servers, plan.serverHeight, 16);
-	const top = site.main || rows.stacked ? rows.top : (site.apps ? rows.apps : serversTop - (site.nodes > 1 ? 14 : 0)) - plan.head;
-	const score = boxAt(x + 8, top + sizes.title, plan.width - 16, plan.abilities.rows * plan.scoreHeight + 4);
+	const serversTop = rows.serversEnd - stackHeight(plan.servers, plan.serverHeight, 16), top = site.main || rows.stacked ? rows.top : rows.branchTop;
+	const scoreWidth = Math.min(plan.width - (rows.stacked ? 24 : 16), Math.max(plan.abilities.columns * 190, 300));
 	layout.channels.push(x + 4, x + plan.width - 4, x + 9, x + plan.width - 9);
 	return {
 		frame: boxAt(x, top, plan.width, rows.floor - top),
 		title: boxAt(x + sizes.pad, top + sizes.title - 28, plan.width - 2 * sizes.pad, 24),
-		score: rows.stacked && site.abilities ? Object.assign(score, { x: x + 12, w: plan.width - 24 }) : score,
+		score: boxAt(center - scoreWidth / 2, top + sizes.title, scoreWidth, plan.abilities.rows * plan.scoreHeight + 4),
 		abilities: plan.abilities,
 		strip: plan.strip,
 		apps: placeGrid(layout, plan.apps, center, rows.apps, sizes.app, 28),
@@ -112,10 +111,11 @@ function planRows(plans, sizes, top, slack, above = 0) {
 	const toServersEnd = appsHeight + upper + most(serversHeight);
 	const ownHeight = plan => plan.site.main || plan.site.apps ? toServersEnd : serversHeight(plan) + (plan.site.nodes > 1 ? 14 : 0);
 	const serversEnd = top + most(plan => (plan.site.main ? 0 : above) + plan.head + ownHeight(plan));
-	const poolRows = most(plan => plan.pools.rows), poolHeight = sizes.poolMin + (poolRows > 1 ? -8 : sizes.pool - sizes.poolMin) * Math.min(slack, poolRows > 1 ? 0 : 2);
+	const branchTop = serversEnd - most(plan => plan.site.main ? 0 : plan.head + ownHeight(plan));
+	const poolRows = most(plan => plan.pools.rows), poolHeight = sizes.poolMin + (sizes.pool - sizes.poolMin) * slack;
 	const pools = serversEnd + 44 + (sizes.lower - 44) * Math.min(slack, 1.4), poolsEnd = pools + stackHeight({ rows: poolRows }, poolHeight, 30);
 	const floor = poolsEnd + (most(plan => plan.gateways.slots) ? sizes.floor : 18);
-	return { top, apps: serversEnd - toServersEnd, serversTop: serversEnd - most(serversHeight), upper, serversEnd, pools, poolHeight, poolsEnd, floor };
+	return { top, branchTop, apps: serversEnd - toServersEnd, serversTop: serversEnd - most(serversHeight), upper, serversEnd, pools, poolHeight, poolsEnd, floor };
 }
 
 // Returns the height of the WAN links.

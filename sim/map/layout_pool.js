@@ -1,12 +1,16 @@
 // Where the devices of a pool are: one block with one label for each state.
-/* exported layoutBlocks, BLOCK_LABEL, NUMBER_LABEL */
+/* exported layoutBlocks, deviceSize, BLOCK_LABEL */
 const BLOCK_LABEL = { size: 12.5, bold: true }, NUMBER_LABEL = { size: 11 };
-const LABEL_HEIGHT = 19, NUMBER_HEIGHT = 12, BLOCK_GAP = 10, CAPSULE_CELLS = 2.8;
+const LABEL_HEIGHT = 19, NUMBER_HEIGHT = 16, BLOCK_GAP = 10, CAPSULE_SPAN = 2.1;
+
+// The diameter of a device. A large pitch leaves room for the lines of calls.
+const deviceSize = pitch => Math.min(pitch - (pitch > 30 ? 5 : 4), 33);
 
 // A cell is { devices, numbers }: one device, or the two of a call. `numbers` are the texts below them, or null.
 function sizeCell(cell, pitch, ruler) {
-	const each = Math.max(pitch, ...(cell.numbers || []).map(text => ruler.width(text, NUMBER_LABEL) + 4));
-	return { ...cell, each, w: cell.devices.length > 1 ? 2 * each + (CAPSULE_CELLS - 2) * pitch : each, h: pitch + (cell.numbers ? NUMBER_HEIGHT : 0) };
+	const each = Math.max(pitch, ...(cell.numbers || []).map(text => ruler.width(text, NUMBER_LABEL) + 6)), size = deviceSize(pitch);
+	const w = cell.devices.length > 1 ? each + Math.max(each, size * CAPSULE_SPAN) : each;
+	return { ...cell, each, w, h: Math.max(pitch, cell.numbers ? (pitch + size) / 2 + NUMBER_HEIGHT : 0) };
 }
 
 // Sets x and y of things with w and h, in rows. Returns the size of the whole.

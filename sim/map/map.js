@@ -107,7 +107,7 @@ class ClusterMap {
 		this.wording = new Wording(film);
 		const pointed = this.highlights.flatMap(({ on }) => partsNamed(film, on)), opened = this.opened.filter(thing => thing.value);
 		const asked = [...pointed, ...opened], siteOf = thing => thing.kind === 'site' ? thing : film.named.site.get((thing.pool || thing).value?.site);
-		this.named = new Set([...asked, ...this.mentioned]);
+		Object.assign(this, { asked, named: new Set([...asked, ...this.mentioned]) });
 		const [main, ...others] = castOf(film, new Set([...asked, ...asked.map(thing => thing.pool)]));
 		if (!main || !this.box.offsetWidth || !this.box.offsetHeight)
 			return; // it is empty or hidden

@@ -1,6 +1,6 @@
 // Finds ways for wires: horizontal and vertical runs that pass through no box, with few bends, apart from each other.
 /* exported WireRouter, wirePath, splitWay */
-const ROUTE_COSTS = { bend: 36, crossing: 24, sharing: 5, offLane: 3, offset: 0.004 };
+const ROUTE_COSTS = { bend: 36, crossing: 24, sharing: 5, inPool: 1.6, offLane: 3, offset: 0.004 };
 const WIRE_CLEARANCE = 1.5, WIRE_SPACING = 4.5, BEND_RADIUS = 11;
 
 // Keeps the entry with the least `rank` first.
@@ -61,7 +61,7 @@ class WireRouter {
 		const grid = [sortedOnce([...this.channels, ...lines.xs, ...ends.map(end => end.x)]), sortedOnce([...this.lanes.keys(), ...lines.ys, ...ends.map(end => end.y)])];
 		const stepCost = (axis, at, from, to) => {
 			const list = known.get(2 * at + axis * 1e6) || known.set(2 * at + axis * 1e6, this.hindrances(axis, at, obstacles)).get(2 * at + axis * 1e6);
-			let cost = (to - from) * (axis || lines.ys.includes(at) ? 1 : this.lanes.get(at) || ROUTE_COSTS.offLane);
+			let cost = (to - from) * (axis ? 1 : this.lanes.get(at) || (lines.ys.includes(at) ? ROUTE_COSTS.inPool : ROUTE_COSTS.offLane));
 			for (const hindrance of list)
 				if (hindrance.from < to && hindrance.to > from)
 					cost += hindrance.cost + hindrance.each * (Math.min(to, hindrance.to) - Math.max(from, hindrance.from));

@@ -73,7 +73,7 @@ function trunkPlace(film, trunk) {
 	const { at, listed, group = [] } = trunk.value, view = viewOf(film);
 	const works = node => [trunk.name, OUTSIDE_PEERS].every(name => !obstacle(view, film.program(node)?.value?.site, film.program(node), name));
 	if (!at)
-		return { look: 'out', node: 0, word: group.some(works) ? 'without a far end' : OUT_WORDS.out };
+		return { look: 'out', node: 0, ...group.some(works) ? { word: 'without a far end', unused: !trunk.values.slice(0, trunk.index).some(value => value?.at) } : { word: OUT_WORDS.out } };
 	return listed.some(works) ? { look: 'in', node: listed.find(works), word: 'in service' } : { look: 'out', node: 0, word: 'cut off' };
 }
 

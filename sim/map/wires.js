@@ -4,6 +4,7 @@
 const PULSE_SHAPE = 'M0 9h2l3.5-8l5.5 15l3-7h4', PULSE_WIDTH = 18, STOP_DISTANCE = 7;
 
 const isWithin = (box, { x, y }) => x >= box.x && x <= box.x + box.w && y >= box.y && y <= box.y + box.h;
+const linkName = (film, fault, { first, second }) => [fault, 'link between', film.nodeName(first), 'and', film.nodeName(second)].join(' ');
 
 // A mark across the end of a way: a bar, or an arrow head.
 function endMark(way, arrow) {
@@ -32,7 +33,7 @@ class Wires {
 
 	// The part of a wire that works and the part beyond its stop, or null if nothing stops it.
 	divide(map, { way, stop, tears }) {
-		const atTear = (stop === 'tear' || tears) && splitWay(way, point => map.tears.some(tear => isWithin(tear, point))), end = way.at(-1);
+		const atTear = (stop || tears) && splitWay(way, point => map.tears.some(tear => isWithin(tear, point))), end = way.at(-1);
 		if (atTear || !stop)
 			return atTear || null;
 		return splitWay(way, (point, part) => stop === 'middle' ? part >= 0.5 : Math.abs(point.x - end.x) + Math.abs(point.y - end.y) <= STOP_DISTANCE);
@@ -66,17 +67,25 @@ class Wires {
 	// The sign of a link's fault, in the middle of its longest horizontal run.
 	drawLinkSign(map, { way, label: { text, part } }) {
 		const runs = way.slice(1).map((b, i) => [way[i], b]).sort(([a, b], [c, d]) => Math.abs(d.x - c.x) - Math.abs(b.x - a.x)), [[a, b]] = runs;
-		const box = boxAt((a.x + b.x) / 2 - 23, (a.y + b.y) / 2 - 7.5, 46, 15), name = [text, 'link between', map.film.nodeName(part.first), 'and', map.film.nodeName(part.second)];
+		const box = boxAt((a.x + b.x) / 2 - 23, (a.y + b.y) / 2 - 7.5, 46, 15);
 		if (this.notes.some(other => sharedArea(box, other)) || map.obstacles.some(other => sharedArea(box, other) > 4 * box.w))
 			return;
-		map.parts.put(`link ${part.first} ${part.second}`, box, { class: 'link-sign ' + text, part, 'aria-label': name.join(' ') },
+		map.parts.put(`link ${part.first} ${part.second}`, box, { class: 'link-sign ' + text, part, 'aria-label': linkName(map.film, text, part) },
 			symbol(text === 'cut' ? 'cross' : 'clock'), el('b', {}, text));
 		this.notes.push(box);
 	}
 
+	// A cut between two servers that stand side by side.
+	drawCrack(map, { crack: pair, between: [a, b] }) {
+		const box = boxAt(a.x + a.w, a.y - 8, b.x - a.x - a.w, a.h + 16), teeth = Array.from({ length: 7 }, (_, i) => [box.w / 2 + (i % 2 ? 3 : -3), i * box.h / 6]);
+		map.parts.put(`link ${pair.first} ${pair.second}`, box, { class: 'crack', part: pair, 'aria-label': linkName(map.film, 'cut', pair) },
+			svg('svg', { width: box.w, height: box.h }, svg('polyline', { points: teeth.join(' ') })));
+	}
+
 	draw(map, wires) {
 		const paths = [[], []];
-		this.route(map, wires);
+		wires.filter(wire => wire.crack).forEach(wire => this.drawCrack(map, wire));
+		this.route(map, wires.filter(wire => !wire.crack));
 		this.notes = [];
 		this.all.filter(wire => wire.way).forEach((wire, index) => {
 			const { way, look, arrows = [] } = wire, [near, far] = this.divide(map, wire) || [way];

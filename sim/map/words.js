@@ -91,11 +91,11 @@ class Wording {
 		return this.film.present('program').filter(program => program.node === node.number).sort((a, b) => order.indexOf(a.role) - order.indexOf(b.role));
 	}
 
-	// What is wrong with a node, apart from the states of its programs.
-	nodeNotes(node) {
+	// What is wrong with a node, apart from the states of its programs. With `links`, also which silent links it has.
+	nodeNotes(node, links) {
 		const { film } = this, own = this.programsOf(node), [publisher] = film.present('node');
 		const runs = own.some(program => program.value.state !== 'down');
-		const more = this.pairs.map(pair => pair.notes.get(node.number)).filter(note => note);
+		const more = links ? this.pairs.map(pair => pair.notes.get(node.number)).filter(note => note) : [];
 		if (runs && node !== publisher && this.programsOf(publisher).some(({ value }) => value.state === 'down' && value.stop?.on === 'node'))
 			more.push({ words: 'uses its own copy of', whom: 'the database' });
 		if (runs && lacksDirectory(film, node.value.site))
@@ -109,7 +109,7 @@ class Wording {
 		return [
 			nodeTitle(this.film, node.number) + (node === this.film.present('node')[0] ? ' publisher' : ''),
 			...own.map(program => this.program(program).filter(line => line).join(' ')),
-			...this.nodeNotes(node),
+			...this.nodeNotes(node, true),
 			own.map(program => program.value.state === 'ready' && this.wait(program.name)).find(line => line),
 		];
 	}
