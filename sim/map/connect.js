@@ -1,7 +1,7 @@
 // Decides which wires the map has. A wire is { look, starts, goals, stop, through, arrows, label }; see route.js for its ends.
 /* global middleOf, viewOf, wanFault, obstacle, ownGroup, faultIs, callLook */
 /* exported connectParts */
-const WIRES_MAX = { members: 28, links: 4, calls: 10, selected: 10 }, PORT_PITCH = 14;
+const WIRES_MAX = { members: 28, links: 4, calls: 10, selected: 4 }, PORT_PITCH = 14;
 
 // ---- ends ----
 
@@ -27,6 +27,7 @@ function deviceEnds(map, device, facing) {
 }
 
 const sideEnds = (box, distance, cost) => ['left', 'right'].map((side, i) => endAt(box.x + i * box.w, middleOf(box).y, side, distance, cost));
+const cornerEnds = box => [box.x + 12, box.x + box.w - 12].map(x => endAt(x, box.y, 'top', 3));
 const insidesOf = (map, devices) => [...new Set(devices.flatMap(device => map.anchors.get(device)?.inside || []))];
 
 // ---- to servers ----
@@ -125,14 +126,14 @@ function wiresOfCall(map, call) {
 	}), ...path];
 }
 
-// From a selected application to the devices that it has open, or to their pools if they are many.
+// From a selected application to the devices that it has open, or to their pools if they are several.
 function controlWires(map) {
 	const { box, open } = map.anchors.get(map.selected) || {};
-	const byPool = open?.length > WIRES_MAX.selected, targets = new Set((open || []).map(({ device }) => byPool || !map.anchors.has(device) ? device.pool : device));
+	const byPool = open?.length > 2, targets = new Set((open || []).map(({ device }) => byPool || !map.anchors.has(device) ? device.pool : device));
 	return [...targets].filter(target => map.anchors.has(target)).slice(0, WIRES_MAX.selected).map(target => ({
 		look: 'control',
 		starts: sideEnds(box, 3, 0),
-		goals: target.kind === 'pool' ? sideEnds(map.anchors.get(target).box, 3, 0) : deviceEnds(map, target),
+		goals: target.kind === 'pool' ? [...sideEnds(map.anchors.get(target).box, 3, 0), ...cornerEnds(map.anchors.get(target).box)] : deviceEnds(map, target),
 		through: insidesOf(map, [target]),
 		above: true,
 	}));

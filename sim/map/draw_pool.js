@@ -96,8 +96,9 @@ function deviceBadge(map, device, place, cell) {
 function drawDevice(map, device, box, cell, look) {
 	const place = placeOf(map.film, device), badge = deviceBadge(map, device, place, cell);
 	const inCall = cell.call && cell.devices.length < 2 ? ' calls ' + callLook(cell.call) : '';
+	const controlled = device.value.seen.some(seen => seen.app === map.selected?.node) ? ' controlled' : '';
 	const e = map.putThing(device, box, {
-		class: 'device ' + deviceLook(map, device, { ...place, look: look || place.look }) + inCall + (cell.numbers ? ' numbered' : ''),
+		class: 'device ' + deviceLook(map, device, { ...place, look: look || place.look }) + inCall + controlled + (cell.numbers ? ' numbered' : ''),
 		'data-number': map.wording.short(device),
 		...deviceAttributes(map, device, place),
 	}, el('i', {}, symbol(DEVICE_SYMBOLS[device.type] || 'phone')), badge && el('em', { class: badge[1] }, symbol(badge[0])));

@@ -27,7 +27,8 @@ function gridOf(count, room, [least, most], gap, rowsMax) {
 // A site is { apps, nodes, minor, services, pools, gateways, abilities }: counts, except for the widths that its pools want.
 function wantedWidth(site) {
 	const servers = site.nodes > 3 ? Math.min(site.nodes + site.minor, 10) * 112 : (site.nodes + site.minor) * 172;
-	return 32 + Math.max(site.abilities > 3 ? 290 : 240, servers, Math.min(site.apps, 4) * 230, sumOf(site.pools.slice(0, 3)), Math.min(site.gateways, 5) * 120);
+	const pools = Math.min(sumOf(site.pools.slice(0, 4)), site.main ? 1000 : site.pools.length > 1 ? 360 : 290);
+	return 32 + Math.max(site.abilities > 3 ? 290 : 240, servers, Math.min(site.apps, 4) * 230, pools, Math.min(site.gateways, 5) * 120);
 }
 
 function planSite(site, width, sizes) {

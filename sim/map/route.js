@@ -1,6 +1,6 @@
 // Finds ways for wires: horizontal and vertical runs that pass through no box, with few bends, apart from each other.
 /* exported WireRouter, wirePath, splitWay */
-const ROUTE_COSTS = { bend: 36, crossing: 24, sharing: 5, inPool: 1.6, offLane: 3, offset: 0.004 };
+const ROUTE_COSTS = { bend: 36, crossing: 24, sharing: 5, inPool: 2.4, offLane: 3, offset: 0.004 };
 const WIRE_CLEARANCE = 1.5, WIRE_SPACING = 4.5, BEND_RADIUS = 11;
 
 // Keeps the entry with the least `rank` first.
