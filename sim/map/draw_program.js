@@ -35,7 +35,8 @@ function drawChips(map, thing, box, members, role) {
 		const member = members[i], chip = boxAt(x, (role ? box.y + box.h : box.y) - CHIP.height / 2, widthOf(name, i), CHIP.height);
 		const gone = member.look === 'dead' && member.word !== 'unused' || member.stale, look = gone ? 'gone' : member.look === 'dead' ? 'standby' : member.look;
 		const rank = names[i] === 'SRST' ? name ? '' : 'S' : String(member.rank || '');
-		map.parts.put(`chip ${thing.kind} ${thing.name} ${member.node}`, chip, { class: `chip ${look} ${map.hue(member.node)}`, 'aria-hidden': true },
+		map.parts.put(`chip ${thing.kind} ${thing.name} ${member.node}`, chip,
+			{ class: `chip ${look} ${map.hue(member.node)}`, 'aria-hidden': true, 'data-of': thing.name },
 			gone ? symbol('cross') : rank && el('span', {}, rank), name && el('b', {}, name));
 		map.obstacles.push(chip);
 		map.members.push({ owner: thing, member, look, chip, role, server: film.program(member.node, role) });

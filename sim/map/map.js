@@ -24,8 +24,8 @@ class ClusterMap {
 
 	// Draws a thing as a button that has its description.
 	putThing(thing, box, attributes, ...contents) {
-		const label = this.wording.lines(thing).join(', '), key = keyOf(thing);
-		const e = this.parts.put(key, box, { part: thing, 'aria-label': label, title: label, ...attributes }, ...contents);
+		const lines = this.wording.lines(thing), key = keyOf(thing);
+		const e = this.parts.put(key, box, { part: thing, 'aria-label': lines.join(', '), title: lines.join('\n'), ...attributes }, ...contents);
 		e.classList.toggle('selected', !!this.selected && keyOf(this.selected) === key);
 		return e;
 	}

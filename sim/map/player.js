@@ -1,7 +1,7 @@
 // Plays a film on the map, with its caption, controls and timeline. It dwells on each beat long enough for its caption to be
 // read, and shortens long waits.
 /* global el, symbol, setText, setAttributes, lastAtMost, openMenu, closeMenu, popup, ClusterMap, Track, scaleOf, alongScale, explainPart,
-   listPart, caption, situationOf, headlineOf, nextOf, nextWords, clockOf, findHighlight, applyHighlights, timelineButton,
+   listPart, caption, situationOf, headlineOf, nextOf, nextWords, clockOf, timelineButton,
    presentButton, showHelp, listenToKeys */
 /* exported Player */
 const BEAT_MS = 1700, LIVE_BEAT_MS = 700, LIVE_BACKLOG = 4, LIVE_LAG_MS = 5000;
@@ -23,7 +23,7 @@ class Player {
 		box.classList.add('player');
 		box.append(stage, el('div', { class: 'caption' }, this.caption), this.makeTimeline());
 		listenToKeys(box);
-		popup.onClose = () => this.selected && this.map.select?.(this.selected = null);
+		popup.onClose = () => this.selected && this.map.select(this.selected = null);
 		new ResizeObserver(() => this.fitCaption()).observe(this.caption.parentNode);
 	}
 
@@ -128,18 +128,7 @@ class Player {
 		if (JSON.stringify(highlights) === JSON.stringify(this.highlights))
 			return;
 		this.highlights = highlights;
-		this.map.pointed = highlights.map(highlight => highlight.on);
-		if (this.map.film)
-			this.map.draw(this.map.film);
-		this.drawHighlights();
-	}
-
-	namedParts() { return new Map([...this.map.parts.named, ['caption', [el('p', {}, el('b', {}, this.captionLines().join(' ')))]]]); }
-
-	drawHighlights() {
-		if (this.highlights.length || this.highlighted)
-			applyHighlights(this.box, this.namedParts(), this.highlights);
-		this.highlighted = this.highlights.length > 0;
+		this.map.point(highlights, this.captionLines());
 	}
 
 	// Goes to the last moment in that range at which the map shows the highlight. Returns whether there is one.
@@ -147,7 +136,7 @@ class Player {
 		const moments = [to, ...this.film.beats.map(beat => beat.end).filter(t => t >= from && t < to).reverse()];
 		const found = moments.some(t => {
 			this.goTo(t);
-			return findHighlight(this.namedParts(), highlight).length > 0;
+			return this.map.shows(highlight, this.captionLines());
 		});
 		if (!found)
 			this.goTo(to);
@@ -162,7 +151,7 @@ class Player {
 		const [title, why, details] = explainPart(this.film, part, this.zero);
 		openMenu(element, title, why, this.options.actions?.(part), details);
 		this.selected = { part, why, details };
-		this.map.select?.(part, element);
+		this.map.select(part);
 		element.scrollIntoView({ block: 'nearest' });
 	}
 
@@ -187,7 +176,7 @@ class Player {
 		this.drawCaption();
 		this.drawControls();
 		this.drawPanel();
-		this.drawHighlights();
+		map.point(this.highlights, this.captionLines());
 		this.options.onMove?.();
 	}
 
@@ -224,7 +213,7 @@ class Player {
 			this.told = { film, moment, next: nextOf(film, situation) };
 			[cause && cause + ' ', effect + ' ', more].forEach((text, k) => setText(this.caption.children[k], text));
 			setAttributes(this.caption.firstChild, { class: repair ? 'cause repair' : 'cause' });
-			this.map.mention?.(named);
+			this.map.mention(named);
 			if (this.caption.textContent !== before)
 				this.fitCaption();
 		}
