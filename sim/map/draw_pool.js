@@ -93,7 +93,7 @@ function deviceBadge(map, device, place, cell) {
 	return place.look === 'in' && device.value.seen.some(seen => !seen.at) && ['application', 'failed'];
 }
 
-function drawDevice(map, device, box, cell, look) {
+function drawPoolDevice(map, device, box, cell, look) {
 	const place = placeOf(map.film, device), badge = deviceBadge(map, device, place, cell);
 	const inCall = cell.call && cell.devices.length < 2 ? ' calls ' + callLook(cell.call) : '';
 	const controlled = device.value.seen.some(seen => seen.app === map.selected?.node) ? ' controlled' : '';
@@ -124,7 +124,7 @@ function drawBlocks(map, pool, { pitch, blocks }, room, inside) {
 			}
 			cell.devices.forEach((device, i) => {
 				const x = left + i * (cell.w - cell.each), box = boxAt(x + (cell.each - size) / 2, top + margin, size, size);
-				drawDevice(map, device, box, cell, block.look === 'recovering' && block.look);
+				drawPoolDevice(map, device, box, cell, block.look === 'recovering' && block.look);
 				map.anchors.set(device, { box, inside, pitch, paired: cell.devices.length > 1 });
 				inside.obstacles.push(box);
 				inside.xs.push(x, x + cell.each);
