@@ -3,6 +3,7 @@
    setMode, forgetLink, openCluster, runCommand, exampleExport, openText, DISASTERS */
 /* exported playing, playFiles, playDisaster, restartPlay, onPlayedStory, startPlay */
 const LEAD_IN_MS = 1500; // of the healthy cluster, before a disaster
+const DISASTER_MAX_MS = 35000;
 // `calls` are [caller, number, the phone that answers].
 const CLUSTERS = [
 	{ title: 'Three-site company', path: '/sim/topologies/call-center.lua',
@@ -93,12 +94,12 @@ function onPlayedStory() {
 	const { options: { disaster, moment }, ended } = playing;
 	playing.started = false;
 	leaveSteps(!ended);
-	if (disaster && !ended)
+	if (disaster && !ended) {
 		player.play(film.beats.find(beat => beat.fault).start - LEAD_IN_MS);
-	else if (!ended && moment === undefined)
-		player.play(player.from);
-	else if (!ended)
-		player.goTo(moment);
+		player.rate = Math.max(1, (player.length - player.x) / DISASTER_MAX_MS);
+	} else if (!ended) {
+		player.goTo(moment ?? player.from);
+	}
 	playing.started = true;
 	onPlayerMoved();
 }

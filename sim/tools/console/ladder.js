@@ -16,6 +16,7 @@ function makeLanes() {
 	if (key === ladder.key)
 		return;
 	const width = $('ladder').clientWidth || 600, wide = width > 560;
+	$('ladder').classList.toggle('narrow', !wide);
 	ladder.key = key;
 	ladder.time = wide ? TIME : 0;
 	const room = width - ladder.time, share = !wide ? 0.62 : room > 680 && programs.length * 46 > room * 0.58 ? 0.7 : 0.58;
