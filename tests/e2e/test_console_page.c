@@ -26,8 +26,9 @@ static void open_console(void)
 	ck_assert_str_eq(browser_ask("document.querySelectorAll('[data-device]').length"), "13");
 }
 
-#define HAND(part) TEXT(".hand" part)
-#define DONE(line) "model.session.some(([, line]) => line.includes('" line "'))"
+#define HAND(part)	TEXT(".hand" part)
+#define LABEL(selector) "document.querySelector('" selector "').ariaLabel"
+#define DONE(line)	"model.session.some(([, line]) => line.includes('" line "'))"
 
 /* Each step back ends with a snapshot, which replaces model.nodes. The page can lag behind the
  * responses, so the script is evaluated only when no snapshot is due. */
@@ -115,10 +116,10 @@ START_TEST(rep_05_replication_is_broken_and_repaired_from_the_node_menu)
 	console_page_more("Break replication");
 	browser_shows(DONE("c:break_replication(\"ccm2\")"));
 	browser_reload();
-	browser_shows("$('map').textContent.includes('lost database replication')");
+	browser_shows(LABEL("[data-server=ccm2]") ".includes('lost database replication')");
 	browser_click("[data-server=ccm2]");
 	console_page_more("Repair replication");
-	browser_shows("!$('map').textContent.includes('replication')");
+	browser_shows("!" LABEL("[data-server=ccm2]") ".includes('replication')");
 }
 END_TEST
 
@@ -139,9 +140,9 @@ START_TEST(phn_09_a_phone_is_unplugged_and_plugged_in_from_its_menu)
 	open_console();
 	browser_click(PHONE("2"));
 	browser_click_button("Unplug");
-	browser_shows(TEXT(PHONE("2")) ".includes('unplugged')");
+	browser_shows(LABEL(PHONE("2")) ".includes('unplugged')");
 	browser_reload();
-	browser_shows(TEXT(PHONE("2")) ".includes('unplugged')");
+	browser_shows(LABEL(PHONE("2")) ".includes('unplugged')");
 	browser_click(PHONE("2"));
 	browser_shows(TEXT("#menu") ".includes('unplugged')");
 	browser_click_button("Plug in");
@@ -171,7 +172,7 @@ START_TEST(the_break_menu_has_the_faults_and_repairs_of_its_cluster)
 		browser_showsf("model.session.length === %zu && !repairActions().length",
 			       2 * i + 2);
 	}
-	browser_ask("player.map.parts.onPick(film.named.device.get('denver-gw'), $('break'))");
+	browser_click("[data-trunk=denver-gw]");
 	browser_click_button("Call in");
 	browser_shows("latestCalls('denver-gw').length === 1");
 }
@@ -200,7 +201,7 @@ START_TEST(what_was_clicked_is_saved_and_runs)
 	browser_shows("document.activeElement.id === 'call-number' && "
 		      "getSelection().toString() === document.activeElement.value");
 	browser_click("#menu form button");
-	browser_shows("document.querySelectorAll('.unit .call').length === 2");
+	browser_shows("document.querySelectorAll('.device.calls').length === 2");
 	console_page_inspect("session");
 	browser_shows(TEXT("#session") ".includes('call(\"1001\")')");
 	browser_click("#save button");
@@ -263,7 +264,7 @@ START_TEST(a_phone_in_hand_calls_and_its_keys_are_lines)
 	browser_type("1002");
 	browser_press("Enter");
 	browser_shows(HAND(" ul") " === 'calls 1002'");
-	browser_shows(TEXT(PHONE("2")) ".includes('rings from 1001')");
+	browser_shows(LABEL(PHONE("2")) ".includes('rings from 1001')");
 	browser_shows(DONE("c:phone(\"SEP000000000001\"):call(\"1002\")"));
 	browser_click_button("Hang up");
 	browser_shows(HAND(" ul") " === 'no calls'");
@@ -485,7 +486,7 @@ START_TEST(without_its_key_the_page_shows_and_does_nothing)
 	browser_open("about:blank");
 	browser_open(address);
 	browser_shows(TEXT("#notice") ".includes('access token is missing')");
-	ck_assert_str_eq(browser_ask("document.querySelectorAll('.program').length"), "0");
+	ck_assert_str_eq(browser_ask("document.querySelectorAll('[data-program]').length"), "0");
 	ck_assert_str_eq(browser_ask("(await fetch('do', { method: 'POST', body: '{\"verb\": "
 				     "\"kill\", \"args\": { \"target\": \"ccm1\" }}' })).status"),
 			 "403");
@@ -695,8 +696,7 @@ START_TEST(ten_thousand_devices_under_load_stay_fluid)
 		"await (async () => { const seen = new Set(); let calls = 0, n = 0;"
 		"for (const t of film.beats.flatMap(b => [(b.start + b.end) / 2, b.end])) {"
 		"player.goTo(t), n++; await new Promise(requestAnimationFrame);"
-		"seen.add(document.querySelector('.pool .member.use b')?.textContent.slice(-5, "
-		"-1));"
+		"seen.add(/(ccm.): serves/.exec(document.querySelector('.pool').ariaLabel)?.[1]);"
 		"calls += listCalls(film).length }"
 		"return seen.has('ccm1') && seen.has('ccm2') && calls ? n : 0 })()"));
 	ck_assert_int_gt(n, 0);

@@ -1,5 +1,5 @@
 // The frame around the console: the front page and the modes. Play, Learn and Test have a cluster each.
-/* global $, el, symbol, button, toolButton, addModes, story, telling, goToStep, start, choose, say, notice, startLesson, openMenu,
+/* global $, el, symbol, button, toolButton, addModes, model, story, telling, goToStep, start, choose, say, notice, startLesson, openMenu,
    contents, loaded, clusters, openCluster, showCluster, startTransport, download, stored, store, saveScore, startWrite, enterWrite, openText,
    onWrittenStory, startBring, readLink, showLink, frontPage, startPlay, restartPlay, playFiles, onPlayedStory */
 /* exported mode, onClusterEvent, forgetLink */
@@ -48,6 +48,7 @@ function go(name) {
 }
 
 function onClusterEvent(name) {
+	model.begins = clusters.get(mode)?.begins ?? 0;
 	document.body.classList.toggle('film', !!story && (mode === 'play' || mode === 'write' && !story.max));
 	if (story?.over && story.lesson && !story.verdict)
 		saveScore(story.lesson, story.points);

@@ -1,6 +1,6 @@
 // Play: a cluster to break. It begins as one of CLUSTERS, with a disaster of the front page, or with the replay of a link.
 /* global $, el, symbol, button, act, notice, say, model, film, player, story, telling, handlers, leaveSteps, moveTime, contents, loaded, mode,
-   setMode, forgetLink, openCluster, runCommand, exampleExport, openText, DISASTERS */
+   setMode, forgetLink, clusters, openCluster, runCommand, exampleExport, openText, DISASTERS */
 /* exported playing, playFiles, playDisaster, restartPlay, onPlayedStory, startPlay */
 const LEAD_IN_MS = 1500; // of the healthy cluster, before a disaster
 const DISASTER_MAX_MS = 35000;
@@ -44,7 +44,7 @@ function restartPlay() {
 	return name && !options.disaster ? playFiles(name, files, options) : playCluster(CLUSTERS[0]);
 }
 
-function placeCalls(cluster, calls) {
+async function placeCalls(cluster, calls) {
 	const ask = (path, body) => cluster.ask({ path, body: JSON.stringify(body) });
 	for (const [caller, number, answerer] of calls) {
 		ask('/do', { subject: 'phone', name: caller, verb: 'call', args: { number } });
@@ -52,6 +52,9 @@ function placeCalls(cluster, calls) {
 		if (answerer)
 			ask('/do', { subject: 'phone', name: answerer, verb: 'answer', args: {} });
 	}
+	await ask('/time', { time: 'go' });
+	if (calls.length && cluster === clusters.get(mode))
+		Object.assign(cluster, { begins: model.now });
 }
 
 // Options: a `title`, and `calls` to place, a `disaster`, or the `moment` at which a replay opens.

@@ -57,7 +57,7 @@ function extendTimeline() {
 		return;
 	const passed = isVirtual() ? 0 : performance.now() - model.heard;
 	player.zero = isVirtual() ? 0 : film.start;
-	player.load(film, film.start, Math.max(film.now, model.now + Math.min(passed, 1500), film === player.film ? player.to : 0));
+	player.load(film, Math.max(film.start, Math.min(model.begins, model.now)), Math.max(film.now, model.now + Math.min(passed, 1500), film === player.film ? player.to : 0));
 }
 
 async function showPresent() {

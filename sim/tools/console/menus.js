@@ -173,7 +173,7 @@ function actionsFor(part) {
 	const toggle = rest.length > 0 && button(['More', symbol('right')], () => {
 		more.hidden = !more.hidden;
 		toggle.setAttribute('aria-expanded', !more.hidden);
-	}, { id: 'more', class: 'button flat', 'aria-expanded': false });
+	}, { id: 'more', class: 'button flat', 'aria-expanded': 'false' });
 	return !own.length && !toggle ? [] : [own.length > 0 && !player.live && el('p', { class: 'hint' }, 'An action returns to the present.'),
 		el('div', { class: 'actions' }, own.filter(item => item.matches('.main')), toggle), more];
 }

@@ -10,6 +10,7 @@ const model = {
 	trunks: [], routeLists: [], trunksStale: false, // as in `rehome status --json`
 	chart: { nodes: [], samples: [], faults: [], complete: true }, // see sim/report/chart.h
 	rows: [], rowsGone: 0, alarms: [], alarmsGone: 0, session: [],
+	begins: 0, // the timeline leaves out what the page has done by itself before then
 };
 let film = new Film();
 const changed = new Set(); // parts of the page that have to be drawn anew
