@@ -35,7 +35,7 @@ function drawPipe(map, site, pipe) {
 		map.tears.push(pipe.upright ? boxAt(pipe.x - 2, y - 12, pipe.w + 4, 24) : boxAt(x - 13, pipe.y, 26, pipe.h));
 	const attributes = { class: 'wan' + look, part: site.thing, 'data-wan': site.name, 'aria-label': label, title: label };
 	if (pipe.upright)
-		map.parts.put('wan ' + site.name, boxAt(pipe.x ? pipe.x - 76 : pipe.w + 4, y - 6, 72, 24), { ...attributes, class: attributes.class + (pipe.x ? ' end' : ' start') },
+		map.parts.put('wan ' + site.name, boxAt(pipe.x ? pipe.x - 76 : pipe.w + 4, pipe.y + pipe.h - 16, 72, 16), { ...attributes, class: attributes.class + (pipe.x ? ' end' : ' start') },
 			el('span', {}, word));
 	else
 		map.parts.put('wan ' + site.name, boxAt(pipe.x, pipe.y - 19, pipe.w, pipe.h + 38), attributes, el('span', {}, 'WAN'), site.cutOff && el('span', {}, 'failed'));
@@ -82,7 +82,7 @@ function drawOutsideParty(map, site, gateway, legs, box) {
 
 function drawGateway(map, site, item, slot, index) {
 	const { ruler, layout: { sea, trench } } = map, { thing: device, place } = item, sole = site.gateways.length === 1 && !map.asked.includes(device);
-	const title = item.items ? item.items.length + ' more' : sole ? capital(device.type) : map.wording.short(device);
+	const title = item.items ? item.items.length + (index ? ' more' : ' gateways') : sole ? capital(device.type) : map.wording.short(device);
 	const name = ruler.fit(title, slot.w - 42, TEXT.strong), width = Math.max(ruler.width(name, TEXT.strong), 52) + 44;
 	const box = boxAt(middleOf(slot).x - Math.min(width, slot.w) / 2, slot.y, Math.min(width, slot.w), slot.h), { x } = middleOf(box);
 	const legs = device ? callsOf(map.film, device) : [], trouble = item.items ? item.items.filter(other => other.urgency).length : place.look !== 'in';

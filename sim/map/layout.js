@@ -7,7 +7,7 @@ const MAP_SIZES = {
 };
 // The least and the most that a box is wide.
 const BOX_WIDTHS = { app: [150, 250], server: [92, 156], pool: [140, 420], gateway: [104, 170], ability: [64, 400] };
-const MAP_SCALES = { least: 0.8, step: 0.04, small: 1.28 }, PROJECTED_HEIGHT = 560, STACKED_BELOW = 600;
+const MAP_SCALES = { least: 0.8, step: 0.04, small: 1.28 }, LAPTOP = { width: 1320, height: 560 }, STACKED_BELOW = 600;
 const TILE = { height: 32, pitch: 38, most: 6 };
 const SERVICE_HEIGHT = 18, LANE_PITCH = 8, PIPE_WIDTH = 26, SEA_GAP = 26;
 
@@ -19,7 +19,7 @@ const between = (least, n, most) => Math.max(least, Math.min(n, most));
 
 // `room` is the width to fill. There are fewer slots than `count` if `rowsMax` rows cannot hold all.
 function gridOf(count, room, [least, most], gap, rowsMax) {
-	const fit = Math.max(1, Math.floor((room + gap) / (least + gap))), slots = Math.min(count, Math.max(fit * rowsMax, 2));
+	const fit = Math.max(1, Math.floor((room + gap) / (least + gap))), slots = Math.min(count, fit * rowsMax);
 	const rows = Math.ceil(slots / fit), columns = Math.ceil(slots / rows) || 1;
 	return { slots, rows, columns, gap, width: Math.min(most, (room - gap * (columns - 1)) / columns) };
 }
@@ -168,14 +168,14 @@ function layoutStacked(sites, tiles, width, slack) {
 	addGutters(layout, mainRows);
 	layout.sites = [placeSite(layout, mainPlan, 0, { ...mainRows, stacked: true })];
 	if (branches.length) {
-		const branchWidth = branches.length > 1 ? (width - gap) / 2 : width - (main.gateways ? 2 * gap : 0), top = floor + 40;
+		const branchWidth = branches.length > 1 ? (width - gap) / 2 : width - (main.gateways ? 2 * gap : 0), top = floor + (main.gateways > 1 ? 48 : 36);
 		const plans = branches.map(site => planSite(site, branchWidth, sizes)), rows = planRows(plans, { ...sizes, lower: 44 }, top, slack);
 		addGutters(layout, rows);
 		plans.forEach((plan, i) => {
 			layout.sites.push(placeSite(layout, plan, i ? width - branchWidth : 0, { ...rows, stacked: true }));
 			layout.pipes.push({ ...boxAt(i ? width - 16 : 0, floor, 16, top - floor), upright: true });
 		});
-		layout.trench = { x: branches.length > 1 ? width / 2 : width - gap, y: floor + 28 };
+		layout.trench = { x: branches.length > 1 ? width / 2 : width - gap, y: floor + 30 };
 		layout.walls.push(boxAt(16, floor + 16, width - (branches.length > 1 ? 32 : 0), 4), boxAt(branchWidth, top, gap, rows.floor - top));
 		({ floor } = rows);
 	}
@@ -199,16 +199,18 @@ function stretchedLayout(arrange, height) {
 // One that is too high even at the least scale has to be scrolled.
 function layoutMap(sites, tiles, width, height) {
 	const at = (arrange, scale) => Object.assign(stretchedLayout(slack => arrange(sites, tiles, width / scale, slack), height / scale), { scale });
+	// Up to its natural scale, a map may be tight. Beyond it, only one with room to spare grows.
+	const natural = Math.max(1, Math.min(width / LAPTOP.width, height / LAPTOP.height));
 	const largest = (arrange, most, suits) => {
 		for (let scale = most; scale > MAP_SCALES.least; scale -= MAP_SCALES.step) {
 			const layout = at(arrange, scale);
-			if (layout.fits && suits(layout, scale > 1.001))
+			if (layout.fits && suits(layout, scale > natural + 0.001))
 				return layout;
 		}
 		return at(arrange, MAP_SCALES.least);
 	};
 	if (width >= STACKED_BELOW) {
-		const most = 1 + MAP_SCALES.step * Math.ceil((Math.max(MAP_SCALES.small, height / PROJECTED_HEIGHT * 1.2) - 1) / MAP_SCALES.step);
+		const most = 1 + MAP_SCALES.step * Math.ceil((MAP_SCALES.small * Math.max(1, height / LAPTOP.height) - 1) / MAP_SCALES.step);
 		const layout = largest(layoutBeside, most, ({ slack, squeeze }, large) => large ? slack >= 0.7 && squeeze >= 0.92 : squeeze >= 0.78);
 		if (layout.mainRoom >= 330)
 			return layout;

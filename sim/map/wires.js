@@ -1,7 +1,7 @@
 // Draws the wires of connect.js, with their heartbeats. The rhythm is symbolic: the film has no heartbeats.
 /* global el, svg, symbol, boxAt, WireRouter, wirePath, splitWay, sharedArea, TEXT */
 /* exported Wires */
-const PULSE_SHAPE = 'M0 9h2l3.5-8l5.5 15l3-7h4', PULSE_WIDTH = 18, STOP_DISTANCE = 7;
+const PULSE_SHAPE = 'M0 9h2l3.5-8l5.5 15l3-7h4', PULSE_WIDTH = 18, STOP_DISTANCE = 7, NOTE_DISTANCE = 70;
 
 const isWithin = (box, { x, y }) => x >= box.x && x <= box.x + box.w && y >= box.y && y <= box.y + box.h;
 const linkName = (film, fault, { first, second }) => [fault, 'link between', film.nodeName(first), 'and', film.nodeName(second)].join(' ');
@@ -83,19 +83,22 @@ class Wires {
 	}
 
 	draw(map, wires) {
-		const paths = [[], []];
+		const paths = [[], []], stops = [];
 		wires.filter(wire => wire.crack).forEach(wire => this.drawCrack(map, wire));
 		this.route(map, wires.filter(wire => !wire.crack));
-		this.notes = [];
+		this.notes = [...map.parts.drawn.values()].filter(e => e.matches('.wan, .tag, .crack')).map(e => e.box);
 		this.all.filter(wire => wire.way).forEach((wire, index) => {
 			const { way, look, arrows = [] } = wire, [near, far] = this.divide(map, wire) || [way];
 			const add = (d, className) => paths[+!!wire.above].push(svg('path', { d, class: className }));
 			if (far)
-				paths[0].unshift(svg('path', { d: wirePath(far), class: 'lost' }));
+				add(wirePath(far), 'lost');
 			add(wirePath(near), look);
 			if (far && wire.stop) {
+				const end = near.at(-1);
 				add(endMark(near), 'stop ' + look);
-				this.drawNote(map, near.at(-1), 'no answer', index);
+				if (stops.every(other => Math.hypot(other.x - end.x, other.y - end.y) > NOTE_DISTANCE))
+					this.drawNote(map, end, 'no answer', index);
+				stops.push(end);
 			}
 			[[...way].reverse(), way].forEach((towardEnd, i) => arrows[i] && add(endMark(towardEnd, true), 'arrow ' + look));
 			if (wire.beats)

@@ -75,7 +75,7 @@ START_TEST(a_paused_simulation_skips_to_the_next_change)
 	browser_click("#play");
 	browser_shows("model.paused");
 	browser_ask("await act('freeze', { target: 'ccm1:callmanager' })");
-	browser_shows("document.querySelectorAll('.unit.unaware[data-node=ccm1]').length === 8");
+	browser_shows("document.querySelectorAll('.device.unaware[data-node=ccm1]').length === 8");
 	browser_ask("window.frozen = film.marks.at(-1).t");
 	for (int i = 0; *browser_ask("film.of.pool[0].counts.get(2) === 8 ? '' : 'not yet'"); i++) {
 		ck_assert_int_lt(i, 40);
@@ -101,11 +101,10 @@ START_TEST(an_application_is_started_by_keyboard_and_the_saved_scenario_runs)
 	browser_press("Enter");
 	console_page_tab_to("#menu [type=submit]");
 	browser_press("Enter");
-	browser_shows(
-		DEVICES("1") " === 13 && " TEXT(".application .member.use b") ".endsWith('ccm1:')");
+	browser_shows(DEVICES("1") " === 13 && " TEXT(".chip.use[data-of^=app] b") " === 'ccm1'");
 	browser_ask("await act('kill', { target: 'ccm1' })");
 	browser_shows(NODE("CTIRP_5000") " === 'ccm2' && " TEXT(
-		".application .member.use b") ".endsWith('ccm2:')");
+		".chip.use[data-of^=app] b") " === 'ccm2'");
 	console_page_tab_to("#inspect");
 	browser_press("Enter");
 	console_page_tab_to("#tab-session");
@@ -136,7 +135,8 @@ START_TEST(an_application_can_be_started_in_a_cluster_from_a_database)
 	browser_shows("latestCalls('CTIP_6001')[0]?.state === 'ACCEPTED'");
 	browser_click("[data-device=CTIP_6001]");
 	browser_click_button("Answer");
-	browser_shows(TEXT("[data-device=CTIP_6001] .call") ".startsWith('talks to 1001')");
+	browser_shows("document.querySelector('[data-device=CTIP_6001].calls.talk').title"
+		      " .includes('talks to 1001')");
 	browser_click("[data-device=CTIP_6001]");
 	browser_click_button("Hang up");
 	browser_shows("!latestCalls('CTIP_6001').length");

@@ -4,23 +4,33 @@
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
-#define UNIT(number)	"player.map.parts.named.get('" number "')[0].textContent"
+#define LAYOUT_SEEDS 16
+
+#define UNIT(number)	"wordsAt('" number "')"
 #define COUNT(selector) "document.querySelectorAll('" selector "').length"
+
+static void open_report_of(const char *path, int seed, const char *options)
+{
+	char report[200];
+
+	ck_assert_msg(rehome_run("run '%s' --seed %d --report r %s", path, seed, options) == 0,
+		      "%s", rehome_output);
+	snprintf(report, sizeof(report), "%s/r/%.*s-virtual-%d/report.html", rehome_place,
+		 (int)strcspn(basename(path), "."), basename(path), seed);
+	browser_open("about:blank");
+	browser_open(report);
+	console_page_add_checks();
+	browser_ask("player.goTo(Infinity)");
+}
 
 static void open_report(const char *scenario)
 {
-	char path[200];
-
 	rehome_write("s.lua", scenario);
-	ck_assert_msg(rehome_run("run s.lua --report r") == 0, "%s", rehome_output);
-	snprintf(path, sizeof(path), "%s/r/s-virtual-1/report.html", rehome_place);
-	browser_open("about:blank");
-	browser_open(path);
-	console_page_add_checks();
-	browser_ask("player.goTo(Infinity)");
+	open_report_of("s.lua", 1, "");
 }
 
 /* Goes to what the scenario has said. */
@@ -48,20 +58,20 @@ END_TEST
 
 /* ---- fitting ---- */
 
-static void fits(int width, int height, int least_px, const char *faults)
+static void fits(int width, int height, int least_percent, const char *faults)
 {
 	browser_size(width, height);
-	browser_showsf("innerWidth === %d && player.map.cast.startsWith([$('map').offsetWidth, "
-		       "$('map').offsetHeight])",
-		       width);
-	ck_assert_str_eq(browser_ask("await layoutProblems(false)"), "");
+	browser_showsf("innerWidth === %d", width);
+	browser_ask("player.map.redraw()");
+	ck_assert_str_eq(browser_ask("await geometryProblems()"), "");
 	ck_assert_str_eq(browser_ask("$('map').scrollHeight <= $('map').clientHeight"), "true");
-	ck_assert_str_eq(browser_askf("player.map.size >= %d || player.map.size", least_px),
-			 "true");
-	ck_assert_str_eq(browser_ask("[...document.querySelectorAll('#map :is(.isolated > .head > "
-				     "b, .folded.down b, .dead .title b)')]"
-				     "  .map(e => e.textContent.replace(/\\W/g, '')).filter((name, "
-				     "i, all) => all.indexOf(name) === i).sort().join()"),
+	ck_assert_str_eq(
+		browser_askf("player.map.layout.scale * 100 >= %d || player.map.layout.scale",
+			     least_percent),
+		"true");
+	ck_assert_str_eq(browser_ask("selectAll('.wan.down, .tile.failed, .node.down, .device.off')"
+				     ".map(({ dataset }) => dataset.wan || dataset.server || "
+				     "dataset.site).sort().join()"),
 			 faults);
 }
 
@@ -72,14 +82,15 @@ START_TEST(the_example_company_fits_a_laptop_and_fills_a_projector)
 			 0);
 	open_report("local c = cluster 'company.db' c:fail_wan 'West' advance '10s'\n"
 		    "c:kill 'hq-sub1.example.com' advance '10s'");
-	fits(1366, 650, 11, "West,hqsub1");
+	fits(1366, 650, 80, "West,hq-sub1.example.com");
 	ck_assert_str_eq(browser_ask("$('map').textContent.includes('example.com')"), "false");
 	browser_ask("document.body.classList.add('presenting')");
-	fits(1920, 1080, 20, "West,hqsub1");
+	fits(1920, 1080, 135, "West,hq-sub1.example.com");
 
 	/* What is pointed out is unfolded, and its number is shortened. */
 	browser_ask("player.highlight(['+12125550110'])");
-	has("document.querySelector('[data-highlight]').textContent", "\u2026\u20600110");
+	has("document.querySelector('.device.pointed.numbered').dataset.number",
+	    "\u2026\u20600110");
 }
 END_TEST
 
@@ -93,7 +104,58 @@ START_TEST(among_many_sites_each_fault_stays_in_view)
 		    "  t.phones[i - 99] = { 'SEP' .. i, dn = '1' .. i, pool = 'p' .. i } end "
 		    "return t ]]\n"
 		    "c:fail_wan 's170' c:unplug 'SEP249' c:kill 'b' advance '1s'");
-	fits(1366, 650, 11, "b,s170,s249");
+	fits(1366, 650, 80, "b,s170,s249");
+
+	/* A click opens a tile, and the last one lists the rest. */
+	browser_click(".tile[data-wan=s249]");
+	ck_assert_str_eq(browser_ask(COUNT(".device.off[data-site=s249]")), "1");
+	browser_click(".tile:not([data-wan])");
+	browser_click_button("s120");
+	ck_assert_str_eq(browser_ask(COUNT(".device[data-site=s120]")), "1");
+}
+END_TEST
+
+/* Each seed gives another cluster, with calls and three faults. */
+START_TEST(generated_clusters_are_laid_out_cleanly_at_three_widths)
+{
+	static const int sizes[][2] = { { 390, 844 }, { 900, 700 }, { 1600, 900 } };
+	char scenario[PATH_MAX + 80];
+
+	snprintf(scenario, sizeof(scenario), "%s/tests/lib/random_map.lua", console_page_root);
+	for (int seed = 1; seed <= LAYOUT_SEEDS; seed++) {
+		open_report_of(scenario, seed, seed % 4 == 1 ? "--scoreboard" : "");
+		browser_ask("document.querySelector('main').style.display = 'none', "
+			    "document.body.classList.add('presenting')");
+		for (size_t i = 0; i < sizeof(sizes) / sizeof(sizes[0]); i++) {
+			const char *problems;
+
+			browser_size(sizes[i][0], sizes[i][1]);
+			browser_showsf("innerWidth === %d", sizes[i][0]);
+			problems = browser_ask("player.map.redraw(), await filmProblems()");
+			ck_assert_msg(!*problems, "seed %d at %d px, %s", seed, sizes[i][0],
+				      problems);
+		}
+	}
+}
+END_TEST
+
+START_TEST(a_pool_has_one_block_for_each_state_and_a_pulse_stops_at_a_torn_link)
+{
+	open_report(
+		"local c = cluster('call-center', { realistic = true }) advance '5s'\n"
+		"c:talk('1003', '1004') c:fail_wan 'Denver' c:kill 'ccm2' advance '5s' say 'two'\n"
+		"c:freeze 'app:Call-center' advance '1s'");
+	go_to("two");
+	ck_assert_str_eq(browser_ask("selectAll('#map .label').map(e => e.textContent).join()"),
+			 "5 moved to ccm3,14 moved to ccm3,2 still in a call,8 on ccm1,8 have not "
+			 "noticed,no answer");
+	ck_assert_str_eq(
+		browser_ask(
+			"document.querySelector('.pulse.belief').getBoundingClientRect().left > "
+			"document.querySelector('.pipe.down').getBoundingClientRect().right"),
+		"true");
+	browser_ask("player.goTo(Infinity)");
+	ck_assert_str_eq(browser_ask(COUNT(".device.idle")), "5");
 }
 END_TEST
 
@@ -120,16 +182,15 @@ START_TEST(a_call_shows_its_path_its_hold_and_its_audio)
 	has(UNIT("1001"), "calls 1002 \u2192 1003");
 	has(UNIT("1002"), "Forward All");
 	has(UNIT("1003"), "rings from 1001 forwarded from 1002");
-	ck_assert_str_eq(browser_ask(COUNT(".call.ring") " + ' ' + " COUNT(".call.path")), "1 1");
+	ck_assert_str_eq(browser_ask(COUNT(".arrow.ring") " + ' ' + " COUNT(".arrow.path")), "1 1");
 	go_to("talks");
 	has(UNIT("1001"), "talks to 1003 dialed 1002");
-	ck_assert_str_eq(browser_ask("document.querySelector('.arrows.talk').getAttribute('d')."
-				     "split('M').length - 1"),
-			 "2");
+	ck_assert_str_eq(browser_ask(COUNT(".call.talk") " + ' ' + " COUNT(".device.calls.talk")),
+			 "1 2");
 	go_to("held");
 	has(UNIT("1001"), "is on hold");
 	has(UNIT("1003"), "holds 1001");
-	ck_assert_str_eq(browser_ask(COUNT(".call.held") " + ' ' + " COUNT(".arrows.held")), "1 0");
+	ck_assert_str_eq(browser_ask(COUNT(".call.held") " + ' ' + " COUNT(".call.talk")), "1 0");
 	go_to("hunted");
 	has(UNIT("1003"), "hunted from 7000");
 	go_to("failed");
@@ -137,7 +198,7 @@ START_TEST(a_call_shows_its_path_its_hold_and_its_audio)
 	    "No number or pattern in any partition matched 4711.");
 	go_to("silent");
 	has(UNIT("1001"), "hears nothing");
-	ck_assert_str_eq(browser_ask(COUNT(".call.silent") " + ' ' + " COUNT(".arrows")), "1 0");
+	ck_assert_str_eq(browser_ask(COUNT(".call.silent") " + ' ' + " COUNT(".call.talk")), "1 0");
 }
 END_TEST
 
@@ -203,6 +264,8 @@ int main(int argc, char **argv)
 		CASE(a_node_says_that_it_reaches_no_directory_server),
 		CASE(the_example_company_fits_a_laptop_and_fills_a_projector),
 		CASE(among_many_sites_each_fault_stays_in_view),
+		CASE(generated_clusters_are_laid_out_cleanly_at_three_widths),
+		CASE(a_pool_has_one_block_for_each_state_and_a_pulse_stops_at_a_torn_link),
 		CASE(a_call_shows_its_path_its_hold_and_its_audio),
 		CASE(a_stale_registration_has_its_own_countdown),
 		CASE(only_those_who_lose_a_call_are_said_to),

@@ -66,6 +66,8 @@ void console_page_add_checks(void)
 
 	snprintf(path, sizeof(path), "%s/tests/lib/page_checks.js", console_page_root);
 	browser_run(path);
+	snprintf(path, sizeof(path), "%s/tests/lib/map_checks.js", console_page_root);
+	browser_run(path);
 }
 
 void console_page_inspect(const char *pane)

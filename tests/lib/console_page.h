@@ -10,8 +10,9 @@
 /* Expressions */
 #define TEXT(selector) "document.querySelector('" selector "').textContent"
 #define STATE(name)    "document.querySelector('" PROGRAM(name) "').dataset.state"
-#define WORD(name)     TEXT(PROGRAM(name) " b") ".trim()"
-#define DEVICES(node)  "document.querySelectorAll('.unit.in[data-node=ccm" node "]').length"
+#define WORD(name)     "(document.querySelector('" PROGRAM(name) "').title.split('\\n')[1] || '')"
+#define DEVICES(node)                                                                              \
+	"document.querySelectorAll('.device:is(.in, .idle)[data-node=ccm" node "]').length"
 
 extern pid_t console_page_pid;	 /* 0 = no console is running */
 extern char console_page_root[]; /* the top directory of the sources */
@@ -24,7 +25,7 @@ void console_page_tear_down(void);
 /* Runs `rehome console` with up to two arguments, and waits until its page has drawn the map.
  * After a first argument, the second is by default the topology three-nodes. */
 void console_page_open(const char *first, const char *second);
-/* Defines the functions of page_checks.js in the current page, which may also be a report. */
+/* Defines the functions of page_checks.js and map_checks.js in the current page, which may also be a report. */
 void console_page_add_checks(void);
 /* Opens a pane of Inspect, such as "links". */
 void console_page_inspect(const char *pane);

@@ -1,38 +1,44 @@
 // Functions that tests run in the console and in reports. Those that end in "Problems" return '' if all is well.
-/* global axe, player, closeMenu, serverTitle */
-/* exported mapFacts, mapLook, wordProblems, layoutProblems, accessibilityProblems, withMarkup, markupProblems */
+/* global axe, player, closeMenu, serverTitle, callsOf, partsNamed, waitOf, placeOf */
+/* exported selectAll, textBoxes, mapFacts, mapLook, wordsAt, wordProblems, layoutProblems, accessibilityProblems, withMarkup, markupProblems */
 const selectAll = (selector, root = document) => [...root.querySelectorAll(selector)];
+const linesOf = e => e.title.split('\n');
+const chipsOf = (app, looks) => selectAll('.chip').filter(chip => chip.dataset.of === app.dataset.program && chip.matches(looks))
+	.map(chip => chip.querySelector('b').textContent);
 
 // What the map shows, as sorted lines. test_map_faults.c derives the same lines from the programs.
 function mapFacts() {
-	const call = e => selectAll('.state .call', e).map(c => ' ' + c.classList[1]).join('');
-	const active = e => selectAll('.member', e).filter(m => /active|still relies/.test(m.textContent))
-		.map(m => m.firstChild.textContent.replace(/^\d+\.\s|:$/g, '')).join();
+	const CALLS = { 'talks to': 'connected', 'still talks to': 'preserved', 'call not cleared': 'preserved', 'call ended': 'disconnected' };
+	const call = e => linesOf(e).map(line => CALLS[line.replace(/ \S*\d$/, '')] ||
+		line.startsWith('in a call with') && callsOf(player.film, player.film.named.device.get(e.dataset.device))[0].state.toLowerCase())
+		.filter(state => state).map(state => ' ' + state).join('');
 	return [
 		...selectAll('[data-device]').map(e => `device ${e.dataset.device} in ${e.dataset.site} at ${e.dataset.node || '-'}${call(e)}`),
 		...selectAll('[data-program]').map(e => `program ${e.dataset.program} ${e.dataset.state}`),
 		...selectAll('[data-wan]').map(e => `wan ${e.dataset.wan} ${e.classList.contains('down') ? 'down' : 'up'}`),
-		...selectAll('.application').map(e => `provider ${e.querySelector('[data-program]').dataset.program} at ${active(e) || '-'}`),
+		...selectAll('.application').map(e => `provider ${e.dataset.program} at ${chipsOf(e, '.use, .belief').join() || '-'}`),
 	].sort();
 }
 
-// The map's text, without countdowns.
+// What can be seen of the map, without its descriptions and countdowns.
 function mapLook() {
-	const copy = document.getElementById('map').cloneNode(true);
-	selectAll('.wait', copy).forEach(e => e.remove());
-	return copy.textContent;
+	return selectAll('#map .map-inner > div > :not(.pulse)').map(e => e.className + ' ' + e.textContent).join();
 }
+
+// The description of the part with that name, as a lesson sees it.
+const wordsAt = name => player.map.wording.lines(partsNamed(player.film, name)[0], true).join(' ');
 
 // ---- words ----
 
 // Each gets the text of a part, and its explanation: { name, standing, server, reasons }. It returns what is wrong.
 function deviceWordProblem(e, text, { standing, server, reasons }) {
-	const says = pattern => reasons.some(reason => pattern.test(reason.text)), serves = /\b(on|go to) \S/.test(e.querySelector('.place').textContent);
-	const place = !serves ? 'out' : e.matches('.away') ? 'away' : 'home', title = serverTitle(player.film, server).replace('SRST ', '');
+	const says = pattern => reasons.some(reason => pattern.test(reason.text)), serves = e.matches('.in, .idle, .twice');
+	const { away } = placeOf(player.film, player.film.named.device.get(e.dataset.device || e.dataset.trunk));
+	const place = !serves ? 'out' : away ? 'away' : 'home', title = serverTitle(player.film, server).replace('SRST ', '');
 	// A port that has lost its application keeps its registration, but is of no use.
 	if (place !== standing && !e.matches('.twice') && !(/no application|no CTIManager/.test(text) && standing === 'out'))
 		return `is ${place}, not ${standing}`;
-	if (serves && server && !e.querySelector('.place').textContent.includes(title))
+	if (serves && server && !linesOf(e)[1].includes(title))
 		return 'is not on ' + title;
 	return [
 		[/has not noticed/, /believes|not noticed|gives .*up|cannot be asked|has not been|new calls fail/i],
@@ -47,12 +53,12 @@ function deviceWordProblem(e, text, { standing, server, reasons }) {
 }
 
 function programWordProblem(e, text, { standing, server, reasons }) {
-	const client = e.closest('.client'), word = e.querySelector('b').textContent.trim();
+	const client = e.matches('.application'), word = linesOf(e)[1] || '';
 	const sentence = { down: /was killed|crashed|ended|not running/, 'no power': /powered off/, 'not activated': /deactivated/ }[word] || new RegExp(word);
-	const active = client && selectAll('.member', client).find(member => member.textContent.endsWith('active'));
+	const active = client && chipsOf(e, '.use')[0];
 	if (client && !!active !== (standing !== 'out'))
 		return `${active ? 'has' : 'lacks'} a session`;
-	if (active && !active.textContent.includes(serverTitle(player.film, server)))
+	if (active && active !== serverTitle(player.film, server))
 		return 'has a session elsewhere';
 	if (!client && e.matches('.down, .frozen, .starting') && standing !== 'out')
 		return 'is not running';
@@ -61,19 +67,19 @@ function programWordProblem(e, text, { standing, server, reasons }) {
 
 // A countdown must be one that the part awaits, and must name another program that has the timer.
 function timerProblem(e, { name, reasons }) {
-	const { wait } = player.map.timers.find(timer => timer.wait.until && e.contains(timer.e)) || {};
+	const wait = !e.matches('.strip.ready, .strip.strained') && waitOf(player.film, name);
 	const same = reason => Math.abs(reason.until - wait.until) < 1500 && (reason.actor ?? name) === (wait.actor?.name ?? name);
-	return wait && !reasons.some(same) ? 'has a countdown that is not its own' : '';
+	return wait?.until && !reasons.some(same) ? 'has a countdown that is not its own' : '';
 }
 
 // Compares the words on the map with what `rehome why` says of each device and program.
 function wordProblems(explanations) {
 	return explanations.flatMap(why => {
-		const e = selectAll('[data-device], [data-trunk], [data-program]').find(part => Object.values(part.dataset)[0] === why.name);
+		const e = selectAll('[data-device], [data-trunk], [data-program]').find(({ dataset }) => (dataset.device || dataset.trunk || dataset.program) === why.name);
 		if (!e)
 			return [];
-		const whole = e.closest('.application') || e, problem = (e.matches('.unit') ? deviceWordProblem : programWordProblem)(e, e.textContent, why) || timerProblem(whole, why);
-		return problem ? [`"${whole.textContent}" ${problem}; why says: ${why.reasons.map(reason => reason.text).join(' ')}`] : [];
+		const problem = (e.dataset.program ? programWordProblem : deviceWordProblem)(e, wordsAt(why.name), why) || timerProblem(e, why);
+		return problem ? [`"${wordsAt(why.name)}" ${problem}; why says: ${why.reasons.map(reason => reason.text).join(' ')}`] : [];
 	});
 }
 
@@ -101,13 +107,15 @@ async function layoutProblems(whole) {
 	await new Promise(requestAnimationFrame);
 	const page = document.documentElement, map = document.getElementById('map'), boxes = textBoxes(document.getElementById('player'));
 	// A text with an ellipsis has two boxes.
-	const overlap = (a, b) => a[5] !== b[5] && Math.min(a[3], b[3]) - Math.max(a[1], b[1]) > 1 && Math.min(a[4], b[4]) - Math.max(a[2], b[2]) > 1;
+	// A callout covers what is behind it.
+	const layerOf = box => box[5].parentElement.closest('.callout, .banner');
+	const overlap = (a, b) => a[5] !== b[5] && layerOf(a) === layerOf(b) && Math.min(a[3], b[3]) - Math.max(a[1], b[1]) > 1 && Math.min(a[4], b[4]) - Math.max(a[2], b[2]) > 1;
 	const uncovered = e => {
 		const r = e.getBoundingClientRect();
 		return [r.top + 3, r.bottom - 3].every(y => e.contains(document.elementFromPoint(r.left + r.width / 2, y)));
 	};
 	return [
-		boxes.length < 10 && 'the map has no text',
+		boxes.length < 8 && 'the map has no text',
 		(page.scrollWidth > innerWidth || whole && page.scrollHeight > innerHeight) && 'the page scrolls',
 		(map.scrollWidth > map.clientWidth || whole && map.scrollHeight > map.clientHeight) && 'the map scrolls',
 		...boxes.flatMap((a, i) => boxes.slice(0, i).filter(b => overlap(a, b)).map(b => `"${a[0]}" overlaps "${b[0]}"`)),
