@@ -87,6 +87,8 @@ int sdl_record_save(const struct sdl_record *r, const char *path);
 /* Bytes of the ring: as it is, and as it would be saved. */
 size_t sdl_record_size(const struct sdl_record *r);
 size_t sdl_record_saved_size(const struct sdl_record *r);
+/* The part of the ring that has never been written. */
+void sdl_record_unused(const struct sdl_record *r, const void **from, const void **to);
 
 /* Whether it was made by sdl_record_new(). */
 bool sdl_record_in_memory(const struct sdl_record *r);

@@ -61,7 +61,7 @@ $W/engine.js: $(WEB_OWN_O) $(WEB_O) $(WEB_LIBRARIES_O) sim/browser/imports.js
 		-sMODULARIZE -sEXPORT_NAME=loadEngine -sENVIRONMENT=worker -sINVOKE_RUN=0 -sDYNAMIC_EXECUTION=0 -sWASM_BIGINT \
 		-sASSERTIONS=0 -sTOTAL_STACK=8MB -sINITIAL_MEMORY=32MB -sALLOW_MEMORY_GROWTH -sMAXIMUM_MEMORY=2GB -sLLD_REPORT_UNDEFINED \
 		-sEXPORTED_FUNCTIONS=_main,_malloc,_free,_browser_request,_browser_tick \
-		-sEXPORTED_RUNTIME_METHODS=callMain,FS,ENV,allocateUTF8 $(WEB_LDFLAGS)
+		-sEXPORTED_RUNTIME_METHODS=callMain,FS,ENV,allocateUTF8,UTF8ToString $(WEB_LDFLAGS)
 
 # The console's page, style and scripts, as `rehome console` serves them.
 $W/console.json: sim/browser/generate/main.c $(GENERATED) $(wildcard sim/tools/console/*.def sim/map/*.def)

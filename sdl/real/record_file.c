@@ -169,6 +169,12 @@ size_t sdl_record_saved_size(const struct sdl_record *r)
 	return smallest_ring(r->ring->size, sdl_record_head(r));
 }
 
+void sdl_record_unused(const struct sdl_record *r, const void **from, const void **to)
+{
+	*to = r->ring->bytes + r->ring->size;
+	*from = sdl_record_head(r) < r->ring->size ? r->ring->bytes + sdl_record_head(r) : *to;
+}
+
 size_t sdl_record_size(const struct sdl_record *r)
 {
 	return r->ring->size;

@@ -110,6 +110,13 @@ void sim_json_token(json_t *object, const char *key)
 	}
 }
 
+void sim_json_append(json_t *object, const char *key, json_t *value)
+{
+	if (!json_object_get(object, key))
+		json_object_set_new(object, key, json_array());
+	json_array_append_new(json_object_get(object, key), value);
+}
+
 const char *sim_json_string(const json_t *object, const char *key)
 {
 	const char *text = json_string_value(json_object_get(object, key));

@@ -10,6 +10,8 @@
 json_t *sim_json_text(const char *text);
 /* The string that is a member of an object, or "". */
 const char *sim_json_string(const json_t *object, const char *key);
+/* Appends to the array with that key, which it adds if necessary. Takes the value. */
+void sim_json_append(json_t *object, const char *key, json_t *value);
 /* What a command with --json prints: the whole value, for people too, and a line's end. Ends the value. */
 void sim_json_print(FILE *out, json_t *value);
 /* The same on one line, for a stream of values. */

@@ -22,5 +22,10 @@ struct browser_range {
 /* Calls run(arg), and then restores the memory below `top`, except for n ranges. */
 int browser_isolate(int (*run)(void *arg), void *arg, const void *top,
 		    const struct browser_range *kept, size_t n);
+/* Has another Worker call run(arg) in a copy of that memory. Returns a number for browser_collect(),
+ * which returns the string to free, or NULL if it has not arrived. */
+int browser_aside(char *(*run)(void *arg), void *arg, const void *top,
+		  const struct browser_range *kept, size_t n);
+char *browser_collect(int number);
 
 #endif

@@ -1,4 +1,5 @@
 /* sim/base/fork.h and common/db/db_mapping.h, without processes or virtual memory. */
+#include <emscripten/stack.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -9,7 +10,17 @@
 
 #define SHARED_MAX 8
 
-static struct browser_range ranges[SHARED_MAX];
+static struct browser_range ranges[SHARED_MAX + 2]; /* the last two are not in use at all */
+struct sim_unused sim_fork_unused;
+
+static const struct browser_range *unsaved(void)
+{
+	ranges[SHARED_MAX] =
+		(struct browser_range){ (char *)sim_fork_unused.from, (char *)sim_fork_unused.to };
+	ranges[SHARED_MAX + 1] = (struct browser_range){ (char *)emscripten_stack_get_end(),
+							 (char *)emscripten_stack_get_current() };
+	return ranges;
+}
 
 void *sim_shared_new(size_t size)
 {
@@ -34,9 +45,19 @@ void sim_shared_free(void *shared, size_t size)
 
 int sim_fork_start(struct sim_fork *copy, int (*run)(void *arg), void *arg)
 {
-	*copy = (struct sim_fork){ .status =
-					   browser_isolate(run, arg, sbrk(0), ranges, SHARED_MAX) };
+	*copy = (struct sim_fork){ .status = browser_isolate(run, arg, sbrk(0), unsaved(),
+							     SHARED_MAX + 2) };
 	return 0;
+}
+
+void sim_fork_aside(struct sim_fork *copy, char *(*run)(void *arg), void *arg)
+{
+	copy->pid = browser_aside(run, arg, sbrk(0), unsaved(), SHARED_MAX + 2);
+}
+
+char *sim_fork_collect(struct sim_fork *copy, bool canceled)
+{
+	return canceled ? calloc(1, 1) : browser_collect(copy->pid);
 }
 
 int sim_fork_wait(struct sim_fork *copy)

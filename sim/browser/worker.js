@@ -2,25 +2,76 @@
 /* global loadEngine */
 /* exported page */
 const WORK = '/files', MEMORY_MAX = 2 ** 31;
-let engine, memory;
+const BLOCK = 1024; // words
+let engine, wasm, memory;
 const snapshots = []; // unused buffers of isolate()
+// The page passes the copies of aside() to a second Worker. Both have a `mirror` of the last copy, so only changed blocks are sent.
+const aside = { ready: null, mirror: new Int32Array(0), asked: 0, answered: 0, results: new Map() };
+
+// The start and the end of each range below `top` that is not `kept`.
+const edgesOf = (top, kept) => [0, ...kept.filter(at => at).sort((a, b) => a - b), top];
+
+function copyRanges(edges, from, to) {
+	for (let i = 0; i < edges.length; i += 2)
+		to.set(from.subarray(edges[i], edges[i + 1]), edges[i]);
+}
+
+// Updates the mirror, and returns the blocks that have changed.
+function changedBlocks(edges) {
+	const words = new Int32Array(memory.buffer), { mirror } = aside, blocks = new Map();
+	for (let i = 0; i < edges.length; i += 2)
+		for (let at = (edges[i] >>> 2) & -BLOCK; 4 * at < edges[i + 1]; at += BLOCK) {
+			let word = at;
+			while (word < at + BLOCK && words[word] === mirror[word])
+				word++;
+			if (word < at + BLOCK)
+				mirror.set(blocks.set(at, words.slice(at, at + BLOCK)).get(at), at);
+		}
+	return blocks;
+}
+
+// A larger mirror starts empty in both Workers.
+function fitMirror(size) {
+	if (aside.mirror.byteLength < size)
+		aside.mirror = new Int32Array(size / 4);
+}
+
+async function runAside({ bytes, run, arg, stack, edges, size, blocks }) {
+	await (aside.ready ??= load(bytes, {}));
+	fitMirror(size);
+	blocks.forEach((block, at) => aside.mirror.set(block, at));
+	if (memory.buffer.byteLength < edges.at(-1))
+		engine._malloc(edges.at(-1)); // only this lets Emscripten know that the memory has grown
+	copyRanges(edges, new Uint8Array(aside.mirror.buffer), new Uint8Array(memory.buffer));
+	wasm.stackRestore(stack);
+	page.send({ result: engine.UTF8ToString(wasm.__indirect_function_table.get(run)(arg)) });
+}
 
 const page = {
 	send: message => postMessage(message),
 
 	// browser_isolate() in browser.h. `kept` has the start and the end of each range.
 	isolate(run, heap, top, kept) {
-		const edges = [0, ...kept.filter(at => at).sort((a, b) => a - b), top], spare = snapshots.pop();
-		const saved = spare?.length >= top ? spare : new Uint8Array(top);
-		const copy = (from, to) => {
-			for (let i = 0; i < edges.length; i += 2)
-				to.set(from.subarray(edges[i], edges[i + 1]), edges[i]);
-		};
-		copy(heap(), saved);
+		const edges = edgesOf(top, kept), spare = snapshots.pop();
+		const saved = spare?.length >= top ? spare : new Uint8Array(heap().length);
+		copyRanges(edges, heap(), saved);
 		const status = run();
-		copy(saved, heap()); // which may have grown
+		copyRanges(edges, saved, heap()); // which may have grown
 		snapshots.push(saved);
 		return status;
+	},
+
+	// browser_aside() and browser_collect() in browser.h. The answers come in order, and a crash is an empty one.
+	aside(run, arg, stack, top, kept) {
+		const edges = edgesOf(top, kept), size = memory.buffer.byteLength;
+		fitMirror(size);
+		page.send({ copy: { run, arg, stack, edges, size, blocks: changedBlocks(edges) } });
+		return ++aside.asked;
+	},
+
+	collect(number) {
+		const text = aside.results.get(number);
+		return aside.results.delete(number) ? engine.allocateUTF8(text) : 0;
 	},
 };
 
@@ -52,23 +103,27 @@ function showProgress() {
 	} };
 }
 
-async function start({ bytes, builtIn, files, args }) {
+async function load(bytes, options) {
 	const module = await WebAssembly.compile(bytes);
+	options.instantiateWasm = (imports, done) => {
+		const instance = new WebAssembly.Instance(module, imports);
+		({ memory } = wasm = instance.exports);
+		done(instance);
+		return wasm;
+	};
+	engine = await loadEngine(options);
+}
+
+async function start({ bytes, builtIn, files, args }) {
 	const options = { print: text => page.send({ event: 'output', text: text + '\n' }), printErr() {},
 		preRun: [() => { options.ENV.HOME = '/home'; }],
-		instantiateWasm(imports, done) {
-			const instance = new WebAssembly.Instance(module, imports);
-			memory = instance.exports.memory;
-			done(instance);
-			return instance.exports;
-		},
 		onExit: status => { options.status = status; },
 		quit(status, thrown) {
 			options.status = status;
 			if (thrown.name !== 'ExitStatus')
 				throw thrown;
 		} };
-	engine = await loadEngine(options);
+	await load(bytes, options);
 	showProgress();
 	engine.FS.mkdir(WORK);
 	engine.FS.chdir(WORK);
@@ -90,6 +145,10 @@ onmessage = async ({ data }) => {
 	try {
 		if (data.args) {
 			page.send({ id: data.id, ...await start(data), memory: memory.buffer.byteLength });
+		} else if (data.blocks) {
+			await runAside(data);
+		} else if ('result' in data) {
+			aside.results.set(++aside.answered, data.result ?? '');
 		} else if (data.path) {
 			request(data);
 		} else {

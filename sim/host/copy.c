@@ -1,18 +1,15 @@
 #include "sim/host/copy.h"
 
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "common/base/checked.h"
-#include "sim/base/fork.h"
 #include "sim/host/host_private.h"
 #include "sim/host/task.h"
 #include "sim/media/rtp.h"
 
 #define REAL_PATIENCE_NS INT64_C(120000000000)
 
-struct sim_copy {
+struct copy {
 	struct sim_host *host;
 	sim_copy_job *job;
 	void *arg;
@@ -27,12 +24,10 @@ static void ignore_step(void *arg, struct sim_host *host)
 	(void)host;
 }
 
-static int run(void *arg)
+static json_t *do_job(const struct copy *c)
 {
 	static const struct sim_watch nobody = { ignore_step, NULL };
-	const struct sim_copy *c = arg;
 	struct sim_host *host = c->host;
-	size_t size;
 
 	host->options.watch = &nobody;
 	host->listener = NULL;
@@ -41,8 +36,35 @@ static int run(void *arg)
 	host->filming.continuous = false;
 	sim_tasks_forget();
 	sim_sound_files_mute();
-	size = json_dumpb(c->job(host, c->arg), c->result, c->size, JSON_COMPACT);
+	return c->job(host, c->arg);
+}
+
+static int run(void *arg)
+{
+	const struct copy *c = arg;
+	const size_t size = json_dumpb(do_job(c), c->result, c->size, JSON_COMPACT);
+
 	return size && size < c->size ? 0 : SIM_UNKNOWN;
+}
+
+static char *run_aside(void *arg)
+{
+	return json_dumps(do_job(arg), JSON_COMPACT);
+}
+
+/* Most of a simulation's memory is the part of its event log that has not been written yet. */
+static void spare_log(const struct sim_host *host)
+{
+	sim_fork_unused = (struct sim_unused){ 0 };
+	if (host && sim_host_is_virtual(host))
+		sdl_record_unused(host->logs[0].record, &sim_fork_unused.from, &sim_fork_unused.to);
+}
+
+void sim_host_aside(struct sim_host *host, struct sim_fork *copy, sim_copy_job *job, void *arg)
+{
+	spare_log(host);
+	sim_fork_aside(copy, run_aside, &(struct copy){ .host = host, .job = job, .arg = arg });
+	spare_log(NULL);
 }
 
 static bool has_ended(void *arg)
@@ -50,7 +72,7 @@ static bool has_ended(void *arg)
 	return sim_fork_has_ended(arg);
 }
 
-static int finish(struct sim_copy *c)
+static int finish(struct copy *c)
 {
 	const int64_t deadline_ns = sim_host_now(c->host) + REAL_PATIENCE_NS;
 	struct sim_program *broken = NULL;
@@ -71,47 +93,18 @@ static int finish(struct sim_copy *c)
 json_t *sim_host_in_copy(struct sim_host *host, sim_copy_job *job, void *arg, size_t size,
 			 struct sim_error *err)
 {
-	struct sim_copy c = { host, job, arg, sim_shared_new(size), size, { 0 } };
+	struct copy c = { host, job, arg, sim_shared_new(size), size, { 0 } };
 	json_t *result = NULL;
 
+	spare_log(host);
 	if (!c.result || sim_fork_start(&c.fork, run, &c) < 0 || finish(&c) < 0)
 		sim_fail(err, SIM_UNKNOWN, "cannot run a copy of the cluster: %s", strerror(errno));
 	else if (c.fork.signal || c.fork.status || !(result = json_loads(c.result, 0, NULL)))
 		sim_fail(err, SIM_UNKNOWN, "a copy of the cluster ended with %s %d",
 			 c.fork.signal ? "signal" : "status",
 			 c.fork.signal ? c.fork.signal : c.fork.status);
+	spare_log(NULL);
 	if (c.result)
 		sim_shared_free(c.result, size);
-	return result;
-}
-
-struct sim_copy *sim_copy_begin(struct sim_host *host, sim_copy_job *job, void *arg, size_t size)
-{
-	struct sim_copy *c = checked_calloc(1, sizeof(*c));
-
-	*c = (struct sim_copy){ host, job, arg, sim_shared_new(size), size, { 0 } };
-	if (c->result && sim_fork_start(&c->fork, run, c) < 0) {
-		sim_shared_free(c->result, size);
-		c->result = NULL;
-	}
-	return c;
-}
-
-bool sim_copy_has_ended(const struct sim_copy *c)
-{
-	return !c->result || sim_fork_has_ended(&c->fork);
-}
-
-json_t *sim_copy_end(struct sim_copy *c, bool waits)
-{
-	json_t *result = NULL;
-
-	if (!waits && !sim_copy_has_ended(c))
-		sim_fork_cancel(&c->fork);
-	else if (c->result && !sim_fork_wait(&c->fork) && !c->fork.signal && !c->fork.status)
-		result = json_loads(c->result, 0, NULL);
-	if (c->result)
-		sim_shared_free(c->result, c->size);
-	free(c);
 	return result;
 }

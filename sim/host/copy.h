@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "sim/base/fork.h"
 #include "sim/host/host.h"
 
 /* In a copy of a simulation, the job may do anything with the host: nobody watches it, and it writes
@@ -14,12 +15,7 @@ typedef json_t *sim_copy_job(struct sim_host *copy, void *arg);
  * simulation, no time passes. */
 json_t *sim_host_in_copy(struct sim_host *host, sim_copy_job *job, void *arg, size_t size,
 			 struct sim_error *err);
-
-/* The same in steps, so that the cluster can go on meanwhile. sim_copy_end() frees the copy, and
- * returns its result; NULL if it has failed, or if it has not ended and `waits` is false. */
-struct sim_copy;
-struct sim_copy *sim_copy_begin(struct sim_host *host, sim_copy_job *job, void *arg, size_t size);
-bool sim_copy_has_ended(const struct sim_copy *copy);
-json_t *sim_copy_end(struct sim_copy *copy, bool waits);
+/* The same without waiting. sim_fork_collect() returns the text of the result. */
+void sim_host_aside(struct sim_host *host, struct sim_fork *copy, sim_copy_job *job, void *arg);
 
 #endif

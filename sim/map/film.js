@@ -19,7 +19,6 @@ const THING_FIELDS = {
 	fault: ['target', 'peer'],
 	mark: [],
 	scoreboard: [],
-	abilities: [],
 	score: [],
 };
 
@@ -27,6 +26,7 @@ const THING_FIELDS = {
 const VALUE_READERS = {
 	device: value => ({ ...value, seen: value.seen.map(([app, at]) => ({ app, at })) }),
 	calls: legs => legs.map(([gci, state, line, party]) => ({ gci, state, line, party })),
+	score: calls => calls.map(call => ({ ...call, story: call.story.map(sentence => sentence.trim()) })),
 	mark(value) {
 		const { a: target, b: peer, ...rest } = value;
 		return value.fault ? { ...rest, target, peer } : value;

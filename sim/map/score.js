@@ -1,5 +1,6 @@
 // Reads the scoreboard of a film (sim/verb/scoreboard.h) at the film's position.
 /* exported hasScores, scoresOnRequest, scoreOf */
+const ABILITY_KINDS = ['inside', 'out', 'emergency', 'application'];
 
 function hasScores(film) {
 	return film.of.scoreboard.length > 0;
@@ -13,13 +14,14 @@ function scoresOnRequest(film) {
 
 // Returns [{ kind, name, number, yes, no, unknown, calls: [{ from, phones, number, works, story }] }]. The counts are of phones.
 function scoreOf(film, siteName) {
-	const abilities = film.named.abilities.get(siteName);
-	const { phones, list = [] } = abilities?.value ?? abilities?.values[0] ?? {};
-	const known = film.of.scoreboard[0]?.value?.known && film.time >= film.merged;
-	return list.map((ability, index) => {
-		const calls = known && film.named.score.get(index + ' ' + siteName)?.value || [];
+	const board = film.of.scoreboard[0], { known, abilities = {} } = board?.value ?? board?.values[0] ?? {};
+	const devices = film.present('pool').filter(pool => pool.value.site === siteName).flatMap(pool => pool.devices);
+	const phones = devices.filter(device => device.value && device.number && device.type.endsWith('phone')).length;
+	return Object.entries(phones ? abilities : {}).map(([key, number]) => {
+		const calls = known && film.time >= film.merged && film.named.score.get(key + ' ' + siteName)?.value || [];
 		const count = works => calls.reduce((sum, call) => call.works === works ? sum + call.phones : sum, 0);
-		const yes = count(true), no = count(false);
-		return { ...ability, number: calls[0]?.number ?? ability.number, yes, no, unknown: phones - yes - no, calls };
-	});
+		const [kind, name] = ABILITY_KINDS.includes(key) ? [key, ''] : ['application', key];
+		const unknown = calls.length ? count(null) : phones;
+		return { kind, name, number: calls[0]?.number ?? number, yes: count(true), no: count(false), unknown, calls };
+	}).sort((a, b) => ABILITY_KINDS.indexOf(a.kind) - ABILITY_KINDS.indexOf(b.kind));
 }

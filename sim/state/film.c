@@ -12,7 +12,8 @@
 #include "sim/base/json_text.h"
 #include "sim/host/host_private.h"
 
-#define MARK_NS	  1000 /* a mark is this much later than what came before it */
+#define MARK_NS	  1000		    /* a mark is this much later than what came before it */
+#define BURST_NS  INT64_C(50000000) /* without a change, after which the state is scored */
 #define RESYNC_NS INT64_C(2000000000)
 
 static json_t *fault_json(const struct sim_fault *fault);
@@ -239,7 +240,7 @@ static void on_fault(struct sim_film *f, const struct sdl_record_entry *e)
 	if (fault.kind == FAULT_LOGIN)
 		json_object_set_new(value, "label", sim_json_text(fault.a));
 	mark(f, value);
-	film_outdate(f, false);
+	film_outdate(f);
 	LL_FOREACH_SAFE(f->faults, old, next)
 	if (ends(f, &fault, &old->is) ||
 	    (fault.kind == old->is.kind && !strcmp(fault.a, old->is.a) &&
@@ -359,14 +360,16 @@ static void follow(struct sim_film *f, bool may_ask, bool finally)
 static void follow_logs(struct sim_film *f)
 {
 	follow(f, false, false);
-	if (f->board && !f->busy)
-		f->scorer->follow(f->board);
+	/* Time can pass up to the next fault without another call, so this looks ahead. */
+	if (f->score && !f->tried && !f->busy && sim_host_is_virtual(f->host) &&
+	    !sim_host_standing(f->host) && f->host->ops->next(f->host) > f->outdated_ns + BURST_NS)
+		f->score(f, false);
 }
 
 static void destroy(struct sim_film *f)
 {
-	if (f->board)
-		f->scorer->destroy(f->board);
+	film_collect(f, true);
+	json_decref(f->abilities);
 	for (struct film_fault *next; f->faults; f->faults = next) {
 		next = f->faults->next;
 		free(f->faults);
@@ -440,7 +443,6 @@ uint64_t sim_film_events(struct sim_film *f)
 char *sim_film_json(struct sim_film *f, uint64_t since)
 {
 	follow(f, true, !since);
-	if (f->board)
-		f->scorer->collect(f->board);
+	film_collect(f, false);
 	return film_print(f, since);
 }

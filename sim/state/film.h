@@ -37,9 +37,8 @@
  *	["fault", name, a, b]                 {on, wording, detail, end, label, properties}
  *	["mark", "story" or "line"]           what sim_film_mark() got, or a fault with "role",
  *	                                      "command" and "effect"
- *	["scoreboard", ""]                    {known, on_request}
- *	["abilities", site]                   {phones, list: [{kind, name, number}]}
- *	["score", "INDEX site"]               [{from, phones, number, works, story}]
+ *	["scoreboard", ""]                    {known, on_request, abilities: {ability: number}}
+ *	["score", "ABILITY SITE"]             [{from, phones, number, works, story}]
  *
  * "at" is the node where a device or application itself believes to be, and "listed" has the nodes
  * that believe to serve it. "seen" has [node of an application, node where it sees the device].
@@ -56,9 +55,8 @@
  * program's "fault" like the value of a fault. "properties" has FAULT_ bits. The marks of one command
  * have the same "command", unless that is 0.
  *
- * Only a film with a scoreboard (sim/verb/scoreboard.h) has the last three. A score has the calls
- * that were placed for the ability with that index, and counts only while the scoreboard is "known".
- * Both are added late, with the time of the state that they describe.
+ * Only a film with a scoreboard (sim/verb/scoreboard.h) has the last two. A score counts only while that
+ * is "known". Both are added late, with the time of the state that they describe.
  */
 #ifndef SIM_STATE_FILM_H
 #define SIM_STATE_FILM_H
@@ -68,6 +66,14 @@
 #include "sim/host/host.h"
 
 struct sim_film;
+
+/* How a simulation is scored after each burst of changes. */
+enum sim_scoring {
+	SIM_SCORE_NONE,
+	SIM_SCORE_LIVE,	  /* it does not wait, and leaves states out if the copies fall behind */
+	SIM_SCORE_PLAYED, /* likewise, but they may fall far behind, as a scenario runs ahead */
+	SIM_SCORE_ALL,	  /* it waits for every value, at any size */
+};
 
 /* The host's film, which begins as far back as the logs reach. If `continuously`, it follows them from
  * now on whenever time passes; otherwise only in the calls below. */

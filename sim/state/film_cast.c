@@ -196,7 +196,9 @@ void film_cast(struct sim_film *f)
 		p->is = is;
 		p->state = known ? p->state : SIM_DOWN;
 	}
-	film_outdate(f, true);
+	film_outdate(f);
+	json_decref(f->abilities);
+	f->abilities = NULL;
 	if (configured)
 		cast_configuration(f);
 	f->cast_programs = host->programs_n;

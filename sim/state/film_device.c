@@ -222,7 +222,6 @@ static void record(struct sim_film *f, struct film_thing *thing)
 	d.away = d.at && d.at != thing->group[0] && thing->device != FILM_TRUNK;
 	if (d.away && thing->per_call)
 		d.timeout_ms = d.at == before.at ? before.timeout_ms : setup_timeout_ms(f);
-	thing->opener = d.seen[0][0] ? d.seen[0][0] : thing->opener;
 	d.drops = thing->drops;
 	d.media = d.phase == PHASE_CLOSED ? 0 : thing->media;
 	if (film_set(f, thing, &d, sizeof(d)))

@@ -2,6 +2,7 @@
 #ifndef SIM_STATE_FILM_PRIVATE_H
 #define SIM_STATE_FILM_PRIVATE_H
 
+#include "sim/base/fork.h"
 #include "sim/state/effects_film.h"
 #include "sim/state/film.h"
 #include "sim/state/state_private.h"
@@ -84,9 +85,8 @@ struct film_thing {
 	uint8_t router;	 /* of a gateway with SRST patterns */
 	uint8_t last_at; /* 0 = it has not been registered since it was closed or unplugged */
 	uint8_t media;
-	uint8_t opener; /* the node of the application that last had it open */
-	bool per_call;	/* it does not register */
-	bool drops;	/* a gateway that does not preserve its calls */
+	bool per_call; /* it does not register */
+	bool drops;    /* a gateway that does not preserve its calls */
 	const struct film_thing *pool;
 	struct state_subject *subject; /* of a device; NULL while it has had no process */
 	struct film_thing *calls, *story, *wait, *next_dirty;
@@ -120,14 +120,11 @@ struct film_request {
 	struct film_thing *device; /* may be NULL */
 };
 
-/* What keeps the scoreboard (sim/verb/scoreboard.h). */
-struct sim_scoreboard;
-struct film_scorer {
-	/* Before each change that can affect a call. */
-	void (*outdate)(struct sim_scoreboard *board, bool configuration);
-	void (*follow)(struct sim_scoreboard *board);  /* between the turns of a simulation */
-	void (*collect)(struct sim_scoreboard *board); /* records the values that have arrived */
-	void (*destroy)(struct sim_scoreboard *board);
+/* The calls of the scoreboard for one state of the cluster. */
+struct film_round {
+	struct sim_fork copy;	   /* if it runs aside */
+	int64_t from_ns, until_ns; /* until_ns: 0 = the state still lasts */
+	struct film_round *next;
 };
 
 struct sim_film {
@@ -137,8 +134,6 @@ struct sim_film {
 	struct effects *effects;
 	bool busy; /* asking real programs lets time pass */
 	int64_t now_ns;
-	struct sim_scoreboard *board; /* may be NULL */
-	const struct film_scorer *scorer;
 	/* film_store.c */
 	struct film_thing *names, **things;
 	size_t things_n;
@@ -165,6 +160,13 @@ struct sim_film {
 	size_t requests_n; /* in all */
 	/* film_wait.c */
 	int64_t stale_ns, due_ns, sampled_ns; /* stale_ns: 0 = the countdowns are current */
+	/* film_score.c */
+	void (*score)(struct sim_film *f, bool requested); /* NULL = there is no scoreboard */
+	enum sim_scoring scoring;
+	json_t *abilities;	       /* as in the scoreboard's value; NULL = to be read again */
+	bool on_request, known, tried; /* tried: the present state has had a round */
+	int64_t outdated_ns;
+	struct film_round *rounds; /* those without a result, oldest first */
 };
 
 /* ---- film_store.c ---- */
@@ -176,8 +178,6 @@ struct film_thing *film_thing(struct sim_film *f, enum film_kind kind, const cha
 /* Size 0 and NULL end the thing. These return whether the value has changed. */
 bool film_set(struct sim_film *f, struct film_thing *thing, const void *bytes, size_t size);
 bool film_set_json(struct sim_film *f, struct film_thing *thing, json_t *value);
-/* Ends the values of the scoreboard, if there is one. */
-void film_outdate(struct sim_film *f, bool configuration);
 /* Gives the newest change a cause; see effects_film.h. */
 void film_blame(struct sim_film *f, uint32_t cause);
 /* Adds an event about a device or application. Takes the value. */
@@ -222,5 +222,19 @@ void film_follow_app(struct sim_film *f, const struct sdl_record_entry *e);
 int64_t film_pause_ns(const struct sim_film *f);
 /* Brings the countdowns up to date, unless that was done a moment ago and need not be done `now`. */
 void film_waits(struct sim_film *f, bool now);
+
+/* ---- film_score.c ---- */
+
+/* Call it before each change that can affect a call. */
+void film_outdate(struct sim_film *f);
+/* The abilities of sim/topology/abilities.h in that database, with the film's applications. */
+json_t *film_abilities(const struct sim_film *f, struct db *db);
+void film_read_abilities(struct sim_film *f); /* into the scoreboard, if they may have changed */
+/* Returns NULL if the present state is not to be scored now. */
+struct film_round *film_begin_round(struct sim_film *f, bool requested);
+/* Ends the oldest round. Takes the values of its scores by name, which may be NULL. */
+void film_end_round(struct sim_film *f, json_t *scores);
+/* Ends the rounds that have run aside, or cancels all of them. */
+void film_collect(struct sim_film *f, bool cancels);
 
 #endif

@@ -136,12 +136,6 @@ static void merge_old(struct sim_film *f, bool details)
 		f->details_kept = f->details_n;
 }
 
-void film_outdate(struct sim_film *f, bool configuration)
-{
-	if (f->board)
-		f->scorer->outdate(f->board, configuration);
-}
-
 bool film_set(struct sim_film *f, struct film_thing *thing, const void *bytes, size_t size)
 {
 	const struct film_value *old = thing->value;
@@ -151,7 +145,7 @@ bool film_set(struct sim_film *f, struct film_thing *thing, const void *bytes, s
 	    (old && size ? old->size == size && !memcmp(old->bytes, bytes, size) : !old && !size))
 		return false;
 	if (thing->kind < FILM_MARK || thing->kind == FILM_CALLS)
-		film_outdate(f, false);
+		film_outdate(f);
 	if (f->changes_n == f->changes_size) {
 		f->changes_size = 2 * f->changes_size + 256;
 		f->changes = checked_realloc(f->changes, f->changes_size * sizeof(*f->changes));

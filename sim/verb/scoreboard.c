@@ -1,275 +1,245 @@
-/* Decides when a cluster is scored, and puts the values into its film. */
+/* The calls of a scoreboard: who calls whom, and what counts as success. They are chosen and placed in
+ * a copy, so nothing is freed. */
 #include "sim/verb/scoreboard.h"
 
-#include <stdlib.h>
-#include <sys/param.h>
-#include <utlist.h>
+#include <string.h>
 
 #include "common/base/checked.h"
 #include "sim/base/json_text.h"
 #include "sim/host/host_private.h"
 #include "sim/state/effects.h"
+#include "sim/state/film_private.h"
 #include "sim/topology/abilities.h"
 #include "sim/topology/site.h"
-#include "sim/verb/score_calls.h"
+#include "sim/verb/predict.h"
 #include "sim/verb/twin.h"
 
-#define BURST_NS    INT64_C(50000000) /* without a change, after which a burst is over */
-#define PHONES_MAX  200		      /* a cluster above either limit is scored only on request */
-#define CALLS_MAX   40		      /* when all phones of a site are in the same state */
-#define LIVE_MAX    2		      /* rounds without a result */
-#define PLAYED_MAX  64
-#define SCORES_SIZE (1u << 20)
+#define RESULT_SIZE (1u << 16) /* of one call */
+#define SCORES_SIZE (1u << 24)
 
-/* The calls for one state of the cluster. */
-struct round {
-	struct sim_copy *copy;
-	int64_t from_ns, until_ns; /* until_ns: 0 = the state still lasts */
-	struct round *next;
+struct test {
+	const struct sim_film *film; /* of the cluster itself, not of its twin */
+	const json_t *callers, *caller, *number;
+	const char *ability;
+	struct call_order order;
 };
 
-struct sim_scoreboard {
-	struct sim_film *film;
-	struct film_thing *thing;
-	enum sim_scoring scoring;
-	struct score_plan plan;
-	bool planned, on_request;
-	bool tried; /* the present state has a round, or has had one */
-	bool known;
-	int64_t changed_ns;
-	struct round *rounds; /* those without a result, oldest first */
-	size_t rounds_n;
-};
-
-/* ---- the film ---- */
-
-static void set_at(struct sim_film *f, struct film_thing *thing, int64_t at_ns, json_t *value)
+/* The device of a caller or number. */
+static const struct film_thing *device_of(const struct test *t, const json_t *row)
 {
-	const int64_t now_ns = f->now_ns;
+	const struct film_thing *d =
+		film_find(t->film, FILM_DEVICE, sim_json_string(row, "device"));
 
-	f->now_ns = MAX(at_ns, thing->changed_ns);
-	film_set_json(f, thing, value);
-	f->now_ns = now_ns;
+	return d && d->value ? d : NULL;
 }
 
-static void set_known(struct sim_scoreboard *b, int64_t at_ns, bool known)
+static const struct film_device *state_of(const struct film_thing *device)
 {
-	b->known = known;
-	set_at(b->film, b->thing, at_ns,
-	       json_pack("{s:b, s:b}", "known", known, "on_request", b->on_request));
+	return (const void *)device->value->bytes;
 }
 
-static struct film_thing *thing_of(struct sim_film *f, const char *kind, const char *name)
+/* Phones with equal keys get equal results. A phone hangs up before it dials, so it matters what state
+ * its calls are in, and which gateways and ports they free. */
+static char *group_key(const struct test *t, const struct film_thing *phone, const json_t *caller)
 {
-	char key[SIM_NOTE_SIZE];
+	const struct call_device *d = calls_device(t->film->state->calls, FILM_NAME(phone));
+	char *key;
+	size_t size;
+	FILE *out = checked_memstream(&key, &size);
 
-	snprintf(key, sizeof(key), "%s %s", kind, name);
-	return film_thing(f, FILM_SCORE, key, json_pack("[s, o]", kind, sim_json_text(name)));
+	fprintf(out, "%s %d %d %d %jx", sim_json_string(caller, "rights"), phone->device,
+		state_of(phone)->phase, state_of(phone)->at, (uintmax_t)state_of(phone)->listed);
+	for (const struct call_party *own = d ? d->parties : NULL; own; own = own->device_next)
+		for (const struct call_party *p = own->call->parties; p; p = p->next) {
+			const struct film_thing *other =
+				film_find(t->film, FILM_DEVICE, p->device->name);
+
+			fprintf(out, " %d %d %d %s", own->state, own->control, own->node,
+				other && other->device != FILM_PHONE ? p->device->name : "");
+		}
+	fclose(out);
+	return key;
 }
 
-static void outdate(struct sim_scoreboard *b, bool configuration)
+/* "Call inside" means that a person can call some colleague, so the callee is the phone that is most
+ * likely to answer: one that has service, does not forward its calls, and is at the caller's own site,
+ * idle and on the same server. A branch in SRST therefore calls itself. */
+static int rank_colleague(const struct test *t, const struct film_thing *d, const json_t *callee)
 {
-	b->changed_ns = b->film->now_ns;
-	b->planned &= !configuration;
-	for (struct round *r = b->rounds; r && b->tried; r = r->next)
-		r->until_ns = r->until_ns ? r->until_ns : b->changed_ns;
-	b->tried = false;
-	if (b->known)
-		set_known(b, b->changed_ns, false);
+	const struct film_thing *from = device_of(t, t->caller);
+	const uint8_t at = state_of(d)->at;
+	const struct state_program *server =
+		state_program_at(t->film->state, at, SDL_APP_CALLMANAGER);
+	const bool served = server && server->state == SIM_READY && state_of(d)->listed >> at & 1 &&
+			    !film_is_cut_off(t->film, d->site, at) && d->device == FILM_PHONE;
+
+	if (json_equal(json_object_get(callee, "number"), json_object_get(t->caller, "number")))
+		return -1;
+	return 16 * served + 8 * !*sim_json_string(callee, "forwarded") +
+	       4 * (d->site == from->site) + 2 * !(d->calls && d->calls->value) +
+	       (at == state_of(from)->at);
 }
 
-/* Ends the oldest round. Takes the scores, which may be NULL. */
-static void record(struct sim_scoreboard *b, json_t *scores)
+/* An application is called at a device that it has open: a route point, or else an idle port. */
+static const json_t *choose_number(const struct test *t, const json_t *numbers)
 {
-	struct round *r = b->rounds;
-	const char *name;
-	json_t *calls;
+	json_t *ranked = json_deep_copy(json_array_size(numbers) ? numbers : t->callers), *row;
 
-	json_object_foreach(scores, name, calls)
-		set_at(b->film, thing_of(b->film, "score", name), r->from_ns, json_incref(calls));
-	if (scores)
-		set_known(b, r->from_ns, true);
-	if (scores && r->until_ns)
-		set_known(b, r->until_ns, false);
-	json_decref(scores);
-	b->rounds = r->next;
-	b->rounds_n--;
-	free(r);
+	for (size_t i = 0; (row = json_array_get(ranked, i)); i++) {
+		const struct film_thing *d = device_of(t, row);
+		json_int_t rank = json_integer_value(json_object_get(row, "rank"));
+
+		if (d && t->order.application)
+			rank += 4 * (state_of(d)->seen[0][0] == t->order.application) +
+				!(d->calls && d->calls->value);
+		json_object_set_new(row, "rank",
+				    json_integer(d && !t->order.application
+							 ? rank_colleague(t, d, row)
+							 : rank));
+	}
+	return sim_best_number(ranked, t->caller);
 }
 
-/* ---- the plan ---- */
-
-/* An application may use only some of the devices that its user controls. */
-static void prefer_opened(const struct sim_scoreboard *b)
+/* JSON's null if the call has left the simulation before its result was known. */
+static json_t *verdict(const struct test *t, const struct call_placed *r)
 {
-	json_t *ability, *number;
+	const struct sim_device *d =
+		sim_topology_device(t->film->host->options.topology, r->device);
 
-	for (size_t i = 0; (ability = json_array_get(b->plan.abilities, i)); i++) {
-		const struct sim_program *app =
-			sim_host_program(b->film->host, sim_json_string(ability, "name"));
-		const json_t *numbers = json_object_get(ability, "numbers");
+	if (t->order.application)
+		return json_boolean(r->reach == REACH_APPLICATION);
+	/* Without the emergency pattern, 911 may match 9.! and reach somebody else. */
+	if (r->reach || (r->works && !strcmp(t->ability, "emergency") &&
+			 !sim_caller_reaches(t->caller, t->number)))
+		return json_null();
+	return json_boolean(r->works && (strcmp(t->ability, "inside") != 0 ||
+					 (d && !sim_device_is_voice_mail(d))));
+}
 
-		for (size_t k = 0; app && (number = json_array_get(numbers, k)); k++) {
-			const struct film_thing *d =
-				film_find(b->film, FILM_DEVICE, sim_json_string(number, "device"));
+static json_t *place(struct sim_host *copy, void *arg)
+{
+	const struct test *t = arg;
+	const char *from = sim_json_string(t->caller, "number");
+	struct sim_call call = { .host = copy, .no_commands = true };
+	struct call_placed r;
+	json_t *found = sim_predict_here(&call, &t->order, from, &r),
+	       *story = json_object_get(found, "says");
 
-			if (d)
-				json_integer_set(
-					json_object_get(number, "rank"),
-					4 * (d->opener == app->node) +
-						(d->device == FILM_ROUTE_POINT
-							 ? 2
-							 : !(d->calls && d->calls->value)));
+	if (!json_array_size(story))
+		json_array_append_new(
+			story,
+			json_sprintf(
+				"A call from %s to %s would fail before it reaches a CallManager.",
+				from, t->order.number));
+	return json_pack("{s:o, s:O, s:O}", "works", verdict(t, &r), "story", story, "uses",
+			 json_object_get(found, "uses"));
+}
+
+static json_t *try(struct sim_host *host, struct test *t, const json_t *numbers,
+		   const json_t *group)
+{
+	struct sim_error err = { .text = "the simulation lacks the caller or the callee" };
+	json_t *result = NULL;
+
+	t->caller = json_array_get(group, 0);
+	t->number = choose_number(t, numbers);
+	t->order.caller = sim_json_string(t->caller, "device");
+	t->order.line = (unsigned)json_integer_value(json_object_get(t->caller, "index"));
+	t->order.number = sim_json_string(t->number, "number");
+	if (t->number && call_has_keys(host, t->order.caller) &&
+	    (!t->order.application || sim_host_program(host, t->ability)))
+		result = sim_host_in_copy(host, place, t, RESULT_SIZE, &err);
+	if (!result ||
+	    (host != t->film->host &&
+	     !sim_twin_agrees(host, t->film->host, json_object_get(result, "uses"), &err)))
+		result = json_pack("{s:n, s:[o]}", "works", "story",
+				   json_sprintf("This call was not tried, because %s.", err.text));
+	json_object_del(result, "uses");
+	json_object_update_new(result,
+			       json_pack("{s:s, s:i, s:s}", "from", t->order.caller, "phones",
+					 (int)json_array_size(group), "number", t->order.number));
+	return result;
+}
+
+static json_t *groups_at(const struct test *t, unsigned site)
+{
+	json_t *groups = json_object(), *caller;
+
+	for (size_t i = 0; (caller = json_array_get(t->callers, i)); i++) {
+		const struct film_thing *phone = device_of(t, caller);
+
+		if (phone && phone->site == site)
+			sim_json_append(groups, group_key(t, phone, caller), json_incref(caller));
+	}
+	return groups;
+}
+
+static json_t *place_all(struct sim_host *host, void *film)
+{
+	struct test t = { film, sim_callers(host->options.db), .order.stays_inside = true };
+	json_t *abilities = film_abilities(film, host->options.db), *scores = json_object(),
+	       *numbers, *group;
+	const char *key;
+
+	for (unsigned site = 0; site <= host->options.topology->sites_n; site++) {
+		json_t *groups = groups_at(&t, site);
+
+		json_object_foreach(abilities, t.ability, numbers)
+		{
+			const struct sim_program *app = sim_host_program(t.film->host, t.ability);
+			json_t *calls = json_array();
+
+			t.order.application = app ? app->node : 0;
+			json_object_foreach(groups, key, group)
+				json_array_append_new(calls, try(host, &t, numbers, group));
+			key = json_string_value(json_sprintf(
+				"%s %s", t.ability, sim_site_name(host->options.topology, site)));
+			json_object_set_new(scores, key, calls);
 		}
 	}
+	return scores;
 }
 
-/* Returns the number of the site's phones. */
-static int list_abilities(struct sim_scoreboard *b, unsigned site)
+static json_t *place_in_twin(struct sim_host *twin, const struct sim_host *real, void *film)
 {
-	json_t *list = json_array(), *caller, *ability;
-	const json_t *first = NULL;
-	const char *name;
-	int phones = 0;
-
-	json_object_foreach(b->plan.callers, name, caller)
-	{
-		const struct film_thing *phone = score_phone(&b->plan, name);
-
-		if (phone && phone->site == site && !phones++)
-			first = caller;
-	}
-	for (size_t i = 0; first && (ability = json_array_get(b->plan.abilities, i)); i++)
-		json_array_append_new(
-			list,
-			json_pack("{s:O, s:O, s:s}", "kind", json_object_get(ability, "kind"),
-				  "name", json_object_get(ability, "name"), "number",
-				  sim_json_string(sim_ability_number(ability, first), "number")));
-	set_at(b->film,
-	       thing_of(b->film, "abilities", sim_site_name(b->film->host->options.topology, site)),
-	       b->changed_ns, json_pack("{s:i, s:o}", "phones", phones, "list", list));
-	return phones;
+	(void)real;
+	return place_all(twin, film);
 }
 
-static void make_plan(struct sim_scoreboard *b)
+static void score(struct sim_film *f, bool requested)
 {
-	struct sim_host *host = b->film->host;
-	size_t calls = 0;
-
-	json_decref(b->plan.callers);
-	json_decref(b->plan.abilities);
-	b->plan.callers = sim_callers(host->options.db);
-	b->plan.abilities = sim_abilities(host->options.db, b->plan.callers);
-	for (size_t i = 0; i < host->programs_n; i++)
-		if (host->apps[i] && host->apps[i]->user && host->programs[i].app == SDL_APP_CTI)
-			sim_abilities_add(b->plan.abilities, host->options.db,
-					  host->programs[i].name, host->apps[i]->user);
-	prefer_opened(b);
-	for (unsigned site = 0; site <= host->options.topology->sites_n; site++)
-		calls += list_abilities(b, site) ? json_array_size(b->plan.abilities) : 0;
-	b->on_request = b->scoring != SIM_SCORE_ALL &&
-			(json_object_size(b->plan.callers) > PHONES_MAX || calls > CALLS_MAX);
-	b->planned = true;
-	if (!b->rounds)
-		set_known(b, b->changed_ns, false);
-}
-
-/* ---- rounds ---- */
-
-static json_t *score_copy(struct sim_host *copy, void *plan)
-{
-	return score_calls(copy, NULL, plan);
-}
-
-static json_t *score_twin(struct sim_host *twin, const struct sim_host *real, void *plan)
-{
-	return score_calls(twin, real, plan);
-}
-
-static void collect(struct sim_scoreboard *b)
-{
-	while (b->rounds && b->rounds->copy &&
-	       (b->scoring == SIM_SCORE_ALL || sim_copy_has_ended(b->rounds->copy)))
-		record(b, sim_copy_end(b->rounds->copy, true));
-}
-
-static void score(struct sim_scoreboard *b, bool requested)
-{
-	struct sim_host *host = b->film->host;
-	const bool simulated = sim_host_is_virtual(host);
+	struct film_round *round = film_begin_round(f, requested);
 	struct sim_error unread;
-	struct round *r;
+	json_t *scores;
 
-	if (!b->planned)
-		make_plan(b);
-	if (b->tried || (b->on_request && !requested) ||
-	    b->rounds_n == (!simulated			   ? 1
-			    : b->scoring == SIM_SCORE_LIVE ? LIVE_MAX
-							   : PLAYED_MAX))
+	if (!round)
 		return;
-	prefer_opened(b);
-	r = checked_calloc(1, sizeof(*r));
-	r->from_ns = b->changed_ns;
-	LL_APPEND(b->rounds, r);
-	b->rounds_n++;
-	b->tried = true;
-	if (simulated) {
-		effects_of(host, false); /* so that each copy need not read the whole event log */
-		r->copy = sim_copy_begin(host, score_copy, &b->plan, SCORES_SIZE);
-		collect(b);
-	} else {
-		json_t *scores = sim_twin_ask(host, score_twin, &b->plan, SCORES_SIZE, &unread);
-
-		sim_film_events(b->film); /* finds out whether the state has lasted */
-		record(b, scores);
+	effects_of(f->host, false); /* so that each copy need not read the whole event log */
+	if (sim_host_is_virtual(f->host) && f->scoring != SIM_SCORE_ALL) {
+		sim_host_aside(f->host, &round->copy, place_all, f);
+		return;
 	}
-}
-
-/* A burst is over if the last change is long enough ago when the next program runs. Time may then pass
- * up to the next fault without another call of this function. */
-static void follow(struct sim_scoreboard *b)
-{
-	const struct sim_host *host = b->film->host;
-
-	if (!b->tried && sim_host_is_virtual(host) && !sim_host_standing(host) &&
-	    host->ops->next(host) > b->changed_ns + BURST_NS)
-		score(b, false);
-}
-
-static void destroy(struct sim_scoreboard *b)
-{
-	for (struct round *next; b->rounds; b->rounds = next) {
-		next = b->rounds->next;
-		json_decref(sim_copy_end(b->rounds->copy, false));
-		free(b->rounds);
-	}
-	json_decref(b->plan.callers);
-	json_decref(b->plan.abilities);
-	free(b);
+	scores = sim_host_is_virtual(f->host)
+			 ? sim_host_in_copy(f->host, place_all, f, SCORES_SIZE, &unread)
+			 : sim_twin_ask(f->host, place_in_twin, f, SCORES_SIZE, &unread);
+	sim_film_events(f); /* a real cluster may have changed meanwhile */
+	film_end_round(f, scores);
 }
 
 void sim_scoreboard_keep(struct sim_host *host, enum sim_scoring scoring)
 {
-	static const struct film_scorer scorer = { outdate, follow, collect, destroy };
 	struct sim_film *f = sim_film(host, sim_host_is_virtual(host));
 
-	if (f->board)
-		return;
+	f->scoring = f->score ? f->scoring : scoring;
+	f->score = score;
 	sim_film_events(f);
-	f->scorer = &scorer;
-	f->board = checked_calloc(1, sizeof(*f->board));
-	*f->board = (struct sim_scoreboard){ f, thing_of(f, "scoreboard", ""), scoring,
-					     .plan.film = f, .changed_ns = f->now_ns };
-	make_plan(f->board);
+	film_read_abilities(f);
 }
 
 void sim_scoreboard_update(struct sim_host *host, bool requested)
 {
-	struct sim_scoreboard *b = host->film ? host->film->board : NULL;
-
-	if (!b)
+	if (!host->film || !host->film->score)
 		return;
-	sim_film_events(b->film);
-	collect(b);
-	score(b, requested);
+	sim_film_events(host->film);
+	score(host->film, requested);
 }

@@ -9,21 +9,12 @@
 #ifndef SIM_VERB_SCOREBOARD_H
 #define SIM_VERB_SCOREBOARD_H
 
-#include "sim/host/host.h"
-
-/* When a simulation is scored: after each burst of changes, unless the cluster is too large. */
-enum sim_scoring {
-	SIM_SCORE_NONE,
-	SIM_SCORE_LIVE,	  /* it does not wait, and leaves states out if the copies fall behind */
-	SIM_SCORE_PLAYED, /* likewise, but they may fall far behind, as a scenario runs ahead */
-	SIM_SCORE_ALL,	  /* it waits for every value, at any size */
-};
+#include "sim/state/film.h"
 
 /* Adds a scoreboard to the host's film, unless it has one. */
 void sim_scoreboard_keep(struct sim_host *host, enum sim_scoring scoring);
-/* Records the values that have arrived, and scores the present state even during a burst. A cluster
- * that is too large is scored only if `requested`. A real one is scored only here, which takes time.
- * It does nothing if the host has no scoreboard. */
+/* Scores the present state, even during a burst, if the host has a scoreboard. A large cluster is scored
+ * only if `requested`. A real one is scored only here, which takes time. */
 void sim_scoreboard_update(struct sim_host *host, bool requested);
 
 #endif

@@ -114,7 +114,7 @@ struct sim_call {
 	bool watch; /* somebody waits for what comes of it: tell it (command line) */
 	bool patient; /* and for what an application is answered, too: not in transcripts or consoles */
 	bool interactive; /* as on the command line: not in a scenario or a format 1 transcript */
-	bool no_advice;	  /* the story of a call suggests no commands */
+	bool no_commands; /* the story of a call names no commands */
 	bool compared; /* by a transcript or prediction, so released wording and timing must stay */
 	uint32_t action; /* of a scenario: see sim_host_post_action; 0 = none */
 	int line;	 /* of a scenario; 0 = none */

@@ -53,10 +53,18 @@ class Process {
 			if (!this.stopped) {
 				this.worker = new Worker(url);
 				this.worker.onerror = e => this.stop(`The simulator could not start (${e.message || 'no details'}).`);
-				this.worker.onmessage = ({ data }) => this.receive(data, onEvent);
+				this.worker.onmessage = ({ data }) => data.copy ? this.runCopy(data.copy, engine, url) : this.receive(data, onEvent);
 			}
 			return this.ask({ bytes: engine, args, files, builtIn: [...Object.entries(contents.files), ...state] });
 		});
+	}
+
+	// See aside() in worker.js. A Worker of a page in a file cannot start another one itself.
+	runCopy(copy, bytes, url) {
+		copy.bytes = this.second ? null : bytes;
+		this.second ??= new Worker(url);
+		this.second.onmessage = ({ data }) => this.worker.postMessage({ result: data.result });
+		this.second.postMessage(copy);
 	}
 
 	receive(message, onEvent) {
@@ -87,6 +95,7 @@ class Process {
 		this.error = this.stopped ? this.error : why || this.error;
 		this.stopped = true;
 		this.worker?.terminate();
+		this.second?.terminate();
 		this.waiting.forEach(resolve => resolve({ status: 3 }));
 		this.waiting.clear();
 	}

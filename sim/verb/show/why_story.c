@@ -232,7 +232,7 @@ void sim_why_steps(struct sim_why *w, const struct call *c, const char *caller)
 		say_audio(w, c);
 	if (!caller && c->parties)
 		caller = c->parties->device->name;
-	if (c->outcome == CALL_FAILED && !w->call->no_advice)
+	if (c->outcome == CALL_FAILED && !w->call->no_commands)
 		sim_why_advise(w, c, caller);
 }
 

@@ -16,7 +16,7 @@
 
 #include "sim/base/data.h"
 #include "sim/tools/audit/audit.h"
-#include "sim/topology/sample_number.h"
+#include "sim/topology/abilities.h"
 
 #define AUDIT_DIGITS_MIN 3  /* of an emergency number */
 #define AUDIT_DIALS_MAX	 64 /* half of them from --dial */
