@@ -23,7 +23,7 @@ function deviceEnds(map, device, facing) {
 	if (!anchor?.inside)
 		return anchor && (anchor.gateway ? [...edgeEnds(anchor.box, 'top', facing), ...sideEnds(anchor.box, 3, 60)] : edgeEnds(anchor.box, 'bottom'));
 	const { box } = anchor, { x } = middleOf(box), distance = Math.min((anchor.pitch - box.w) / 2, 9);
-	return [endAt(x, box.y + box.h, 'bottom', distance), endAt(x, box.y, 'top', distance, 10), ...sideEnds(box, distance, 10)];
+	return [endAt(x, box.y + box.h + anchor.below, 'bottom', anchor.below ? 2 : distance), endAt(x, box.y, 'top', distance, 10), ...sideEnds(box, distance, 10)];
 }
 
 const sideEnds = (box, distance, cost) => ['left', 'right'].map((side, i) => endAt(box.x + i * box.w, middleOf(box).y, side, distance, cost));
@@ -144,7 +144,7 @@ function connectParts(map) {
 	const toServers = [...map.members.filter(member => member.chip).flatMap(member => memberWire(map, member)), ...gatewayWires(map)];
 	const drawnCalls = map.wording.calls.filter(call => call.legs.some(({ device }) => map.anchors.has(device)));
 	return [
-		...map.members.filter(member => member.stem).map(({ stem, look }) => ({ way: stem, look: look === 'talk' ? 'call talk' : 'stem ' + look })),
+		...map.members.filter(member => member.stem).map(({ stem, look }) => ({ way: stem, look })),
 		...toServers.sort((a, b) => a.rank - b.rank).slice(0, WIRES_MAX.members),
 		...linkWires(map),
 		...drawnCalls.slice(0, 4 * WIRES_MAX.calls).flatMap(call => wiresOfCall(map, call)).slice(0, WIRES_MAX.calls),

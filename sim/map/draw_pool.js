@@ -95,10 +95,15 @@ function deviceBadge(map, device, place, cell) {
 
 function drawPoolDevice(map, device, box, cell, look) {
 	const place = placeOf(map.film, device), badge = deviceBadge(map, device, place, cell);
-	const inCall = cell.call && cell.devices.length < 2 ? ' calls ' + callLook(cell.call) : '';
-	const controlled = device.value.seen.some(seen => seen.app === map.selected?.node) ? ' controlled' : '';
+	const looks = [
+		deviceLook(map, device, { ...place, look: look || place.look }),
+		cell.call && cell.devices.length < 2 && 'calls ' + callLook(cell.call),
+		device.value.seen.some(seen => seen.app === map.selected?.node) && 'controlled',
+		cell.numbers && 'numbered',
+		box.w < 22 && 'small',
+	];
 	const e = map.putThing(device, box, {
-		class: 'device ' + deviceLook(map, device, { ...place, look: look || place.look }) + inCall + controlled + (cell.numbers ? ' numbered' : ''),
+		class: ['device', ...looks.filter(name => name)].join(' '),
 		'data-number': map.wording.short(device),
 		...deviceAttributes(map, device, place),
 	}, el('i', {}, symbol(DEVICE_SYMBOLS[device.type] || 'phone')), badge && el('em', { class: badge[1] }, symbol(badge[0])));
@@ -125,7 +130,7 @@ function drawBlocks(map, pool, { pitch, blocks }, room, inside) {
 			cell.devices.forEach((device, i) => {
 				const x = left + i * (cell.w - cell.each), box = boxAt(x + (cell.each - size) / 2, top + margin, size, size);
 				drawPoolDevice(map, device, box, cell, block.look === 'recovering' && block.look);
-				map.anchors.set(device, { box, inside, pitch, paired: cell.devices.length > 1 });
+				map.anchors.set(device, { box, inside, pitch, below: cell.numbers ? 15 : 0, paired: cell.devices.length > 1 });
 				inside.obstacles.push(box);
 				inside.xs.push(x, x + cell.each);
 				inside.ys.push(top, top + cell.h + (cell.numbers ? 2 : 0), top + cell.h + 8);
@@ -157,7 +162,7 @@ function arrangeDevices(map, { pool, size, members }, room) {
 		labels: stateLabels(map.film, state, state.n),
 		cells: cellsOf(map, devices.filter(device => stateKey(places.get(device)) === stateKey(state)), numbered),
 	})), room, pitches, map.ruler);
-	const pitches = size > POOL_SIZES.drawn ? [33, 28, 24, 21] : [33, 30, 27, 24, 21, 18];
+	const pitches = size > POOL_SIZES.drawn ? [33, 28, 24, 21] : [33, 30, 27, 24, 21, 18, 16];
 	return size <= POOL_SIZES.numbered && attempt(() => true, [56, 46, 38, 33, 30]) || attempt(device => map.named.has(device), pitches) || attempt(() => false, pitches);
 }
 
@@ -197,7 +202,7 @@ function kindsOf(pool) {
 	return counts.size === 1 && counts.has('phone') ? '' : [...counts].map(([type, n]) => plural(n, type.replace('outside', 'SIP'))).join(', ');
 }
 
-const roomInPool = box => boxAt(box.x + 10, box.y + 19, box.w - 20, box.h - 41);
+const roomInPool = box => box.h < 112 ? boxAt(box.x + 7, box.y + 14, box.w - 14, box.h - 34) : boxAt(box.x + 10, box.y + 19, box.w - 20, box.h - 41);
 
 function drawPool(map, summary, box) {
 	const { ruler } = map, { pool, size, places, members } = summary, room = roomInPool(box), name = ruler.fit(pool.name, box.w - 28, TEXT.strong);

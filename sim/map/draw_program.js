@@ -88,11 +88,13 @@ function drawMinorServer(map, site, item, slot) {
 	const { look, word } = router ? programState(film, router) : { look: down ? 'down' : 'ready', word: down ? 'down' : '' };
 	const serves = router && site.pools.some(pool => pool.summary.members.some(member => member.node === router.node && member.using));
 	const names = (router ? ['SRST router', 'SRST'] : [item.name]).map(name => (name + ' ' + word).trim());
-	const name = ruler.first(names, box.w - 40, TEXT.name) || ruler.fit(names.at(-1), box.w - 40, TEXT.name);
+	const small = height < 24, style = small ? TEXT.smallStrong : TEXT.name, room = box.w - (small ? 26 : 40);
+	const name = ruler.first([...names, word || names.at(-1)], room, style) || ruler.fit(names.at(-1), room, style);
 	map.putThing(router || { kind: 'directory', name: item.name, last: true }, box,
-		{ class: `minor m0 ${look} ${serves ? 'serves' : ''}`, ...router ? programAttributes(router) : { 'data-directory': item.name } },
+		{ class: `minor m0 ${look} ${serves ? 'serves' : ''} ${small ? 'small' : ''}`, ...router ? programAttributes(router) : { 'data-directory': item.name } },
 		stateMark(look) || symbol(item.kind), el('b', {}, name));
-	map.anchors.set(router || item, { box });
+	if (!small)
+		map.anchors.set(router || item, { box });
 	map.obstacles.push(box);
 }
 

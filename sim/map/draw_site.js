@@ -69,11 +69,13 @@ function drawTile(map, item, { box, pipe }, slot) {
 
 // ---- gateways ----
 
+const isTalking = legs => legs.some(leg => leg.state === 'CONNECTED' || leg.state === 'PRESERVED');
+
 // Who is at the other end of a gateway's calls.
 function drawOutsideParty(map, site, gateway, legs, box) {
 	const { sea } = map.layout, emergency = site.abilities.some(ability => ability.kind === 'emergency' && legs.some(leg => leg.line === ability.number));
 	const text = legs.length > 1 ? plural(legs.length, 'call') : emergency ? legs[0].line : 'Outside';
-	const talks = legs.some(leg => leg.state === 'CONNECTED' || leg.state === 'PRESERVED'), room = Math.min(box.w / 2 + 30, sea.w - box.x - box.w / 2) - 24;
+	const talks = isTalking(legs), room = Math.min(box.w / 2 + 30, sea.w - box.x - box.w / 2) - 24;
 	const name = map.ruler.first([text + ' call', text].slice(text === 'Outside' ? 0 : 1), room, TEXT.strong);
 	map.parts.put('party ' + gateway.name, boxAt(middleOf(box).x - 13, middleOf(sea).y - 13, name ? room + 32 : 26, 26),
 		{ class: 'party' + (talks ? ' talks' : ''), title: legs.map(leg => callWords(leg)).join(', ') },
@@ -88,7 +90,7 @@ function drawGateway(map, site, item, slot, index) {
 	const legs = device ? callsOf(map.film, device) : [], trouble = item.items ? item.items.filter(other => other.urgency).length : place.look !== 'in';
 	const below = site.main && trench ? [{ x, y: trench.y }, trench, { x: trench.x, y: sea.y }] : [{ x, y: sea.y }], foot = below.at(-1).x;
 	const broken = !item.items && ['off', 'out'].includes(place.look) && !legs.length;
-	map.members.push({ stem: [{ x, y: box.y + box.h }, ...below], look: legs.length ? 'talk' : broken ? 'lost' : 'idle' });
+	map.members.push({ stem: [{ x, y: box.y + box.h }, ...below], look: legs.length ? isTalking(legs) ? 'call talk' : 'call ring' : broken ? 'lost' : 'stem' });
 	map.obstacles.push(box);
 	if (item.items) {
 		map.parts.put('gateways ' + site.name, box, { class: 'gateway', part: restPart(map, 'More gateways and trunks', item.items) }, el('b', {}, name));

@@ -6,10 +6,10 @@ const MAP_SIZES = {
 	stacked: { pad: 16, title: 30, score: 42, app: 42, server: 64, strip: 18, minor: 28, pool: 110, poolMin: 104, upper: 36, lower: 46, floor: 22, sea: 30 },
 };
 // The least and the most that a box is wide.
-const BOX_WIDTHS = { app: [150, 250], server: [92, 156], pool: [140, 420], gateway: [104, 170], ability: [64, 400] };
+const BOX_WIDTHS = { app: [150, 250], server: [92, 156], pool: [128, 420], gateway: [104, 170], ability: [64, 400] };
 const MAP_SCALES = { least: 0.8, step: 0.04, small: 1.28 }, LAPTOP = { width: 1320, height: 560 }, STACKED_BELOW = 600;
 const TILE = { height: 32, pitch: 38, most: 6 };
-const SERVICE_HEIGHT = 18, LANE_PITCH = 8, PIPE_WIDTH = 26, SEA_GAP = 26;
+const SERVICE_HEIGHT = 18, LANE_PITCH = 8, PIPE_WIDTH = 26, SEA_GAP = 26, TITLE_ROUTER_WIDTH = 70;
 
 const tileSlots = count => Math.min(count, TILE.most);
 const sumOf = numbers => numbers.reduce((sum, n) => sum + n, 0);
@@ -24,7 +24,7 @@ function gridOf(count, room, [least, most], gap, rowsMax) {
 	return { slots, rows, columns, gap, width: Math.min(most, (room - gap * (columns - 1)) / columns) };
 }
 
-// A site is { apps, nodes, minor, services, pools, gateways, abilities }: counts, except for the widths that its pools want.
+// A site is { main, apps, nodes, minor, router, services, pools, gateways, abilities }: counts, except for the widths that its pools want.
 function wantedWidth(site) {
 	const servers = site.nodes > 3 ? Math.min(site.nodes + site.minor, 10) * 112 : (site.nodes + site.minor) * 172;
 	const pools = Math.min(sumOf(site.pools.slice(0, 4)), site.main ? 1000 : site.pools.length > 1 ? 360 : 290);
@@ -32,14 +32,16 @@ function wantedWidth(site) {
 }
 
 function planSite(site, width, sizes) {
-	const room = width - 2 * sizes.pad, count = site.nodes + site.minor;
+	// Under the main site, an SRST router that has the row to itself stands beside the title.
+	const titleRouter = sizes === MAP_SIZES.stacked && site.router && site.nodes + site.minor === 1;
+	const room = width - 2 * sizes.pad, count = titleRouter ? 0 : site.nodes + site.minor;
 	const servers = gridOf(count, room, BOX_WIDTHS.server, count * 170 < room + 22 ? 22 : 10, Infinity);
-	const pools = gridOf(site.pools.length, room, BOX_WIDTHS.pool, 12, 2);
+	const pools = gridOf(site.pools.length, room, [BOX_WIDTHS.pool[0] + 14, BOX_WIDTHS.pool[1]], 12, 2);
 	const abilities = gridOf(site.abilities, width - 28, BOX_WIDTHS.ability, 0, width < 200 ? 3 : 2), roomy = servers.rows === 1;
 	const serverHeight = !site.nodes ? sizes.minor : roomy ? sizes.server + site.services * SERVICE_HEIGHT : 60;
 	const scoreHeight = abilities.rows > 1 ? 24 : sizes.score;
 	return {
-		site, width, servers, pools, abilities, serverHeight, scoreHeight,
+		site, width, titleRouter, servers, pools, abilities, serverHeight, scoreHeight,
 		apps: gridOf(site.apps, room, BOX_WIDTHS.app, 10, 2),
 		gateways: gridOf(site.gateways, width - 12, BOX_WIDTHS.gateway, 6, 1),
 		strip: roomy ? sizes.strip : 17,
@@ -88,12 +90,13 @@ function placeSite(layout, plan, x, rows) {
 	layout.channels.push(x + 4, x + plan.width - 4, x + 9, x + plan.width - 9);
 	return {
 		frame: boxAt(x, top, plan.width, rows.floor - top),
-		title: boxAt(x + sizes.pad, top + sizes.title - 28, plan.width - 2 * sizes.pad, 24),
+		title: boxAt(x + sizes.pad, top + sizes.title - 27, plan.width - 2 * sizes.pad - (plan.titleRouter ? TITLE_ROUTER_WIDTH : 0), 24),
 		score: boxAt(center - scoreWidth / 2, top + sizes.title, scoreWidth, plan.abilities.rows * plan.scoreHeight + 4),
 		abilities: plan.abilities,
 		strip: plan.strip,
 		apps: placeGrid(layout, plan.apps, center, rows.apps, sizes.app, 28),
-		servers: placeGrid(layout, plan.servers, center, serversTop, plan.serverHeight, 16),
+		servers: plan.titleRouter ? [boxAt(x + plan.width - 12 - TITLE_ROUTER_WIDTH, top + 5, TITLE_ROUTER_WIDTH, 21)] :
+			placeGrid(layout, plan.servers, center, serversTop, plan.serverHeight, 16),
 		pools: placePools(layout, plan, x, rows.pools, rows.poolHeight),
 		gateways: placeGrid(layout, plan.gateways, center, rows.floor - 13, 26, 0),
 	};
@@ -114,16 +117,17 @@ function planRows(plans, sizes, top, slack, above = 0) {
 	const serversEnd = top + most(plan => (plan.site.main ? 0 : above) + plan.head + ownHeight(plan));
 	const branchTop = serversEnd - most(plan => plan.site.main ? 0 : plan.head + ownHeight(plan));
 	const poolRows = most(plan => plan.pools.rows), poolHeight = sizes.poolMin + (sizes.pool - sizes.poolMin) * slack;
-	const pools = serversEnd + 44 + (sizes.lower - 44) * Math.min(slack, 1.4), poolsEnd = pools + stackHeight({ rows: poolRows }, poolHeight, 30);
+	const lower = most(serversHeight) ? 44 + (sizes.lower - 44) * Math.min(slack, 1.4) : 26;
+	const pools = serversEnd + lower, poolsEnd = pools + stackHeight({ rows: poolRows }, poolHeight, 30);
 	const floor = poolsEnd + (most(plan => plan.gateways.slots) ? sizes.floor : 18);
 	return { top, branchTop, apps: serversEnd - toServersEnd, serversTop: serversEnd - most(serversHeight), upper, serversEnd, pools, poolHeight, poolsEnd, floor };
 }
 
 // Returns the height of the WAN links.
 function addGutters(layout, rows) {
-	const middle = rows.serversEnd + Math.max((rows.pools - 10 - rows.serversEnd) * 0.42, 14);
+	const middle = rows.serversEnd + Math.min(Math.max((rows.pools - 10 - rows.serversEnd) * 0.42, 14), rows.pools - rows.serversEnd - 20);
 	addLanes(layout, rows.serversTop - rows.upper + (rows.upper > 30 ? 10 : -6), rows.serversTop);
-	addLanes(layout, rows.serversEnd + 4, rows.pools - 12, middle);
+	addLanes(layout, Math.min(rows.serversEnd + 4, middle - 4), rows.pools - 12, middle);
 	layout.lanes.push({ y: rows.poolsEnd + 5, offset: 0 }, { y: rows.poolsEnd + 9, offset: 4 });
 	return middle;
 }
@@ -209,12 +213,14 @@ function layoutMap(sites, tiles, width, height) {
 		}
 		return at(arrange, MAP_SCALES.least);
 	};
-	if (width >= STACKED_BELOW) {
-		const most = 1 + MAP_SCALES.step * Math.ceil((MAP_SCALES.small * Math.max(1, height / LAPTOP.height) - 1) / MAP_SCALES.step);
-		const layout = largest(layoutBeside, most, ({ slack, squeeze }, large) => large ? slack >= 0.7 && squeeze >= 0.92 : squeeze >= 0.78);
-		if (layout.mainRoom >= 330)
-			return layout;
-	}
-	const layout = largest(layoutStacked, width < STACKED_BELOW ? 1 : MAP_SCALES.small, ({ slack }, large) => !large || slack >= 0.7);
-	return layout.fits ? layout : at(layoutStacked, between(MAP_SCALES.least, width / 400, 1));
+	const most = 1 + MAP_SCALES.step * Math.ceil((MAP_SCALES.small * Math.max(1, height / LAPTOP.height) - 1) / MAP_SCALES.step);
+	const wide = largest(layoutBeside, most, ({ slack, squeeze }, large) => large ? slack >= 0.7 && squeeze >= 0.92 : squeeze >= 0.78);
+	const usable = width >= STACKED_BELOW && wide.mainRoom >= 330;
+	if (usable && (wide.scale > 0.95 || sites.length === 1))
+		return wide;
+	const tall = largest(layoutStacked, width < STACKED_BELOW ? 1 : MAP_SCALES.small, ({ slack }, large) => !large || slack >= 0.7);
+	if (usable && !(tall.fits && tall.scale > wide.scale))
+		return wide;
+	// What has to be scrolled anyway need not be small.
+	return tall.fits ? tall : at(layoutStacked, between(MAP_SCALES.least, width / 420, 1));
 }

@@ -146,6 +146,7 @@ class ClusterMap {
 			const nodes = site.servers.filter(server => server.kind === 'node');
 			return {
 				main: site.main, apps: site.apps.length, nodes: nodes.length, minor: site.servers.length - nodes.length,
+				router: site.servers.some(server => server.kind === 'router'),
 				services: Math.max(0, ...nodes.map(node => node.programs.filter(program => program.role === 'service').length)),
 				pools: site.pools.map(pool => wantedPoolWidth(this, pool.summary)), gateways: site.gateways.length, abilities: site.abilities.length,
 			};
