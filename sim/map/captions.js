@@ -3,7 +3,7 @@
    faultIs, causeOfBeat, eventWords */
 /* exported caption, faultSentences, asSentences */
 const DETECTIONS = ['failsOver', 'twice', 'leaves', 'preserved', 'unlisted', 'disconnects', 'switches', 'givenUp', 'linkLost'];
-const STARTUP_EVENTS = ['ready', 'registers', 'connects', 'routes', 'trunkRuns', 'told'];
+const STARTUP_EVENTS = ['ready', 'registers', 'connects', 'routes'];
 const AT_ONCE_MS = 500;
 const SENTENCES_MAX = 3, SUBJECTS_NAMED = 4;
 
@@ -224,7 +224,7 @@ function caption(film, beat, from) {
 	const effects = [...outage, ...events.map(event => effectSentence(film, event, beat.end))];
 	return {
 		marks,
-		news: told.some(event => !STARTUP_EVENTS.includes(event.type)) || !!film.lastMark(beat.start, mark => mark.ready || mark.beat),
+		news: !told.some(event => STARTUP_EVENTS.includes(event.type)) || !!film.lastMark(beat.start, mark => mark.ready || mark.beat),
 		cause: asSentences(faultSentences(film, outage.length ? marks[0].beat.marks : marks)), // together, they left no server
 		delay: !beat.fault && marks.length && effects.length ? duration(beat.end - marks[0].t) + ` later${detection(marks, beat)}:` : '',
 		effect: asSentences(effects),

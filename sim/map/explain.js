@@ -195,6 +195,6 @@ function explainPart(film, part, zero) {
 	const more = [...rest.splice(part.kind === 'ability' ? 1 : WHY_MAX - 1), ABOUT[part.role ?? part.type ?? part.kind]].filter(text => text);
 	const history = absent ? [] : historyOf(film, part, zero);
 	return [[name + ' ', el('small', {}, kind)], el('p', { class: 'why' }, el('b', {}, answer), ' ' + rest.join(' ')),
-		el('details', { class: 'about' }, el('summary', {}, 'More about it'), el('div', {}, more.map(text => el('p', {}, text)),
+		el('details', { class: 'about' }, el('summary', {}, 'Explain further'), el('div', {}, more.map(text => el('p', {}, text)),
 			history.length > 0 && el('ol', { class: 'history', 'aria-label': 'History' }, history)))];
 }
