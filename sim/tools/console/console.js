@@ -39,7 +39,7 @@ const player = new Player($('player'), {
 	onScores: () => post('scores', {}),
 	onStep: way => stepStory(way),
 	onMove() {
-		$('now').hidden = player.live || storyPlays();
+		$('now').toggleAttribute('hidden', !!(player.live || storyPlays()));
 		document.body.classList.toggle('replaying', !$('now').hidden);
 		if (film.version !== player.drawn || !player.live)
 			changed.add('devices').add('calls').add('links').add('events').add('ladder');
