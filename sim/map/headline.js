@@ -27,10 +27,10 @@ function subjectOf(film, things) {
 
 function causeText(film, marks, lasts) {
 	const text = shortTitles(listOf(faultSentences(film, marks))).replace(/ lost its WAN link$/, '\u2019s WAN link failed');
-	return lasts ? text.replace('was frozen', 'hangs').replace('were frozen', 'hang') : text.replace(/killed and .* started$/, 'restarted');
+	return (lasts ? text.replace('was frozen', 'hangs').replace('were frozen', 'hang') : text).replace(/killed and .* started$/, 'restarted');
 }
 
-const faultLabel = (film, { marks }) => causeText(film, marks, marks[0].fault === 'freeze').replace(/\b(the|was|were|gateway) /g, '');
+const faultLabel = (film, { marks }) => causeText(film, marks, true).replace(/\b(the|was|were|gateway) /g, '');
 
 // These two return [state, cause, node]. deviceState() also takes the result of placeOf().
 function deviceState(film, lasting, device, { look, node, away }) {

@@ -40,13 +40,13 @@ function nextOf(film, incidents) {
 		const wait = waits.get(key) || waits.set(key, { text, rank, things: [], from: Infinity, until: 0 }).get(key);
 		Object.assign(wait, { from: Math.min(wait.from, until ?? Infinity), until: Math.max(wait.until, until ?? 0) }).things.push(thing);
 	}
-	const [wait] = [...waits.values()].sort((a, b) => a.rank - b.rank || b.things.length - a.things.length || a.until - b.until), thing = wait?.things[0];
+	const [wait] = [...waits.values()].sort((a, b) => a.rank - b.rank || b.things.length - a.things.length || a.until - b.until);
 	if (!wait) {
 		const coming = film.beats.find(beat => beat.end > film.time), caused = coming?.events.some(event => [...event.causes].some(id => id));
 		const moves = caused && !coming.fault || thingsIn(incidents, 'unaware').length > 0;
 		return { text: moves ? 'the cluster reacts' : incidents.some(({ lasts }) => lasts) ? 'nothing changes until somebody repairs it' : '' };
 	}
-	const sampled = thing.pool && film.of.device.length > ALL_WAITS_MAX;
+	const [thing] = wait.things, sampled = thing.pool && film.of.device.length > ALL_WAITS_MAX;
 	const who = sampled ? thing.type + 's' : thing.kind === 'site' ? thing.name : subjectOf(film, wait.things);
 	return { ...wait, text: who + ' ' + agree(sampled ? [] : wait.things, wait.text) };
 }

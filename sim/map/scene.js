@@ -1,7 +1,7 @@
 // What the map shows at the film's position: where each device and application is, what works, and what is awaited.
 /* global serverTitle, nodeTitle, programTitle, programLabel, listOf, plural, countdown */
 /* exported faultIs, viewOf, wanFault, directoryDown, lacksDirectory, obstacle, programWord, placeOf, ownGroup, poolSummary, waitOf, waitWords, sessionsOf, nodePairs */
-const FAULT_BITS = { kills: 1, divides: 32, configures: 128, internal: 1024 }; // see sim/host/fault/fault.h
+const FAULT_BITS = { kills: 1, suspends: 4, divides: 32, configures: 128, internal: 1024 }; // see sim/host/fault/fault.h
 const faultIs = (row, target, property) => row.on === target && (row.properties & FAULT_BITS[property]) > 0;
 
 // A view reads things by `key`: 'value' at the film's position, or 'last'.

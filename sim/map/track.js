@@ -1,5 +1,5 @@
 // The line of the timeline, with a dot for each change and a badge for each fault. It shortens long waits, and stretches nothing.
-/* global el, symbol, lastAtMost, faultLabel */
+/* global el, symbol, lastAtMost, faultIs, faultLabel */
 /* exported Track, scaleOf, alongScale */
 const WAIT_MS = 1500, WAIT_MAX_MS = 4500;
 const TRACK = { margin: 10, dot: 8, gap: 12 }; // pixels
@@ -64,7 +64,7 @@ class Track {
 		const { film, from, to, failure } = this.shown, marks = new Map();
 		for (const beat of film.beats.filter(({ end }) => end >= from && end <= to)) {
 			const x = this.pixel(beat.end), look = !beat.fault ? 'change' : beat.marks.some(mark => mark.role === 'begins') ? 'fault' : 'repair';
-			const icon = { repair: 'check', fault: beat.marks[0]?.fault === 'freeze' ? 'frozen' : 'bolt' }[look];
+			const icon = { repair: 'check', fault: beat.marks.some(mark => faultIs(mark, 'program', 'suspends')) ? 'frozen' : 'bolt' }[look];
 			marks.set(beat.fault + ' ' + Math.round(x / TRACK.dot), { x, look, icon, label: () => faultLabel(film, beat) });
 		}
 		const failed = failure === null ? [] : [{ x: this.pixel(failure), look: 'failure', icon: 'cross', label: () => 'check failed' }];
