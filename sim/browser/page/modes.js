@@ -114,7 +114,7 @@ function startFrame() {
 	$('cluster').after(el('span', { id: 'offline' }, symbol('lock'), 'Runs offline. Nothing leaves your computer.'));
 	$('inspect').before(toolButton('restart', 'restart', 'Start over', restartPlay),
 		toolButton('share', 'share', 'Share', e => showLink(e.currentTarget), 'dialog'));
-	$('inspect').after(toolButton('show-about', '', 'About', e => showAbout(e.currentTarget), 'dialog'));
+	$('inspect').after(toolButton('show-about', '', 'About', () => loaded.then(() => showAbout($('show-about'))), 'dialog'));
 	$('bar').after(frontPage(go), el('div', { id: 'workspace' }, el('aside', { id: 'side' }), document.querySelector('main')));
 	$('pane-lessons').after(scoreForm());
 	addEventListener('hashchange', () => location.hash && followLink(location.hash.slice(1)));

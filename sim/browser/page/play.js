@@ -82,7 +82,7 @@ function drawEnding() {
 		return bar.replaceChildren(el('p', {}, el('b', {}, 'A shared replay.'), ' Play it, or break something yourself.'), lua, close);
 	if (!ended)
 		return bar.replaceChildren(el('p', {}, el('b', {}, disaster.title + '.'), ' ' + disaster.question),
-			button('Skip to the end', () => player.goTo(Infinity), { id: 'skip-disaster', class: 'button flat' }));
+			button('Skip to the end', () => playing.started && player.goTo(Infinity), { id: 'skip-disaster', class: 'button flat' }));
 	const [question, label, command, args] = disaster.then, next = DISASTERS[(DISASTERS.indexOf(disaster) + 1) % DISASTERS.length];
 	const answer = story.events.findLast(([, kind]) => kind === 'said')?.[2] ?? '';
 	bar.replaceChildren(el('p', {}, story.verdict ? story.error : answer, ' ', el('b', {}, question)),
