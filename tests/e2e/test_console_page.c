@@ -173,7 +173,7 @@ START_TEST(the_break_menu_has_the_faults_and_repairs_of_its_cluster)
 			       2 * i + 2);
 	}
 	browser_click("[data-trunk=denver-gw]");
-	browser_click_button("Call in");
+	browser_click("#menu form button");
 	browser_shows("latestCalls('denver-gw').length === 1");
 }
 END_TEST
@@ -201,7 +201,7 @@ START_TEST(what_was_clicked_is_saved_and_runs)
 	browser_shows("document.activeElement.id === 'call-number' && "
 		      "getSelection().toString() === document.activeElement.value");
 	browser_click("#menu form button");
-	browser_shows("document.querySelectorAll('.device.calls').length === 2");
+	browser_shows(LABEL(PHONE("1")) ".includes('rings from 1002')");
 	console_page_inspect("session");
 	browser_shows(TEXT("#session") ".includes('call(\"1001\")')");
 	browser_click("#save button");

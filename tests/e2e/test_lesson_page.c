@@ -106,7 +106,7 @@ static void check_answers(const char *lesson)
 		     "mark.reveal === n);"
 		     "  document.querySelectorAll('#story .see')[i]?.click();"
 		     "  const lit = [...document.querySelectorAll('[data-highlight]')].map(e => "
-		     "e.textContent).join('').replace(/\\s+/g, ' ');"
+		     "e.textContent).join(' ').replace(/\\s+/g, ' ');"
 		     "  if (i < 0 || !step.answers[i].shows.every(words => lit.includes(words)))"
 		     "    problems.push(`%s: the map does not show the answer to "
 		     "'${story.answers[n].question}'`);"
@@ -176,7 +176,7 @@ START_TEST(no_labels_overlap_at_the_width_of_a_tablet)
 	take("15-crash-hang-power-loss", false);
 	report_problems();
 	/* The check can fail. */
-	browser_ask("document.querySelector('.unit .state').style.transform = 'translateY(-1em)'");
+	browser_ask("document.querySelector('#caption small').style.marginTop = '-1.5em'");
 	ck_assert_ptr_nonnull(strstr(browser_ask("await layoutProblems(false)"), "overlaps"));
 }
 END_TEST

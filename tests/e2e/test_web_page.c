@@ -129,6 +129,8 @@ START_TEST(play_opens_with_a_call_and_its_failover_can_be_shared)
 	says("(await post('do', { verb: 'why', args: { name: '1002' } })).output", "preserved");
 	says("(await post('do', { verb: 'why', args: { name: '1004', from: '1005' } })).output",
 	     "1004 answers");
+	browser_shows("player.to > (window.moment ||= film.marks.find(m => m.fault).t + 1000)");
+	browser_ask("player.goTo(moment)");
 	link = share();
 	open_page(link);
 	browser_shows(

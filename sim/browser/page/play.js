@@ -15,7 +15,7 @@ const CLUSTERS = [
 	{ title: 'Example CUCM export' },
 ];
 // The arguments of the last playFiles(). `started`, `ended`: how far the film of its scenario has been shown.
-let playing = { files: new Map() };
+let playing = { files: new Map(), options: {} };
 
 function playBuiltIn(path, options) {
 	const name = path.split('/').at(-1);
