@@ -104,7 +104,8 @@ function deviceWire(map, from, to, more) {
 	const [a, b] = [from, to].map(device => (map.anchors.get(device) || map.anchors.get(device?.pool))?.box);
 	if (!a || !b || a === b)
 		return [];
-	return { starts: deviceEnds(map, from, middleOf(b).x), goals: deviceEnds(map, to, middleOf(a).x), through: insidesOf(map, [from, to]), above: true, ...more };
+	const starts = deviceEnds(map, from, middleOf(b).x), goals = deviceEnds(map, to, middleOf(a).x);
+	return { starts, goals, through: insidesOf(map, [from, to]), stays: map.anchors.get(from)?.inside === map.anchors.get(to)?.inside, above: true, ...more };
 }
 
 // A line between the parties, and lines along the call's path. Arrows show who is rung, and the direction of one-way audio.

@@ -121,7 +121,7 @@ function drawSea(map) {
 
 function drawSite(map, site, boxes) {
 	const { ruler } = map, name = ruler.fit(siteName(site), boxes.title.w - 4, TEXT.title), nameWidth = ruler.width(name, TEXT.title) + 8;
-	const note = ruler.first([site.main ? site.name === 'main' ? '' : 'main site' : 'branch'], boxes.title.w - nameWidth - 4, TEXT.note);
+	const kind = site.main ? 'main site' : 'branch', note = ruler.first([name.toLowerCase() === kind ? '' : kind], boxes.title.w - nameWidth - 4, TEXT.note);
 	const title = { ...boxes.title, w: Math.min(boxes.title.w, nameWidth + ruler.width(note, TEXT.note) + 4) };
 	const contents = [el('b', {}, name), el('small', {}, note)];
 	map.parts.put('frame ' + site.name, boxes.frame, { class: 'site' });

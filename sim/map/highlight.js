@@ -60,7 +60,8 @@ function calloutTip(box, anchor) {
 // `found` has { part, lines } with the result of markWords(). The caption has no part.
 function drawCallouts(map, found) {
 	const { drawn } = map.parts, room = map.room();
-	const covered = [...drawn.values()].filter(e => e.matches('button, .label')).map(e => ({ box: e.box, weight: e.matches('.pool') ? 0.1 : e.matches('.device, .label') ? 4 : 1 }));
+	const covered = [...drawn.values()].filter(e => e.matches('button, .label, .chip, .number'))
+		.map(e => ({ box: e.box, weight: e.matches('.pool') ? 0.1 : e.matches('.device, .label, .chip, .number') ? 4 : 1 }));
 	map.callouts.replaceChildren();
 	for (const { part, lines } of found) {
 		const anchor = part && drawn.get(keyOf(part))?.box, shown = lines.filter((line, i) => part && !i || line.some(piece => piece.marked));
@@ -69,7 +70,7 @@ function drawCallouts(map, found) {
 		e.style.maxWidth = Math.min(CALLOUT_WIDTH, room.w) + 'px';
 		e.classList.toggle('titled', !!part);
 		map.callouts.append(e);
-		const box = calloutPlace(anchor || boxAt(room.x, room.y, 0, 0), e.offsetWidth, e.offsetHeight, room, covered);
+		const box = calloutPlace(anchor || boxAt(room.x, room.y - 2 * CALLOUT_GAP, room.w, 0), e.offsetWidth, e.offsetHeight, room, covered);
 		e.style.translate = box.x + 'px ' + box.y + 'px';
 		if (anchor)
 			e.prepend(calloutTip(box, anchor));

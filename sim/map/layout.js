@@ -69,7 +69,7 @@ function addLanes(layout, top, bottom, middle = (top + bottom) / 2) {
 function placePools(layout, plan, x, y, height) {
 	const { sizes } = layout, wants = plan.site.pools, room = plan.width - 2 * sizes.pad, [least] = BOX_WIDTHS.pool, { gap } = plan.pools;
 	if (plan.pools.rows !== 1 || wants.length === 1) {
-		const width = (room + gap) / plan.pools.columns - gap;
+		const width = Math.min((room + gap) / plan.pools.columns - gap, Math.max(...wants) * 1.9);
 		return placeGrid(layout, { ...plan.pools, width }, x + plan.width / 2, y, height, 30);
 	}
 	const spare = room + gap - wants.length * (least + gap), total = sumOf(wants.map(want => want - least + 1));

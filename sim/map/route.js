@@ -55,13 +55,14 @@ class WireRouter {
 	}
 
 	// An end is { x, y, axis, cost, edge }: a free point, the axis on which the wire meets the box, and the point on the box.
-	// `lines` has more { xs, ys } to run on. Returns the corners of the best way, or null.
+	// `lines` has more { xs, ys } to run on, which the wire leaves soon unless it `stays`.
+	// Returns the corners of the best way, or null.
 	route(starts, goals, obstacles, lines = { xs: [], ys: [] }) {
 		const ends = [...starts, ...goals], known = new Map(), queue = new LeastFirst(), done = new Set();
 		const grid = [sortedOnce([...this.channels, ...lines.xs, ...ends.map(end => end.x)]), sortedOnce([...this.lanes.keys(), ...lines.ys, ...ends.map(end => end.y)])];
 		const stepCost = (axis, at, from, to) => {
 			const list = known.get(2 * at + axis * 1e6) || known.set(2 * at + axis * 1e6, this.hindrances(axis, at, obstacles)).get(2 * at + axis * 1e6);
-			let cost = (to - from) * (axis ? 1 : this.lanes.get(at) || (lines.ys.includes(at) ? ROUTE_COSTS.inPool : ROUTE_COSTS.offLane));
+			let cost = (to - from) * (axis ? 1 : this.lanes.get(at) || (!lines.ys.includes(at) ? ROUTE_COSTS.offLane : lines.stays ? 1 : ROUTE_COSTS.inPool));
 			for (const hindrance of list)
 				if (hindrance.from < to && hindrance.to > from)
 					cost += hindrance.cost + hindrance.each * (Math.min(to, hindrance.to) - Math.max(from, hindrance.from));

@@ -23,9 +23,9 @@ class Wires {
 		const signature = JSON.stringify([map.layout.signature, map.obstacles, wires.map(({ starts, goals, through }) => [starts, goals, through])]);
 		if (signature !== this.signature) {
 			const router = new WireRouter(map.layout);
-			this.ways = wires.map(({ starts, goals, through = [] }) => starts && router.route(starts, goals,
+			this.ways = wires.map(({ starts, goals, through = [], stays }) => starts && router.route(starts, goals,
 				[...map.obstacles.filter(box => !through.some(pool => pool.box === box)), ...through.flatMap(pool => pool.obstacles)],
-				{ xs: through.flatMap(pool => pool.xs), ys: through.flatMap(pool => pool.ys) }));
+				{ stays, xs: through.flatMap(pool => pool.xs), ys: through.flatMap(pool => pool.ys) }));
 			this.signature = signature;
 		}
 		this.all = wires.map((wire, i) => ({ way: this.ways[i], ...wire }));
