@@ -30,7 +30,8 @@ function finishSite(film, site, wanted) {
 		site.servers.push({ kind: 'directory', name });
 	if (router)
 		site.servers.push({ kind: 'router', name: router.name, thing: router });
-	const items = [...site.apps, ...site.servers, ...site.pools, ...site.gateways], cutOff = !!wanFault(viewOf(film), site.name);
+	const items = [...site.apps, ...site.servers, ...site.pools, ...site.gateways];
+	const cutOff = !!wanFault(viewOf(film), site.name);
 	const abilities = hasScores(film) ? scoreOf(film, site.name) : [];
 	const failed = cutOff || isFaulty(router) || items.some(item => item.failed);
 	const troubled = site.pools.some(pool => pool.summary.troubled) || abilities.some(ability => ability.no);

@@ -39,7 +39,8 @@ function stopOf(film, site, server, client) {
 }
 
 function memberWire(map, { owner, member, look, chip, role, server }) {
-	const target = server?.value && map.anchors.get(server), { x } = middleOf(chip), selected = [map.selected, map.selected?.pool].includes(owner);
+	const target = server?.value && map.anchors.get(server), { x } = middleOf(chip);
+	const selected = [map.selected, map.selected?.pool].includes(owner);
 	const unreachable = look === 'gone' && member.rank === 1 && (member.word === 'unreachable' || member.stale);
 	if (!target || !(look === 'use' || look === 'belief' || unreachable || selected && look === 'standby'))
 		return [];
@@ -110,8 +111,11 @@ function deviceWire(map, from, to, more) {
 
 // A line between the parties, and lines along the call's path. Arrows show who is rung, and the direction of one-way audio.
 function wiresOfCall(map, call) {
-	const { film } = map, [first, ...others] = [...call.legs].sort((a, b) => isCaller(b.leg) - isCaller(a.leg)), look = callLook(call);
-	const peer = !others.length && film.named.device.get(first.leg.peer), ends = peer ? [{ device: peer, leg: first.leg }] : others;
+	const { film } = map;
+	const [first, ...others] = [...call.legs].sort((a, b) => isCaller(b.leg) - isCaller(a.leg));
+	const look = callLook(call);
+	const peer = !others.length && film.named.device.get(first.leg.peer);
+	const ends = peer ? [{ device: peer, leg: first.leg }] : others;
 	// The cluster forwards a call for a device behind a failed WAN link, so that call does not go there.
 	const reaches = device => device && (device.pool.value.site === first.device.pool.value.site ||
 		![device, first.device].some(end => wanFault(viewOf(film), end.pool.value.site)));
@@ -130,7 +134,8 @@ function wiresOfCall(map, call) {
 // From a selected application to the devices that it has open, or to their pools if they are several.
 function controlWires(map) {
 	const { box, open } = map.anchors.get(map.selected) || {};
-	const byPool = open?.length > 2, targets = new Set((open || []).map(({ device }) => byPool || !map.anchors.has(device) ? device.pool : device));
+	const byPool = open?.length > 2;
+	const targets = new Set((open || []).map(({ device }) => byPool || !map.anchors.has(device) ? device.pool : device));
 	return [...targets].filter(target => map.anchors.has(target)).slice(0, WIRES_MAX.selected).map(target => ({
 		look: 'control',
 		starts: sideEnds(box, 3, 0),

@@ -43,7 +43,8 @@ const stateKey = place => [lookOfPlace(place), place.look === 'in' && (place.idl
 
 // Joins the places of one state, in the order of the servers in `members`.
 function joinStates(places, members = []) {
-	const states = new Map(), rank = ({ node }) => node ? members.findIndex(member => member.node === node) : members.length;
+	const states = new Map();
+	const rank = ({ node }) => node ? members.findIndex(member => member.node === node) : members.length;
 	for (const place of places)
 		states.set(stateKey(place), { ...place, n: place.n + (states.get(stateKey(place))?.n || 0) });
 	return [...states.values()].sort((a, b) => rank(a) - rank(b) || STATE_ORDER.indexOf(lookOfPlace(a)) - STATE_ORDER.indexOf(lookOfPlace(b)) || a.node - b.node);
@@ -65,7 +66,8 @@ const callLook = call => ['talk', 'preserved'].includes(call.look) && call.legs.
 // Two devices of one block that have only each other share a cell. Devices with other calls come last, where their lines can leave,
 // unless all show their numbers.
 function cellsOf(map, devices, numbered) {
-	const callsAt = device => map.wording.calls.filter(call => call.legs.some(end => end.device === device)), idle = [], pairs = [], busy = [];
+	const callsAt = device => map.wording.calls.filter(call => call.legs.some(end => end.device === device));
+	const idle = [], pairs = [], busy = [];
 	for (const device of devices) {
 		const [call, another] = callsAt(device), ends = call?.legs.map(end => end.device);
 		const paired = call && !another && !call.path.length && new Set(ends).size === 2 && ends.length === 2 &&
@@ -123,12 +125,14 @@ function drawBlocks(map, pool, { pitch, blocks }, room, inside) {
 		for (const cell of block.cells) {
 			const left = room.x + block.x + cell.x, top = room.y + block.y + cell.y, inset = (cell.each - size) / 2 - 2.5;
 			if (cell.devices.length > 1) {
-				const capsule = boxAt(left + inset, top + margin - 2.5, cell.w - 2 * inset, size + 5), look = callLook(cell.call);
+				const capsule = boxAt(left + inset, top + margin - 2.5, cell.w - 2 * inset, size + 5);
+				const look = callLook(cell.call);
 				map.parts.put('capsule ' + cell.call.gci, capsule, { class: 'capsule ' + look }, symbol(CALL_SYMBOLS[look]));
 				inside.obstacles.push(boxAt(capsule.x + 2.5, capsule.y + 2.5, capsule.w - 5, size));
 			}
 			cell.devices.forEach((device, i) => {
-				const x = left + i * (cell.w - cell.each), box = boxAt(x + (cell.each - size) / 2, top + margin, size, size);
+				const x = left + i * (cell.w - cell.each);
+				const box = boxAt(x + (cell.each - size) / 2, top + margin, size, size);
 				drawPoolDevice(map, device, box, cell, block.look === 'recovering' && block.look);
 				map.anchors.set(device, { box, inside, pitch, below: cell.numbers ? 15 : 0, paired: cell.devices.length > 1 });
 				inside.obstacles.push(box);
@@ -148,14 +152,16 @@ function drawBlocks(map, pool, { pitch, blocks }, room, inside) {
 
 // A device without service is recovering if it will soon try again, and a server is there for it.
 function shownPlace(film, device, members) {
-	const place = placeOf(film, device), reachable = members.some(member => member.look === 'use' || member.look === 'standby');
+	const place = placeOf(film, device);
+	const reachable = members.some(member => member.look === 'use' || member.look === 'standby');
 	return place.look === 'out' && reachable && waitOf(film, device.name)?.until ? { ...place, look: 'recovering' } : place;
 }
 
 // Tries the roomiest way first: with all numbers, with those that are named, and with none.
 function arrangeDevices(map, { pool, size, members }, room) {
 	const devices = pool.devices.filter(device => device.value && !isGateway(device)).sort((a, b) => (b.type === 'route point') - (a.type === 'route point'));
-	const places = new Map(devices.map(device => [device, { ...shownPlace(map.film, device, members), n: 1 }])), states = joinStates(places.values(), members);
+	const places = new Map(devices.map(device => [device, { ...shownPlace(map.film, device, members), n: 1 }]));
+	const states = joinStates(places.values(), members);
 	const attempt = (numbered, pitches) => layoutBlocks(states.map(state => ({
 		look: lookOfPlace(state),
 		node: state.node,
@@ -168,7 +174,8 @@ function arrangeDevices(map, { pool, size, members }, room) {
 
 // A bar with a label for each state. If there are too many, those of the worst states stay.
 function drawBarPool(map, key, places, members, room) {
-	const states = joinStates(places, members), rows = Math.floor((room.h - 20) / 16), columns = states.length > rows && room.w > 170 ? 2 : 1;
+	const states = joinStates(places, members), rows = Math.floor((room.h - 20) / 16);
+	const columns = states.length > rows && room.w > 170 ? 2 : 1;
 	const shown = states.length > rows * columns ? states.slice(1 - rows * columns) : states, width = room.w / columns;
 	const hidden = states.filter(state => !shown.includes(state)).reduce((n, state) => n + state.n, 0);
 	const labels = shown.map(state => [stateLabels(map.film, state, state.n), lookOfPlace(state) + ' ' + map.hue(state.node)]);
@@ -186,7 +193,8 @@ function drawNamedDevices(map, pool, room, inside) {
 	const named = [...new Set([...map.named, ...map.film.faults.map(fault => map.film.named.device.get(fault.target))])]
 		.filter(device => device?.pool === pool && device.value && !isGateway(device));
 	for (let n = Math.min(named.length, 6); n > 0; n--) {
-		const blocks = [{ labels: [''], cells: cellsOf(map, named.slice(0, n), () => true) }], spare = { ...room, y: room.y - 19, h: room.h + 19 };
+		const blocks = [{ labels: [''], cells: cellsOf(map, named.slice(0, n), () => true) }];
+		const spare = { ...room, y: room.y - 19, h: room.h + 19 };
 		const found = layoutBlocks(blocks, spare, [27, 21, 18], map.ruler);
 		if (found)
 			return drawBlocks(map, pool, found, spare, inside);
@@ -205,8 +213,10 @@ function kindsOf(pool) {
 const roomInPool = box => box.h < 112 ? boxAt(box.x + 7, box.y + 14, box.w - 14, box.h - 34) : boxAt(box.x + 10, box.y + 19, box.w - 20, box.h - 41);
 
 function drawPool(map, summary, box) {
-	const { ruler } = map, { pool, size, places, members } = summary, room = roomInPool(box), name = ruler.fit(pool.name, box.w - 28, TEXT.strong);
-	const nameWidth = ruler.width(name, TEXT.strong) + 6, note = ruler.first([kindsOf(pool) || 'device pool', 'pool'], box.w - 28 - nameWidth, TEXT.small);
+	const { ruler } = map, { pool, size, places, members } = summary, room = roomInPool(box);
+	const name = ruler.fit(pool.name, box.w - 28, TEXT.strong);
+	const nameWidth = ruler.width(name, TEXT.strong) + 6;
+	const note = ruler.first([kindsOf(pool) || 'device pool', 'pool'], box.w - 28 - nameWidth, TEXT.small);
 	const footer = boxAt(box.x + 14, box.y + box.h - 20, nameWidth + ruler.width(note, TEXT.small), 14);
 	const inside = { box, obstacles: [footer], xs: [box.x + 5, box.x + box.w - 5, footer.x + footer.w + 6], ys: [box.y + 15, footer.y - 2] };
 	map.putThing(pool, box, { class: 'pool' }, el('span', {}, el('b', {}, name), el('small', {}, note)));

@@ -26,14 +26,17 @@ const chipsWidth = (map, members) =>
 function drawChips(map, thing, box, members, role) {
 	const { film, ruler } = map, names = members.map(member => chipName(film, member, role));
 	const widthOf = (name, i) => ruler.width(name, TEXT.smallStrong) + (name ? chipPadding(names[i]) : CHIP.height);
-	const totalOf = list => list.reduce((sum, name, i) => sum + widthOf(name, i) + CHIP.gap, -CHIP.gap), busy = i => ['use', 'belief'].includes(members[i].look);
+	const totalOf = list => list.reduce((sum, name, i) => sum + widthOf(name, i) + CHIP.gap, -CHIP.gap);
+	const busy = i => ['use', 'belief'].includes(members[i].look);
 	const attempts = [[999, 999], [70, 70], [46, 46], [70, 0], [40, 0], [0, 0]]
 		.map(([used, spare]) => names.map((name, i) => ruler.fit(name, busy(i) ? used : spare, TEXT.smallStrong)));
 	const shown = attempts.find(list => totalOf(list) <= box.w - 6) || attempts.at(-1).slice(0, Math.floor(box.w / (CHIP.height + CHIP.gap)));
 	let x = box.x + (box.w - totalOf(shown)) / 2;
 	shown.forEach((name, i) => {
-		const member = members[i], chip = boxAt(x, (role ? box.y + box.h : box.y) - CHIP.height / 2, widthOf(name, i), CHIP.height);
-		const gone = member.look === 'dead' && member.word !== 'unused' || member.stale, look = gone ? 'gone' : member.look === 'dead' ? 'standby' : member.look;
+		const member = members[i];
+		const chip = boxAt(x, (role ? box.y + box.h : box.y) - CHIP.height / 2, widthOf(name, i), CHIP.height);
+		const gone = member.look === 'dead' && member.word !== 'unused' || member.stale;
+		const look = gone ? 'gone' : member.look === 'dead' ? 'standby' : member.look;
 		const rank = names[i] === 'SRST' ? name ? '' : 'S' : String(member.rank || '');
 		map.parts.put(`chip ${thing.kind} ${thing.name} ${member.node}`, chip,
 			{ class: `chip ${look} ${map.hue(member.node)}`, 'aria-hidden': true, 'data-of': thing.name },
@@ -48,7 +51,8 @@ function drawChips(map, thing, box, members, role) {
 
 // `quiet` is set if the node's name says the same.
 function drawStrip(map, program, box, edge, quiet) {
-	const { ruler } = map, { look, word } = programState(map.film, program), label = programLabel(program), tells = word && !quiet;
+	const { ruler } = map, { look, word } = programState(map.film, program);
+	const label = programLabel(program), tells = word && !quiet;
 	const room = box.w - (tells ? 22 : 6), style = tells ? TEXT.smallStrong : TEXT.small;
 	const text = ruler.first(tells ? [label + ' ' + word, word] : [label], room, style) || ruler.fit(tells ? word : label, room, style);
 	map.putThing(program, box, { class: `strip ${edge} ${look} ${quiet ? 'quiet' : ''}`, ...programAttributes(program) },
@@ -57,15 +61,19 @@ function drawStrip(map, program, box, edge, quiet) {
 
 // The CTIManager is on top and the CallManager below, where their wires end.
 function drawNode(map, { thing: node, programs }, box, strip) {
-	const { film, ruler } = map, own = programs.filter(program => program.value), states = own.map(program => programState(film, program));
+	const { film, ruler } = map, own = programs.filter(program => program.value);
+	const states = own.map(program => programState(film, program));
 	const whole = states.length && states.every(state => state.look === states[0].look) && states[0].look !== 'ready' ? states[0] : { look: 'ready', word: '' };
-	const services = programs.filter(program => program.role === 'service'), listsServices = box.h >= 2 * strip + 26 + services.length * 18;
-	const top = strip + (listsServices ? services.length * 18 : 0), band = boxAt(box.x + 4, box.y + top, box.w - 8, box.h - top - strip);
+	const services = programs.filter(program => program.role === 'service');
+	const listsServices = box.h >= 2 * strip + 26 + services.length * 18;
+	const top = strip + (listsServices ? services.length * 18 : 0);
+	const band = boxAt(box.x + 4, box.y + top, box.w - 8, box.h - top - strip);
 	map.parts.put('server ' + node.name, box, { class: `server ${whole.look} ${map.hue(node.number)}` });
 	map.anchors.set(node, { box });
 	map.obstacles.push(box);
 	for (const program of own) {
-		const edge = { ctimanager: 'top', callmanager: 'bottom' }[program.role] || '', y = { top: 0, bottom: box.h - strip }[edge] ?? strip + services.indexOf(program) * 18;
+		const edge = { ctimanager: 'top', callmanager: 'bottom' }[program.role] || '';
+		const y = { top: 0, bottom: box.h - strip }[edge] ?? strip + services.indexOf(program) * 18;
 		if (edge || listsServices)
 			drawStrip(map, program, boxAt(box.x, box.y + y, box.w, edge ? strip : 18), edge, whole.look !== 'ready');
 		map.anchors.set(program, { box });
@@ -73,7 +81,8 @@ function drawNode(map, { thing: node, programs }, box, strip) {
 	const faultyService = !listsServices && services.find(program => program.value && programWord(film, program));
 	const [trouble] = whole.word ? [whole.word] : faultyService ? ['service ' + programWord(film, faultyService)] : map.wording.nodeNotes(node);
 	const style = box.w < 120 || band.h < 30 ? TEXT.name : SERVER_NAME, room = band.w - (whole.word ? 26 : 6);
-	const name = ruler.fit(nodeTitle(film, node.number), room, style), note = trouble || (node === film.present('node')[0] ? 'publisher' : '');
+	const name = ruler.fit(nodeTitle(film, node.number), room, style);
+	const note = trouble || (node === film.present('node')[0] ? 'publisher' : '');
 	const inline = ruler.first([note], room - ruler.width(name, style) - 8, TEXT.smallStrong);
 	const below = !inline && trouble && (ruler.first([trouble, trouble.split(' ').slice(0, 2).join(' ')], band.w - 4, { size: 10.5, bold: true }) || '!');
 	const looks = ['node', whole.look, map.hue(node.number), style === SERVER_NAME && !below && 'large', below && 'two-lines', trouble && 'troubled'];
@@ -83,7 +92,8 @@ function drawNode(map, { thing: node, programs }, box, strip) {
 
 // An SRST router or a directory server, on the floor of its slot.
 function drawMinorServer(map, site, item, slot) {
-	const { film, ruler } = map, height = Math.min(slot.h, map.layout.sizes.minor), box = boxAt(slot.x, slot.y + slot.h - height, slot.w, height);
+	const { film, ruler } = map, height = Math.min(slot.h, map.layout.sizes.minor);
+	const box = boxAt(slot.x, slot.y + slot.h - height, slot.w, height);
 	const router = item.kind === 'router' && item.thing, down = !router && directoryDown(film, item.name);
 	const { look, word } = router ? programState(film, router) : { look: down ? 'down' : 'ready', word: down ? 'down' : '' };
 	const serves = router && site.pools.some(pool => pool.summary.members.some(member => member.node === router.node && member.using));
@@ -118,7 +128,8 @@ function applicationState(film, app, { members, at, open }) {
 function drawApplication(map, app, box) {
 	const { film, ruler } = map, sessions = sessionsOf(film, app), { look, word } = applicationState(film, app, sessions);
 	const name = ruler.fit(programLabel(app), box.w - 52, TEXT.name), room = box.w - 58 - ruler.width(name, TEXT.name);
-	const inline = ruler.first([word || 'application'], room, TEXT.strong), below = word && !inline && ruler.fit(word, box.w - 52, TEXT.smallStrong);
+	const inline = ruler.first([word || 'application'], room, TEXT.strong);
+	const below = word && !inline && ruler.fit(word, box.w - 52, TEXT.smallStrong);
 	map.putThing(app, box, { class: `application ${look} ${word ? 'troubled' : ''} ${below ? 'two-lines' : ''}`, ...programAttributes(app) },
 		look !== 'strained' && stateMark(look) || symbol('application'), el('span', {}, el('b', {}, name), el('small', {}, inline || below || '')));
 	map.anchors.set(app, { box, open: sessions.open });

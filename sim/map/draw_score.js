@@ -45,8 +45,10 @@ function verdictMarks(map, sites) {
 function drawAbility(map, site, item, box, slot) {
 	const { ruler, film } = map, verdict = verdictOf(item.items ? totalOf(item.items) : item), flat = box.h < 30;
 	const labels = item.items ? [item.items.length + ' more'] : abilityLabels(film, item), style = TEXT.small;
-	const room = box.w - (flat ? 24 : 4), label = ruler.first(flat && room < 90 ? labels.slice(-1) : labels, room, style) || ruler.fit(labels.at(-1), room, style);
-	const wordRoom = flat ? room - ruler.width(label, style) - 8 : box.w - 21, percent = Math.floor(verdict.share * 100) + '%';
+	const room = box.w - (flat ? 24 : 4);
+	const label = ruler.first(flat && room < 90 ? labels.slice(-1) : labels, room, style) || ruler.fit(labels.at(-1), room, style);
+	const wordRoom = flat ? room - ruler.width(label, style) - 8 : box.w - 21;
+	const percent = Math.floor(verdict.share * 100) + '%';
 	const word = ruler.first(verdict.share ? [verdict.word, percent] : flat ? [] : [verdict.word], wordRoom, TEXT.strong);
 	const partOf = ({ index }) => ({ kind: 'ability', site: site.name, index });
 	const listed = other => ({ label: abilityLabels(film, other)[0], note: verdictOf(other).word, onclick: () => map.parts.onPick(partOf(other), map.box) });

@@ -54,9 +54,12 @@ function failureWords(map, site) {
 }
 
 function drawTile(map, item, { box, pipe }, slot) {
-	const { ruler } = map, sites = item.items || [item], failed = sites.filter(site => site.failed).length, cutOff = sites.some(site => site.cutOff);
+	const { ruler } = map, sites = item.items || [item];
+	const failed = sites.filter(site => site.failed).length;
+	const cutOff = sites.some(site => site.cutOff);
 	const title = item.items ? plural(sites.length, 'more site') : siteName(item), marks = verdictMarks(map, sites);
-	const room = box.w - 34 - (marks ? marks.children.length * 22 : 56), name = ruler.fit(title, failed ? room * 0.55 : room, TEXT.name);
+	const room = box.w - 34 - (marks ? marks.children.length * 22 : 56);
+	const name = ruler.fit(title, failed ? room * 0.55 : room, TEXT.name);
 	const note = !failed ? plural(sites.reduce((n, site) => n + deviceCount(site), 0), 'device') : item.items ? failed + ' failed' : failureWords(map, item);
 	const choice = item.items ? { part: restPart(map, title, item.items) } : { action: () => map.open(item.thing), 'data-wan': item.name };
 	if (pipe)
@@ -73,7 +76,8 @@ const isTalking = legs => legs.some(leg => leg.state === 'CONNECTED' || leg.stat
 
 // Who is at the other end of a gateway's calls.
 function drawOutsideParty(map, site, gateway, legs, box) {
-	const { sea } = map.layout, emergency = site.abilities.some(ability => ability.kind === 'emergency' && legs.some(leg => leg.line === ability.number));
+	const { sea } = map.layout;
+	const emergency = site.abilities.some(ability => ability.kind === 'emergency' && legs.some(leg => leg.line === ability.number));
 	const text = legs.length > 1 ? plural(legs.length, 'call') : emergency ? legs[0].line : 'Outside';
 	const talks = isTalking(legs), room = Math.min(box.w / 2 + 30, sea.w - box.x - box.w / 2) - 24;
 	const name = map.ruler.first([text + ' call', text].slice(text === 'Outside' ? 0 : 1), room, TEXT.strong);
@@ -83,12 +87,16 @@ function drawOutsideParty(map, site, gateway, legs, box) {
 }
 
 function drawGateway(map, site, item, slot, index) {
-	const { ruler, layout: { sea, trench } } = map, { thing: device, place } = item, sole = site.gateways.length === 1 && !map.asked.includes(device);
+	const { ruler, layout: { sea, trench } } = map, { thing: device, place } = item;
+	const sole = site.gateways.length === 1 && !map.asked.includes(device);
 	const title = item.items ? item.items.length + (index ? ' more' : ' gateways') : sole ? capital(device.type) : map.wording.short(device);
 	const name = ruler.fit(title, slot.w - 42, TEXT.strong), width = Math.max(ruler.width(name, TEXT.strong), 52) + 44;
-	const box = boxAt(middleOf(slot).x - Math.min(width, slot.w) / 2, slot.y, Math.min(width, slot.w), slot.h), { x } = middleOf(box);
-	const legs = device ? callsOf(map.film, device) : [], trouble = item.items ? item.items.filter(other => other.urgency).length : place.look !== 'in';
-	const below = site.main && trench ? [{ x, y: trench.y }, trench, { x: trench.x, y: sea.y }] : [{ x, y: sea.y }], foot = below.at(-1).x;
+	const box = boxAt(middleOf(slot).x - Math.min(width, slot.w) / 2, slot.y, Math.min(width, slot.w), slot.h);
+	const { x } = middleOf(box);
+	const legs = device ? callsOf(map.film, device) : [];
+	const trouble = item.items ? item.items.filter(other => other.urgency).length : place.look !== 'in';
+	const below = site.main && trench ? [{ x, y: trench.y }, trench, { x: trench.x, y: sea.y }] : [{ x, y: sea.y }];
+	const foot = below.at(-1).x;
 	const broken = !item.items && ['off', 'out'].includes(place.look) && !legs.length;
 	map.members.push({ stem: [{ x, y: box.y + box.h }, ...below], look: legs.length ? isTalking(legs) ? 'call talk' : 'call ring' : broken ? 'lost' : 'stem' });
 	map.obstacles.push(box);
@@ -120,8 +128,10 @@ function drawSea(map) {
 // ---- sites ----
 
 function drawSite(map, site, boxes) {
-	const { ruler } = map, name = ruler.fit(siteName(site), boxes.title.w - 4, TEXT.title), nameWidth = ruler.width(name, TEXT.title) + 8;
-	const kind = site.main ? 'main site' : 'branch', note = ruler.first([name.toLowerCase() === kind ? '' : kind], boxes.title.w - nameWidth - 4, TEXT.note);
+	const { ruler } = map, name = ruler.fit(siteName(site), boxes.title.w - 4, TEXT.title);
+	const nameWidth = ruler.width(name, TEXT.title) + 8;
+	const kind = site.main ? 'main site' : 'branch';
+	const note = ruler.first([name.toLowerCase() === kind ? '' : kind], boxes.title.w - nameWidth - 4, TEXT.note);
 	const title = { ...boxes.title, w: Math.min(boxes.title.w, nameWidth + ruler.width(note, TEXT.note) + 4) };
 	const contents = [el('b', {}, name), el('small', {}, note)];
 	map.parts.put('frame ' + site.name, boxes.frame, { class: 'site' });
@@ -139,7 +149,8 @@ function drawSite(map, site, boxes) {
 
 // Limits of the film, and faults that have no box.
 function drawBanner(map) {
-	const { film, layout } = map, phones = film.present('program').find(program => program.role === 'phones' && isFaulty(program) && program.value.fault);
+	const { film, layout } = map;
+	const phones = film.present('program').find(program => program.role === 'phones' && isFaulty(program) && program.value.fault);
 	const text = [
 		...film.faults.filter(fault => !fault.target).map(({ value }) => ['The', value.on === 'database' ? 'database' : 'network', value.wording + '.'].join(' ')),
 		phones && `The phone simulator is ${programWord(film, phones)}.`,

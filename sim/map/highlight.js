@@ -52,7 +52,8 @@ function calloutPlace(anchor, w, h, room, covered) {
 // A square on the callout's edge, turned so that it points at the anchor.
 function calloutTip(box, anchor) {
 	const tip = el('i'), within = (n, size) => Math.max(0, Math.min(n, size));
-	const x = within(anchor.x + anchor.w / 2 - box.x, box.w), y = within(anchor.y + anchor.h / 2 - box.y, box.h), sideways = x % box.w === 0;
+	const x = within(anchor.x + anchor.w / 2 - box.x, box.w);
+	const y = within(anchor.y + anchor.h / 2 - box.y, box.h), sideways = x % box.w === 0;
 	Object.assign(tip.style, { left: (sideways ? x : Math.max(14, Math.min(x, box.w - 14))) + 'px', top: (sideways ? Math.max(14, Math.min(y, box.h - 14)) : y) + 'px' });
 	return tip;
 }
@@ -64,7 +65,8 @@ function drawCallouts(map, found) {
 		.map(e => ({ box: e.box, weight: e.matches('.pool') ? 0.1 : e.matches('.device, .label, .chip, .number') ? 4 : 1 }));
 	map.callouts.replaceChildren();
 	for (const { part, lines } of found) {
-		const anchor = part && drawn.get(keyOf(part))?.box, shown = lines.filter((line, i) => part && !i || line.some(piece => piece.marked));
+		const anchor = part && drawn.get(keyOf(part))?.box;
+		const shown = lines.filter((line, i) => part && !i || line.some(piece => piece.marked));
 		const e = el('div', { class: 'callout', role: 'note' }, shown.map(line =>
 			el('p', {}, line.map(({ text, marked }) => marked ? el('mark', { 'data-highlight': 'words' }, text) : text))));
 		e.style.maxWidth = Math.min(CALLOUT_WIDTH, room.w) + 'px';

@@ -37,7 +37,8 @@ function planSite(site, width, sizes) {
 	const room = width - 2 * sizes.pad, count = titleRouter ? 0 : site.nodes + site.minor;
 	const servers = gridOf(count, room, BOX_WIDTHS.server, count * 170 < room + 22 ? 22 : 10, Infinity);
 	const pools = gridOf(site.pools.length, room, [BOX_WIDTHS.pool[0] + 14, BOX_WIDTHS.pool[1]], 12, 2);
-	const abilities = gridOf(site.abilities, width - 28, BOX_WIDTHS.ability, 0, width < 200 ? 3 : 2), roomy = servers.rows === 1;
+	const abilities = gridOf(site.abilities, width - 28, BOX_WIDTHS.ability, 0, width < 200 ? 3 : 2);
+	const roomy = servers.rows === 1;
 	const serverHeight = !site.nodes ? sizes.minor : roomy ? sizes.server + site.services * SERVICE_HEIGHT : 60;
 	const scoreHeight = abilities.rows > 1 ? 24 : sizes.score;
 	return {
@@ -67,7 +68,8 @@ function addLanes(layout, top, bottom, middle = (top + bottom) / 2) {
 
 // Pools in one row share the width by what they want.
 function placePools(layout, plan, x, y, height) {
-	const { sizes } = layout, wants = plan.site.pools, room = plan.width - 2 * sizes.pad, [least] = BOX_WIDTHS.pool, { gap } = plan.pools;
+	const { sizes } = layout, wants = plan.site.pools, room = plan.width - 2 * sizes.pad;
+	const [least] = BOX_WIDTHS.pool, { gap } = plan.pools;
 	if (plan.pools.rows !== 1 || wants.length === 1) {
 		const width = Math.min((room + gap) / plan.pools.columns - gap, Math.max(...wants) * 1.9);
 		return placeGrid(layout, { ...plan.pools, width }, x + plan.width / 2, y, height, 30);
@@ -85,7 +87,8 @@ function placePools(layout, plan, x, y, height) {
 // `rows` is the result of planRows().
 function placeSite(layout, plan, x, rows) {
 	const { sizes } = layout, center = x + plan.width / 2, { site } = plan;
-	const serversTop = rows.serversEnd - stackHeight(plan.servers, plan.serverHeight, 16), top = site.main || rows.stacked ? rows.top : rows.branchTop;
+	const serversTop = rows.serversEnd - stackHeight(plan.servers, plan.serverHeight, 16);
+	const top = site.main || rows.stacked ? rows.top : rows.branchTop;
 	const scoreWidth = Math.min(plan.width - (rows.stacked ? 24 : 16), Math.max(plan.abilities.columns * 190, 300));
 	layout.channels.push(x + 4, x + plan.width - 4, x + 9, x + plan.width - 9);
 	return {
@@ -110,7 +113,8 @@ const stackHeight = (grid, height, gap) => Math.max(grid.rows * (height + gap) -
 // height of the tiles over a branch.
 function planRows(plans, sizes, top, slack, above = 0) {
 	const most = measure => Math.max(...plans.map(measure)), hasApps = most(plan => plan.apps.rows) > 0;
-	const serversHeight = plan => stackHeight(plan.servers, plan.serverHeight, 16), appsHeight = most(plan => stackHeight(plan.apps, sizes.app, 28));
+	const serversHeight = plan => stackHeight(plan.servers, plan.serverHeight, 16);
+	const appsHeight = most(plan => stackHeight(plan.apps, sizes.app, 28));
 	const upper = hasApps ? 32 + (sizes.upper - 32) * slack : most(plan => plan.site.nodes) > 1 ? 10 + 10 * slack : 0;
 	const toServersEnd = appsHeight + upper + most(serversHeight);
 	const ownHeight = plan => plan.site.main || plan.site.apps ? toServersEnd : serversHeight(plan) + (plan.site.nodes > 1 ? 14 : 0);
@@ -142,11 +146,15 @@ const emptyLayout = (width, sizes) => ({ width, sizes, lanes: [], channels: [], 
 
 // The main site is in the middle. The first branch is on its left, unless it is the only one.
 function layoutBeside(sites, tiles, room, slack) {
-	const sizes = MAP_SIZES.beside, gap = room < 1100 ? 48 : 68, gaps = gap * (sites.length - 1), wants = sites.map(wantedWidth);
-	const layout = emptyLayout(Math.min(room, Math.max(sumOf(wants) * 1.3, 520) + gaps), sizes), share = (layout.width - gaps) / sumOf(wants);
+	const sizes = MAP_SIZES.beside, gap = room < 1100 ? 48 : 68;
+	const gaps = gap * (sites.length - 1), wants = sites.map(wantedWidth);
+	const layout = emptyLayout(Math.min(room, Math.max(sumOf(wants) * 1.3, 520) + gaps), sizes);
+	const share = (layout.width - gaps) / sumOf(wants);
 	const branchWidths = wants.slice(1).map(want => Math.max(want * share, 220));
-	const widths = [layout.width - gaps - sumOf(branchWidths), ...branchWidths], plans = sites.map((site, i) => planSite(site, widths[i], sizes));
-	const mainX = sites.length > 2 ? widths[1] + gap : 0, xs = [mainX, sites.length > 2 ? 0 : widths[0] + gap, mainX + widths[0] + gap];
+	const widths = [layout.width - gaps - sumOf(branchWidths), ...branchWidths];
+	const plans = sites.map((site, i) => planSite(site, widths[i], sizes));
+	const mainX = sites.length > 2 ? widths[1] + gap : 0;
+	const xs = [mainX, sites.length > 2 ? 0 : widths[0] + gap, mainX + widths[0] + gap];
 	const rows = planRows(plans, sizes, 0, slack, Math.ceil(tiles / 2) * TILE.pitch), level = addGutters(layout, rows);
 	layout.sites = plans.map((plan, i) => placeSite(layout, plan, xs[i], rows));
 	const gapX = frame => frame.x ? frame.x - gap : frame.w;
@@ -157,7 +165,8 @@ function layoutBeside(sites, tiles, room, slack) {
 			boxAt(frame.x, -99, frame.w, frame.y + 99));
 	}
 	for (let i = 0; i < tiles; i++) {
-		const { frame } = layout.sites[1 + i % 2], box = boxAt(frame.x, frame.y - (1 + (i >> 1)) * TILE.pitch, frame.w, TILE.height);
+		const { frame } = layout.sites[1 + i % 2];
+		const box = boxAt(frame.x, frame.y - (1 + (i >> 1)) * TILE.pitch, frame.w, TILE.height);
 		layout.tiles.push({ box, pipe: boxAt(gapX(frame), box.y + 11, gap, 10) });
 	}
 	addSea(layout, sites, rows.floor);
@@ -172,8 +181,10 @@ function layoutStacked(sites, tiles, width, slack) {
 	addGutters(layout, mainRows);
 	layout.sites = [placeSite(layout, mainPlan, 0, { ...mainRows, stacked: true })];
 	if (branches.length) {
-		const branchWidth = branches.length > 1 ? (width - gap) / 2 : width - (main.gateways ? 2 * gap : 0), top = floor + (main.gateways > 1 ? 48 : 36);
-		const plans = branches.map(site => planSite(site, branchWidth, sizes)), rows = planRows(plans, { ...sizes, lower: 44 }, top, slack);
+		const branchWidth = branches.length > 1 ? (width - gap) / 2 : width - (main.gateways ? 2 * gap : 0);
+		const top = floor + (main.gateways > 1 ? 48 : 36);
+		const plans = branches.map(site => planSite(site, branchWidth, sizes));
+		const rows = planRows(plans, { ...sizes, lower: 44 }, top, slack);
 		addGutters(layout, rows);
 		plans.forEach((plan, i) => {
 			layout.sites.push(placeSite(layout, plan, i ? width - branchWidth : 0, { ...rows, stacked: true }));

@@ -8,7 +8,8 @@ const deviceSize = pitch => Math.min(pitch - (pitch > 30 ? 5 : 4), 33);
 
 // A cell is { devices, numbers }: one device, or the two of a call. `numbers` are the texts below them, or null.
 function sizeCell(cell, pitch, ruler) {
-	const each = Math.max(pitch, ...(cell.numbers || []).map(text => ruler.width(text, NUMBER_LABEL) + 6)), size = deviceSize(pitch);
+	const each = Math.max(pitch, ...(cell.numbers || []).map(text => ruler.width(text, NUMBER_LABEL) + 6));
+	const size = deviceSize(pitch);
 	const w = cell.devices.length > 1 ? each + Math.max(each, size * CAPSULE_SPAN) : each;
 	return { ...cell, each, w, h: Math.max(pitch, cell.numbers ? (pitch + size) / 2 + NUMBER_HEIGHT : 0) };
 }
@@ -51,7 +52,8 @@ function spreadBlocks(blocks, width) {
 function layoutBlocks(blocks, { w: width, h: height }, pitches, ruler) {
 	for (const pitch of pitches)
 		for (const length of [0, 1]) {
-			const most = Math.floor((height - LABEL_HEIGHT) / pitch), small = blocks.every(block => block.cells.length <= 8 && block.cells.some(cell => cell.numbers));
+			const most = Math.floor((height - LABEL_HEIGHT) / pitch);
+			const small = blocks.every(block => block.cells.length <= 8 && block.cells.some(cell => cell.numbers));
 			for (const rows of [...new Set([small ? 1 : Math.min(most, 2), ...Array.from({ length: most }, (_, i) => i + 1)])].filter(n => n > 0)) {
 				const sized = blocks.map(block => sizeBlock(block, pitch, rows, block.labels.at(-length), ruler));
 				const { w, h } = flowInRows(sized, width, BLOCK_GAP, 2);

@@ -105,8 +105,10 @@ class ClusterMap {
 		if (other)
 			Object.assign(this, { film, opened: [], branches: [], selected: null });
 		this.wording = new Wording(film);
-		const pointed = this.highlights.flatMap(({ on }) => partsNamed(film, on)), opened = this.opened.filter(thing => thing.value);
-		const asked = [...pointed, ...opened], siteOf = thing => thing.kind === 'site' ? thing : film.named.site.get((thing.pool || thing).value?.site);
+		const pointed = this.highlights.flatMap(({ on }) => partsNamed(film, on));
+		const opened = this.opened.filter(thing => thing.value);
+		const asked = [...pointed, ...opened];
+		const siteOf = thing => thing.kind === 'site' ? thing : film.named.site.get((thing.pool || thing).value?.site);
 		Object.assign(this, { asked, named: new Set([...asked, ...this.mentioned]) });
 		const [main, ...others] = castOf(film, new Set([...asked, ...asked.map(thing => thing.pool)]));
 		if (!main || !this.box.offsetWidth || !this.box.offsetHeight)

@@ -56,7 +56,8 @@ class TextRuler {
 	fit(name, room, style) {
 		if (this.width(name, style) <= room)
 			return name;
-		const letters = [...name], kept = n => letters.slice(0, n >> 1).join('') + '\u2026' + letters.slice(-Math.ceil(n / 2)).join('');
+		const letters = [...name];
+		const kept = n => letters.slice(0, n >> 1).join('') + '\u2026' + letters.slice(-Math.ceil(n / 2)).join('');
 		for (let n = Math.min(letters.length - 1, Math.ceil(room / 3)); n > 0; n--)
 			if (this.width(kept(n), style) <= room)
 				return kept(n);

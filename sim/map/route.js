@@ -69,13 +69,16 @@ class WireRouter {
 			return cost;
 		};
 		const visit = (column, row, axis, cost, before) => {
-			const x = grid[0][column], y = grid[1][row], left = Math.min(...goals.map(goal => Math.abs(goal.x - x) + Math.abs(goal.y - y)));
+			const x = grid[0][column], y = grid[1][row];
+			const left = Math.min(...goals.map(goal => Math.abs(goal.x - x) + Math.abs(goal.y - y)));
 			if (cost < Infinity)
 				queue.push({ column, row, x, y, axis, cost, before, rank: cost + left });
 		};
 		starts.forEach(start => visit(grid[0].indexOf(start.x), grid[1].indexOf(start.y), start.axis, start.cost, start.edge));
 		for (let here; (here = queue.pop());) {
-			const { column, row, x, y, cost } = here, id = (column * grid[1].length + row) * 2 + here.axis, turn = axis => axis === here.axis ? 0 : ROUTE_COSTS.bend;
+			const { column, row, x, y, cost } = here;
+			const id = (column * grid[1].length + row) * 2 + here.axis;
+			const turn = axis => axis === here.axis ? 0 : ROUTE_COSTS.bend;
 			if (here.arrived)
 				return this.keep(here);
 			if (done.has(id))

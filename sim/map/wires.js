@@ -8,7 +8,8 @@ const linkName = (film, fault, { first, second }) => [fault, 'link between', fil
 
 // A mark across the end of a way: a bar, or an arrow head.
 function endMark(way, arrow) {
-	const [a, b] = way.slice(-2), dx = Math.sign(b.x - a.x), dy = Math.sign(b.y - a.y), back = arrow ? 7 : 0, side = arrow ? 4.5 : 6;
+	const [a, b] = way.slice(-2), dx = Math.sign(b.x - a.x), dy = Math.sign(b.y - a.y);
+	const back = arrow ? 7 : 0, side = arrow ? 4.5 : 6;
 	const wing = sign => [b.x - dx * back + dy * side * sign, b.y - dy * back + dx * side * sign];
 	return ['M', ...wing(1), 'L', b.x, b.y, 'L', ...wing(-1), arrow ? 'Z' : ''].join(' ');
 }
@@ -33,7 +34,8 @@ class Wires {
 
 	// The part of a wire that works and the part beyond its stop, or null if nothing stops it.
 	divide(map, { way, stop, tears }) {
-		const atTear = (stop || tears) && splitWay(way, point => map.tears.some(tear => isWithin(tear, point))), end = way.at(-1);
+		const atTear = (stop || tears) && splitWay(way, point => map.tears.some(tear => isWithin(tear, point)));
+		const end = way.at(-1);
 		if (atTear || !stop)
 			return atTear || null;
 		return splitWay(way, (point, part) => stop === 'middle' ? part >= 0.5 : Math.abs(point.x - end.x) + Math.abs(point.y - end.y) <= STOP_DISTANCE);
@@ -43,7 +45,9 @@ class Wires {
 	drawPulse(map, way, look, index) {
 		const runs = way.slice(1).map((b, i) => ({ a: way[i], dx: b.x - way[i].x, dy: b.y - way[i].y }));
 		const longest = measure => runs.reduce((best, run) => Math.abs(run[measure]) > Math.abs(best[measure]) ? run : best);
-		const level = Math.abs(longest('dx').dx) >= 46, { a, dx, dy } = longest(level ? 'dx' : 'dy'), [w, h] = level ? [PULSE_WIDTH, PULSE_WIDTH] : [7, 7];
+		const level = Math.abs(longest('dx').dx) >= 46;
+		const { a, dx, dy } = longest(level ? 'dx' : 'dy');
+		const [w, h] = level ? [PULSE_WIDTH, PULSE_WIDTH] : [7, 7];
 		const travel = length => Math.sign(length) * Math.max(Math.abs(length) / 2 - (level ? 19 : 3), 0) + 'px';
 		const e = map.parts.put('pulse ' + index, boxAt(a.x + (dx - w) / 2, a.y + (dy - h) / 2, w, h), { class: `pulse ${look} ${level ? '' : 'dot'}` },
 			level && svg('svg', { viewBox: '0 0 18 18' }, svg('path', { d: PULSE_SHAPE })));
@@ -66,7 +70,8 @@ class Wires {
 
 	// The sign of a link's fault, in the middle of its longest horizontal run.
 	drawLinkSign(map, { way, label: { text, part } }) {
-		const runs = way.slice(1).map((b, i) => [way[i], b]).sort(([a, b], [c, d]) => Math.abs(d.x - c.x) - Math.abs(b.x - a.x)), [[a, b]] = runs;
+		const runs = way.slice(1).map((b, i) => [way[i], b]).sort(([a, b], [c, d]) => Math.abs(d.x - c.x) - Math.abs(b.x - a.x));
+		const [[a, b]] = runs;
 		const box = boxAt((a.x + b.x) / 2 - 23, (a.y + b.y) / 2 - 7.5, 46, 15);
 		if (this.notes.some(other => sharedArea(box, other)) || map.obstacles.some(other => sharedArea(box, other) > 4 * box.w))
 			return;
@@ -77,7 +82,8 @@ class Wires {
 
 	// A cut between two servers that stand side by side.
 	drawCrack(map, { crack: pair, between: [a, b] }) {
-		const box = boxAt(a.x + a.w, a.y - 8, b.x - a.x - a.w, a.h + 16), teeth = Array.from({ length: 7 }, (_, i) => [box.w / 2 + (i % 2 ? 3 : -3), i * box.h / 6]);
+		const box = boxAt(a.x + a.w, a.y - 8, b.x - a.x - a.w, a.h + 16);
+		const teeth = Array.from({ length: 7 }, (_, i) => [box.w / 2 + (i % 2 ? 3 : -3), i * box.h / 6]);
 		map.parts.put(`link ${pair.first} ${pair.second}`, box, { class: 'crack', part: pair, 'aria-label': linkName(map.film, 'cut', pair) },
 			svg('svg', { width: box.w, height: box.h }, svg('polyline', { points: teeth.join(' ') })));
 	}

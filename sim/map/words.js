@@ -33,7 +33,8 @@ class Wording {
 	}
 
 	device(device) {
-		const { film } = this, short = label => this.short(device, label), place = placeOf(film, device), legs = callsOf(film, device);
+		const { film } = this, short = label => this.short(device, label);
+		const place = placeOf(film, device), legs = callsOf(film, device);
 		const own = ownGroup(device), arrival = place.look === 'in' && arrivalOf(film, device);
 		const user = device.users.filter(mark => mark.t <= film.time).at(-1)?.peer;
 		return [
@@ -55,7 +56,8 @@ class Wording {
 	}
 
 	pool(pool) {
-		const { size, places, members } = poolSummary(this.film, pool), listed = this.timed && size <= DESCRIBED_DEVICES_MAX;
+		const { size, places, members } = poolSummary(this.film, pool);
+		const listed = this.timed && size <= DESCRIBED_DEVICES_MAX;
 		return [
 			'Pool ' + abridged(pool.name, 20),
 			...this.members(members, ''),
@@ -127,7 +129,8 @@ class Wording {
 
 	// Its events since the last fault, in order. The time is given where it changes.
 	events(app) {
-		const events = eventsOf(this.film, app, DESCRIBED_EVENTS_MAX), time = told => told?.after >= 100 ? `after ${duration(told.after)}: ` : '';
+		const events = eventsOf(this.film, app, DESCRIBED_EVENTS_MAX);
+		const time = told => told?.after >= 100 ? `after ${duration(told.after)}: ` : '';
 		return [
 			app.value.state === 'ready' && (events.length ? 'It is told:' : 'It is told nothing new.'),
 			...events.map((told, i) => told.number + '. ' + (time(told) === time(events[i - 1]) ? '' : time(told)) + eventWords(this.film, told.event)),
@@ -149,7 +152,8 @@ class Wording {
 	}
 
 	site(site) {
-		const fault = wanFault(viewOf(this.film), site.name), age = fault && this.timed && countdown(this.film.time - fault.times[fault.index] - 999);
+		const fault = wanFault(viewOf(this.film), site.name);
+		const age = fault && this.timed && countdown(this.film.time - fault.times[fault.index] - 999);
 		return [site.name, fault ? 'WAN failed' + (age ? ` ${age} ago` : '') : 'WAN', this.wait(site.name)];
 	}
 

@@ -22,14 +22,16 @@ function clippedTexts() {
 	return textBoxes(map).filter(box => {
 		const part = box[5].parentElement.closest('.map-inner > div > *'), around = part.getBoundingClientRect();
 		range.selectNodeContents(box[5]);
-		const r = range.getBoundingClientRect(), letters = { left: r.left, right: r.right, top: r.top + r.height / 5, bottom: r.bottom - r.height / 5 };
+		const r = range.getBoundingClientRect();
+		const letters = { left: r.left, right: r.right, top: r.top + r.height / 5, bottom: r.bottom - r.height / 5 };
 		return !part.matches('.banner') && !encloses(around, letters, 1.5);
 	}).map(([text]) => `"${text}" is clipped`);
 }
 
 // The straight pieces of a path, as thin rectangles on the screen.
 function piecesOf(path) {
-	const matrix = path.getScreenCTM(), points = [...path.getAttribute('d').matchAll(/(-?[\d.]+) (-?[\d.]+)/g)].map(([, x, y]) => new DOMPoint(x, y).matrixTransform(matrix));
+	const matrix = path.getScreenCTM();
+	const points = [...path.getAttribute('d').matchAll(/(-?[\d.]+) (-?[\d.]+)/g)].map(([, x, y]) => new DOMPoint(x, y).matrixTransform(matrix));
 	return points.slice(1).map((b, i) => ({
 		left: Math.min(points[i].x, b.x) - 1, right: Math.max(points[i].x, b.x) + 1, top: Math.min(points[i].y, b.y) - 1, bottom: Math.max(points[i].y, b.y) + 1,
 	}));
@@ -42,7 +44,8 @@ function blockedWires() {
 	const tears = partsOf('.pipe.down').map(({ e, r }) => ({ e, r: new DOMRect(r.x + r.width / 2, r.y + r.height / 2, 0, 0) }))
 		.map(({ e, r }) => ({ e, r: e.matches('.upright') ? new DOMRect(r.x - 8, r.y - 1, 16, 2) : new DOMRect(r.x - 1, r.y - 10, 2, 20) }));
 	return selectAll('.wires path:not(.arrow, .stop)').flatMap(path => {
-		const pieces = piecesOf(path), slanted = pieces.some(piece => piece.right - piece.left > 2.3 && piece.bottom - piece.top > 2.3);
+		const pieces = piecesOf(path);
+		const slanted = pieces.some(piece => piece.right - piece.left > 2.3 && piece.bottom - piece.top > 2.3);
 		const inWay = [...walls[+!!path.closest('.above')], ...path.matches('.lost, .link, .control, .ring, .path') ? [] : tears];
 		const name = 'wire ' + path.getAttribute('class');
 		return [...slanted ? [name + ' is slanted'] : [], ...inWay.filter(({ r }) => pieces.some(piece => intersect(piece, r, 1.6))).map(({ e }) => `${name} passes through ${titleOf(e)}`)];
