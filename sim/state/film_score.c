@@ -99,9 +99,9 @@ void film_end_round(struct sim_film *f, json_t *scores)
 	json_t *calls;
 
 	json_object_foreach(scores, name, calls) set_at(f, r->from_ns, name, json_incref(calls));
-	if (scores)
+	if (json_object_size(scores))
 		set_known(f, r->from_ns, true);
-	if (scores && r->until_ns)
+	if (f->known && r->until_ns)
 		set_known(f, r->until_ns, false);
 	json_decref(scores);
 	f->rounds = r->next;

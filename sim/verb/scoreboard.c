@@ -18,6 +18,7 @@
 #define SCORES_SIZE (1u << 24)
 
 struct test {
+	struct sim_host *host;
 	const struct sim_film *film; /* of the cluster itself, not of its twin */
 	const json_t *callers, *caller, *number;
 	const char *ability;
@@ -49,6 +50,10 @@ static char *group_key(const struct test *t, const struct film_thing *phone, con
 
 	fprintf(out, "%s %d %d %d %jx", sim_json_string(caller, "rights"), phone->device,
 		state_of(phone)->phase, state_of(phone)->at, (uintmax_t)state_of(phone)->listed);
+	for (const struct state_shown *s = call_shown(call_display(t->host, FILM_NAME(phone))); s;
+	     s = s->next)
+		fprintf(out, " %d",
+			s->state); /* only a SIP phone itself knows that it is dialing */
 	for (const struct call_party *own = d ? d->parties : NULL; own; own = own->device_next)
 		for (const struct call_party *p = own->call->parties; p; p = p->next) {
 			const struct film_thing *other =
@@ -61,23 +66,28 @@ static char *group_key(const struct test *t, const struct film_thing *phone, con
 	return key;
 }
 
+static bool is_served(const struct sim_film *f, const struct film_thing *d)
+{
+	const uint8_t at = state_of(d)->at;
+	const struct state_program *server = state_program_at(f->state, at, SDL_APP_CALLMANAGER);
+
+	return server && server->state == SIM_READY && state_of(d)->listed >> at & 1 &&
+	       !film_is_cut_off(f, d->site, at) && d->device == FILM_PHONE;
+}
+
 /* "Call inside" means that a person can call some colleague, so the callee is the phone that is most
  * likely to answer: one that has service, does not forward its calls, and is at the caller's own site,
- * idle and on the same server. A branch in SRST therefore calls itself. */
+ * idle and on the same server. A branch in SRST therefore calls itself. A caller without service may
+ * fail over while it hangs up, and then so do its neighbors. */
 static int rank_colleague(const struct test *t, const struct film_thing *d, const json_t *callee)
 {
 	const struct film_thing *from = device_of(t, t->caller);
-	const uint8_t at = state_of(d)->at;
-	const struct state_program *server =
-		state_program_at(t->film->state, at, SDL_APP_CALLMANAGER);
-	const bool served = server && server->state == SIM_READY && state_of(d)->listed >> at & 1 &&
-			    !film_is_cut_off(t->film, d->site, at) && d->device == FILM_PHONE;
 
 	if (json_equal(json_object_get(callee, "number"), json_object_get(t->caller, "number")))
 		return -1;
-	return 16 * served + 8 * !*sim_json_string(callee, "forwarded") +
-	       4 * (d->site == from->site) + 2 * !(d->calls && d->calls->value) +
-	       (at == state_of(from)->at);
+	return (is_served(t->film, from) ? 32 : 4) * is_served(t->film, d) +
+	       16 * !*sim_json_string(callee, "forwarded") + 8 * (d->site == from->site) +
+	       2 * !(d->calls && d->calls->value) + (state_of(d)->at == state_of(from)->at);
 }
 
 /* An application is called at a device that it has open: a route point, or else an idle port. */
@@ -135,8 +145,7 @@ static json_t *place(struct sim_host *copy, void *arg)
 			 json_object_get(found, "uses"));
 }
 
-static json_t *try(struct sim_host *host, struct test *t, const json_t *numbers,
-		   const json_t *group)
+static json_t *try(struct test *t, const json_t *numbers, const json_t *group)
 {
 	struct sim_error err = { .text = "the simulation lacks the caller or the callee" };
 	json_t *result = NULL;
@@ -146,12 +155,12 @@ static json_t *try(struct sim_host *host, struct test *t, const json_t *numbers,
 	t->order.caller = sim_json_string(t->caller, "device");
 	t->order.line = (unsigned)json_integer_value(json_object_get(t->caller, "index"));
 	t->order.number = sim_json_string(t->number, "number");
-	if (t->number && call_has_keys(host, t->order.caller) &&
-	    (!t->order.application || sim_host_program(host, t->ability)))
-		result = sim_host_in_copy(host, place, t, RESULT_SIZE, &err);
+	if (t->number && call_has_keys(t->host, t->order.caller) &&
+	    (!t->order.application || sim_host_program(t->host, t->ability)))
+		result = sim_host_in_copy(t->host, place, t, RESULT_SIZE, &err);
 	if (!result ||
-	    (host != t->film->host &&
-	     !sim_twin_agrees(host, t->film->host, json_object_get(result, "uses"), &err)))
+	    (t->host != t->film->host &&
+	     !sim_twin_agrees(t->host, t->film->host, json_object_get(result, "uses"), &err)))
 		result = json_pack("{s:n, s:[o]}", "works", "story",
 				   json_sprintf("This call was not tried, because %s.", err.text));
 	json_object_del(result, "uses");
@@ -176,7 +185,7 @@ static json_t *groups_at(const struct test *t, unsigned site)
 
 static json_t *place_all(struct sim_host *host, void *film)
 {
-	struct test t = { film, sim_callers(host->options.db), .order.stays_inside = true };
+	struct test t = { host, film, sim_callers(host->options.db), .order.stays_inside = true };
 	json_t *abilities = film_abilities(film, host->options.db), *scores = json_object(),
 	       *numbers, *group;
 	const char *key;
@@ -191,7 +200,7 @@ static json_t *place_all(struct sim_host *host, void *film)
 
 			t.order.application = app ? app->node : 0;
 			json_object_foreach(groups, key, group)
-				json_array_append_new(calls, try(host, &t, numbers, group));
+				json_array_append_new(calls, try(&t, numbers, group));
 			key = json_string_value(json_sprintf(
 				"%s %s", t.ability, sim_site_name(host->options.topology, site)));
 			json_object_set_new(scores, key, calls);
@@ -222,7 +231,10 @@ static void score(struct sim_film *f, bool requested)
 	scores = sim_host_is_virtual(f->host)
 			 ? sim_host_in_copy(f->host, place_all, f, SCORES_SIZE, &unread)
 			 : sim_twin_ask(f->host, place_in_twin, f, SCORES_SIZE, &unread);
-	sim_film_events(f); /* a real cluster may have changed meanwhile */
+	/* If a real cluster has changed meanwhile, the twin may have had either state. */
+	sim_film_events(f);
+	if (round->until_ns)
+		json_object_clear(scores);
 	film_end_round(f, scores);
 }
 

@@ -11,6 +11,7 @@
 #define PROGRAMS_NS   1000000000LL
 #define FILM_BATCHES  3		 /* a real cluster is asked less often */
 #define FILM_SENT_MAX (16 << 20) /* then pages start again from the film, whose size is bounded */
+#define TIME_BATCHES  6		 /* a page redraws for each new time, even if nothing happens */
 #define CHART_BATCHES 8		 /* the whole chart is sent, so less often */
 
 static void tell_time(struct console *c, uint64_t id);
@@ -306,7 +307,9 @@ static void tell_time(struct console *c, uint64_t id)
 	const struct stage *stage = c->now.stage;
 	json_t *time;
 
-	if (!stage->ops->move)
+	if (!stage->ops->move ||
+	    (!id && !stage->paused && c->ticks % TIME_BATCHES && stage->speed <= 1 &&
+	     json_is_false(json_object_get(c->time, "paused"))))
 		return;
 	time = json_pack("{s:b, s:f, s:o}", "paused", stage->paused, "speed", stage->speed, "now",
 			 rows_ms(stage->now_ns));
@@ -326,6 +329,7 @@ static void on_time(void *arg, const struct web_request *request)
 	const char *how = json_string_value(json_object_get(o, "time"));
 	struct sim_error err = { 0 };
 
+	json_object_clear(c->time); /* so that the result is told at once */
 	if (how && !strcmp(how, "back"))
 		session_forget_alarms(c->now.session);
 	if (!c->now.stage->ops->move)

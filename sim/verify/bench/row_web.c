@@ -15,6 +15,7 @@
 
 #define QUICK_SCENARIOS 5
 #define QUICK_LESSONS	1
+#define IDLE_MS		10000
 
 static const char functions[] =
 #include "page/verify/bench/web.js.inc"
@@ -103,7 +104,21 @@ static void close_page(struct browser *b)
 	bench_external_stop(&b->process);
 }
 
-enum { LIVE, READ, MEMORY, MEMORY_OPEN, AUDIT, AUDIT_NATIVE, SCENARIOS, SCENARIOS_NATIVE, FIGURES };
+enum {
+	LIVE,
+	READ,
+	MEMORY,
+	MEMORY_OPEN,
+	AUDIT,
+	AUDIT_NATIVE,
+	SCENARIOS,
+	SCENARIOS_NATIVE,
+	IDLE,
+	IDLE_NONE,
+	SCORE,
+	SCORE_NONE,
+	FIGURES
+};
 
 static int take_lessons(struct browser *b, bool quick, struct bench_samples *of)
 {
@@ -171,6 +186,24 @@ static double process_cpu_s(pid_t pid)
 	return (double)used.tv_sec + (double)used.tv_nsec / 1e9;
 }
 
+/* Play starts with the company, and with calls in progress. */
+static int watch_company(struct browser *b, bool quick, struct bench_samples *of)
+{
+	static const char rest[] = "await new Promise(done => setTimeout(done, %d, 0))";
+	const int idle_ms = quick ? IDLE_MS / 20 : IDLE_MS;
+	double ms = evaluate(b, json_sprintf(rest, idle_ms));
+	const double before = sim_proc_tree(b->process.pid, process_cpu_s);
+	const int64_t began_ns = bench_now_ns();
+
+	if (ms < 0 || evaluate(b, json_sprintf(rest, idle_ms)) < 0)
+		return -1;
+	bench_sample(&of[IDLE], (sim_proc_tree(b->process.pid, process_cpu_s) - before) * 1e11 /
+					(double)(bench_now_ns() - began_ns));
+	ms = evaluate(b, json_string("await timeScoreboard()"));
+	bench_sample(&of[SCORE], ms);
+	return ms < 0 ? -1 : 0;
+}
+
 static int run_scenarios(struct browser *b, bool quick, struct bench_samples *of)
 {
 	char *files = run_natively(quick, &of[SCENARIOS_NATIVE], b->err);
@@ -233,7 +266,8 @@ static int sample(struct bench *bench, char *program, const char *page, struct b
 		bench_sample(&of[READ],
 			     evaluate(&b, json_string("performance.getEntriesByType('navigation')["
 						      "0].domInteractive")));
-		if (take_lessons(&b, bench->quick, of) == 0 &&
+		if (watch_company(&b, bench->quick, of) == 0 &&
+		    take_lessons(&b, bench->quick, of) == 0 &&
 		    run_scenarios(&b, bench->quick, of) == 0)
 			result = audit_example(&b, profile, of);
 	}
@@ -252,6 +286,8 @@ int bench_row_web(struct bench *bench, struct sim_error *err)
 		{ "web.lessons.memory", "MB", "the page before the lessons", "400" },
 		{ "web.audit", "ms", "the native build", "5000" },
 		{ "web.scenarios", "s", "the native build", "ratio 0.5 or more" },
+		{ "web.idle", "%", NULL, "10" },
+		{ "web.scoreboard", "ms", NULL, "1000" },
 	};
 	struct bench_samples of[FIGURES] = { 0 };
 	char program[PATH_MAX], page[PATH_MAX];
@@ -271,7 +307,8 @@ int bench_row_web(struct bench *bench, struct sim_error *err)
 		struct bench_figure *f = bench_figure(&bench->report, figures[i].name,
 						      figures[i].unit, BENCH_LOWER, &of[2 * i]);
 
-		bench_yardstick(f, figures[i].baseline, &of[2 * i + 1]);
+		if (figures[i].baseline)
+			bench_yardstick(f, figures[i].baseline, &of[2 * i + 1]);
 		if (!bench->quick)
 			bench_aim(f, figures[i].target);
 	}

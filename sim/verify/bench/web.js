@@ -1,6 +1,6 @@
 // Uses the web page as a person would, for `rehome bench web` and for the page's tests.
-/* global $, story, telling, model, film, pendingAsk, runCommand */
-/* exported until, takeLesson, runScenarios, mapIsLive, enterPlay */
+/* global $, story, telling, model, film, pendingAsk, runCommand, post, scoreOf */
+/* exported until, takeLesson, runScenarios, mapIsLive, enterPlay, timeScoreboard */
 const pause = () => new Promise(resolve => setTimeout(resolve, 2));
 
 async function until(condition) {
@@ -17,6 +17,17 @@ const mapIsLive = () => typeof model !== 'undefined' && model.ready && film.thin
 async function enterPlay() {
 	(await until(() => document.getElementById('mode-play'))).click();
 	await until(mapIsLive);
+}
+
+// In the company of Play: the milliseconds until the scoreboard shows that a failed WAN link stops Denver's emergency calls.
+async function timeScoreboard() {
+	const emergency = () => scoreOf(film, 'Denver').find(ability => ability.kind === 'emergency');
+	await until(() => film.present('calls').length > 4 && emergency()?.yes);
+	const began = performance.now();
+	await post('do', { verb: 'fail_wan', args: { site: 'Denver' } });
+	await until(() => emergency().no);
+	await new Promise(requestAnimationFrame);
+	return performance.now() - began;
 }
 
 // Takes the lesson from the list with the first choice of each question, and skips each film. Returns the answers as in an answer file.
