@@ -68,8 +68,9 @@ START_TEST(the_page_starts_with_the_decisions_and_groups_what_is_alike)
 	browser_open(page);
 	ck_assert_str_eq(browser_ask("document.title"),
 			 "Redundancy audit: passed for registration, but emergency calls fail");
-	ck_assert_str_eq(
-		browser_ask("document.querySelectorAll('h1.passed, i:not(:empty)').length"), "0");
+	ck_assert_str_eq(browser_ask("[...document.querySelectorAll('h1.passed, i')].filter(e => "
+				     "e.textContent).length"),
+			 "0");
 	ck_assert_str_eq(
 		browser_ask("[...document.querySelectorAll('h2')].map(h => h.innerText).join()"),
 		"Main findings,Decisions to make,Sites,Failures,Limits of this audit");
