@@ -79,9 +79,9 @@ START_TEST(a_paused_simulation_skips_to_the_next_change)
 	browser_ask("window.frozen = film.marks.at(-1).t");
 	for (int i = 0; *browser_ask("film.of.pool[0].counts.get(2) === 8 ? '' : 'not yet'"); i++) {
 		ck_assert_int_lt(i, 40);
-		browser_shows("window.known = film.next, player.t === player.to");
+		browser_shows("window.known = film.now, player.t === player.to");
 		browser_click("#skip");
-		browser_shows("film.next > known");
+		browser_shows("film.now > known");
 	}
 	browser_shows(DEVICES("2") " === 8 && model.paused && player.t > frozen + 30000");
 }
