@@ -79,7 +79,8 @@ function drawEnding() {
 	const close = button(symbol('cross'), () => { bar.hidden = true; }, { class: 'button flat', 'aria-label': 'Close' });
 	bar.hidden = !disaster && name !== 'actions.lua';
 	if (!disaster)
-		return bar.replaceChildren(el('p', {}, el('b', {}, 'A shared replay.'), ' Play it, or break something yourself.'), lua, close);
+		return bar.replaceChildren(el('p', {}, el('b', {}, 'A shared replay.'), ' Watch it, or break something yourself.'),
+			button([symbol('play'), 'Play from the start'], () => playing.started && player.play(player.from)), lua, close);
 	if (!ended)
 		return bar.replaceChildren(el('p', {}, el('b', {}, disaster.title + '.'), ' ' + disaster.question),
 			button('Skip to the end', () => playing.started && player.goTo(Infinity), { id: 'skip-disaster', class: 'button flat' }));

@@ -2,7 +2,7 @@
 // compressed with gzip, in base64url; the first file is opened. `t` is the moment in milliseconds.
 /* global el, listOf, model, player, story, playing, openMenu, ask, transform, fromBase64, mode, writing, filesToRun, FILE_NAME, TEXT_MAX */
 /* exported readLink, showLink */
-const LINK_FILES_MAX = 20;
+const LINK_FILES_MAX = 20, LINK_WAIT_MAX_S = 600;
 
 async function linkFor(files, t) {
 	const bytes = await transform(JSON.stringify(files), new CompressionStream('gzip'));
@@ -27,6 +27,12 @@ async function readLink(fragment) {
 	}
 }
 
+// A recording ends when the cluster has settled, which can be before the moment that is shared.
+function waitForMoment() {
+	const ms = player.t - (model.session.at(-1)?.[0] ?? 0);
+	return ms < 0 ? '' : `advance "${Math.min(Math.ceil(ms / 1000) + 1, LINK_WAIT_MAX_S)}s"\n`;
+}
+
 // What is shown, as { fields, about }; without fields, `about` says why it cannot be shared.
 async function shareable() {
 	if (story?.lesson)
@@ -35,7 +41,7 @@ async function shareable() {
 	if (mode === 'play' && !/\.lua$/i.test(files[0]?.[0] ?? '.lua'))
 		return { about: 'This cluster is a database, which a link cannot hold.' };
 	if (model.ready && (mode !== 'write' || model.session.length && !writing.changed))
-		files = [['actions.lua', (await ask('scenario', '')).text], ...files.slice(1)];
+		files = [['actions.lua', (await ask('scenario', '')).text + waitForMoment()], ...files.slice(1)];
 	if (!files.length || files.some(([, text]) => typeof text !== 'string'))
 		return { about: files.length ? 'This scenario uses a database, which a link cannot hold.' : 'There is nothing to share yet.' };
 	if (files.length > LINK_FILES_MAX || new Blob([JSON.stringify(files)]).size > 2 * TEXT_MAX)
