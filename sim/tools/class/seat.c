@@ -21,9 +21,11 @@ static void start(struct class_room *room, long student)
 	const char *lesson;
 	pid_t pid = -1;
 
+	prctl(PR_SET_CHILD_SUBREAPER, 1); /* for the copies that compute a student's scoreboard */
 	if (socketpair(AF_UNIX, SOCK_SEQPACKET, 0, in) == 0 &&
 	    socketpair(AF_UNIX, SOCK_STREAM, 0, out) == 0 && (pid = fork()) == 0) {
 		prctl(PR_SET_PDEATHSIG, SIGKILL);
+		setpgid(0, 0);
 		dup2(in[1], STUDENT_REQUESTS);
 		dup2(out[1], STUDENT_MESSAGES);
 		closefrom(STUDENT_MESSAGES + 1);
@@ -49,7 +51,10 @@ int class_stop(struct class_seat *seat)
 	int status = 0;
 
 	kill(seat->pid, SIGKILL);
+	kill(-seat->pid, SIGKILL);
 	waitpid(seat->pid, &status, 0);
+	while (waitpid(-seat->pid, NULL, 0) > 0)
+		;
 	close(seat->requests);
 	close(seat->messages);
 	free(seat->input);
