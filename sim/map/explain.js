@@ -142,12 +142,24 @@ function explainPool(film, pool) {
 	];
 }
 
+function abilityAnswer({ yes, no, unknown }) {
+	if (!yes && !no)
+		return 'Not known at this moment.';
+	if (unknown)
+		return `${yes} can and ${no} cannot. For ${plural(unknown, 'phone')}, it is not known.`;
+	if (yes && no)
+		return `${yes} of ${yes + no} phones can.`;
+	return yes ? 'Yes.' : 'No.';
+}
+
+// Failed calls come first.
 function explainAbility(film, { site, index }) {
-	const ability = scoreOf(film, site)[index], { yes, no, calls = [] } = ability ?? {};
-	const stories = calls.toSorted((a, b) => a.works - b.works || b.phones - a.phones)
-		.map(({ phones, story }) => `For ${plural(phones, 'phone')}: ${story.join(' ')}`);
-	const answer = !calls.length ? 'Not known: no call was tried at this moment.' : !no ? 'Yes.' : !yes ? 'No.' : `${yes} of ${yes + no} phones can.`;
-	return [[ability ? capital(abilityWords(ability)) : 'Calls', site === 'main' ? 'from the main site' : 'from ' + site], answer, ...stories];
+	const ability = scoreOf(film, site)[index], from = site === 'main' ? 'from the main site' : 'from ' + site;
+	if (!ability)
+		return [['Calls', from]];
+	const stories = [...ability.calls].sort((a, b) => (b.works === false) - (a.works === false) || b.phones - a.phones)
+		.map(({ phones, story }) => ['For', plural(phones, 'phone') + ':', ...story].join(' '));
+	return [[capital(abilityWords(ability)), from], abilityAnswer(ability), ...stories];
 }
 
 // Each returns [name, kind], the answer, and further sentences in the order of their importance.

@@ -1,55 +1,93 @@
 // What the cluster is waiting for at the film's position, in words for the timeline.
-/* global waitOf, obstacle, viewOf, shortServer, countdown, agree, subjectOf, isPhone, thingsIn */
+/* global waitOf, obstacle, viewOf, shortServer, countdown, verbFor, subjectOf, isPhone, thingsIn */
 /* exported nextOf, nextWords */
 
-// By the name of a timer, or by what is awaited without one. ~ is the time left, @ the thing's server, and > the one that it
-// will use next. Waits that are not listed last until somebody acts.
+const becomesReady = ({ verb, when }) => [verb('is', 'are'), 'ready', when];
+const returnsHome = ({ verb, to, when }) => to && [verb('returns', 'return'), 'to', to, when];
+const connectsSoon = ({ verb, to }) => to && [verb('connects', 'connect'), 'to', to];
+const thenTries = ({ verb, to }, and) => to ? [and, verb('tries', 'try'), to] : ['and', verb('has', 'have'), 'no server left'];
+
+// By the name of a timer, or by what is awaited without one. Each gets verb(singular, plural), the time left `when`, the
+// server `at` and the next one `to`, if there is one. It returns words, or nothing if the wait leads nowhere. Waits that are
+// not listed last until somebody acts.
 const NEXT_WORDS = {
-	'gives up': 'gives|give up on @ ~ and tries|try >', keepalive: 'misses|miss a keepalive ~, and later tries|try >',
-	'joins router': 'joins|join SRST ~', 'boots up': 'is|are ready ~', 'has booted': 'is|are ready ~', ready: 'is|are ready ~',
-	polls: 'returns|return to > ~', returns: 'returns|return to > ~', 'may return': 'may return to > ~', reboots: 'reboots|reboot ~',
-	'asks again': 'asks|ask to return to > ~', 'tries again': 'tries|try > again ~', answer: 'connects|connect to >',
-	turn: 'connects|connect to >', timer: 'returns|return to > later', call: 'moves|move to > when its|their call|calls ends|end',
-	'link returns': 'gets|get its|their WAN link back ~', 'link fails': 'loses|lose its|their WAN link again ~',
-	'times out': 'is|are given up by @ ~', 'releases it': 'is|are unregistered ~', 'link times out': 'gives|give up a silent link ~',
+	'gives up': is => [is.verb('gives', 'give'), 'up on', is.at, is.when, ...thenTries(is, 'and')],
+	keepalive: is => [is.verb('misses', 'miss'), 'a keepalive', is.when, ...thenTries(is, 'and later')],
+	'joins router': ({ verb, when }) => [verb('joins', 'join'), 'SRST', when],
+	'boots up': becomesReady,
+	'has booted': becomesReady,
+	ready: becomesReady,
+	polls: returnsHome,
+	returns: returnsHome,
+	timer: is => returnsHome({ ...is, when: 'later' }),
+	'may return': ({ to, when }) => to && ['may return to', to, when],
+	'asks again': ({ verb, to, when }) => to && [verb('asks', 'ask'), 'to return to', to, when],
+	'tries again': ({ verb, to, when }) => to && [verb('tries', 'try'), to, 'again', when],
+	reboots: ({ verb, when }) => [verb('reboots', 'reboot'), when],
+	answer: connectsSoon,
+	turn: connectsSoon,
+	call: ({ verb, to }) => to && [verb('moves', 'move'), 'to', to, verb('when its call ends', 'when their calls end')],
+	'link returns': ({ when }) => ['gets its WAN link back', when],
+	'link fails': ({ when }) => ['loses its WAN link again', when],
+	'times out': ({ verb, at, when }) => [verb('is', 'are'), 'given up by', at, when],
+	'releases it': ({ verb, when }) => [verb('is', 'are'), 'unregistered', when],
+	'link times out': ({ when }) => ['gives up a silent link', when],
 };
 const MINOR_WAITS = ['times out', 'releases it', 'call', 'link times out']; // each matters less than the one before
 const ALL_WAITS_MAX = 64; // a film with more devices has the waits of a few examples; see film_wait.c
+const SAME_MOMENT_MS = 1000;
 
-// Returns { at, to }: the node that a device or application uses, and the first other one of its list that works.
-function routeOf(film, thing) {
+// Returns { at, to }: the server that a device or application uses, and the first other one of its list that works.
+function serversAhead(film, thing) {
 	const provider = thing.kind === 'program' && film.named.provider.get(thing.name)?.value, home = thing.pool?.value ?? thing.value;
 	const { at, group = home.group ?? [] } = provider || thing.value, client = provider ? thing.name : 'phones';
 	const works = node => node && node !== at && !obstacle(viewOf(film), home.site, film.program(node, provider && 'ctimanager'), client);
-	return { at, to: [...group, home.router].find(works) };
+	const to = [...group, home.router].find(works);
+	return { at: shortServer(film, at), to: to && shortServer(film, to) };
 }
 
-// Returns { text, from, until }, with ~ in the text for the time left. `incidents` is the result of situationOf().
-function nextOf(film, incidents) {
-	const waits = new Map();
+// The waits that lead somewhere: { kind, at, to, rank, things, from, until }. Devices that await the same are joined.
+function joinedWaits(film) {
+	const waits = new Map(), { device, program, site } = film.named;
 	for (const { name, value } of film.present('wait')) {
-		const thing = film.named.device.get(name) ?? film.named.program.get(name) ?? film.named.site.get(name);
+		const thing = device.get(name) ?? program.get(name) ?? site.get(name);
 		const kind = value.brief ?? value.awaits, until = waitOf(film, name)?.until;
-		const { at, to } = thing?.value ? routeOf(film, thing) : {};
-		const pattern = to ? NEXT_WORDS[kind] : NEXT_WORDS[kind]?.replace(/,? and .*>/, ', with no server left');
-		if (!thing?.value || !pattern || value.brief && !until || !to && pattern.includes('>'))
+		const servers = thing?.value && serversAhead(film, thing), words = servers && NEXT_WORDS[kind]?.({ ...servers, verb: verbFor(1) });
+		if (!words || value.brief && !until)
 			continue;
-		const text = pattern.replace('@', () => shortServer(film, at)).replace('>', () => shortServer(film, to));
-		const key = (thing.pool ? thing.type : name) + text, minor = thing.pool ? !isPhone(thing) : thing.role === 'ctimanager';
-		const rank = MINOR_WAITS.indexOf(kind) + minor / 2;
-		const wait = waits.get(key) || waits.set(key, { text, rank, things: [], from: Infinity, until: 0 }).get(key);
-		Object.assign(wait, { from: Math.min(wait.from, until ?? Infinity), until: Math.max(wait.until, until ?? 0) }).things.push(thing);
+		const key = [thing.pool ? thing.type : name, ...words].join(), minor = thing.pool ? !isPhone(thing) : thing.role === 'ctimanager';
+		if (!waits.has(key))
+			waits.set(key, { kind, ...servers, rank: MINOR_WAITS.indexOf(kind) + minor / 2, things: [], from: Infinity, until: 0 });
+		const wait = waits.get(key);
+		wait.things.push(thing);
+		wait.from = Math.min(wait.from, until ?? Infinity);
+		wait.until = Math.max(wait.until, until ?? 0);
 	}
-	const [wait] = [...waits.values()].sort((a, b) => a.rank - b.rank || b.things.length - a.things.length || a.until - b.until);
-	if (!wait) {
-		const coming = film.beats.find(beat => beat.end > film.time), caused = coming?.events.some(event => [...event.causes].some(id => id));
-		const moves = caused && !coming.fault || thingsIn(incidents, 'unaware').length > 0;
-		return { text: moves ? 'the cluster reacts' : incidents.some(({ lasts }) => lasts) ? 'nothing changes until somebody repairs it' : '' };
-	}
-	const [thing] = wait.things, sampled = thing.pool && film.of.device.length > ALL_WAITS_MAX;
-	const who = sampled ? thing.type + 's' : thing.kind === 'site' ? thing.name : subjectOf(film, wait.things);
-	return { ...wait, text: who + ' ' + agree(sampled ? [] : wait.things, wait.text) };
+	return [...waits.values()];
 }
 
-const nextWords = (film, { text, from, until }) =>
-	text && 'Next: ' + text.replace('~', () => (until - from > 1000 ? 'within ' : 'in ') + countdown(until - film.time));
+function wordsWithoutWait(film, incidents) {
+	const coming = film.beats.find(beat => beat.end > film.time);
+	const isReaction = coming && !coming.fault && coming.events.some(event => [...event.causes].some(cause => cause));
+	if (isReaction || thingsIn(incidents, 'unaware').length > 0)
+		return 'the cluster reacts';
+	return incidents.some(incident => incident.lasts) ? 'nothing changes until somebody repairs it' : '';
+}
+
+// The wait that matters most, with the words `who` for those who wait, or else { text }. `incidents` is from situationOf().
+function nextOf(film, incidents) {
+	const [wait] = joinedWaits(film).sort((a, b) => a.rank - b.rank || b.things.length - a.things.length || a.until - b.until);
+	if (!wait)
+		return { text: wordsWithoutWait(film, incidents) };
+	const [thing] = wait.things;
+	if (thing.pool && film.of.device.length > ALL_WAITS_MAX)
+		return { ...wait, who: thing.type + 's', verb: verbFor(2) };
+	return { ...wait, who: thing.kind === 'site' ? thing.name : subjectOf(film, wait.things), verb: verbFor(wait.things.length) };
+}
+
+function nextWords(film, next) {
+	if (!next.kind)
+		return next.text && 'Next: ' + next.text;
+	const when = (next.until - next.from > SAME_MOMENT_MS ? 'within ' : 'in ') + countdown(next.until - film.time);
+	return ['Next:', next.who, ...NEXT_WORDS[next.kind]({ ...next, when })].join(' ');
+}
