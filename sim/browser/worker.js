@@ -2,11 +2,12 @@
 /* global loadEngine */
 /* exported page */
 const WORK = '/files', MEMORY_MAX = 2 ** 31;
-const BLOCK = 1024; // words
+const BLOCK = 2048; // words
+const HIDDEN_MS = 300;
 let engine, wasm, memory;
 const snapshots = []; // unused buffers of isolate()
 // The page passes the copies of aside() to a second Worker. Both have a `mirror` of the last copy, so only changed blocks are sent.
-const aside = { ready: null, mirror: new Int32Array(0), asked: 0, answered: 0, results: new Map() };
+const aside = { ready: null, timer: 0, mirror: new Int32Array(0), asked: 0, answered: 0, results: new Map() };
 
 // The start and the end of each range below `top` that is not `kept`.
 const edgesOf = (top, kept) => [0, ...kept.filter(at => at).sort((a, b) => a - b), top];
@@ -34,6 +35,14 @@ function changedBlocks(edges) {
 function fitMirror(size) {
 	if (aside.mirror.byteLength < size)
 		aside.mirror = new Int32Array(size / 4);
+}
+
+// Frees the second Worker's memory when the cluster is hidden and gets no ticks, or when a lesson replaces it.
+function endAside() {
+	if (aside.asked > aside.answered || !aside.mirror.length)
+		return;
+	aside.mirror = new Int32Array(0);
+	page.send({ copy: {} });
 }
 
 async function runAside({ bytes, run, arg, stack, edges, size, blocks }) {
@@ -142,6 +151,10 @@ function request({ id, path, body }) {
 }
 
 onmessage = async ({ data }) => {
+	clearTimeout(aside.timer);
+	aside.timer = data.blocks ? 0 : setTimeout(endAside, HIDDEN_MS);
+	if (data.path === '/lesson')
+		endAside();
 	try {
 		if (data.args) {
 			page.send({ id: data.id, ...await start(data), memory: memory.buffer.byteLength });

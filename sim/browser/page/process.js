@@ -59,12 +59,17 @@ class Process {
 		});
 	}
 
-	// See aside() in worker.js. A Worker of a page in a file cannot start another one itself.
+	// See aside() and endAside() in worker.js. A Worker of a page in a file cannot start another one itself.
 	runCopy(copy, bytes, url) {
+		if (!copy.blocks) {
+			this.second.terminate();
+			this.second = null;
+			return;
+		}
 		copy.bytes = this.second ? null : bytes;
 		this.second ??= new Worker(url);
 		this.second.onmessage = ({ data }) => this.worker.postMessage({ result: data.result });
-		this.second.postMessage(copy);
+		this.second.postMessage(copy, Array.from(copy.blocks.values(), block => block.buffer));
 	}
 
 	receive(message, onEvent) {
