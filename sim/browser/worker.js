@@ -3,7 +3,7 @@
 /* exported page */
 const WORK = '/files', MEMORY_MAX = 2 ** 31;
 const BLOCK = 2048; // words
-const HIDDEN_MS = 300;
+const HIDDEN_MS = 500;
 let engine, wasm, memory;
 const snapshots = []; // unused buffers of isolate()
 // The page passes the copies of aside() to a second Worker. Both have a `mirror` of the last copy, so only changed blocks are sent.

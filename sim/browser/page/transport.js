@@ -3,12 +3,15 @@
 /* global $, el, button, handlers, live, notice, closeMenu, Process, savedScores, onClusterEvent */
 /* exported post, get, download, saveAs, openCluster, showCluster, clusters, startTransport */
 const TICK_MS = 40, SLOW_MS = 1000, PATIENCE_MS = 60000;
+const QUIET_TICKS = 25, QUIET_STRIDE = 4; // a quiet cluster gets only every fourth tick
 const clusters = new Map(); // by mode
 let shown = null;
+let quiet = 0; // ticks since the last request or change
 
 const ask = (path, body) => shown ? shown.ask({ path: '/' + path, body }) : Promise.resolve({});
 
 async function post(path, body) {
+	quiet = 0;
 	const { text } = await ask(path, JSON.stringify(body));
 	return text ? JSON.parse(text) : { status: 3, error: 'no cluster is running' };
 }
@@ -27,6 +30,7 @@ async function download(path, name, body = '') {
 }
 
 function dispatch(name, text) {
+	quiet = ['time', 'programs'].includes(name) && $('speed').value <= 1 ? quiet : 0;
 	handlers.get(name)?.(text);
 	onClusterEvent(name);
 }
@@ -76,10 +80,10 @@ async function openCluster(mode, name, files, keep) {
 // `busy` is for how long a cluster has not answered. It counts ticks, because the clock also runs while the computer sleeps.
 function tick() {
 	const cluster = shown, waited = cluster?.busy && !cluster.stopped ? cluster.busy += TICK_MS : 0;
-	$('working').hidden = waited < SLOW_MS;
+	$('working').toggleAttribute('hidden', waited < SLOW_MS);
 	if (waited > PATIENCE_MS)
 		cluster.stop('The simulation was stopped because it did not respond for 60 seconds. Longer runs need an installation of Rehome.');
-	if (!cluster?.ready || cluster.busy || cluster.stopped)
+	if (!cluster?.ready || cluster.busy || cluster.stopped || ++quiet > QUIET_TICKS && quiet % QUIET_STRIDE)
 		return;
 	cluster.busy = TICK_MS;
 	cluster.ask({}).then(() => {

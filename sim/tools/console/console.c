@@ -11,7 +11,7 @@
 #define PROGRAMS_NS   1000000000LL
 #define FILM_BATCHES  3		 /* a real cluster is asked less often */
 #define FILM_SENT_MAX (16 << 20) /* then pages start again from the film, whose size is bounded */
-#define TIME_BATCHES  6		 /* a page redraws for each new time, even if nothing happens */
+#define TIME_MS	      250	 /* a page redraws for each new time, even if nothing happens */
 #define CHART_BATCHES 8		 /* the whole chart is sent, so less often */
 
 static void tell_time(struct console *c, uint64_t id);
@@ -305,11 +305,12 @@ static void on_save(void *arg, const struct web_request *request)
 static void tell_time(struct console *c, uint64_t id)
 {
 	const struct stage *stage = c->now.stage;
+	const json_t *told = json_object_get(c->time, "now");
 	json_t *time;
 
 	if (!stage->ops->move ||
-	    (!id && !stage->paused && c->ticks % TIME_BATCHES && stage->speed <= 1 &&
-	     json_is_false(json_object_get(c->time, "paused"))))
+	    (!id && !stage->paused && told &&
+	     (double)stage->now_ns / 1e6 < json_number_value(told) + TIME_MS * stage->speed))
 		return;
 	time = json_pack("{s:b, s:f, s:o}", "paused", stage->paused, "speed", stage->speed, "now",
 			 rows_ms(stage->now_ns));
