@@ -46,7 +46,7 @@ function endAside() {
 }
 
 async function runAside({ bytes, run, arg, stack, edges, size, blocks }) {
-	await (aside.ready ??= load(bytes, {}));
+	await (aside.ready = aside.ready || load(bytes, {}));
 	fitMirror(size);
 	blocks.forEach((block, at) => aside.mirror.set(block, at));
 	if (memory.buffer.byteLength < edges.at(-1))

@@ -129,9 +129,11 @@ START_TEST(pwr_04_a_node_is_powered_off_and_booted_from_the_menus)
 	browser_click("[data-server=ccm2]");
 	console_page_more("Power off");
 	browser_shows(WORD("ccm2:callmanager") " === 'no power'");
+	browser_shows("repairActions().map(e => e.textContent).join() === 'Start ccm2'");
 	browser_click(PROGRAM("ccm2:ctimanager"));
 	browser_click("#menu .action.good");
 	browser_shows(WORD("ccm2:callmanager") " === 'booting' && " DONE("c:start(\"ccm2\")"));
+	browser_shows("!repairActions().length");
 }
 END_TEST
 
@@ -467,8 +469,8 @@ START_TEST(the_demo_begins_with_an_address_that_shows_its_story_and_ends_with_it
 		      "runAhead()");
 	browser_ask("telling.auto = false, goToStep(call)");
 	browser_shows("$('story-flow').textContent.includes('1. Phone 1001 calls the app')");
-	ck_assert_int_eq(rehome_processes("rehome", "--play", NULL), 1);
-	kill(-pid, SIGINT); /* Ctrl-C */
+	ck_assert_int_ge(rehome_processes("rehome", "--play", NULL), 1); /* and its copies */
+	kill(-pid, SIGINT);						 /* Ctrl-C */
 	while (fgets(line, sizeof(line), demo))
 		;
 	pclose(demo);

@@ -67,7 +67,7 @@ class Process {
 			return;
 		}
 		copy.bytes = this.second ? null : bytes;
-		this.second ??= new Worker(url);
+		this.second = this.second || new Worker(url);
 		this.second.onmessage = ({ data }) => this.worker.postMessage({ result: data.result });
 		this.second.postMessage(copy, Array.from(copy.blocks.values(), block => block.buffer));
 	}

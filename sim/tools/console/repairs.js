@@ -16,7 +16,7 @@ function repairOf(command, words) {
 
 // A node's programs are repaired together.
 function repairActions() {
-	const stopped = film.of.program.filter(program => program.last?.fault && program.last.stop?.on !== 'service' && !program.last.booting);
+	const stopped = film.of.program.filter(program => program.last?.fault && program.last.stop?.on !== 'service');
 	const target = program => film.node(program.node)?.name ?? program.name;
 	const lasting = [...film.lasting].filter(({ last }) => last.end in REPAIRS && !['start', 'thaw'].includes(last.end));
 	const repairs = [
