@@ -11,7 +11,7 @@ START_TEST(a_case_finds_no_cookie_or_storage_of_the_previous_one)
 {
 	char path[PATH_MAX + 30];
 
-	console_page_open("--host=virtual", NULL);
+	console_page_open("--host=virtual", "three-nodes");
 	ck_assert_str_eq(browser_ask("document.cookie"), "");
 	ck_assert_str_eq(browser_ask("document.cookie = 'a=1', document.cookie"), "a=1");
 	snprintf(path, sizeof(path), "%s/tests/lib/page_checks.js", console_page_root);

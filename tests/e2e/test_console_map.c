@@ -55,7 +55,7 @@ static void kill_and_go_back(void)
 
 START_TEST(the_timeline_goes_back_to_before_a_fault)
 {
-	console_page_open("--host=virtual", NULL);
+	console_page_open("--host=virtual", "three-nodes");
 	kill_and_go_back();
 }
 END_TEST
@@ -70,7 +70,7 @@ END_TEST
 /* In realistic mode, the phones need a minute or more to notice a frozen CallManager. */
 START_TEST(a_paused_simulation_skips_to_the_next_change)
 {
-	console_page_open("--realistic", NULL);
+	console_page_open("--realistic", "three-nodes");
 	browser_shows(HEALTHY);
 	browser_click("#play");
 	browser_shows("model.paused");
@@ -87,9 +87,19 @@ START_TEST(a_paused_simulation_skips_to_the_next_change)
 }
 END_TEST
 
-START_TEST(an_application_is_started_by_keyboard_and_the_saved_scenario_runs)
+START_TEST(the_page_starts_the_application_of_the_default_cluster_once)
 {
 	console_page_open("--host=virtual", NULL);
+	browser_shows(STATE("app:ivr") " === 'ready' && " DEVICES("1") " === 13");
+	browser_reload();
+	browser_shows(DEVICES("1") " === 13");
+	ck_assert_str_eq(browser_ask("await moveTime('pause'), film.of.provider.length"), "1");
+}
+END_TEST
+
+START_TEST(an_application_is_started_by_keyboard_and_the_saved_scenario_runs)
+{
+	console_page_open("--host=virtual", "three-nodes");
 	browser_shows(HEALTHY);
 	console_page_tab_to("[data-device=CTIP_6001]");
 	browser_press("Enter");
@@ -135,8 +145,9 @@ START_TEST(an_application_can_be_started_in_a_cluster_from_a_database)
 	browser_shows("latestCalls('CTIP_6001')[0]?.state === 'ACCEPTED'");
 	browser_click("[data-device=CTIP_6001]");
 	browser_click_button("Answer");
-	browser_shows("document.querySelector('[data-device=CTIP_6001].calls.talk').title"
-		      " .includes('talks to 1001')");
+	browser_shows("document.querySelector('.capsule.talk') && "
+		      "document.querySelector('[data-device=CTIP_6001]').title.includes('talks to "
+		      "1001')");
 	browser_click("[data-device=CTIP_6001]");
 	browser_click_button("Hang up");
 	browser_shows("!latestCalls('CTIP_6001').length");
@@ -154,6 +165,7 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(so_it_does_in_the_running_cluster, console_page_set_up_real,
 				console_page_tear_down),
 		CASE(an_application_can_be_started_in_a_cluster_from_a_database),
+		CASE(the_page_starts_the_application_of_the_default_cluster_once),
 		CASE(a_paused_simulation_skips_to_the_next_change),
 		CASE(an_application_is_started_by_keyboard_and_the_saved_scenario_runs),
 	};

@@ -21,7 +21,7 @@ static void open_virtual(const char *topology)
 
 static void open_console(void)
 {
-	console_page_open("--host=virtual", NULL);
+	console_page_open("--host=virtual", "three-nodes");
 	browser_shows(DEVICES("1") " === 8");
 	ck_assert_str_eq(browser_ask("document.querySelectorAll('[data-device]').length"), "13");
 }
@@ -125,7 +125,7 @@ END_TEST
 
 START_TEST(pwr_04_a_node_is_powered_off_and_booted_from_the_menus)
 {
-	console_page_open("--realistic", NULL);
+	console_page_open("--realistic", "three-nodes");
 	browser_click("[data-server=ccm2]");
 	console_page_more("Power off");
 	browser_shows(WORD("ccm2:callmanager") " === 'no power'");

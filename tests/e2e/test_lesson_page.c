@@ -45,7 +45,7 @@ static void add_functions(void)
 static void set_up(void)
 {
 	console_page_set_up();
-	console_page_open("--host=virtual", NULL);
+	console_page_open("--host=virtual", "three-nodes");
 	add_functions();
 }
 

@@ -49,8 +49,7 @@ void console_page_tear_down(void)
 
 void console_page_open(const char *first, const char *second)
 {
-	const char *const words[] = { "console", first, second || !first ? second : "three-nodes",
-				      NULL };
+	const char *const words[] = { "console", first, second, NULL };
 	char address[100];
 	uint16_t port;
 

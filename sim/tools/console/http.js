@@ -1,5 +1,5 @@
 // The console's transport over HTTP. The web page has another one with the same functions.
-/* global el, live, notice, handlers, start, addModes, choose, leaveLessons, studentSecret, startStudent */
+/* global model, film, story, startApplication, unopenedDevices, el, live, notice, handlers, start, addModes, choose, leaveLessons, studentSecret, startStudent */
 /* exported post, get, download */
 const token = studentSecret || location.hash.slice(1);
 
@@ -16,6 +16,17 @@ const post = (path, body) => request(path, { method: 'POST', body: JSON.stringif
 const get = path => request(path);
 const download = (path, name) => el('a', { href: path + '?token=' + token, download: name }).click();
 
+// The default cluster has no application of its own, because scripts start theirs in it. The page starts one, unless
+// something has been done already. Returns whether it has decided.
+function welcome() {
+	if (!model.ready || !film.things.length)
+		return false;
+	const untouched = !model.session.length && !story && !film.of.program.some(program => program.role === 'application');
+	if (untouched && model.host === 'virtual' && model.topology === 'generated topology')
+		startApplication({ user: model.users[0], ctimanagers: model.nodes.slice(0, 2).join() }, unopenedDevices());
+	return true;
+}
+
 function listen() {
 	const events = new EventSource('events?token=' + encodeURIComponent(token));
 	events.onerror = () => {
@@ -24,8 +35,12 @@ function listen() {
 	};
 	if (studentSecret)
 		startStudent(events);
+	let welcomed = !!studentSecret;
 	for (const [name, handler] of handlers)
-		events.addEventListener(name, e => handler(e.data));
+		events.addEventListener(name, e => {
+			handler(e.data);
+			welcomed = welcomed || welcome();
+		});
 	events.addEventListener('gone', () => events.close());
 }
 

@@ -1,7 +1,7 @@
 // What can be done to each part of the map. The actions apply to the present, so they read the film's last values.
 /* global film, model, player, el, $, symbol, button, plural, post, say, act, choose, openMenu, closeMenu, latestCalls, repairable, rings,
    talks, holds, takeInHand, HANDS, story, storyPlays, withButtons */
-/* exported action, actionsFor, mainActions, applicationMenu */
+/* exported startApplication, unopenedDevices, action, actionsFor, mainActions, applicationMenu */
 const OPENED_MAX = 20; // devices that an application from the page opens
 
 // An action with a symbol is a main one. The others are behind "More".
@@ -178,26 +178,33 @@ function actionsFor(part) {
 		el('div', { class: 'actions' }, own.filter(item => item.matches('.main')), toggle), more];
 }
 
+// `fields` has the user, the CTIManagers and optionally the password.
+async function startApplication(fields, devices) {
+	let name = fields.user;
+	for (let i = 2; film.named.program.has('app:' + name); i++)
+		name = fields.user + i;
+	if (!await act('start-app', { name, ...fields }))
+		return;
+	for (const device of devices) {
+		const answer = await post('do', { verb: 'open', args: { device: device.name, auto_accept: 'true' }, subject: 'app', name });
+		if (answer.status)
+			say(answer.error);
+	}
+}
+
+const unopenedDevices = () => film.of.device.filter(device => device.last?.phase === 'closed');
+
 // Starts an application, which opens the ports and route points that no other has open.
 function applicationMenu(from, wanted) {
 	const nodes = film.of.program.filter(p => p.role === 'ctimanager' && p.last).map(p => film.nodeName(p.node));
-	const idle = film.of.device.filter(d => d.last?.phase === 'closed' && d !== wanted), devices = [...wanted ? [wanted] : [], ...idle].slice(0, OPENED_MAX);
+	const devices = [...new Set([wanted, ...unopenedDevices()])].filter(device => device).slice(0, OPENED_MAX);
 	const choice = (names, first) => el('select', {}, names.map(name => el('option', { selected: name === first }, name)));
 	const user = choice(model.users), active = choice(nodes), backup = choice([...nodes, 'none'], nodes[1] || 'none');
 	const password = el('input', { type: 'password', size: 12, autocomplete: 'off', placeholder: 'optional' });
-	const start = async e => {
+	const start = e => {
 		e.preventDefault();
-		let name = user.value;
-		for (let i = 2; film.named.program.has('app:' + name); i++)
-			name = user.value + i;
 		const ctimanagers = [...new Set([active.value, backup.value])].filter(node => nodes.includes(node)).join();
-		if (!await act('start-app', { name, user: user.value, ctimanagers, password: password.value || undefined }))
-			return;
-		for (const device of devices) {
-			const answer = await post('do', { verb: 'open', args: { device: device.name, auto_accept: 'true' }, subject: 'app', name });
-			if (answer.status)
-				say(answer.error);
-		}
+		startApplication({ user: user.value, ctimanagers, password: password.value || undefined }, devices);
 	};
 	openMenu(from, 'Start an application', !model.users.length ? el('p', {}, 'This cluster has no user who may use CTI.') : [
 		el('p', {}, devices.length ? `It logs in and opens ${plural(devices.length, 'port or route point', 'ports and route points')}.` : 'It logs in.'),

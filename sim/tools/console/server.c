@@ -123,8 +123,7 @@ static int open_stage(struct console *c, struct sim_command *command, struct sim
 	if (scenario)
 		return play(c, scenario, err);
 	if (!real)
-		return stage_virtual(&c->now.stage, topology ? topology : "front-desk", realistic,
-				     c->now.news, err);
+		return stage_virtual(&c->now.stage, topology, realistic, c->now.news, err);
 	if (topology)
 		return sim_fail(err, SIM_USAGE,
 				"console: a topology or database requires --host=virtual; "
