@@ -1,27 +1,31 @@
 // What the map has to draw at each site, and what it leaves out where there is no room for all.
 /* global poolSummary, placeOf, wanFault, viewOf, hasScores, scoreOf */
-/* exported castOf, fillSlots, isGateway, isFaulty, nameOrder */
-const nameOrder = (collator => (a, b) => collator.compare(a.name, b.name))(new Intl.Collator('en', { numeric: true }));
+/* exported castOf, fillSlots, isGateway, isFaulty */
+const NAME_COLLATOR = new Intl.Collator('en', { numeric: true });
+const nameOrder = (a, b) => NAME_COLLATOR.compare(a.name, b.name);
 // Few wires cross in this order. It uses a pool's first group, so that the pool stays in its place.
 const primaryOrder = (a, b) => (a.values[0].group[0] || 0) - (b.values[0].group[0] || 0) || nameOrder(a, b);
 
 const isGateway = device => device.type === 'gateway' || device.type === 'trunk';
 const isFaulty = program => !!program?.value && program.value.state !== 'ready';
 
-// An item of a row is { kind, name, thing, urgency }. The most urgent ones stay in view.
-const URGENCY = { none: 0, troubled: 1, failed: 2, wanted: 3 };
-const rowItem = (thing, wanted, failed, troubled) =>
-	({ kind: thing.kind, name: thing.name, thing, failed, urgency: URGENCY[wanted ? 'wanted' : failed ? 'failed' : troubled ? 'troubled' : 'none'] });
+// An item of a row. The most urgent ones stay in view.
+function rowItem(thing, { wanted, failed, troubled }) {
+	const urgency = Math.max(wanted ? 3 : 0, failed ? 2 : 0, troubled ? 1 : 0);
+	return { kind: thing.kind, name: thing.name, thing, failed, urgency };
+}
 
 function addPool(film, site, pool, wanted) {
 	const summary = poolSummary(film, pool, device => !isGateway(device));
+	const failed = summary.places.some(place => place.look === 'off');
 	if (summary.size)
-		site.pools.push({ ...rowItem(pool, wanted.has(pool), summary.places.some(place => place.look === 'off'), summary.troubled), summary });
-	for (const device of pool.devices)
-		if (isGateway(device) && device.value) {
-			const found = placeOf(film, device), place = found.unused ? { ...found, look: 'closed' } : found;
-			site.gateways.push({ ...rowItem(device, wanted.has(device), place.look === 'off', !['in', 'closed'].includes(place.look)), place, alone: !summary.size });
-		}
+		site.pools.push({ ...rowItem(pool, { wanted: wanted.has(pool), failed, troubled: summary.troubled }), summary });
+	for (const gateway of pool.devices.filter(device => isGateway(device) && device.value)) {
+		const found = placeOf(film, gateway), place = found.unused ? { ...found, look: 'closed' } : found;
+		const troubled = !['in', 'closed'].includes(place.look);
+		const item = rowItem(gateway, { wanted: wanted.has(gateway), failed: place.look === 'off', troubled });
+		site.gateways.push({ ...item, place, alone: !summary.size });
+	}
 }
 
 function finishSite(film, site, wanted) {
@@ -35,21 +39,23 @@ function finishSite(film, site, wanted) {
 	const abilities = hasScores(film) ? scoreOf(film, site.name) : [];
 	const failed = cutOff || isFaulty(router) || items.some(item => item.failed);
 	const troubled = site.pools.some(pool => pool.summary.troubled) || abilities.some(ability => ability.no);
-	return { ...site, ...rowItem(site.thing, wanted.has(site.thing), failed, troubled), cutOff, abilities };
+	return { ...site, ...rowItem(site.thing, { wanted: wanted.has(site.thing), failed, troubled }), cutOff, abilities };
 }
 
 // The sites, the main one first. Each is an item with the rows apps, servers, pools and gateways. `wanted` is a set of things.
 function castOf(film, wanted) {
 	const [main, ...others] = film.present('site');
-	const sites = new Map((main ? [main, ...others.sort(nameOrder)] : [])
-		.map(thing => [thing.name, { thing, name: thing.name, main: thing === main, apps: [], servers: [], pools: [], gateways: [] }]));
+	const blank = thing => ({ thing, name: thing.name, main: thing === main, apps: [], servers: [], pools: [], gateways: [] });
+	const sites = new Map((main ? [main, ...others.sort(nameOrder)] : []).map(thing => [thing.name, blank(thing)]));
 	for (const node of film.present('node')) {
 		// A service that was deactivated keeps its place.
 		const programs = film.of.program.filter(program => program.node === node.number);
-		sites.get(node.value.site)?.servers.push({ ...rowItem(node, false, programs.some(isFaulty)), programs });
+		sites.get(node.value.site)?.servers.push({ ...rowItem(node, { failed: programs.some(isFaulty) }), programs });
 	}
-	for (const app of film.present('program').filter(program => program.role === 'application'))
-		sites.get(app.value.site)?.apps.push(rowItem(app, wanted.has(app), isFaulty(app), !film.named.provider.get(app.name)?.value?.at));
+	for (const app of film.present('program').filter(program => program.role === 'application')) {
+		const troubled = !film.named.provider.get(app.name)?.value?.at;
+		sites.get(app.value.site)?.apps.push(rowItem(app, { wanted: wanted.has(app), failed: isFaulty(app), troubled }));
+	}
 	for (const pool of film.present('pool').sort(primaryOrder))
 		if (sites.has(pool.value.site))
 			addPool(film, sites.get(pool.value.site), pool, wanted);

@@ -1,8 +1,9 @@
-// Draws servers with their programs, applications, and the chips that list a pool's or an application's servers.
-/* global el, symbol, boxAt, plural, nodeTitle, programLabel, programWord, sessionsOf, directoryDown, fillSlots, restPart, TEXT */
-/* exported drawServers, drawApplications, drawChips, chipsWidth */
-const CHIP = { height: 21, gap: 4, ranked: 27, plain: 16 }, SERVER_NAME = { size: 16, bold: true };
+// Draws servers with their programs, and applications.
+/* global el, symbol, boxAt, classes, plural, nodeTitle, programLabel, programWord, sessionsOf, directoryDown, fillSlots,
+   restPart, drawChips, SERVICE_HEIGHT, TEXT */
+/* exported drawServers, drawApplications */
 const STATE_SYMBOLS = { down: 'cross', frozen: 'frozen', starting: 'clock', strained: 'clock' };
+const READY_STATE = { look: 'ready', word: '' }, NODE_NAME_HEIGHT = 26;
 
 // Returns { look, word }.
 function programState(film, program) {
@@ -14,102 +15,88 @@ function programState(film, program) {
 const stateMark = look => STATE_SYMBOLS[look] && el('i', { class: 'mark ' + look }, symbol(STATE_SYMBOLS[look]));
 const programAttributes = program => ({ 'data-program': program.name, 'data-state': program.value.state });
 
-// ---- chips ----
-
-const chipName = (film, { node }, role) => film.program(node, role)?.role === 'router' ? 'SRST' : nodeTitle(film, node);
-const chipPadding = name => name === 'SRST' ? CHIP.plain : CHIP.ranked;
-const chipsWidth = (map, members) =>
-	members.map(member => chipName(map.film, member)).reduce((sum, name) => sum + map.ruler.width(name, TEXT.smallStrong) + chipPadding(name) + CHIP.gap, 0);
-
-// The members of a group in order, on the top edge of a pool or the bottom edge of an application. Their wires begin there.
-// In a narrow box, the members that are not in use lose their names first.
-function drawChips(map, thing, box, members, role) {
-	const { film, ruler } = map, names = members.map(member => chipName(film, member, role));
-	const widthOf = (name, i) => ruler.width(name, TEXT.smallStrong) + (name ? chipPadding(names[i]) : CHIP.height);
-	const totalOf = list => list.reduce((sum, name, i) => sum + widthOf(name, i) + CHIP.gap, -CHIP.gap);
-	const busy = i => ['use', 'belief'].includes(members[i].look);
-	const attempts = [[999, 999], [70, 70], [46, 46], [70, 0], [40, 0], [0, 0]]
-		.map(([used, spare]) => names.map((name, i) => ruler.fit(name, busy(i) ? used : spare, TEXT.smallStrong)));
-	const shown = attempts.find(list => totalOf(list) <= box.w - 6) || attempts.at(-1).slice(0, Math.floor(box.w / (CHIP.height + CHIP.gap)));
-	let x = box.x + (box.w - totalOf(shown)) / 2;
-	shown.forEach((name, i) => {
-		const member = members[i];
-		const chip = boxAt(x, (role ? box.y + box.h : box.y) - CHIP.height / 2, widthOf(name, i), CHIP.height);
-		const gone = member.look === 'dead' && member.word !== 'unused' || member.stale;
-		const look = gone ? 'gone' : member.look === 'dead' ? 'standby' : member.look;
-		const rank = names[i] === 'SRST' ? name ? '' : 'S' : String(member.rank || '');
-		map.parts.put(`chip ${thing.kind} ${thing.name} ${member.node}`, chip,
-			{ class: `chip ${look} ${map.hue(member.node)}`, 'aria-hidden': true, 'data-of': thing.name },
-			gone ? symbol('cross') : rank && el('span', {}, rank), name && el('b', {}, name));
-		map.obstacles.push(chip);
-		map.members.push({ owner: thing, member, look, chip, role, server: film.program(member.node, role) });
-		x += chip.w + CHIP.gap;
-	});
-}
-
 // ---- servers ----
 
 // `quiet` is set if the node's name says the same.
 function drawStrip(map, program, box, edge, quiet) {
-	const { ruler } = map, { look, word } = programState(map.film, program);
-	const label = programLabel(program), tells = word && !quiet;
-	const room = box.w - (tells ? 22 : 6), style = tells ? TEXT.smallStrong : TEXT.small;
-	const text = ruler.first(tells ? [label + ' ' + word, word] : [label], room, style) || ruler.fit(tells ? word : label, room, style);
-	map.putThing(program, box, { class: `strip ${edge} ${look} ${quiet ? 'quiet' : ''}`, ...programAttributes(program) },
-		tells && stateMark(look), el(tells ? 'b' : 'span', {}, text));
+	const { look, word } = programState(map.film, program), label = programLabel(program), { ruler } = map;
+	const contents = word && !quiet ?
+		[stateMark(look), el('b', {}, ruler.firstOrFit([label + ' ' + word, word], box.w - 22, TEXT.smallStrong))] :
+		el('span', {}, ruler.fit(label, box.w - 6, TEXT.small));
+	const looks = classes('strip', edge, look, quiet && 'quiet');
+	map.putThing(program, box, { class: looks, ...programAttributes(program) }, contents);
 }
 
-// The CTIManager is on top and the CallManager below, where their wires end.
+// The state that all programs of a node share. If they differ, the node counts as ready.
+function nodeState(film, programs) {
+	const [first = READY_STATE, ...others] = programs.map(program => programState(film, program));
+	return others.every(state => state.look === first.look) ? first : READY_STATE;
+}
+
+// A note stands beside the name. If it tells of trouble and does not fit there, it goes below.
+function drawNodeName(map, node, box, { look, word }, hiddenServices) {
+	const { film, ruler } = map, faulty = hiddenServices.find(program => program.value && programWord(film, program));
+	const trouble = word || (faulty ? 'service ' + programWord(film, faulty) : map.wording.nodeNotes(node)[0]);
+	const large = box.w >= 112 && box.h >= 30, style = large ? TEXT.large : TEXT.name, room = box.w - (word ? 26 : 6);
+	const name = ruler.fit(nodeTitle(film, node.number), room, style), role = node === film.present('node')[0] ? 'publisher' : '';
+	const inline = ruler.first([trouble || role], room - ruler.width(name, style) - 8, TEXT.smallStrong);
+	const below = !inline && trouble && (ruler.first([trouble, trouble.split(' ', 2).join(' ')], box.w - 4, TEXT.tiny) || '!');
+	const looks = classes('node', look, map.hue(node.number), below ? 'two-lines' : large && 'large', trouble && 'troubled');
+	map.putThing(node, box, { class: looks, 'data-server': node.name },
+		el('span', {}, stateMark(look), el('b', {}, name)), (inline || below) && el('small', {}, inline || below));
+}
+
+// The CTIManager is on top and the CallManager below, where their wires end. Services follow the CTIManager if they fit.
 function drawNode(map, { thing: node, programs }, box, strip) {
-	const { film, ruler } = map, own = programs.filter(program => program.value);
-	const states = own.map(program => programState(film, program));
-	const whole = states.length && states.every(state => state.look === states[0].look) && states[0].look !== 'ready' ? states[0] : { look: 'ready', word: '' };
-	const services = programs.filter(program => program.role === 'service');
-	const listsServices = box.h >= 2 * strip + 26 + services.length * 18;
-	const top = strip + (listsServices ? services.length * 18 : 0);
-	const band = boxAt(box.x + 4, box.y + top, box.w - 8, box.h - top - strip);
-	map.parts.put('server ' + node.name, box, { class: `server ${whole.look} ${map.hue(node.number)}` });
-	map.anchors.set(node, { box });
-	map.obstacles.push(box);
-	for (const program of own) {
-		const edge = { ctimanager: 'top', callmanager: 'bottom' }[program.role] || '';
-		const y = { top: 0, bottom: box.h - strip }[edge] ?? strip + services.indexOf(program) * 18;
-		if (edge || listsServices)
-			drawStrip(map, program, boxAt(box.x, box.y + y, box.w, edge ? strip : 18), edge, whole.look !== 'ready');
+	const present = programs.filter(program => program.value), state = nodeState(map.film, present);
+	const services = programs.filter(program => program.role === 'service'), quiet = state.look !== 'ready';
+	const listsServices = box.h >= 2 * strip + NODE_NAME_HEIGHT + services.length * SERVICE_HEIGHT;
+	const row = (y, h) => boxAt(box.x, box.y + y, box.w, h), serviceTop = i => strip + i * SERVICE_HEIGHT;
+	map.parts.put('server ' + node.name, box, { class: classes('server', state.look, map.hue(node.number)) });
+	map.addSolid(node, box);
+	for (const program of present) {
+		const edge = { ctimanager: 'top', callmanager: 'bottom' }[program.role];
+		if (edge)
+			drawStrip(map, program, row(edge === 'top' ? 0 : box.h - strip, strip), edge, quiet);
+		else if (listsServices)
+			drawStrip(map, program, row(serviceTop(services.indexOf(program)), SERVICE_HEIGHT), '', quiet);
 		map.anchors.set(program, { box });
 	}
-	const faultyService = !listsServices && services.find(program => program.value && programWord(film, program));
-	const [trouble] = whole.word ? [whole.word] : faultyService ? ['service ' + programWord(film, faultyService)] : map.wording.nodeNotes(node);
-	const style = box.w < 120 || band.h < 30 ? TEXT.name : SERVER_NAME, room = band.w - (whole.word ? 26 : 6);
-	const name = ruler.fit(nodeTitle(film, node.number), room, style);
-	const note = trouble || (node === film.present('node')[0] ? 'publisher' : '');
-	const inline = ruler.first([note], room - ruler.width(name, style) - 8, TEXT.smallStrong);
-	const below = !inline && trouble && (ruler.first([trouble, trouble.split(' ').slice(0, 2).join(' ')], band.w - 4, { size: 10.5, bold: true }) || '!');
-	const looks = ['node', whole.look, map.hue(node.number), style === SERVER_NAME && !below && 'large', below && 'two-lines', trouble && 'troubled'];
-	map.putThing(node, band, { class: looks.filter(look => look).join(' '), 'data-server': node.name },
-		el('span', {}, stateMark(whole.look), el('b', {}, name)), (inline || below) && el('small', {}, inline || below));
+	const top = listsServices ? serviceTop(services.length) : strip;
+	drawNodeName(map, node, boxAt(box.x + 4, box.y + top, box.w - 8, box.h - top - strip), state, listsServices ? [] : services);
 }
 
-// An SRST router or a directory server, on the floor of its slot.
+// Returns { part, names, look, word, serves, attributes } for an SRST router or a directory server.
+function minorServerOf(film, site, { kind, name, thing: router }) {
+	if (kind === 'directory') {
+		const state = directoryDown(film, name) ? { look: 'down', word: 'down' } : READY_STATE;
+		return { part: { kind, name, last: true }, names: [name], ...state, attributes: { 'data-directory': name } };
+	}
+	const serves = site.pools.some(pool => pool.summary.members.some(member => member.node === router.node && member.using));
+	const attributes = programAttributes(router);
+	return { part: router, names: ['SRST router', 'SRST'], ...programState(film, router), serves, attributes };
+}
+
+// It stands on the floor of its slot. A small one, beside the title, gets no wires.
 function drawMinorServer(map, site, item, slot) {
-	const { film, ruler } = map, height = Math.min(slot.h, map.layout.sizes.minor);
-	const box = boxAt(slot.x, slot.y + slot.h - height, slot.w, height);
-	const router = item.kind === 'router' && item.thing, down = !router && directoryDown(film, item.name);
-	const { look, word } = router ? programState(film, router) : { look: down ? 'down' : 'ready', word: down ? 'down' : '' };
-	const serves = router && site.pools.some(pool => pool.summary.members.some(member => member.node === router.node && member.using));
-	const names = (router ? ['SRST router', 'SRST'] : [item.name]).map(name => (name + ' ' + word).trim());
+	const { ruler } = map, { part, names, look, word, serves, attributes } = minorServerOf(map.film, site, item);
+	const height = Math.min(slot.h, map.layout.sizes.minor), box = boxAt(slot.x, slot.y + slot.h - height, slot.w, height);
 	const small = height < 24, style = small ? TEXT.smallStrong : TEXT.name, room = box.w - (small ? 26 : 40);
-	const name = ruler.first([...names, word || names.at(-1)], room, style) || ruler.fit(names.at(-1), room, style);
-	map.putThing(router || { kind: 'directory', name: item.name, last: true }, box,
-		{ class: `minor m0 ${look} ${serves ? 'serves' : ''} ${small ? 'small' : ''}`, ...router ? programAttributes(router) : { 'data-directory': item.name } },
-		stateMark(look) || symbol(item.kind), el('b', {}, name));
+	const texts = names.map(name => (name + ' ' + word).trim());
+	const text = ruler.first([...texts, word], room, style) || ruler.fit(texts.at(-1), room, style);
+	map.putThing(part, box, { class: classes('minor m0', look, serves && 'serves', small && 'small'), ...attributes },
+		stateMark(look) || symbol(item.kind), el('b', {}, text));
 	if (!small)
-		map.anchors.set(router || item, { box });
+		map.anchors.set(part, { box });
 	map.obstacles.push(box);
 }
 
 function drawServers(map, site, { servers, strip }) {
-	site.servers.forEach((item, i) => item.kind === 'node' ? drawNode(map, item, servers[i], strip) : drawMinorServer(map, site, item, servers[i]));
+	for (const [i, item] of site.servers.entries())
+		if (item.kind === 'node')
+			drawNode(map, item, servers[i], strip);
+		else
+			drawMinorServer(map, site, item, servers[i]);
 }
 
 // ---- applications ----
@@ -130,10 +117,11 @@ function drawApplication(map, app, box) {
 	const name = ruler.fit(programLabel(app), box.w - 52, TEXT.name), room = box.w - 58 - ruler.width(name, TEXT.name);
 	const inline = ruler.first([word || 'application'], room, TEXT.strong);
 	const below = word && !inline && ruler.fit(word, box.w - 52, TEXT.smallStrong);
-	map.putThing(app, box, { class: `application ${look} ${word ? 'troubled' : ''} ${below ? 'two-lines' : ''}`, ...programAttributes(app) },
-		look !== 'strained' && stateMark(look) || symbol('application'), el('span', {}, el('b', {}, name), el('small', {}, inline || below || '')));
-	map.anchors.set(app, { box, open: sessions.open });
-	map.obstacles.push(box);
+	const looks = classes('application', look, word && 'troubled', below && 'two-lines');
+	const icon = look !== 'strained' && stateMark(look) || symbol('application');
+	map.putThing(app, box, { class: looks, ...programAttributes(app) },
+		icon, el('span', {}, el('b', {}, name), el('small', {}, inline || below)));
+	map.addSolid(app, box, { open: sessions.open });
 	drawChips(map, app, box, sessions.members, 'ctimanager');
 }
 
@@ -142,8 +130,9 @@ function drawApplications(map, site, boxes) {
 		if (!item.items)
 			return drawApplication(map, item.thing, boxes[i]);
 		const title = item.items.length + ' more', troubled = item.items.filter(other => other.urgency).length;
+		const attributes = { class: 'application two-lines troubled', part: restPart(map, 'More applications', item.items) };
 		map.obstacles.push(boxes[i]);
-		map.parts.put('applications ' + site.name, boxes[i], { class: 'application two-lines troubled', part: restPart(map, 'More applications', item.items) },
+		map.parts.put('applications ' + site.name, boxes[i], attributes,
 			symbol('application'), el('span', {}, el('b', {}, title), el('small', {}, troubled ? troubled + ' in trouble' : '')));
 	});
 }

@@ -1,7 +1,7 @@
 // Draws the scoreboard of a site: how many of its phones have each ability. See score.js.
-/* global el, symbol, boxAt, fillSlots, programLabel, scoresOnRequest, TEXT */
+/* global el, symbol, boxAt, classes, numeral, sumOf, fillSlots, programLabel, scoresOnRequest, TEXT */
 /* exported drawScoreboard, verdictMarks */
-const TILE_MARKS_MAX = 4;
+const TILE_MARKS_MAX = 4, VERDICT_SYMBOLS = { yes: 'check', no: 'cross', unknown: 'dash' };
 
 // From the longest to the shortest.
 function abilityLabels(film, { kind, name, number }) {
@@ -16,58 +16,77 @@ function abilityLabels(film, { kind, name, number }) {
 
 // Returns { look, word, share }. Phones that were not tried are counted neither way.
 function verdictOf({ yes, no, unknown }) {
-	const total = yes + no + unknown, count = n => n.toLocaleString('en');
+	const total = yes + no + unknown;
+	if (unknown && no)
+		return { look: 'some', word: numeral(no) + ' cannot', share: 1 - no / total };
 	if (unknown)
-		return no ? { look: 'some', word: count(no) + ' cannot', share: 1 - no / total } : { look: 'unknown', word: yes ? count(yes) + ' can' : '' };
+		return { look: 'unknown', word: yes ? numeral(yes) + ' can' : '' };
 	if (yes && no)
-		return { look: 'some', word: count(yes) + ' of ' + count(total), share: yes / total };
+		return { look: 'some', word: numeral(yes) + ' of ' + numeral(total), share: yes / total };
 	return no ? { look: 'no', word: 'No' } : { look: 'yes', word: 'Yes' };
 }
 
 function verdictMark({ look, share }) {
-	const mark = el('i', { class: 'verdict ' + look }, look !== 'some' && symbol({ yes: 'check', no: 'cross', unknown: 'dash' }[look]));
+	const mark = el('i', { class: classes('verdict', look) }, look !== 'some' && symbol(VERDICT_SYMBOLS[look]));
 	if (share)
 		mark.style.setProperty('--share', share.toFixed(2));
 	return mark;
 }
 
-const totalOf = abilities => Object.fromEntries(['yes', 'no', 'unknown'].map(key => [key, abilities.reduce((n, ability) => n + ability[key], 0)]));
-
-// The marks of a tile, for all phones of its sites, or null without a scoreboard.
-function verdictMarks(map, sites) {
-	const all = sites.flatMap(site => site.abilities), idOf = ability => ability.kind + ability.name;
-	const columns = [...new Set(all.map(idOf))].map(id => all.filter(ability => idOf(ability) === id));
-	const shown = columns.length > TILE_MARKS_MAX ? [...columns.slice(0, TILE_MARKS_MAX - 1), columns.slice(TILE_MARKS_MAX - 1).flat()] : columns;
-	const title = columns.map(same => abilityLabels(map.film, same[0])[0] + ': ' + (verdictOf(totalOf(same)).word || 'not known')).join(', ');
-	return all.length ? el('span', { class: 'marks', title }, shown.map(same => verdictMark(verdictOf(totalOf(same))))) : null;
+function jointVerdict(abilities) {
+	const count = key => sumOf(abilities, ability => ability[key]);
+	return verdictOf({ yes: count('yes'), no: count('no'), unknown: count('unknown') });
 }
 
-function drawAbility(map, site, item, box, slot) {
-	const { ruler, film } = map, verdict = verdictOf(item.items ? totalOf(item.items) : item), flat = box.h < 30;
-	const labels = item.items ? [item.items.length + ' more'] : abilityLabels(film, item), style = TEXT.small;
-	const room = box.w - (flat ? 24 : 4);
-	const label = ruler.first(flat && room < 90 ? labels.slice(-1) : labels, room, style) || ruler.fit(labels.at(-1), room, style);
-	const wordRoom = flat ? room - ruler.width(label, style) - 8 : box.w - 21;
-	const percent = Math.floor(verdict.share * 100) + '%';
-	const word = ruler.first(verdict.share ? [verdict.word, percent] : flat ? [] : [verdict.word], wordRoom, TEXT.strong);
+const verdictText = (label, { word }) => label + ': ' + (word || 'not known');
+
+// The marks of a tile, for all phones of its sites, or null without a scoreboard. The last mark stands for all that remain.
+function verdictMarks(map, sites) {
+	const all = sites.flatMap(site => site.abilities), idOf = ability => ability.kind + ability.name, last = TILE_MARKS_MAX - 1;
+	const columns = [...new Set(all.map(idOf))].map(id => all.filter(ability => idOf(ability) === id));
+	const shown = columns.length > TILE_MARKS_MAX ? [...columns.slice(0, last), columns.slice(last).flat()] : columns;
+	const title = columns.map(same => verdictText(abilityLabels(map.film, same[0])[0], jointVerdict(same))).join(', ');
+	return all.length ? el('span', { class: 'marks', title }, shown.map(jointVerdict).map(verdictMark)) : null;
+}
+
+// Returns { labels, verdict, part } for an ability, or for the rest.
+function scoreCellOf(map, site, item) {
+	const labelsOf = ability => abilityLabels(map.film, ability);
 	const partOf = ({ index }) => ({ kind: 'ability', site: site.name, index });
-	const listed = other => ({ label: abilityLabels(film, other)[0], note: verdictOf(other).word, onclick: () => map.parts.onPick(partOf(other), map.box) });
-	const part = item.items ? { kind: 'list', title: 'More applications', items: item.items.map(listed) } : partOf(item);
-	const name = site.name + ', ' + labels[0] + ': ' + (verdict.word || 'not known');
-	map.parts.put(`ability ${site.name} ${slot}`, box, { class: `ability ${verdict.look} ${flat ? 'flat' : ''}`, part, 'aria-label': name, title: name },
+	if (!item.items)
+		return { labels: labelsOf(item), verdict: verdictOf(item), part: partOf(item) };
+	const pick = ability => map.parts.onPick(partOf(ability), map.box);
+	const entryOf = ability => ({ label: labelsOf(ability)[0], note: verdictOf(ability).word, onclick: () => pick(ability) });
+	const part = { kind: 'list', title: 'More applications', items: item.items.map(entryOf) };
+	return { labels: [item.items.length + ' more'], verdict: jointVerdict(item.items), part };
+}
+
+// A flat cell has one line, with no word for a plain yes or no.
+function drawScoreCell(map, site, item, box, slot) {
+	const { ruler } = map, { labels, verdict, part } = scoreCellOf(map, site, item);
+	const flat = box.h < 30, room = box.w - (flat ? 24 : 4);
+	const label = ruler.firstOrFit(flat && room < 90 ? labels.slice(-1) : labels, room, TEXT.small);
+	const words = verdict.share ? [verdict.word, Math.floor(verdict.share * 100) + '%'] : [verdict.word];
+	const wordRoom = flat ? room - ruler.width(label, TEXT.small) - 8 : box.w - 21;
+	const word = flat && !verdict.share ? '' : ruler.first(words, wordRoom, TEXT.strong);
+	const title = site.name + ', ' + verdictText(labels[0], verdict), looks = classes('ability', verdict.look, flat && 'flat');
+	map.parts.put(`ability ${site.name} ${slot}`, box, { class: looks, part, 'aria-label': title, title },
 		el('span', {}, label), verdictMark(verdict), el('b', {}, word));
 }
 
-function drawScoreboard(map, site, { score, abilities: grid }) {
+// Calls always stay in view. Of the applications, those that some phone cannot reach come first.
+const urgencyOf = ability => ability.kind === 'application' ? Number(ability.no > 0) : 2;
+
+function drawScoreboard(map, site, { score, abilities: { columns, rows, slots } }) {
 	if (!site.abilities.length)
 		return;
-	const width = (score.w - 4) / grid.columns, height = (score.h - 4) / grid.rows;
-	const items = site.abilities.map((ability, index) => ({ ...ability, index, urgency: ability.kind === 'application' ? +(ability.no > 0) : 2 }));
+	const w = (score.w - 4) / columns, h = (score.h - 4) / rows, askBox = boxAt(score.x + score.w - 104, score.y - 27, 104, 23);
+	const boxOf = i => boxAt(score.x + 3 + i % columns * w, score.y + 3 + Math.floor(i / columns) * h, w - 2, h - 2);
+	const items = site.abilities.map((ability, index) => ({ ...ability, index, urgency: urgencyOf(ability) }));
+	const { onScores } = map.options;
 	map.parts.put('scoreboard ' + site.name, score, { class: 'scoreboard' });
 	map.obstacles.push(score);
-	fillSlots(items, grid.slots).forEach((item, i) =>
-		drawAbility(map, site, item, boxAt(score.x + 3 + i % grid.columns * width, score.y + 3 + Math.floor(i / grid.columns) * height, width - 2, height - 2), i));
-	if (site.main && map.options.onScores && scoresOnRequest(map.film))
-		map.parts.put('ask scores', boxAt(score.x + score.w - 104, score.y - 27, 104, 23), { class: 'ask', action: () => map.options.onScores() },
-			el('b', {}, 'Place test calls'));
+	fillSlots(items, slots).forEach((item, i) => drawScoreCell(map, site, item, boxOf(i), i));
+	if (site.main && onScores && scoresOnRequest(map.film))
+		map.parts.put('ask scores', askBox, { class: 'ask', action: () => onScores() }, el('b', {}, 'Place test calls'));
 }

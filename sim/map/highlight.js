@@ -1,8 +1,9 @@
 // Points out parts of the map, such as the answer of a lesson's question. A highlight is { on, shows }: the name of a part, and
 // optionally words of its description (see words.js), or a list of words that it has in that order. A callout displays them.
-/* global el, boxAt, keyOf, nodeTitle, programLabel */
-/* exported partsNamed, markWords, drawCallouts, sharedArea */
-const CALLOUT_WIDTH = 290, CALLOUT_GAP = 12;
+/* global el, boxAt, middleOf, sharedArea, between, sumOf, classes, keyOf, nodeTitle, programLabel */
+/* exported partsNamed, markWords, drawCallouts */
+const CALLOUT_WIDTH = 290, CALLOUT_GAP = 12, TIP_INSET = 14;
+const COVER_COSTS = { pool: 0.1, other: 1, detail: 4, essential: 50 }; // for each pixel that a callout hides
 
 const plainText = text => text.replace(/\s+/g, ' ');
 
@@ -30,52 +31,59 @@ function markWords(lines, shows) {
 	}
 	let offset = 0;
 	return texts.map(text => {
-		const cuts = [0, ...edges.map(edge => Math.max(0, Math.min(edge - offset, text.length))), text.length];
+		const cuts = [0, ...edges.map(edge => between(0, edge - offset, text.length)), text.length];
 		offset += text.length + 1;
-		return cuts.slice(1).map((end, i) => ({ text: text.slice(cuts[i], end), marked: i % 2 === 1 })).filter(piece => piece.text);
+		const pieces = cuts.slice(1).map((end, i) => ({ text: text.slice(cuts[i], end), marked: i % 2 === 1 }));
+		return pieces.filter(piece => piece.text);
 	});
 }
 
-const sharedArea = (a, b) => Math.max(0, Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x)) * Math.max(0, Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y));
-
-// The place next to the anchor that covers the least. `covered` has { box, weight }.
+// The place next to the anchor that covers the least. `covered` has { box, cost }.
 function calloutPlace(anchor, w, h, room, covered) {
-	const centered = { x: anchor.x + (anchor.w - w) / 2, y: anchor.y + (anchor.h - h) / 2 };
-	const beside = [anchor.x + anchor.w + CALLOUT_GAP, anchor.x - w - CALLOUT_GAP].flatMap(x => [centered.y, anchor.y, anchor.y + anchor.h - h].map(y => [x, y]));
-	const over = [anchor.y + anchor.h + CALLOUT_GAP + 8, anchor.y - h - CALLOUT_GAP].flatMap(y => [centered.x, anchor.x - 10, anchor.x + anchor.w + 10 - w].map(x => [x, y]));
-	const boxes = [...beside, ...over].map(([x, y]) =>
-		boxAt(Math.max(room.x, Math.min(x, room.x + room.w - w)), Math.max(room.y, Math.min(y, room.y + room.h - h)), w, h));
-	const cost = box => covered.reduce((sum, other) => sum + sharedArea(box, other.box) * other.weight, sharedArea(box, anchor) * 50);
-	return boxes.reduce((best, box) => cost(box) < cost(best) ? box : best);
+	const { x: left, y: top } = anchor, right = left + anchor.w, bottom = top + anchor.h;
+	const place = (x, y) => boxAt(between(room.x, x, room.x + room.w - w), between(room.y, y, room.y + room.h - h), w, h);
+	const xs = [left + (anchor.w - w) / 2, left - 10, right + 10 - w], ys = [top + (anchor.h - h) / 2, top, bottom - h];
+	const beside = [right + CALLOUT_GAP, left - w - CALLOUT_GAP].flatMap(x => ys.map(y => place(x, y)));
+	const over = [bottom + CALLOUT_GAP + 8, top - h - CALLOUT_GAP].flatMap(y => xs.map(x => place(x, y)));
+	const all = [{ box: anchor, cost: COVER_COSTS.essential }, ...covered];
+	const costOf = box => sumOf(all, other => sharedArea(box, other.box) * other.cost);
+	return [...beside, ...over].reduce((best, box) => costOf(box) < costOf(best) ? box : best);
 }
 
 // A square on the callout's edge, turned so that it points at the anchor.
 function calloutTip(box, anchor) {
-	const tip = el('i'), within = (n, size) => Math.max(0, Math.min(n, size));
-	const x = within(anchor.x + anchor.w / 2 - box.x, box.w);
-	const y = within(anchor.y + anchor.h / 2 - box.y, box.h), sideways = x % box.w === 0;
-	Object.assign(tip.style, { left: (sideways ? x : Math.max(14, Math.min(x, box.w - 14))) + 'px', top: (sideways ? Math.max(14, Math.min(y, box.h - 14)) : y) + 'px' });
+	const tip = el('i'), aim = middleOf(anchor), offCorner = (n, size) => between(TIP_INSET, n, size - TIP_INSET);
+	const x = between(0, aim.x - box.x, box.w), y = between(0, aim.y - box.y, box.h);
+	const [left, top] = x === 0 || x === box.w ? [x, offCorner(y, box.h)] : [offCorner(x, box.w), y];
+	Object.assign(tip.style, { left: left + 'px', top: top + 'px' });
 	return tip;
+}
+
+// It has the name of the part, and the lines with marked words.
+function calloutOf(part, lines) {
+	const shown = lines.filter((line, i) => part && i === 0 || line.some(piece => piece.marked));
+	const pieceOf = ({ text, marked }) => marked ? el('mark', { 'data-highlight': 'words' }, text) : text;
+	const paragraphs = shown.map(line => el('p', {}, line.map(pieceOf)));
+	return el('div', { class: classes('callout', part && 'titled'), role: 'note' }, paragraphs);
 }
 
 // `found` has { part, lines } with the result of markWords(). The caption has no part.
 function drawCallouts(map, found) {
-	const { drawn } = map.parts, room = map.room();
-	const covered = [...drawn.values()].filter(e => e.matches('button, .label, .chip, .number'))
-		.map(e => ({ box: e.box, weight: e.matches('.pool') ? 0.1 : e.matches('.device, .label, .chip, .number') ? 4 : 1 }));
+	const { drawn } = map.parts, room = map.room(), aboveMap = boxAt(room.x, room.y - 2 * CALLOUT_GAP, room.w, 0);
+	const kinds = { pool: 'button.pool', detail: '.device, .label, .chip, .number', other: 'button' };
+	const covered = [...drawn.values()].flatMap(e => {
+		const kind = Object.keys(kinds).find(name => e.matches(kinds[name]));
+		return kind ? { box: e.box, cost: COVER_COSTS[kind] } : [];
+	});
 	map.callouts.replaceChildren();
 	for (const { part, lines } of found) {
-		const anchor = part && drawn.get(keyOf(part))?.box;
-		const shown = lines.filter((line, i) => part && !i || line.some(piece => piece.marked));
-		const e = el('div', { class: 'callout', role: 'note' }, shown.map(line =>
-			el('p', {}, line.map(({ text, marked }) => marked ? el('mark', { 'data-highlight': 'words' }, text) : text))));
+		const anchor = part && drawn.get(keyOf(part))?.box, e = calloutOf(part, lines);
 		e.style.maxWidth = Math.min(CALLOUT_WIDTH, room.w) + 'px';
-		e.classList.toggle('titled', !!part);
 		map.callouts.append(e);
-		const box = calloutPlace(anchor || boxAt(room.x, room.y - 2 * CALLOUT_GAP, room.w, 0), e.offsetWidth, e.offsetHeight, room, covered);
-		e.style.translate = box.x + 'px ' + box.y + 'px';
+		const box = calloutPlace(anchor || aboveMap, e.offsetWidth, e.offsetHeight, room, covered);
+		e.style.translate = `${box.x}px ${box.y}px`;
 		if (anchor)
 			e.prepend(calloutTip(box, anchor));
-		covered.push({ box, weight: 50 });
+		covered.push({ box, cost: COVER_COSTS.essential });
 	}
 }

@@ -1,16 +1,26 @@
 // The map: sites with their scoreboards, applications, servers, device pools and gateways. Boxes stay where they are.
 // Wires change, and devices slide to the block of their state.
-/* global el, boxAt, keyOf, Parts, TextRuler, Wording, Wires, castOf, layoutMap, tileSlots, wantedPoolWidth, drawSites, connectParts,
-   partsNamed, markWords, drawCallouts, waitOf */
+/* global el, boxAt, keyOf, Parts, TextRuler, Wording, Wires, castOf, layoutMap, tileSlots, wantedPoolWidth, drawSites,
+   connectParts, partsNamed, markWords, drawCallouts, waitOf */
 /* exported ClusterMap */
-const OPEN_BRANCHES = 2, MAP_MARGIN = 3;
+const OPEN_BRANCHES = 2, KEPT_IN_VIEW_MAX = 4, NODE_HUES = 8, MAP_MARGIN = 3, SCROLL_BAR_WIDTH = 10;
+
+// What the functions that draw the boxes add to the map, mostly for the wires. Each drawing starts with none.
+const emptyCollections = layout => ({
+	anchors: new Map(), // where wires end: { box } for each thing that is drawn; see also connect_calls.js
+	obstacles: [...layout.walls], // boxes that no wire crosses
+	tears: [], // boxes in which a failed WAN link stops a wire
+	chips: [], // { owner, member, look, box, role }: where a wire to a server can begin
+	stems: [], // { way, look }: the finished wires from gateways to the public network
+	rings: [], // { e, wait }: the countdowns that tick() updates
+});
 
 class ClusterMap {
 	// onPick(part, element) is called for a click on a part; see explainPart(). options.onScores() asks for the scoreboard.
 	constructor(box, onPick, options = {}) {
 		const layer = el('div');
-		Object.assign(this, { box, options, parts: new Parts(layer, onPick), ruler: new TextRuler(box), wires: new Wires(), callouts: el('div') });
-		Object.assign(this, { highlights: [], mentioned: [], selected: null, rings: [] });
+		Object.assign(this, { box, options, parts: new Parts(layer, onPick), ruler: new TextRuler(box), wires: new Wires() });
+		Object.assign(this, { callouts: el('div'), highlights: [], mentioned: [], selected: null, rings: [] });
 		this.inner = el('div', { class: 'map-inner' }, layer, ...this.wires.layers, this.callouts);
 		this.sheet = el('div', { class: 'map-sheet' }, this.inner);
 		box.classList.add('map');
@@ -20,14 +30,25 @@ class ClusterMap {
 
 	// ---- for the functions that draw ----
 
-	hue(node) { return !node ? '' : this.film.program(node)?.role === 'router' ? 'm0' : 'm' + ((node - 1) % 8 + 1); }
+	// The class that has the color of a node. All SRST routers share one.
+	hue(node) {
+		const number = this.film.program(node)?.role === 'router' ? 0 : (node - 1) % NODE_HUES + 1;
+		return node ? 'm' + number : '';
+	}
 
 	// Draws a thing as a button that has its description.
 	putThing(thing, box, attributes, ...contents) {
 		const lines = this.wording.lines(thing), key = keyOf(thing);
-		const e = this.parts.put(key, box, { part: thing, 'aria-label': lines.join(', '), title: lines.join('\n'), ...attributes }, ...contents);
+		const description = { part: thing, 'aria-label': lines.join(', '), title: lines.join('\n') };
+		const e = this.parts.put(key, box, { ...description, ...attributes }, ...contents);
 		e.classList.toggle('selected', !!this.selected && keyOf(this.selected) === key);
 		return e;
+	}
+
+	// Wires may end at the thing's box, but not cross it.
+	addSolid(thing, box, more) {
+		this.anchors.set(thing, { box, ...more });
+		this.obstacles.push(box);
 	}
 
 	// The element shows how much of the device's timer is left.
@@ -38,7 +59,7 @@ class ClusterMap {
 
 	// Keeps a thing in view that would otherwise be counted with the rest.
 	open(thing) {
-		this.opened = [thing, ...this.opened.filter(other => other !== thing)].slice(0, 4);
+		this.opened = [thing, ...this.opened.filter(other => other !== thing)].slice(0, KEPT_IN_VIEW_MAX);
 		this.redraw();
 	}
 
@@ -68,7 +89,8 @@ class ClusterMap {
 
 	// Returns { part, lines } if the map has the highlight's words at the film's position. See highlight.js.
 	find({ on, shows }, captionLines) {
-		const candidates = on === 'caption' ? [{ lines: captionLines }] : partsNamed(this.film, on).map(part => ({ part, lines: this.wording.lines(part, true) }));
+		const described = part => ({ part, lines: this.wording.lines(part, true) });
+		const candidates = on === 'caption' ? [{ lines: captionLines }] : partsNamed(this.film, on).map(described);
 		return candidates.map(({ part, lines }) => ({ part, lines: markWords(lines, shows ?? []) })).find(found => found.lines);
 	}
 
@@ -101,38 +123,44 @@ class ClusterMap {
 
 	// Draws the film's position.
 	draw(film) {
-		const other = film !== this.film;
-		if (other)
+		const isNewFilm = film !== this.film;
+		if (isNewFilm)
 			Object.assign(this, { film, opened: [], branches: [], selected: null });
 		this.wording = new Wording(film);
-		const pointed = this.highlights.flatMap(({ on }) => partsNamed(film, on));
-		const opened = this.opened.filter(thing => thing.value);
-		const asked = [...pointed, ...opened];
-		const siteOf = thing => thing.kind === 'site' ? thing : film.named.site.get((thing.pool || thing).value?.site);
-		Object.assign(this, { asked, named: new Set([...asked, ...this.mentioned]) });
-		const [main, ...others] = castOf(film, new Set([...asked, ...asked.map(thing => thing.pool)]));
-		if (!main || !this.box.offsetWidth || !this.box.offsetHeight)
-			return; // it is empty or hidden
-		this.sites = [main, ...this.chooseBranches(others, asked.map(siteOf))];
-		this.folded = others.filter(site => !this.sites.includes(site));
+		if (!this.box.offsetWidth || !this.box.offsetHeight || !this.chooseSites())
+			return; // it is hidden or empty
 		const moved = this.arrange();
-		Object.assign(this, { rings: [], anchors: new Map(), members: [], obstacles: [...this.layout.walls], tears: [] });
-		this.inner.classList.toggle('still', moved || other);
-		this.parts.begin(!other);
+		Object.assign(this, emptyCollections(this.layout), { calloutText: null });
+		this.inner.classList.toggle('still', moved || isNewFilm);
+		this.parts.begin(!isNewFilm);
 		drawSites(this);
 		this.wires.draw(this, connectParts(this));
 		this.parts.end();
 		this.tick();
-		this.calloutText = null;
 		this.drawHighlights();
+	}
+
+	// Sets the things that must be in view (`asked`) or show their numbers (`named`), and the `sites` that are open or
+	// `folded` into tiles. Returns whether there is a site.
+	chooseSites() {
+		const { film } = this;
+		const siteOf = thing => thing.kind === 'site' ? thing : film.named.site.get((thing.pool || thing).value?.site);
+		const asked = [...this.highlights.flatMap(({ on }) => partsNamed(film, on)), ...this.opened.filter(thing => thing.value)];
+		const [main, ...others] = castOf(film, new Set([...asked, ...asked.map(thing => thing.pool)]));
+		if (!main)
+			return false;
+		const sites = [main, ...this.chooseBranches(others, asked.map(siteOf))];
+		Object.assign(this, { asked, named: new Set([...asked, ...this.mentioned]) });
+		Object.assign(this, { sites, folded: others.filter(site => !sites.includes(site)) });
+		return true;
 	}
 
 	// An open branch stays on its side until another is asked for. The first choice prefers those with servers or applications,
 	// and then those that the film has a fault for.
 	chooseBranches(others, asked) {
-		const wanted = others.filter(site => asked.includes(site.thing)).sort((a, b) => asked.indexOf(a.thing) - asked.indexOf(b.thing));
-		const interest = site => 2 * (site.apps.length > 0 || site.servers.some(server => server.kind === 'node')) +
-			this.film.of.fault.some(fault => fault.target === site.thing.value.id);
+		const wanted = asked.map(thing => others.find(site => site.thing === thing));
+		const hasPrograms = site => site.apps.length > 0 || site.servers.some(server => server.kind === 'node');
+		const interest = site => 2 * hasPrograms(site) + this.film.of.fault.some(fault => fault.target === site.thing.value.id);
 		const before = this.branches.map(name => others.find(site => site.name === name));
 		const ranked = [...wanted, ...before, ...[...others].sort((a, b) => interest(b) - interest(a))];
 		const chosen = [...new Set(ranked)].filter(site => site).slice(0, OPEN_BRANCHES);
@@ -142,27 +170,31 @@ class ClusterMap {
 		return sides;
 	}
 
+	// All that the layout may know of a site.
+	countsOf({ main, apps, servers, pools, gateways, abilities }) {
+		const nodes = servers.filter(server => server.kind === 'node');
+		return {
+			main, apps: apps.length, gateways: gateways.length, abilities: abilities.length,
+			nodes: nodes.length, minor: servers.length - nodes.length, router: servers.some(server => server.kind === 'router'),
+			services: Math.max(0, ...nodes.map(node => node.programs.filter(program => program.role === 'service').length)),
+			pools: pools.map(pool => wantedPoolWidth(this, pool.summary)),
+		};
+	}
+
 	// Computes the layout, if what it depends on has changed. Returns whether it has.
 	arrange() {
-		const counts = this.sites.map(site => {
-			const nodes = site.servers.filter(server => server.kind === 'node');
-			return {
-				main: site.main, apps: site.apps.length, nodes: nodes.length, minor: site.servers.length - nodes.length,
-				router: site.servers.some(server => server.kind === 'router'),
-				services: Math.max(0, ...nodes.map(node => node.programs.filter(program => program.role === 'service').length)),
-				pools: site.pools.map(pool => wantedPoolWidth(this, pool.summary)), gateways: site.gateways.length, abilities: site.abilities.length,
-			};
-		});
-		const given = [counts, tileSlots(this.folded.length), this.box.offsetWidth - 2 * MAP_MARGIN, this.box.offsetHeight - 2 * MAP_MARGIN];
-		const signature = JSON.stringify(given);
+		const width = this.box.offsetWidth - 2 * MAP_MARGIN, height = this.box.offsetHeight - 2 * MAP_MARGIN;
+		const task = { sites: this.sites.map(site => this.countsOf(site)), tiles: tileSlots(this.folded.length), width, height };
+		const signature = JSON.stringify(task);
 		if (signature === this.layout?.signature)
 			return false;
-		let layout = layoutMap(...given);
-		if (layout.height * layout.scale > given[3] + 1)
-			layout = layoutMap(counts, given[1], given[2] - 10, given[3]); // for the scroll bar
+		let layout = layoutMap(task);
+		if (layout.height * layout.scale > height + 1)
+			layout = layoutMap({ ...task, width: width - SCROLL_BAR_WIDTH });
+		const sizeAt = scale => ({ width: layout.width * scale + 'px', height: layout.height * scale + 'px' });
 		this.layout = Object.assign(layout, { signature });
-		Object.assign(this.sheet.style, { width: layout.width * layout.scale + 'px', height: layout.height * layout.scale + 'px' });
-		Object.assign(this.inner.style, { width: layout.width + 'px', height: layout.height + 'px', scale: layout.scale });
+		Object.assign(this.sheet.style, sizeAt(layout.scale));
+		Object.assign(this.inner.style, sizeAt(1), { scale: layout.scale });
 		return true;
 	}
 
@@ -171,8 +203,8 @@ class ClusterMap {
 			return;
 		const found = this.highlights.map(highlight => this.find(highlight, this.captionLines || [])).filter(result => result);
 		const text = found.map(({ part, lines }) => JSON.stringify([part?.name, lines])).join('');
-		const outlined = new Set(this.highlights.filter(({ shows }) => shows === undefined).flatMap(({ on }) => partsNamed(this.film, on))
-			.concat(found.flatMap(({ part }) => part || [])).map(keyOf));
+		const wordless = this.highlights.flatMap(({ on, shows }) => shows === undefined ? partsNamed(this.film, on) : []);
+		const outlined = new Set([...wordless, ...found.flatMap(({ part }) => part || [])].map(keyOf));
 		for (const [key, e] of this.parts.drawn)
 			e.classList.toggle('pointed', outlined.has(key));
 		if (text !== this.calloutText)

@@ -1,10 +1,47 @@
 // Draws the wires of connect.js, with their heartbeats. The rhythm is symbolic: the film has no heartbeats.
-/* global el, svg, symbol, boxAt, WireRouter, wirePath, splitWay, sharedArea, TEXT */
+/* global el, svg, symbol, boxAt, sharedArea, classes, WireRouter, wirePath, splitWay, runsOf, runLength, TEXT */
 /* exported Wires */
-const PULSE_SHAPE = 'M0 9h2l3.5-8l5.5 15l3-7h4', PULSE_WIDTH = 18, STOP_DISTANCE = 7, NOTE_DISTANCE = 70;
+const PULSE = { shape: 'M0 9h2l3.5-8l5.5 15l3-7h4', size: 18, margin: 19, runMin: 46 }, PULSE_DOT = { size: 7, margin: 3 };
+const STOP_DISTANCE = 7; // from a server that does not answer
+const NOTE_DISTANCE = 70; // stops that are closer share one note
 
 const isWithin = (box, { x, y }) => x >= box.x && x <= box.x + box.w && y >= box.y && y <= box.y + box.h;
-const linkName = (film, fault, { first, second }) => [fault, 'link between', film.nodeName(first), 'and', film.nodeName(second)].join(' ');
+const spanOf = ([a, b], along) => Math.abs(b[along] - a[along]);
+const runBox = (a, b) => boxAt(Math.min(a.x, b.x) - 1, Math.min(a.y, b.y) - 1, Math.abs(b.x - a.x) + 2, Math.abs(b.y - a.y) + 2);
+const longestRun = (way, along) => runsOf(way).reduce((best, run) => spanOf(run, along) > spanOf(best, along) ? run : best);
+
+function putLink(map, pair, fault, box, className, ...contents) {
+	const label = [fault, 'link between', map.film.nodeName(pair.first), 'and', map.film.nodeName(pair.second)].join(' ');
+	map.parts.put(`link ${pair.first} ${pair.second}`, box, { class: className, part: pair, 'aria-label': label }, ...contents);
+}
+
+// A cut between two servers that stand side by side.
+function drawCrack(map, { crack: pair, boxes: [a, b] }) {
+	const box = boxAt(a.x + a.w, a.y - 8, b.x - a.x - a.w, a.h + 16);
+	const points = Array.from({ length: 7 }, (_, i) => [box.w / 2 + (i % 2 ? 3 : -3), i * box.h / 6]).join(' ');
+	putLink(map, pair, 'cut', box, 'crack', svg('svg', { width: box.w, height: box.h }, svg('polyline', { points })));
+}
+
+// A pulse travels along the longest horizontal run. On a vertical one it would look like a break, so that gets a dot.
+function drawPulse(map, way, look, index) {
+	const level = spanOf(longestRun(way, 'x'), 'x') >= PULSE.runMin, { size, margin } = level ? PULSE : PULSE_DOT;
+	const [a, b] = longestRun(way, level ? 'x' : 'y'), dx = b.x - a.x, dy = b.y - a.y;
+	const box = boxAt(a.x + (dx - size) / 2, a.y + (dy - size) / 2, size, size);
+	const travel = length => Math.sign(length) * Math.max(Math.abs(length) / 2 - margin, 0) + 'px';
+	const shape = level && svg('svg', { viewBox: '0 0 18 18' }, svg('path', { d: PULSE.shape }));
+	const e = map.parts.put('pulse ' + index, box, { class: classes('pulse', look, !level && 'dot') }, shape);
+	e.style.setProperty('--dx', travel(dx));
+	e.style.setProperty('--dy', travel(dy));
+	e.style.animationDelay = -index * 0.7 % 3 + 's';
+}
+
+// The part of a wire that works and the part beyond its stop, or null if nothing stops it.
+function divideWire(map, { way, stop, tears }) {
+	const atTear = (stop || tears) && splitWay(way, point => map.tears.some(tear => isWithin(tear, point)));
+	if (atTear || !stop)
+		return atTear || null;
+	return splitWay(way, (point, part) => stop === 'middle' ? part >= 0.5 : runLength(point, way.at(-1)) <= STOP_DISTANCE);
+}
 
 // A mark across the end of a way: a bar, or an arrow head.
 function endMark(way, arrow) {
@@ -14,54 +51,37 @@ function endMark(way, arrow) {
 	return ['M', ...wing(1), 'L', b.x, b.y, 'L', ...wing(-1), arrow ? 'Z' : ''].join(' ');
 }
 
-class Wires {
-	constructor() {
-		this.layers = [svg('svg', { class: 'wires', 'aria-hidden': true }), svg('svg', { class: 'wires above', 'aria-hidden': true })];
-	}
+// A wire may enter the pools that it goes `through`. There it avoids their contents instead.
+function routeWire(map, router, { starts, goals, through = [], stays }) {
+	const outside = map.obstacles.filter(box => !through.some(pool => pool.box === box));
+	const gather = key => through.flatMap(pool => pool[key]);
+	return router.route(starts, goals, [...outside, ...gather('obstacles')], { stays, xs: gather('xs'), ys: gather('ys') });
+}
 
-	// Sets each wire's `way`. It is null if the boxes leave none.
+class Wires {
+	// One layer is below the boxes, and one above.
+	constructor() { this.layers = ['wires', 'wires above'].map(name => svg('svg', { class: name, 'aria-hidden': true })); }
+
+	// Sets `all` to the wires, each with its `way`. That is null if the boxes leave none.
 	route(map, wires) {
-		const signature = JSON.stringify([map.layout.signature, map.obstacles, wires.map(({ starts, goals, through }) => [starts, goals, through])]);
+		const ends = wires.map(({ starts, goals, through }) => [starts, goals, through]);
+		const signature = JSON.stringify([map.layout.signature, map.obstacles, ends]);
 		if (signature !== this.signature) {
 			const router = new WireRouter(map.layout);
-			this.ways = wires.map(({ starts, goals, through = [], stays }) => starts && router.route(starts, goals,
-				[...map.obstacles.filter(box => !through.some(pool => pool.box === box)), ...through.flatMap(pool => pool.obstacles)],
-				{ stays, xs: through.flatMap(pool => pool.xs), ys: through.flatMap(pool => pool.ys) }));
+			this.ways = wires.map(wire => wire.starts && routeWire(map, router, wire));
 			this.signature = signature;
 		}
 		this.all = wires.map((wire, i) => ({ way: this.ways[i], ...wire }));
 	}
 
-	// The part of a wire that works and the part beyond its stop, or null if nothing stops it.
-	divide(map, { way, stop, tears }) {
-		const atTear = (stop || tears) && splitWay(way, point => map.tears.some(tear => isWithin(tear, point)));
-		const end = way.at(-1);
-		if (atTear || !stop)
-			return atTear || null;
-		return splitWay(way, (point, part) => stop === 'middle' ? part >= 0.5 : Math.abs(point.x - end.x) + Math.abs(point.y - end.y) <= STOP_DISTANCE);
-	}
-
-	// A pulse travels along the longest horizontal run. On a vertical one it would look like a break, so that gets a dot.
-	drawPulse(map, way, look, index) {
-		const runs = way.slice(1).map((b, i) => ({ a: way[i], dx: b.x - way[i].x, dy: b.y - way[i].y }));
-		const longest = measure => runs.reduce((best, run) => Math.abs(run[measure]) > Math.abs(best[measure]) ? run : best);
-		const level = Math.abs(longest('dx').dx) >= 46;
-		const { a, dx, dy } = longest(level ? 'dx' : 'dy');
-		const [w, h] = level ? [PULSE_WIDTH, PULSE_WIDTH] : [7, 7];
-		const travel = length => Math.sign(length) * Math.max(Math.abs(length) / 2 - (level ? 19 : 3), 0) + 'px';
-		const e = map.parts.put('pulse ' + index, boxAt(a.x + (dx - w) / 2, a.y + (dy - h) / 2, w, h), { class: `pulse ${look} ${level ? '' : 'dot'}` },
-			level && svg('svg', { viewBox: '0 0 18 18' }, svg('path', { d: PULSE_SHAPE })));
-		e.style.setProperty('--dx', travel(dx));
-		e.style.setProperty('--dy', travel(dy));
-		e.style.animationDelay = -index * 0.7 % 3 + 's';
-	}
-
-	// Words beside a point, if there is a free place for them.
-	drawNote(map, { x, y }, text, index) {
-		const w = map.ruler.width(text, TEXT.smallStrong), runs = this.all.flatMap(({ way }) => (way || []).slice(1).map((b, i) =>
-			boxAt(Math.min(b.x, way[i].x) - 1, Math.min(b.y, way[i].y) - 1, Math.abs(b.x - way[i].x) + 2, Math.abs(b.y - way[i].y) + 2)));
-		const box = [[9, -2], [-w - 9, -2], [9, -12], [-w - 9, -12], [26, -24], [-w - 26, -24], [26, 9], [-w - 26, 9]].map(([dx, dy]) => boxAt(x + dx, y + dy, w, 14))
-			.find(place => place.x >= 0 && place.x + w <= map.layout.width && ![...map.obstacles, ...runs, ...this.notes].some(other => sharedArea(place, other)));
+	// Words beside the point at which a wire stops, if there is a free place for them.
+	drawStopNote(map, { x, y }, index) {
+		const text = 'no answer', w = map.ruler.width(text, TEXT.smallStrong);
+		const runs = this.all.flatMap(({ way }) => runsOf(way || [])).map(run => runBox(...run));
+		const taken = [...map.obstacles, ...runs, ...this.notes];
+		const isFree = place => place.x >= 0 && place.x + w <= map.layout.width && !taken.some(other => sharedArea(place, other));
+		const bothSides = ([gap, dy]) => [gap, -w - gap].map(dx => boxAt(x + dx, y + dy, w, 14));
+		const box = [[9, -2], [9, -12], [26, -24], [26, 9]].flatMap(bothSides).find(isFree);
 		if (box) {
 			map.parts.put('wire note ' + index, box, { class: 'label unaware' }, el('b', { class: 'small' }, text));
 			this.notes.push(box);
@@ -70,48 +90,42 @@ class Wires {
 
 	// The sign of a link's fault, in the middle of its longest horizontal run.
 	drawLinkSign(map, { way, label: { text, part } }) {
-		const runs = way.slice(1).map((b, i) => [way[i], b]).sort(([a, b], [c, d]) => Math.abs(d.x - c.x) - Math.abs(b.x - a.x));
-		const [[a, b]] = runs;
-		const box = boxAt((a.x + b.x) / 2 - 23, (a.y + b.y) / 2 - 7.5, 46, 15);
+		const [a, b] = longestRun(way, 'x'), box = boxAt((a.x + b.x) / 2 - 23, (a.y + b.y) / 2 - 7.5, 46, 15);
 		if (this.notes.some(other => sharedArea(box, other)) || map.obstacles.some(other => sharedArea(box, other) > 4 * box.w))
 			return;
-		map.parts.put(`link ${part.first} ${part.second}`, box, { class: 'link-sign ' + text, part, 'aria-label': linkName(map.film, text, part) },
-			symbol(text === 'cut' ? 'cross' : 'clock'), el('b', {}, text));
+		putLink(map, part, text, box, classes('link-sign', text), symbol(text === 'cut' ? 'cross' : 'clock'), el('b', {}, text));
 		this.notes.push(box);
 	}
 
-	// A cut between two servers that stand side by side.
-	drawCrack(map, { crack: pair, between: [a, b] }) {
-		const box = boxAt(a.x + a.w, a.y - 8, b.x - a.x - a.w, a.h + 16);
-		const teeth = Array.from({ length: 7 }, (_, i) => [box.w / 2 + (i % 2 ? 3 : -3), i * box.h / 6]);
-		map.parts.put(`link ${pair.first} ${pair.second}`, box, { class: 'crack', part: pair, 'aria-label': linkName(map.film, 'cut', pair) },
-			svg('svg', { width: box.w, height: box.h }, svg('polyline', { points: teeth.join(' ') })));
+	// Draws the parts that belong to a wire, and returns its paths.
+	drawWire(map, wire, index) {
+		const { way, look, arrows = {} } = wire, [near, far] = divideWire(map, wire) || [way];
+		const stop = far && wire.stop && near.at(-1), path = (d, ...names) => svg('path', { d, class: classes(...names) });
+		if (stop && this.stops.every(other => Math.hypot(other.x - stop.x, other.y - stop.y) > NOTE_DISTANCE))
+			this.drawStopNote(map, stop, index);
+		if (stop)
+			this.stops.push(stop);
+		if (wire.beats)
+			drawPulse(map, near, look, index);
+		if (wire.label)
+			this.drawLinkSign(map, wire);
+		return [
+			far && path(wirePath(far), 'lost'),
+			path(wirePath(near), look),
+			stop && path(endMark(near), 'stop', look),
+			arrows.start && path(endMark([...way].reverse(), true), 'arrow', look),
+			arrows.goal && path(endMark(way, true), 'arrow', look),
+		].filter(e => e);
 	}
 
 	draw(map, wires) {
-		const paths = [[], []], stops = [];
-		wires.filter(wire => wire.crack).forEach(wire => this.drawCrack(map, wire));
+		const below = [], above = [], lostFirst = (a, b) => b.matches('.lost') - a.matches('.lost');
+		wires.filter(wire => wire.crack).forEach(wire => drawCrack(map, wire));
 		this.route(map, wires.filter(wire => !wire.crack));
-		this.notes = [...map.parts.drawn.values()].filter(e => e.matches('.wan, .tag, .crack')).map(e => e.box);
-		this.all.filter(wire => wire.way).forEach((wire, index) => {
-			const { way, look, arrows = [] } = wire, [near, far] = this.divide(map, wire) || [way];
-			const add = (d, className) => paths[+!!wire.above].push(svg('path', { d, class: className }));
-			if (far)
-				add(wirePath(far), 'lost');
-			add(wirePath(near), look);
-			if (far && wire.stop) {
-				const end = near.at(-1);
-				add(endMark(near), 'stop ' + look);
-				if (stops.every(other => Math.hypot(other.x - end.x, other.y - end.y) > NOTE_DISTANCE))
-					this.drawNote(map, end, 'no answer', index);
-				stops.push(end);
-			}
-			[[...way].reverse(), way].forEach((towardEnd, i) => arrows[i] && add(endMark(towardEnd, true), 'arrow ' + look));
-			if (wire.beats)
-				this.drawPulse(map, near, look, index);
-			if (wire.label)
-				this.drawLinkSign(map, wire);
-		});
-		this.layers.forEach((layer, i) => layer.replaceChildren(...paths[i].sort((a, b) => b.matches('.lost') - a.matches('.lost'))));
+		this.notes = map.parts.boxesOf('.wan, .tag, .crack');
+		this.stops = [];
+		for (const [index, wire] of this.all.filter(({ way }) => way).entries())
+			(wire.above ? above : below).push(...this.drawWire(map, wire, index));
+		[below, above].forEach((paths, i) => this.layers[i].replaceChildren(...paths.sort(lostFirst)));
 	}
 }

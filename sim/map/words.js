@@ -1,10 +1,16 @@
 // Everything that the map knows of a part, as lines of text. They are the part's tooltip and accessible name. Lessons point at
 // these words with `shows`, so a change here can break a released lesson.
-/* global plural, abridged, countdown, duration, deviceLabel, shortLabels, nodeTitle, serverTitle, programLabel, viewOf, faultIs, wanFault,
-   directoryDown, lacksDirectory, programWord, placeOf, ownGroup, poolSummary, waitOf, waitWords, sessionsOf, nodePairs, callsOf, callWords,
-   callNotes, listCalls, arrivalOf, eventsOf, eventWords, isTold */
-/* exported Wording */
+/* global plural, numeral, abridged, countdown, duration, deviceLabel, shortLabels, nodeTitle, serverTitle, programLabel, viewOf,
+   faultIs, wanFault, directoryDown, lacksDirectory, programWord, placeOf, ownGroup, poolSummary, waitOf, waitWords, sessionsOf,
+   nodePairs, callsOf, callWords, callNotes, listCalls, arrivalOf, eventsOf, eventWords, isTold */
+/* exported Wording, memberName, typeName */
 const NAMED_DEVICES_MAX = 120, DESCRIBED_DEVICES_MAX = 36, DESCRIBED_EVENTS_MAX = 8;
+const LISTED_MAX = 2; // more calls, peers or open devices are only counted
+const EVENT_DELAY_MIN_MS = 100, PROGRAM_ORDER = ['ctimanager', 'service', 'callmanager'];
+
+const memberName = (film, node, role) => film.program(node, role)?.role === 'router' ? 'SRST' : nodeTitle(film, node);
+const typeName = type => type.replace('outside', 'SIP');
+const oneLine = lines => lines.filter(line => line).join(' ');
 
 // It holds for one position of the film.
 class Wording {
@@ -37,32 +43,34 @@ class Wording {
 		const place = placeOf(film, device), legs = callsOf(film, device);
 		const own = ownGroup(device), arrival = place.look === 'in' && arrivalOf(film, device);
 		const user = device.users.filter(mark => mark.t <= film.time).at(-1)?.peer;
+		const { media } = device.value, isDynamic = other => other.type === 'port' && other.value.media === 'dynamic';
 		return [
-			device.type.replace('outside', 'SIP') + ' ' + short(deviceLabel(device)),
+			typeName(device.type) + ' ' + short(deviceLabel(device)),
 			place.word + (arrival ? ' after ' + duration(arrival) : ''),
 			place.note,
 			user && 'user ' + user,
 			own && 'own group: ' + own.map(node => nodeTitle(film, node)).join(', '),
-			device.value.media && this.few.some(other => other.type === 'port' && other.value.media === 'dynamic') && device.value.media + ' media',
-			...legs.length > 2 ? [plural(legs.length, 'call')] : legs.map(leg => callWords(leg, short)),
+			media && this.few.some(isDynamic) && media + ' media',
+			...legs.length > LISTED_MAX ? [plural(legs.length, 'call')] : legs.map(leg => callWords(leg, short)),
 			...callNotes(film, device, this.calls, short),
 			this.wait(device.name, legs.length ? undefined : place.look === 'out'),
 		];
 	}
 
 	members(members, role) {
-		const name = ({ node }) => this.film.program(node, role)?.role === 'router' ? 'SRST' : nodeTitle(this.film, node);
-		return members.map(member => (member.rank ? member.rank + '. ' : '') + name(member) + ': ' + member.word);
+		const rankOf = member => member.rank ? member.rank + '. ' : '';
+		return members.map(member => rankOf(member) + memberName(this.film, member.node, role) + ': ' + member.word);
 	}
 
 	pool(pool) {
 		const { size, places, members } = poolSummary(this.film, pool);
-		const listed = this.timed && size <= DESCRIBED_DEVICES_MAX;
+		const listed = this.timed && size <= DESCRIBED_DEVICES_MAX ? pool.devices.filter(device => device.value) : [];
+		const wordOf = place => place.look === 'unaware' && place.n > 1 ? 'have not noticed' : place.word;
 		return [
 			'Pool ' + abridged(pool.name, 20),
 			...this.members(members, ''),
-			...listed ? pool.devices.filter(device => device.value).map(device => this.device(device).filter(line => line).join(' ')) : [],
-			...places.map(place => place.n.toLocaleString('en') + ' ' + (place.look === 'unaware' && place.n > 1 ? 'have not noticed' : place.word)),
+			...listed.map(device => oneLine(this.device(device))),
+			...places.map(place => numeral(place.n) + ' ' + wordOf(place)),
 			plural(size, 'device'),
 		];
 	}
@@ -72,25 +80,37 @@ class Wording {
 		return [name, programWord(this.film, program), program.value.state === 'starting' && this.wait(program.name)];
 	}
 
-	// The lasting faults of those names, and more notes: [{ words, whom }]. Those with the same words are joined.
-	notes(names, more = []) {
-		const { film } = this, all = new Map();
+	// A note { words, whom } for each lasting fault of those names, and for each cut that is only toward them.
+	faultNotes(names) {
+		const { film } = this, { faults } = film;
 		const whom = name => {
 			const peer = film.named.program.get(name);
-			return !peer ? name : film.node(peer.node) ? nodeTitle(film, peer.node) : programLabel(peer);
+			if (!peer)
+				return name;
+			return film.node(peer.node) ? nodeTitle(film, peer.node) : programLabel(peer);
 		};
-		const faults = film.faults.filter(fault => names.includes(fault.target) && !fault.value.label).map(({ value, peer }) =>
-			({ words: value.wording.replace(/^(was|got a) /, ''), whom: whom(peer) + (value.detail ? ` (${value.detail})` : '') }));
-		const incoming = film.faults.filter(fault => faultIs(fault.value, 'pair', 'divides') && names.includes(fault.peer) &&
-			!film.faults.some(back => back.target === fault.peer && back.peer === fault.target));
-		for (const note of [...faults, ...incoming.map(fault => ({ words: 'hears nothing from', whom: whom(fault.target) })), ...more])
-			all.set(note.words, (all.get(note.words) || new Set()).add(note.whom));
-		return [...all].map(([words, set]) => (words + ' ' + (set.size > 2 ? set.size + ' others' : [...set].sort().join(', '))).trim());
+		const detailOf = ({ detail }) => detail ? ` (${detail})` : '';
+		const wordsOf = ({ wording }) => wording.replace(/^(was|got a) /, '');
+		const isOneWay = cut => !faults.some(back => back.target === cut.peer && back.peer === cut.target);
+		const own = faults.filter(fault => names.includes(fault.target) && !fault.value.label);
+		const incoming = faults.filter(fault => faultIs(fault.value, 'pair', 'divides') && names.includes(fault.peer));
+		return [
+			...own.map(({ value, peer }) => ({ words: wordsOf(value), whom: whom(peer) + detailOf(value) })),
+			...incoming.filter(isOneWay).map(({ target }) => ({ words: 'hears nothing from', whom: whom(target) })),
+		];
+	}
+
+	// The lines for the faults of those names and for more notes. Those with the same words are joined.
+	notes(names, more) {
+		const all = new Map(), listed = set => set.size > LISTED_MAX ? set.size + ' others' : [...set].sort().join(', ');
+		for (const { words, whom } of [...this.faultNotes(names), ...more])
+			all.set(words, (all.get(words) || new Set()).add(whom));
+		return [...all].map(([words, set]) => oneLine([words, listed(set)]).trim());
 	}
 
 	programsOf(node) {
-		const order = ['ctimanager', 'service', 'callmanager'];
-		return this.film.present('program').filter(program => program.node === node.number).sort((a, b) => order.indexOf(a.role) - order.indexOf(b.role));
+		const own = this.film.present('program').filter(program => program.node === node.number);
+		return own.sort((a, b) => PROGRAM_ORDER.indexOf(a.role) - PROGRAM_ORDER.indexOf(b.role));
 	}
 
 	// What is wrong with a node, apart from the states of its programs. With `links`, also which silent links it has.
@@ -98,19 +118,21 @@ class Wording {
 		const { film } = this, own = this.programsOf(node), [publisher] = film.present('node');
 		const runs = own.some(program => program.value.state !== 'down');
 		const more = links ? this.pairs.map(pair => pair.notes.get(node.number)).filter(note => note) : [];
-		if (runs && node !== publisher && this.programsOf(publisher).some(({ value }) => value.state === 'down' && value.stop?.on === 'node'))
+		const wentWithNode = ({ value }) => value.state === 'down' && value.stop?.on === 'node';
+		if (runs && node !== publisher && this.programsOf(publisher).some(wentWithNode))
 			more.push({ words: 'uses its own copy of', whom: 'the database' });
 		if (runs && lacksDirectory(film, node.value.site))
 			more.push({ words: 'reaches no', whom: 'directory server' });
-		const refused = node === publisher && film.lastMark(film.time, mark => mark.refused || mark.step || isTold(mark))?.refused;
-		return [...refused ? ['change refused'] : [], ...this.notes([node.name, ...own.map(program => program.name)], more)];
+		const mark = node === publisher && film.lastMark(film.time, last => last.refused || last.step || isTold(last));
+		const notes = this.notes([node, ...own].map(thing => thing.name), more);
+		return mark?.refused ? ['change refused', ...notes] : notes;
 	}
 
 	node(node) {
 		const own = this.programsOf(node);
 		return [
 			nodeTitle(this.film, node.number) + (node === this.film.present('node')[0] ? ' publisher' : ''),
-			...own.map(program => this.program(program).filter(line => line).join(' ')),
+			...own.map(program => oneLine(this.program(program))),
 			...this.nodeNotes(node, true),
 			own.map(program => program.value.state === 'ready' && this.wait(program.name)).find(line => line),
 		];
@@ -122,18 +144,20 @@ class Wording {
 			return '';
 		if (!at)
 			return 'no session';
-		if (open.length > 2)
-			return summary + (out ? `, ${out.toLocaleString('en')} out of service` : '');
-		return 'sees ' + open.map(seen => this.short(seen.device) + (seen.at ? ' on ' + serverTitle(this.film, seen.at) : ' out of service')).join(', ');
+		if (open.length > LISTED_MAX)
+			return out ? summary + ', ' + numeral(out) + ' out of service' : summary;
+		const whereIs = seen => seen.at ? ' on ' + serverTitle(this.film, seen.at) : ' out of service';
+		return 'sees ' + open.map(seen => this.short(seen.device) + whereIs(seen)).join(', ');
 	}
 
 	// Its events since the last fault, in order. The time is given where it changes.
 	events(app) {
 		const events = eventsOf(this.film, app, DESCRIBED_EVENTS_MAX);
-		const time = told => told?.after >= 100 ? `after ${duration(told.after)}: ` : '';
+		const times = events.map(({ after }) => after >= EVENT_DELAY_MIN_MS ? 'after ' + duration(after) + ': ' : '');
+		const newTime = i => times[i] === times[i - 1] ? '' : times[i];
 		return [
 			app.value.state === 'ready' && (events.length ? 'It is told:' : 'It is told nothing new.'),
-			...events.map((told, i) => told.number + '. ' + (time(told) === time(events[i - 1]) ? '' : time(told)) + eventWords(this.film, told.event)),
+			...events.map((told, i) => told.number + '. ' + newTime(i) + eventWords(this.film, told.event)),
 		];
 	}
 
@@ -154,7 +178,8 @@ class Wording {
 	site(site) {
 		const fault = wanFault(viewOf(this.film), site.name);
 		const age = fault && this.timed && countdown(this.film.time - fault.times[fault.index] - 999);
-		return [site.name, fault ? 'WAN failed' + (age ? ` ${age} ago` : '') : 'WAN', this.wait(site.name)];
+		const failure = age ? `WAN failed ${age} ago` : 'WAN failed';
+		return [site.name, fault ? failure : 'WAN', this.wait(site.name)];
 	}
 
 	directory({ name }) { return [name, directoryDown(this.film, name) && 'down']; }
