@@ -28,4 +28,8 @@ int browser_aside(char *(*run)(void *arg), void *arg, const void *top,
 		  const struct browser_range *kept, size_t n);
 char *browser_collect(int number);
 
+/* ---- Emscripten's own, declared here so that native tools can read this folder ---- */
+uintptr_t emscripten_stack_get_end(void);
+uintptr_t emscripten_stack_get_current(void);
+
 #endif

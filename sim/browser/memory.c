@@ -1,5 +1,4 @@
 /* sim/base/fork.h and common/db/db_mapping.h, without processes or virtual memory. */
-#include <emscripten/stack.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <unistd.h>

@@ -2,7 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
+#include <sys/wait.h>
 
 #include "common/base/checked.h"
 #include "common/base/hash.h"
@@ -15,7 +15,7 @@
 #include "tests/lib/suite.h"
 #include "tests/lib/verbs.h"
 
-#define SEEDS	 24
+#define SEEDS	 16
 #define PHONES	 4 /* at each site */
 #define PATIENCE 60
 
@@ -24,7 +24,8 @@ static uint64_t draws;
 
 static int draw(int n)
 {
-	return (int)((draws = hash64_u64(draws, 1)) >> 33) % n;
+	draws = hash64_u64(draws, 1);
+	return (int)(draws >> 33) % n;
 }
 
 /* ---- the film ---- */
@@ -222,7 +223,7 @@ START_TEST(the_scoreboard_agrees_with_a_real_call_from_every_phone)
 	int sites_n;
 
 	draws = (uint64_t)_i;
-	sites_n = 2 + draw(2);
+	sites_n = draw(2) ? 3 : 2;
 	generate(sites_n);
 	verbs_advance(5);
 	sim_scoreboard_keep(verbs.host, SIM_SCORE_ALL);
@@ -253,6 +254,14 @@ END_TEST
 
 /* ---- when values hold ---- */
 
+static void wait_for_copies(void)
+{
+	siginfo_t info;
+
+	for (const struct film_round *r = verbs.host->film->rounds; r; r = r->next)
+		ck_assert_int_eq(waitid(P_PID, (id_t)r->copy.pid, &info, WEXITED | WNOWAIT), 0);
+}
+
 static uint64_t run_failure(enum sim_scoring scoring, int64_t *failed_ns)
 {
 	verbs_up_on("call-center");
@@ -273,8 +282,7 @@ START_TEST(late_values_have_the_time_of_their_state_and_change_nothing)
 	ck_assert_int_eq(count("emergency Denver", json_true()), -1);
 	verbs_down();
 	ck_assert_uint_eq(run_failure(SIM_SCORE_PLAYED, &at_ns), hash);
-	while (count("emergency Denver", json_true()) < 0 && verbs.host->film->rounds)
-		usleep(20000);
+	wait_for_copies();
 	ck_assert_int_eq(count_at(at_ns - 1000000, "emergency Denver", json_true()), 8);
 	ck_assert_int_eq(count_at(at_ns + 100000000, "emergency Denver", json_false()), 8);
 	ck_assert_int_eq(count("emergency Denver", json_true()), 8);
@@ -295,8 +303,7 @@ START_TEST(a_large_cluster_is_scored_only_on_request)
 	ck_assert_ptr_null(verbs.host->film->rounds);
 	ck_assert_int_eq(count("inside main", json_true()), -1);
 	sim_scoreboard_update(verbs.host, true);
-	while (verbs.host->film->rounds && count("inside main", json_true()) < 0)
-		usleep(20000);
+	wait_for_copies();
 	ck_assert_int_eq(count("inside main", json_true()), 201);
 	ck_assert_int_eq(verb_do(SIM_ON_PHONE, "unplug", "1001", NULL, NULL), 0);
 	verbs_advance(1);

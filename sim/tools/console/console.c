@@ -213,13 +213,13 @@ static void on_events(void *arg, const struct web_request *request)
 	ask_film(c, true);
 }
 
-void console_answer(struct console *c, uint64_t id, json_t *o)
+void console_answer(struct console *c, uint64_t id, json_t *answer)
 {
-	char *text = json_dumps(o, JSON_COMPACT);
+	char *text = json_dumps(answer, JSON_COMPACT);
 
 	c->transport->answer(c->arg, id, "application/json", text ? text : "{}");
 	free(text);
-	json_decref(o);
+	json_decref(answer);
 }
 
 void console_refuse(struct console *c, uint64_t id, const struct sim_error *err)
