@@ -1,5 +1,5 @@
 // What the map has to draw at each site, and what it leaves out where there is no room for all.
-/* global poolSummary, placeOf, wanFault, viewOf, hasScores, scoreOf */
+/* global poolSummary, placeOf, wanFault, viewOf, directoryDown, hasScores, scoreOf */
 /* exported castOf, fillSlots, isGateway, isFaulty */
 const NAME_COLLATOR = new Intl.Collator('en', { numeric: true });
 const nameOrder = (a, b) => NAME_COLLATOR.compare(a.name, b.name);
@@ -31,7 +31,7 @@ function addPool(film, site, pool, wanted) {
 function finishSite(film, site, wanted) {
 	const router = film.present('program').find(program => program.role === 'router' && program.value.site === site.name);
 	for (const name of site.thing.value.directory || [])
-		site.servers.push({ kind: 'directory', name });
+		site.servers.push({ kind: 'directory', name, failed: directoryDown(film, name) });
 	if (router)
 		site.servers.push({ kind: 'router', name: router.name, thing: router });
 	const items = [...site.apps, ...site.servers, ...site.pools, ...site.gateways];

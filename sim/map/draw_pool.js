@@ -97,6 +97,7 @@ function drawLargePool(map, { pool, places, members }, room, inside) {
 	const faulty = map.film.faults.map(fault => map.film.named.device.get(fault.target));
 	const named = [...new Set([...map.named, ...faulty])].filter(device => device?.pool === pool && isInPool(device));
 	const items = () => pool.devices.filter(device => device.value).map(thing => ({ thing }));
+	inside.obstacles.push({ ...room, h: used + LABEL_HEIGHT - 4 }); // the bar and its labels
 	bar.onclick = () => map.parts.onPick(restPart(map, 'Pool ' + pool.name, items()), bar);
 	for (let n = Math.min(named.length, POOL_SIZES.underBar); n > 0; n--) {
 		const block = { labels: [''], cells: cellsOf(map, named.slice(0, n), () => true) };

@@ -24,7 +24,8 @@ function drawStrip(map, program, box, edge, quiet) {
 		[stateMark(look), el('b', {}, ruler.firstOrFit([label + ' ' + word, word], box.w - 22, TEXT.smallStrong))] :
 		el('span', {}, ruler.fit(label, box.w - 6, TEXT.small));
 	const looks = classes('strip', edge, look, quiet && 'quiet');
-	map.putThing(program, box, { class: looks, ...programAttributes(program) }, contents);
+	const spoken = [contents].flat().at(-1).textContent + ' on ' + nodeTitle(map.film, program.node);
+	map.putThing(program, box, { class: looks, 'aria-label': spoken, ...programAttributes(program) }, contents);
 }
 
 // The state that all programs of a node share. If they differ, the node counts as ready.

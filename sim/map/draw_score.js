@@ -1,5 +1,5 @@
 // Draws the scoreboard of a site: how many of its phones have each ability. See score.js.
-/* global el, symbol, boxAt, classes, numeral, sumOf, fillSlots, programLabel, scoresOnRequest, TEXT */
+/* global siteName, el, symbol, boxAt, classes, numeral, sumOf, fillSlots, programLabel, scoresOnRequest, TEXT */
 /* exported drawScoreboard, verdictMarks */
 const TILE_MARKS_MAX = 4, VERDICT_SYMBOLS = { yes: 'check', no: 'cross', unknown: 'dash' };
 
@@ -69,8 +69,8 @@ function drawScoreCell(map, site, item, box, slot) {
 	const words = verdict.share ? [verdict.word, Math.floor(verdict.share * 100) + '%'] : [verdict.word];
 	const wordRoom = flat ? room - ruler.width(label, TEXT.small) - 8 : box.w - 21;
 	const word = flat && !verdict.share ? '' : ruler.first(words, wordRoom, TEXT.strong);
-	const title = site.name + ', ' + verdictText(labels[0], verdict), looks = classes('ability', verdict.look, flat && 'flat');
-	map.parts.put(`ability ${site.name} ${slot}`, box, { class: looks, part, 'aria-label': title, title },
+	const title = siteName(site) + ', ' + verdictText(labels[0], verdict), looks = classes('ability', verdict.look, flat && 'flat');
+	map.parts.put(`ability ${site.name} ${slot}`, box, { class: looks, part, title },
 		el('span', {}, label), verdictMark(verdict), el('b', {}, word));
 }
 

@@ -1,7 +1,7 @@
 // Draws sites with their WAN links, and the tiles of the sites that are not open.
 /* global el, svg, boxAt, middleOf, classes, sumOf, plural, capital, fillSlots, drawScoreboard, verdictMarks, drawServers,
    drawApplications, drawPools, drawStateBar, drawGateways, drawSea, programWord, isFaulty, nodeTitle, TEXT */
-/* exported drawSites, restPart */
+/* exported siteName, drawSites, restPart */
 const siteName = site => site.name === 'main' ? 'Main site' : capital(site.name);
 
 // The part for the panel that lists what a slot only counts.
@@ -32,7 +32,7 @@ function wanLabel({ x, y, w, h, upright }, torn) {
 
 function drawWanLink(map, { name, thing: part, cutOff }, pipe) {
 	const { x, y } = middleOf(pipe), { box, words, align } = wanLabel(pipe, cutOff), title = map.wording.lines(part).join(', ');
-	const attributes = { class: classes('wan', cutOff && 'down', align), part, 'data-wan': name, 'aria-label': title, title };
+	const attributes = { class: classes('wan', cutOff && 'down', align), part, 'data-wan': name, title };
 	drawPipe(map, 'pipe ' + name, pipe, cutOff);
 	map.parts.put('wan ' + name, box, attributes, words.map(word => el('span', {}, word)));
 	if (cutOff)
@@ -46,6 +46,8 @@ function failureWords(film, { cutOff, servers, apps, gateways }) {
 	const program = [...servers, ...apps].flatMap(item => item.programs || item.thing || []).find(isFaulty);
 	if (cutOff)
 		return 'WAN failed';
+	if (!program && servers.some(server => server.failed))
+		return 'directory down';
 	if (!program)
 		return gateways.some(gateway => gateway.failed) ? 'gateway unplugged' : 'phone unplugged';
 	const name = program.role === 'router' ? 'SRST' : program.value.title || nodeTitle(film, program.node);
@@ -74,7 +76,7 @@ function drawTile(map, item, { box, pipe }, slot) {
 	const label = [title, note, marks?.title].filter(text => text).join(', ');
 	if (pipe)
 		drawPipe(map, 'tile pipe ' + slot, pipe, cutOff);
-	map.parts.put(key, box, { class: classes('tile', cutOff && 'down', failure && 'failed'), 'aria-label': label, ...attributes },
+	map.parts.put(key, box, { class: classes('tile', cutOff && 'down', failure && 'failed'), title: label, ...attributes },
 		el('b', {}, name), el('small', {}, shownNote), marks || drawStateBar(map, summaries.flatMap(summary => summary.places)));
 }
 

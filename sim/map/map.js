@@ -39,8 +39,7 @@ class ClusterMap {
 	// Draws a thing as a button that has its description.
 	putThing(thing, box, attributes, ...contents) {
 		const lines = this.wording.lines(thing), key = keyOf(thing);
-		const description = { part: thing, 'aria-label': lines.join(', '), title: lines.join('\n') };
-		const e = this.parts.put(key, box, { ...description, ...attributes }, ...contents);
+		const e = this.parts.put(key, box, { part: thing, title: lines.join('\n'), ...attributes }, ...contents);
 		e.classList.toggle('selected', !!this.selected && keyOf(this.selected) === key);
 		return e;
 	}

@@ -27,7 +27,7 @@ static void open_console(void)
 }
 
 #define HAND(part)	TEXT(".hand" part)
-#define LABEL(selector) "document.querySelector('" selector "').ariaLabel"
+#define LABEL(selector) "document.querySelector('" selector "').title"
 #define DONE(line)	"model.session.some(([, line]) => line.includes('" line "'))"
 
 /* Each step back ends with a snapshot, which replaces model.nodes. The page can lag behind the
@@ -698,7 +698,7 @@ START_TEST(ten_thousand_devices_under_load_stay_fluid)
 		"await (async () => { const seen = new Set(); let calls = 0, n = 0;"
 		"for (const t of film.beats.flatMap(b => [(b.start + b.end) / 2, b.end])) {"
 		"player.goTo(t), n++; await new Promise(requestAnimationFrame);"
-		"seen.add(/(ccm.): serves/.exec(document.querySelector('.pool').ariaLabel)?.[1]);"
+		"seen.add(/(ccm.): serves/.exec(document.querySelector('.pool').title)?.[1]);"
 		"calls += listCalls(film).length }"
 		"return seen.has('ccm1') && seen.has('ccm2') && calls ? n : 0 })()"));
 	ck_assert_int_gt(n, 0);
