@@ -93,6 +93,8 @@ function addGutters(layout, { upper, serversTop, serversEnd, pools, poolsEnd }) 
 
 // The boxes of a grid. Its gaps become lanes and channels for the wires.
 function placeGrid(layout, grid, center, y, height, rowGap) {
+	if (!grid.slots)
+		return [];
 	const pitch = grid.width + grid.gap, left = center - (grid.columns * pitch - grid.gap) / 2;
 	const xOf = column => left + column * pitch, yOf = row => y + row * (height + rowGap);
 	for (let column = 0; column <= grid.columns; column++)

@@ -184,12 +184,12 @@ START_TEST(the_default_cluster_has_an_application_and_details_offer_a_repair)
 {
 	console_page_open("--host=virtual", "--port=0");
 	browser_shows(DEVICES("1") " === 13");
-	browser_ask("await act('kill', { target: 'app:aa' })");
-	browser_click(PROGRAM("app:aa"));
+	browser_ask("await act('kill', { target: 'app:ivr' })");
+	browser_click(PROGRAM("app:ivr"));
 	console_page_more("Details");
-	browser_shows("/press Start aa/.test(" TEXT("#menu pre") ")");
+	browser_shows("/press Start ivr/.test(" TEXT("#menu pre") ")");
 	browser_click("#menu pre button");
-	browser_shows(STATE("app:aa") " === 'ready'");
+	browser_shows(STATE("app:ivr") " === 'ready'");
 	console_page_inspect("events");
 	browser_shows(TEXT("#pane-events") ".includes('LineInService')");
 }
