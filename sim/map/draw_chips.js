@@ -21,8 +21,10 @@ function chipTexts(ruler, members, names, width) {
 	return attempts.find(texts => chipsWidth(ruler, names, texts) - CHIP.gap <= width - 6) || attempts.at(-1).slice(0, most);
 }
 
-function chipLook({ look, word, stale }) {
-	if (stale || look === 'dead' && word !== 'unused')
+function chipLook({ look, word, stale, blocked }) {
+	if (stale)
+		return blocked ? 'gone' : 'standby';
+	if (look === 'dead' && word !== 'unused')
 		return 'gone';
 	return look === 'dead' ? 'standby' : look;
 }

@@ -23,7 +23,7 @@ function stateLabels(film, state) {
 		recovering: ['reconnecting', 'retry'],
 		out: ['without service', 'out'],
 		off: ['unplugged', 'off'],
-		closed: [state.word, 'closed'],
+		closed: [state.unused ? 'not in use' : state.word, state.unused ? 'unused' : 'closed'],
 	}[lookOfPlace(state)];
 	return words.map(word => numeral(state.n) + ' ' + word);
 }

@@ -41,7 +41,7 @@ function drawNodeName(map, node, box, { look, word }, hiddenServices) {
 	const large = box.w >= 112 && box.h >= 30, style = large ? TEXT.large : TEXT.name, room = box.w - (word ? 26 : 6);
 	const name = ruler.fit(nodeTitle(film, node.number), room, style), role = node === film.present('node')[0] ? 'publisher' : '';
 	const inline = ruler.first([trouble || role], room - ruler.width(name, style) - 8, TEXT.smallStrong);
-	const below = !inline && trouble && (ruler.first([trouble, trouble.split(' ', 2).join(' ')], box.w - 4, TEXT.tiny) || '!');
+	const below = !inline && trouble && (ruler.first([trouble, trouble.replace(/ (from|to) .*/, ''), 'has a fault'], box.w - 4, TEXT.tiny) || '!');
 	const looks = classes('node', look, map.hue(node.number), below ? 'two-lines' : large && 'large', trouble && 'troubled');
 	map.putThing(node, box, { class: looks, 'data-server': node.name },
 		el('span', {}, stateMark(look), el('b', {}, name)), (inline || below) && el('small', {}, inline || below));

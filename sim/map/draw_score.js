@@ -1,5 +1,5 @@
 // Draws the scoreboard of a site: how many of its phones have each ability. See score.js.
-/* global siteName, el, symbol, boxAt, classes, numeral, sumOf, fillSlots, programLabel, scoresOnRequest, TEXT */
+/* global siteName, el, symbol, boxAt, classes, numeral, sumOf, fillSlots, programLabel, scoresOnRequest, unreachedSites, TEXT */
 /* exported drawScoreboard, verdictMarks */
 const TILE_MARKS_MAX = 4, VERDICT_SYMBOLS = { yes: 'check', no: 'cross', unknown: 'dash' };
 
@@ -14,15 +14,27 @@ function abilityLabels(film, { kind, name, number }) {
 	}[kind];
 }
 
-// Returns { look, word, share }. Phones that were not tried are counted neither way.
-function verdictOf({ yes, no, unknown }) {
-	const total = yes + no + unknown;
+// For phones that can call a colleague, but not every site.
+function farVerdict(ability) {
+	const unreached = unreachedSites(ability), [site] = unreached, partly = { look: 'some', word: 'Partly', share: 0.5 };
+	if (unreachedSites(ability, true).length < unreached.length)
+		return partly;
+	if (ability.farCalls.every(call => call.works === false))
+		return { ...partly, word: 'Local only', short: 'Local' };
+	return unreached.length > 1 ? partly : { ...partly, word: 'Not ' + (site === 'main' ? 'main site' : site), short: 'Partly' };
+}
+
+// Returns { look, word, short, share }. Phones that were not tried are counted neither way.
+function verdictOf(ability) {
+	const { yes, no, unknown } = ability, total = yes + no + unknown, short = Math.floor(100 * yes / total) + '%';
+	if (yes === total && unreachedSites(ability).length)
+		return farVerdict(ability);
 	if (unknown && no)
 		return { look: 'some', word: numeral(no) + ' cannot', share: 1 - no / total };
 	if (unknown)
 		return { look: 'unknown', word: yes ? numeral(yes) + ' can' : '' };
 	if (yes && no)
-		return { look: 'some', word: numeral(yes) + ' of ' + numeral(total), share: yes / total };
+		return { look: 'some', word: numeral(yes) + ' of ' + numeral(total), short, share: yes / total };
 	return no ? { look: 'no', word: 'No' } : { look: 'yes', word: 'Yes' };
 }
 
@@ -34,8 +46,8 @@ function verdictMark({ look, share }) {
 }
 
 function jointVerdict(abilities) {
-	const count = key => sumOf(abilities, ability => ability[key]);
-	return verdictOf({ yes: count('yes'), no: count('no'), unknown: count('unknown') });
+	const count = key => sumOf(abilities, ability => ability[key]), farCalls = abilities.flatMap(ability => ability.farCalls);
+	return verdictOf({ yes: count('yes'), no: count('no'), unknown: count('unknown'), farCalls });
 }
 
 const verdictText = (label, { word }) => label + ': ' + (word || 'not known');
@@ -66,12 +78,13 @@ function drawScoreCell(map, site, item, box, slot) {
 	const { ruler } = map, { labels, verdict, part } = scoreCellOf(map, site, item);
 	const flat = box.h < 30, room = box.w - (flat ? 24 : 4);
 	const label = ruler.firstOrFit(flat && room < 90 ? labels.slice(-1) : labels, room, TEXT.small);
-	const words = verdict.share ? [verdict.word, Math.floor(verdict.share * 100) + '%'] : [verdict.word];
-	const wordRoom = flat ? room - ruler.width(label, TEXT.small) - 8 : box.w - 21;
-	const word = flat && !verdict.share ? '' : ruler.first(words, wordRoom, TEXT.strong);
-	const title = siteName(site) + ', ' + verdictText(labels[0], verdict), looks = classes('ability', verdict.look, flat && 'flat');
+	const wordRoom = flat ? room - ruler.width(label, TEXT.small) - 6 : box.w - 21;
+	// A word that says which site gets the room of the mark, if it needs it.
+	const bare = !flat && verdict.share && !ruler.first([verdict.word], wordRoom, TEXT.strong) && ruler.first([verdict.word], room, TEXT.smallStrong);
+	const word = bare || (flat && !verdict.share ? '' : ruler.first([verdict.word, verdict.short || ''], wordRoom, TEXT.strong));
+	const title = siteName(site) + ', ' + verdictText(labels[0], verdict), looks = classes('ability', verdict.look, flat && 'flat', bare && 'bare');
 	map.parts.put(`ability ${site.name} ${slot}`, box, { class: looks, part, title },
-		el('span', {}, label), verdictMark(verdict), el('b', {}, word));
+		el('span', {}, label), !bare && verdictMark(verdict), el('b', {}, word));
 }
 
 // Calls always stay in view. Of the applications, those that some phone cannot reach come first.

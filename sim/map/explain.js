@@ -1,7 +1,7 @@
 // Why a part of the map is in its state at the film's position. It needs no server, so reports have it too.
 /* global el, listOf, plural, capital, clockOf, countdown, deviceLabel, nodeTitle, programTitle, serverTitle, viewOf, obstacle, placeOf, waitOf,
    waitWords, poolSummary, programWord, sessionsOf, nodePairs, callsOf, callWords, failureOf, wanFault, directoryDown, eventsOf, eventWords,
-   scoreOf, programLabel, abilityWords */
+   scoreOf, unreachedSites, siteWords, programLabel, abilityWords */
 /* exported explainPart, listPart */
 const ABOUT = {
 	callmanager: 'A CallManager registers devices and sets up their calls.',
@@ -142,23 +142,26 @@ function explainPool(film, pool) {
 	];
 }
 
-function abilityAnswer({ yes, no, unknown }) {
+function abilityAnswer(ability) {
+	const { yes, no, unknown } = ability, unreached = unreachedSites(ability).map(siteWords);
 	if (!yes && !no)
 		return 'Not known at this moment.';
 	if (unknown)
 		return `${yes} can and ${no} cannot. For ${plural(unknown, 'phone')}, it is not known.`;
 	if (yes && no)
 		return `${yes} of ${yes + no} phones can.`;
+	if (yes && unreached.length)
+		return `Yes, but calls to ${listOf(unreached)} fail.`;
 	return yes ? 'Yes.' : 'No.';
 }
 
 // Failed calls come first.
 function explainAbility(film, { site, index }) {
-	const ability = scoreOf(film, site)[index], from = site === 'main' ? 'from the main site' : 'from ' + site;
+	const ability = scoreOf(film, site)[index], from = 'from ' + siteWords(site);
 	if (!ability)
 		return [['Calls', from]];
-	const stories = [...ability.calls].sort((a, b) => (b.works === false) - (a.works === false) || b.phones - a.phones)
-		.map(({ phones, story }) => ['For', plural(phones, 'phone') + ':', ...story].join(' '));
+	const stories = [...ability.calls, ...ability.yes ? ability.farCalls : []].sort((a, b) => (b.works === false) - (a.works === false) || b.phones - a.phones)
+		.map(({ phones, to, story }) => ['For', plural(phones, 'phone') + (to ? ', to ' + siteWords(to) : '') + ':', ...story].join(' '));
 	return [[capital(abilityWords(ability)), from], abilityAnswer(ability), ...stories];
 }
 

@@ -1,6 +1,7 @@
 // The caption's words for the incidents of situation.js.
-/* global plural, listOf, deviceLabel, serverTitle, programTitle, placeOf, faultSentences, asSentences, scoreOf, isPhone, thingsIn */
-/* exported abilityWords, subjectOf, shortServer, verbFor, faultLabel, headlineOf */
+/* global plural, listOf, deviceLabel, serverTitle, programTitle, placeOf, faultSentences, asSentences, scoreOf, unreachedSites,
+   isPhone, thingsIn */
+/* exported abilityWords, siteWords, subjectOf, shortServer, verbFor, faultLabel, headlineOf */
 
 // By importance. Each gets verb(singular, plural) and the name of the group's server.
 const STATE_WORDS = {
@@ -21,6 +22,7 @@ const CLAUSES_MAX = 4, EARLIER_MAX = 2, HINT = 'Click anything to see why.';
 
 const verbFor = count => (one, more) => count === 1 ? one : more;
 const shortServer = (film, node) => serverTitle(film, node).replace('the SRST router', 'SRST');
+const siteWords = name => name === 'main' ? 'the main site' : name;
 const shortTitles = text => text.replace(/the site |the application (?=[A-Z])/g, '');
 
 function abilityWords({ kind, name, number }) {
@@ -88,12 +90,25 @@ function lostAbilities(film, offlineApps) {
 	for (const { name } of sites) {
 		const loss = scoreOf(film, name).filter(isLost).map(abilityWords).join(' or ');
 		if (loss)
-			sitesByLoss.set(loss, [...sitesByLoss.get(loss) || [], name === 'main' ? 'the main site' : name]);
+			sitesByLoss.set(loss, [...sitesByLoss.get(loss) || [], siteWords(name)]);
 	}
 	return [...sitesByLoss].slice(0, EARLIER_MAX).map(([loss, names]) => {
 		const where = names.length > 2 ? names.length + ' sites' : names.join(' or ');
 		return names.length === sites.length ? 'no phone can ' + loss : `no phone at ${where} can ${loss}`;
 	});
+}
+
+// A sentence about sites whose phones work, but cannot call each other.
+function partedSites(film) {
+	const insideOf = name => scoreOf(film, name).find(ability => ability.kind === 'inside' && ability.yes);
+	const sites = film.present('site').map(site => site.name).filter(insideOf), cutFrom = name => unreachedSites(insideOf(name), true);
+	const pairs = sites.flatMap((a, i) => sites.slice(i + 1).filter(b => cutFrom(a).includes(b) && cutFrom(b).includes(a)).map(b => [a, b]));
+	const alone = sites.filter(name => insideOf(name).farCalls.length && insideOf(name).farCalls.every(call => call.works === false));
+	if (pairs.length === 1)
+		return [listOf(pairs[0].map(siteWords)) + ' cannot call each other'];
+	if (pairs.length && alone.length)
+		return [(alone.length > 2 ? alone.length + ' sites' : listOf(alone.map(siteWords))) + ' cannot call other sites'];
+	return pairs.length ? ['the phones of some sites cannot call each other'] : [];
 }
 
 // ---- the whole ----
@@ -123,7 +138,8 @@ function headlineOf(film, [lead, ...others], change) {
 		return quietHeadline(film, change);
 	const older = others.sort((a, b) => b.lasts - a.lasts), alone = !older.length;
 	const told = [lead, ...older.slice(0, EARLIER_MAX)].map(incident => incidentWords(film, incident)), [{ cause, effect }] = told;
-	const losses = lostAbilities(film, thingsIn([lead, ...older], 'offline')), ownLoss = alone ? losses.splice(0, 1) : [];
+	const losses = [...lostAbilities(film, thingsIn([lead, ...older], 'offline')), ...partedSites(film)];
+	const ownLoss = alone ? losses.splice(0, 1) : [];
 	const harmless = alone && lead.lasts && lead.marks[0].on !== 'phone';
 	const sequel = effect || (harmless ? 'but every phone stays registered' : '');
 	const untoldChange = !(change.cause && effect) && change.effect;

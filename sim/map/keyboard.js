@@ -5,6 +5,7 @@ const HELP = {
 	Space: 'Play or pause', '\u2190 \u2192': 'Previous or next change', 'Tab, Enter': 'Select an object, and see why', Escape: 'Close the panel',
 	Color: 'The server that a device uses', Solid: 'Registered', 'Hollow, ring': 'Has not noticed a fault; the ring counts down',
 	Green: 'A call with audio', Dashed: 'Recovering, or a dead server', Slashed: 'No service', Hatched: 'A frozen server',
+	'Small sign': 'A phone rings, holds, hears nothing, or has lost its call',
 	Pulse: 'A heartbeat, which stops where nothing answers',
 };
 const CLICKER_KEYS = { PageDown: 1, ArrowRight: 1, ArrowDown: 1, PageUp: -1, ArrowLeft: -1, ArrowUp: -1 };

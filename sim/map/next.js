@@ -29,7 +29,7 @@ const NEXT_WORDS = {
 	call: ({ verb, to }) => to && [verb('moves', 'move'), 'to', to, verb('when its call ends', 'when their calls end')],
 	'link returns': ({ when }) => ['gets its WAN link back', when],
 	'link fails': ({ when }) => ['loses its WAN link again', when],
-	'times out': ({ verb, at, when }) => [verb('is', 'are'), 'given up by', at, when],
+	'times out': ({ verb, at, when }) => [verb('loses its', 'lose their'), 'session on', at, when],
 	'releases it': ({ verb, when }) => [verb('is', 'are'), 'unregistered', when],
 	'link times out': ({ when }) => ['gives up a silent link', when],
 };

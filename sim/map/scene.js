@@ -103,8 +103,9 @@ function placeOf(film, device) {
 	if (twice)
 		return { look: 'twice', node: at, word: 'on ' + listOf(twice.map(title)), note: 'registered twice' };
 	if (!at) {
-		const unstarted = device.type === 'outside phone' && !device.values.slice(0, device.index).some(value => value?.at);
-		return unstarted ? { look: 'closed', node: 0, word: 'not registered' } : { look: phase, node: 0, word: OUT_WORDS[phase] };
+		const unused = !device.values.slice(0, device.index).some(value => value?.at);
+		return unused && device.type === 'outside phone' ? { look: 'closed', node: 0, word: 'not registered' } :
+			{ look: phase, node: 0, word: OUT_WORDS[phase], unused };
 	}
 	if (move === 'per call') {
 		const note = away ? `each tries ${title(device.value.group?.[0])} first${timeout ? ', for up to ' + countdown(timeout) : ''}` : 'does not register';
@@ -137,7 +138,7 @@ function memberUse(film, pool, { node, using, unaware, listed }) {
 	if (using)
 		return { look: 'use', word: 'serves ' + count(using) };
 	if (listed && server.value?.state === 'ready')
-		return { look: 'belief', word: 'still lists ' + count(listed), stale: true };
+		return { look: 'belief', word: 'still lists ' + count(listed), stale: true, blocked };
 	return blocked ? { look: 'dead', word: blocked } : { look: 'standby', word: 'standby' };
 }
 
@@ -216,7 +217,7 @@ function sessionUse(film, app, { at, listed }, node) {
 	if (node === at && ready)
 		return blocked ? { look: 'belief', word: 'still relies on it' } : { look: 'use', word: 'active' };
 	if (listed.includes(node) && (blocked === 'unreachable' || !ready))
-		return { look: 'belief', word: 'still lists it', stale: true };
+		return { look: 'belief', word: 'still lists it', stale: true, blocked };
 	if (blocked || !ready || !at)
 		return { look: 'dead', word: blocked || 'unused' };
 	return { look: 'standby', word: 'backup' };

@@ -1,5 +1,5 @@
 // Draws the wires of connect.js, with their heartbeats. The rhythm is symbolic: the film has no heartbeats.
-/* global el, svg, symbol, boxAt, sharedArea, classes, WireRouter, wirePath, splitWay, runsOf, runLength, TEXT */
+/* global nodeTitle, el, svg, symbol, boxAt, sharedArea, classes, WireRouter, wirePath, splitWay, runsOf, runLength, TEXT */
 /* exported Wires */
 const PULSE = { shape: 'M0 9h2l3.5-8l5.5 15l3-7h4', size: 18, margin: 19, runMin: 46 }, PULSE_DOT = { size: 7, margin: 3 };
 const STOP_DISTANCE = 7; // from a server that does not answer
@@ -12,7 +12,7 @@ const longestRun = (way, along) => runsOf(way).reduce((best, run) => spanOf(run,
 
 function putLink(map, pair, fault, box, className, ...contents) {
 	const label = [fault, 'link between', map.film.nodeName(pair.first), 'and', map.film.nodeName(pair.second)].join(' ');
-	map.parts.put(`link ${pair.first} ${pair.second}`, box, { class: className, part: pair, 'aria-label': label }, ...contents);
+	map.parts.put(`link ${pair.first} ${pair.second}`, box, { class: className, part: pair, title: label }, ...contents);
 }
 
 // A cut between two servers that stand side by side.
@@ -81,7 +81,7 @@ class Wires {
 		const taken = [...map.obstacles, ...runs, ...this.notes];
 		const isFree = place => place.x >= 0 && place.x + w <= map.layout.width && !taken.some(other => sharedArea(place, other));
 		const bothSides = ([gap, dy]) => [gap, -w - gap].map(dx => boxAt(x + dx, y + dy, w, 14));
-		const box = [[9, -2], [9, -12], [26, -24], [26, 9]].flatMap(bothSides).find(isFree);
+		const box = [[9, -2], [9, -12], [26, -24], [26, -17], [26, 3], [26, 9]].flatMap(bothSides).find(isFree);
 		if (box) {
 			map.parts.put('wire note ' + index, box, { class: 'label unaware' }, el('b', { class: 'small' }, text));
 			this.notes.push(box);
@@ -90,10 +90,12 @@ class Wires {
 
 	// The sign of a link's fault, in the middle of its longest horizontal run.
 	drawLinkSign(map, { way, label: { text, part } }) {
-		const [a, b] = longestRun(way, 'x'), box = boxAt((a.x + b.x) / 2 - 23, (a.y + b.y) / 2 - 7.5, 46, 15);
+		const [a, b] = longestRun(way, 'x'), ends = [part.first, part.second].map(node => nodeTitle(map.film, node)).join('\u2013');
+		const words = map.ruler.first([ends + ' ' + text], Math.abs(b.x - a.x) - 50, TEXT.smallStrong) || text;
+		const width = map.ruler.width(words, TEXT.smallStrong) + 24, box = boxAt((a.x + b.x - width) / 2, (a.y + b.y) / 2 - 7.5, width, 15);
 		if (this.notes.some(other => sharedArea(box, other)) || map.obstacles.some(other => sharedArea(box, other) > 4 * box.w))
 			return;
-		putLink(map, part, text, box, classes('link-sign', text), symbol(text === 'cut' ? 'cross' : 'clock'), el('b', {}, text));
+		putLink(map, part, text, box, classes('link-sign', text), symbol(text === 'cut' ? 'cross' : 'clock'), el('b', {}, words));
 		this.notes.push(box);
 	}
 

@@ -113,13 +113,13 @@ class Wording {
 		return own.sort((a, b) => PROGRAM_ORDER.indexOf(a.role) - PROGRAM_ORDER.indexOf(b.role));
 	}
 
-	// What is wrong with a node, apart from the states of its programs. With `links`, also which silent links it has.
+	// What is wrong with a node, apart from the states of its programs. With `links`, also what it lacks of others.
 	nodeNotes(node, links) {
 		const { film } = this, own = this.programsOf(node), [publisher] = film.present('node');
 		const runs = own.some(program => program.value.state !== 'down');
 		const more = links ? this.pairs.map(pair => pair.notes.get(node.number)).filter(note => note) : [];
 		const wentWithNode = ({ value }) => value.state === 'down' && value.stop?.on === 'node';
-		if (runs && node !== publisher && this.programsOf(publisher).some(wentWithNode))
+		if (links && runs && node !== publisher && this.programsOf(publisher).some(wentWithNode))
 			more.push({ words: 'uses its own copy of', whom: 'the database' });
 		if (runs && lacksDirectory(film, node.value.site))
 			more.push({ words: 'reaches no', whom: 'directory server' });

@@ -39,6 +39,7 @@
  *	                                      "command" and "effect"
  *	["scoreboard", ""]                    {known, on_request, abilities: {ability: number}}
  *	["score", "ABILITY SITE"]             [{from, phones, number, works, story}]
+ *	["score", "sites SITE"]               the same for calls to other sites, with "to"
  *
  * "at" is the node where a device or application itself believes to be, and "listed" has the nodes
  * that believe to serve it. "seen" has [node of an application, node where it sees the device].
@@ -55,7 +56,7 @@
  * program's "fault" like the value of a fault. "properties" has FAULT_ bits. The marks of one command
  * have the same "command", unless that is 0.
  *
- * Only a film with a scoreboard (sim/verb/scoreboard.h) has the last two. A score counts only while that
+ * Only a film with a scoreboard (sim/verb/scoreboard.h) has the last three. A score counts only while that
  * is "known". Both are added late, with the time of the state that they describe.
  */
 #ifndef SIM_STATE_FILM_H

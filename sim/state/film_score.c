@@ -10,7 +10,7 @@
 #include "sim/host/host_private.h"
 #include "sim/topology/abilities.h"
 
-#define CALLS_MAX  40 /* sites times abilities; above that, or FILM_SMALL_MAX, only on request */
+#define CALLS_MAX  30 /* sites times abilities; above that, or FILM_SMALL_MAX, only on request */
 #define LIVE_MAX   2  /* rounds without a result */
 #define PLAYED_MAX 100
 

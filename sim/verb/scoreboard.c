@@ -16,12 +16,15 @@
 
 #define RESULT_SIZE (1u << 16) /* of one call */
 #define SCORES_SIZE (1u << 24)
+#define MESHED_MAX  3 /* with more branches, they call only the main site, and not each other */
 
 struct test {
 	struct sim_host *host;
 	const struct sim_film *film; /* of the cluster itself, not of its twin */
 	const json_t *callers, *caller, *number;
 	const char *ability;
+	bool between_sites;
+	unsigned called_site;
 	struct call_order order;
 };
 
@@ -83,7 +86,8 @@ static int rank_colleague(const struct test *t, const struct film_thing *d, cons
 {
 	const struct film_thing *from = device_of(t, t->caller);
 
-	if (json_equal(json_object_get(callee, "number"), json_object_get(t->caller, "number")))
+	if (json_equal(json_object_get(callee, "number"), json_object_get(t->caller, "number")) ||
+	    (t->between_sites && d->site != t->called_site))
 		return -1;
 	return (is_served(t->film, from) ? 32 : 4) * is_served(t->film, d) +
 	       16 * !*sim_json_string(callee, "forwarded") + 8 * (d->site == from->site) +
@@ -99,6 +103,8 @@ static const json_t *choose_number(const struct test *t, const json_t *numbers)
 		const struct film_thing *d = device_of(t, row);
 		json_int_t rank = json_integer_value(json_object_get(row, "rank"));
 
+		if (!d && t->between_sites)
+			rank = -1;
 		if (d && t->order.application)
 			rank += 4 * (state_of(d)->seen[0][0] == t->order.application) +
 				!(d->calls && d->calls->value);
@@ -110,6 +116,17 @@ static const json_t *choose_number(const struct test *t, const json_t *numbers)
 	return sim_best_number(ranked, t->caller);
 }
 
+/* A call that is forwarded to another site, such as to the operator, does not count. */
+static json_t *verdict_between_sites(const struct test *t, const struct call_placed *r)
+{
+	const struct film_thing *d = film_find(t->film, FILM_DEVICE, r->device);
+
+	if (r->reach || *sim_json_string(t->number, "forwarded") ||
+	    !sim_caller_reaches(t->caller, t->number))
+		return json_null();
+	return json_boolean(r->works && d && d->device == FILM_PHONE && d->site == t->called_site);
+}
+
 /* JSON's null if the call has left the simulation before its result was known. */
 static json_t *verdict(const struct test *t, const struct call_placed *r)
 {
@@ -118,6 +135,8 @@ static json_t *verdict(const struct test *t, const struct call_placed *r)
 
 	if (t->order.application)
 		return json_boolean(r->reach == REACH_APPLICATION);
+	if (t->between_sites)
+		return verdict_between_sites(t, r);
 	/* Without the emergency pattern, 911 may match 9.! and reach somebody else. */
 	if (r->reach || (r->works && !strcmp(t->ability, "emergency") &&
 			 !sim_caller_reaches(t->caller, t->number)))
@@ -183,9 +202,38 @@ static json_t *groups_at(const struct test *t, unsigned site)
 	return groups;
 }
 
+/* From each group to a colleague at each other site that has phones. */
+static json_t *call_other_sites(struct test *t, unsigned site, json_t *groups)
+{
+	const struct sim_topology *topology = t->host->options.topology;
+	json_t *calls = json_array(), *group, *call;
+	const char *key;
+
+	t->between_sites = true;
+	t->order.application = 0;
+	for (t->called_site = 0; t->called_site <= topology->sites_n; t->called_site++) {
+		if (t->called_site == site ||
+		    (site && t->called_site && topology->sites_n > MESHED_MAX) ||
+		    !json_object_size(groups_at(t, t->called_site)))
+			continue;
+		json_object_foreach(groups, key, group)
+		{
+			call = try(t, NULL, group);
+			json_object_set_new(call, "to",
+					    json_string(sim_site_name(topology, t->called_site)));
+			json_array_append_new(calls, call);
+		}
+	}
+	t->between_sites = false;
+	return calls;
+}
+
 static json_t *place_all(struct sim_host *host, void *film)
 {
-	struct test t = { host, film, sim_callers(host->options.db), .order.stays_inside = true };
+	struct test t = { .host = host,
+			  .film = film,
+			  .callers = sim_callers(host->options.db),
+			  .order.stays_inside = true };
 	json_t *abilities = film_abilities(film, host->options.db), *scores = json_object(),
 	       *numbers, *group;
 	const char *key;
@@ -205,6 +253,9 @@ static json_t *place_all(struct sim_host *host, void *film)
 				"%s %s", t.ability, sim_site_name(host->options.topology, site)));
 			json_object_set_new(scores, key, calls);
 		}
+		key = json_string_value(
+			json_sprintf("sites %s", sim_site_name(host->options.topology, site)));
+		json_object_set_new(scores, key, call_other_sites(&t, site, groups));
 	}
 	return scores;
 }

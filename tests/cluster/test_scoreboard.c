@@ -143,6 +143,19 @@ static bool can_call(int sites_n, int site, int phone, const char *number)
 	return false;
 }
 
+static bool can_call_site(int site, int phone, int other)
+{
+	struct dialing d;
+	bool can = false;
+
+	phone_name(d.phone, site, phone);
+	for (int i = 0; i < PHONES && !can; i++) {
+		snprintf(d.number, sizeof(d.number), "%s", phone_name(d.callee, other, i) + 11);
+		can = connects(&d);
+	}
+	return can;
+}
+
 /* ---- generated clusters ---- */
 
 /* The last phone of each site may not call out. */
@@ -249,6 +262,17 @@ START_TEST(the_scoreboard_agrees_with_a_real_call_from_every_phone)
 				      _i, score, yes,
 				      json_dumps(json_object_get(scores_at(INT64_MAX), score), 0));
 		}
+	for (int site = 0; site < sites_n; site++) {
+		int yes = 0;
+
+		for (int i = 0; i < sites_n * PHONES; i++)
+			yes += i / PHONES != site && can_call_site(site, i % PHONES, i / PHONES);
+		snprintf(score, sizeof(score), "sites %s", sites[site]);
+		ck_assert_msg(count(score, json_true()) == yes &&
+				      count(score, json_false()) == (sites_n - 1) * PHONES - yes,
+			      "seed %d, %s: %d calls work, but the scoreboard has %s", _i, score,
+			      yes, json_dumps(json_object_get(scores_at(INT64_MAX), score), 0));
+	}
 }
 END_TEST
 
