@@ -5,8 +5,12 @@ const DEVICE_SYMBOLS = { port: 'port', 'route point': 'route', 'media resource':
 const CALL_SYMBOLS = { talk: 'media', preserved: 'media', ring: 'ring', held: 'pause', silent: 'muted' };
 const SMALL_DEVICE_BELOW = 22, CAPSULE_RIM = 2.5;
 
-// A port that is registered, but that no application can use, is idle.
-const lookOfPlace = place => place.look === 'in' && place.idle ? 'idle' : place.look;
+// A port that is registered, but that no application can use, is idle. One that an application has had open is lapsed.
+function lookOfPlace({ look, idle, unused }) {
+	if (look === 'closed' && !unused)
+		return 'lapsed';
+	return look === 'in' && idle ? 'idle' : look;
+}
 
 // A call without audio in either direction is silent.
 const isSilent = call => ['talk', 'preserved'].includes(call.look) && call.legs.every(({ leg }) => leg.deaf || leg.alone);

@@ -7,7 +7,7 @@ const POOL_SIZES = { numbered: 8, drawn: 36, roomy: 150, underBar: 6 };
 const PITCHES = {
 	numbered: [56, 46, 38, 33, 30], drawn: [33, 30, 27, 24, 21, 18, 16], roomy: [33, 28, 24, 21], underBar: [27, 21, 18],
 };
-const STATE_ORDER = ['in', 'twice', 'unaware', 'idle', 'preserved', 'recovering', 'out', 'off', 'closed'], BAR_ROW = 16;
+const STATE_ORDER = ['in', 'twice', 'unaware', 'idle', 'preserved', 'recovering', 'out', 'off', 'lapsed', 'closed'], BAR_ROW = 16;
 
 const isInPool = device => device.value && !isGateway(device);
 
@@ -23,7 +23,8 @@ function stateLabels(film, state) {
 		recovering: ['reconnecting', 'retry'],
 		out: ['without service', 'out'],
 		off: ['unplugged', 'off'],
-		closed: [state.unused ? 'not in use' : state.word, state.unused ? 'unused' : 'closed'],
+		lapsed: ['closed'],
+		closed: ['not in use', 'unused'],
 	}[lookOfPlace(state)];
 	return words.map(word => numeral(state.n) + ' ' + word);
 }
@@ -90,12 +91,13 @@ function drawBarPool(map, key, places, members, room) {
 	return Math.min(shown.length, rows) * BAR_ROW + 22;
 }
 
-// A click on the bar lists the devices. Under it are those that are named or have a fault of their own, as far as there is room.
+// A click on the bar lists the devices. Under it are those that are named, faulty or in a call, as far as there is room.
 function drawLargePool(map, { pool, places, members }, room, inside) {
 	const used = drawBarPool(map, pool.name, places, members, room) - LABEL_HEIGHT; // their block has no label
 	const spare = { ...room, y: room.y + used, h: room.h - used }, bar = map.parts.drawn.get('bar ' + pool.name);
 	const faulty = map.film.faults.map(fault => map.film.named.device.get(fault.target));
-	const named = [...new Set([...map.named, ...faulty])].filter(device => device?.pool === pool && isInPool(device));
+	const calling = map.wording.calls.flatMap(call => call.legs.map(leg => leg.device));
+	const named = [...new Set([...map.named, ...faulty, ...calling])].filter(device => device?.pool === pool && isInPool(device));
 	const items = () => pool.devices.filter(device => device.value).map(thing => ({ thing }));
 	inside.obstacles.push({ ...room, h: used + LABEL_HEIGHT - 4 }); // the bar and its labels
 	bar.onclick = () => map.parts.onPick(restPart(map, 'Pool ' + pool.name, items()), bar);

@@ -58,7 +58,7 @@ function verdictMarks(map, sites) {
 	const columns = [...new Set(all.map(idOf))].map(id => all.filter(ability => idOf(ability) === id));
 	const shown = columns.length > TILE_MARKS_MAX ? [...columns.slice(0, last), columns.slice(last).flat()] : columns;
 	const title = columns.map(same => verdictText(abilityLabels(map.film, same[0])[0], jointVerdict(same))).join(', ');
-	return all.length ? el('span', { class: 'marks', title }, shown.map(jointVerdict).map(verdictMark)) : null;
+	return all.some(ability => ability.calls.length) || all.length && !scoresOnRequest(map.film) ? el('span', { class: 'marks', title }, shown.map(jointVerdict).map(verdictMark)) : null;
 }
 
 // Returns { labels, verdict, part } for an ability, or for the rest.

@@ -55,10 +55,10 @@ function failureWords(film, { cutOff, servers, apps, gateways }) {
 }
 
 // Returns { key, title, failure, attributes } for one site, or for the rest.
-function tileOf(map, item) {
+function tileOf(map, item, slot) {
 	const { items, name, thing } = item;
 	if (!items) {
-		const attributes = { action: () => map.open(thing), 'data-wan': name };
+		const attributes = { action: () => map.open(thing, slot % 2), 'data-wan': name };
 		return { key: 'tile ' + name, title: siteName(item), failure: item.failed && failureWords(map.film, item), attributes };
 	}
 	const title = plural(items.length, 'more site'), failed = items.filter(site => site.failed).length;
@@ -67,7 +67,7 @@ function tileOf(map, item) {
 }
 
 function drawTile(map, item, { box, pipe }, slot) {
-	const { ruler } = map, { key, title, failure, attributes } = tileOf(map, item), sites = item.items || [item];
+	const { ruler } = map, { key, title, failure, attributes } = tileOf(map, item, slot), sites = item.items || [item];
 	const summaries = sites.flatMap(site => site.pools).map(pool => pool.summary), cutOff = sites.some(site => site.cutOff);
 	const note = failure || plural(sumOf(summaries, summary => summary.size), 'device'), marks = verdictMarks(map, sites);
 	const room = box.w - 34 - (marks ? marks.children.length * 22 : 56);

@@ -1,7 +1,7 @@
 // Why a part of the map is in its state at the film's position. It needs no server, so reports have it too.
 /* global el, listOf, plural, capital, clockOf, countdown, deviceLabel, nodeTitle, programTitle, serverTitle, viewOf, obstacle, placeOf, waitOf,
    waitWords, poolSummary, programWord, sessionsOf, nodePairs, callsOf, callWords, failureOf, wanFault, directoryDown, eventsOf, eventWords,
-   scoreOf, unreachedSites, siteWords, programLabel, abilityWords */
+   scoreOf, scoresOnRequest, unreachedSites, siteWords, programLabel, abilityWords */
 /* exported explainPart, listPart */
 const ABOUT = {
 	callmanager: 'A CallManager registers devices and sets up their calls.',
@@ -48,7 +48,7 @@ function placeSentence(film, device, place) {
 	if (twice)
 		return `It is registered twice, with ${listOf(twice.map(node => serverTitle(film, node)))}, and both registrations are in use.`;
 	if (device.type === 'trunk')
-		return place.node ? 'It is in service.' : 'It is out of service.';
+		return place.node ? 'It is in service.' : 'It is out of service' + (place.unused ? ', because no far end has answered yet.' : '.');
 	if (move === 'per call' && place.node)
 		return `It does not register. Each call tries the members of its group in order, and reaches ${server}.`;
 	if (place.look === 'unaware')
@@ -142,10 +142,10 @@ function explainPool(film, pool) {
 	];
 }
 
-function abilityAnswer(ability) {
+function abilityAnswer(film, ability) {
 	const { yes, no, unknown } = ability, unreached = unreachedSites(ability).map(siteWords);
 	if (!yes && !no)
-		return 'Not known at this moment.';
+		return scoresOnRequest(film) ? 'Not known. In a cluster this large, press Place test calls.' : 'Not known at this moment.';
 	if (unknown)
 		return `${yes} can and ${no} cannot. For ${plural(unknown, 'phone')}, it is not known.`;
 	if (yes && no)
@@ -155,14 +155,21 @@ function abilityAnswer(ability) {
 	return yes ? 'Yes.' : 'No.';
 }
 
+function callHeading({ yes, no, unknown }, phones, to) {
+	const all = yes + no + unknown, callers = phones < all ? phones + ' of these ' + all : all === 1 ? 'the phone' : 'all ' + all;
+	return ['A call', ...to ? ['to', siteWords(to)] : [], 'that stands for', callers + ':'].join(' ');
+}
+
 // Failed calls come first.
 function explainAbility(film, { site, index }) {
 	const ability = scoreOf(film, site)[index], from = 'from ' + siteWords(site);
 	if (!ability)
 		return [['Calls', from]];
 	const stories = [...ability.calls, ...ability.yes ? ability.farCalls : []].sort((a, b) => (b.works === false) - (a.works === false) || b.phones - a.phones)
-		.map(({ phones, to, story }) => ['For', plural(phones, 'phone') + (to ? ', to ' + siteWords(to) : '') + ':', ...story].join(' '));
-	return [[capital(abilityWords(ability)), from], abilityAnswer(ability), ...stories];
+		.map(({ phones, to, story }) => [callHeading(ability, phones, to), ...story].join(' '));
+	const called = new Set(ability.farCalls.map(call => call.to));
+	const untried = called.size > 0 && film.present('site').some(({ name }) => name !== site && !called.has(name) && scoreOf(film, name).length);
+	return [[capital(abilityWords(ability)), from], abilityAnswer(film, ability) + (untried ? ' Other branches were not called.' : ''), ...stories];
 }
 
 // Each returns [name, kind], the answer, and further sentences in the order of their importance.

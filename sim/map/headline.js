@@ -81,12 +81,16 @@ function incidentWords(film, { marks, lasts, repair, groups }) {
 	};
 }
 
+function isInService(film, name) {
+	const device = film.named.device.get(name);
+	return !!device?.value && placeOf(film, device).look === 'in';
+}
+
 // What the scoreboard shows that phones in service cannot do. The film has no cause for it, so these sentences name none.
 function lostAbilities(film, offlineApps) {
 	const sites = film.present('site').filter(site => scoreOf(film, site.name).length), sitesByLoss = new Map();
-	const inService = device => device?.value && placeOf(film, device).look === 'in';
 	const isLost = ({ name, yes, unknown, calls }) => !yes && !unknown && !offlineApps.some(app => app.name === name) &&
-		calls.some(call => inService(film.named.device.get(call.from)));
+		calls.some(call => isInService(film, call.from));
 	for (const { name } of sites) {
 		const loss = scoreOf(film, name).filter(isLost).map(abilityWords).join(' or ');
 		if (loss)
@@ -96,6 +100,16 @@ function lostAbilities(film, offlineApps) {
 		const where = names.length > 2 ? names.length + ' sites' : names.join(' or ');
 		return names.length === sites.length ? 'no phone can ' + loss : `no phone at ${where} can ${loss}`;
 	});
+}
+
+// Emergency calls matter even if only some of the phones in service cannot make them.
+function partlyLostEmergency(film) {
+	return film.present('site').flatMap(({ name }) => {
+		const emergency = scoreOf(film, name).find(ability => ability.kind === 'emergency' && ability.yes);
+		const failed = (emergency?.calls ?? []).filter(call => call.works === false && isInService(film, call.from));
+		const phones = failed.reduce((n, call) => n + call.phones, 0);
+		return phones ? [plural(phones, 'phone'), 'at', siteWords(name), 'cannot', abilityWords(emergency)].join(' ') : [];
+	}).slice(0, 1);
 }
 
 // A sentence about sites whose phones work, but cannot call each other.
@@ -115,7 +129,7 @@ function partedSites(film) {
 
 function quietHeadline(film, change) {
 	const phones = film.present('device').filter(device => isPhone(device) && device.value.at).length;
-	const state = plural(phones, 'phone is', 'phones are') + ' registered, and nothing is broken.';
+	const state = plural(phones, 'phone is', 'phones are') + ' registered, and nothing has failed.';
 	return { cause: '', effect: change.news && change.effect || state, more: HINT, named: [] };
 }
 
@@ -138,8 +152,9 @@ function headlineOf(film, [lead, ...others], change) {
 		return quietHeadline(film, change);
 	const older = others.sort((a, b) => b.lasts - a.lasts), alone = !older.length;
 	const told = [lead, ...older.slice(0, EARLIER_MAX)].map(incident => incidentWords(film, incident)), [{ cause, effect }] = told;
-	const losses = [...lostAbilities(film, thingsIn([lead, ...older], 'offline')), ...partedSites(film)];
-	const ownLoss = alone ? losses.splice(0, 1) : [];
+	const losses = [...lostAbilities(film, thingsIn([lead, ...older], 'offline')), ...partlyLostEmergency(film), ...partedSites(film)];
+	// Beside other incidents, a loss may be theirs.
+	const ownLoss = alone || !effect ? losses.splice(0, 1).map(text => alone ? text : 'Now ' + text) : [];
 	const harmless = alone && lead.lasts && lead.marks[0].on !== 'phone';
 	const sequel = effect || (harmless ? 'but every phone stays registered' : '');
 	const untoldChange = !(change.cause && effect) && change.effect;

@@ -2,7 +2,7 @@
 // optionally words of its description (see words.js), or a list of words that it has in that order. A callout displays them.
 /* global el, boxAt, middleOf, sharedArea, between, sumOf, classes, keyOf, nodeTitle, programLabel */
 /* exported partsNamed, markWords, drawCallouts */
-const CALLOUT_WIDTH = 290, CALLOUT_GAP = 12, TIP_INSET = 14;
+const CALLOUT_WIDTHS = [290, 200], CALLOUT_GAP = 12, TIP_INSET = 14;
 const COVER_COSTS = { pool: 0.1, other: 1, detail: 4, essential: 50 }; // for each pixel that a callout hides
 
 const plainText = text => text.replace(/\s+/g, ' ');
@@ -38,16 +38,28 @@ function markWords(lines, shows) {
 	});
 }
 
-// The place next to the anchor that covers the least. `covered` has { box, cost }.
+const cheapest = places => places.reduce((best, place) => place.cost < best.cost ? place : best);
+
+// A part has one callout, with each line that any of its highlights marks.
+function joinFound(found) {
+	const byPart = new Map(), isMarked = line => line.some(piece => piece.marked);
+	for (const { part, lines } of found) {
+		const key = part && keyOf(part), known = byPart.get(key)?.lines;
+		byPart.set(key, { part, lines: lines.map((line, i) => known && isMarked(known[i]) ? known[i] : line) });
+	}
+	return [...byPart.values()];
+}
+
+// The place next to the anchor that covers the least. That and each of `covered` is { box, cost }.
 function calloutPlace(anchor, w, h, room, covered) {
 	const { x: left, y: top } = anchor, right = left + anchor.w, bottom = top + anchor.h;
 	const place = (x, y) => boxAt(between(room.x, x, room.x + room.w - w), between(room.y, y, room.y + room.h - h), w, h);
 	const xs = [left + (anchor.w - w) / 2, left - 10, right + 10 - w], ys = [top + (anchor.h - h) / 2, top, bottom - h];
 	const beside = [right + CALLOUT_GAP, left - w - CALLOUT_GAP].flatMap(x => ys.map(y => place(x, y)));
-	const over = [bottom + CALLOUT_GAP + 8, top - h - CALLOUT_GAP].flatMap(y => xs.map(x => place(x, y)));
+	const over = [bottom + CALLOUT_GAP + 10, top - h - CALLOUT_GAP].flatMap(y => xs.map(x => place(x, y)));
 	const all = [{ box: anchor, cost: COVER_COSTS.essential }, ...covered];
 	const costOf = box => sumOf(all, other => sharedArea(box, other.box) * other.cost);
-	return [...beside, ...over].reduce((best, box) => costOf(box) < costOf(best) ? box : best);
+	return cheapest([...beside, ...over].map(box => ({ box, cost: costOf(box) })));
 }
 
 // A square on the callout's edge, turned so that it points at the anchor.
@@ -76,11 +88,15 @@ function drawCallouts(map, found) {
 		return kind ? { box: e.box, cost: COVER_COSTS[kind] } : [];
 	});
 	map.callouts.replaceChildren();
-	for (const { part, lines } of found) {
+	for (const { part, lines } of joinFound(found)) {
 		const anchor = part && drawn.get(keyOf(part))?.box, e = calloutOf(part, lines);
-		e.style.maxWidth = Math.min(CALLOUT_WIDTH, room.w) + 'px';
 		map.callouts.append(e);
-		const box = calloutPlace(anchor || aboveMap, e.offsetWidth, e.offsetHeight, room, covered);
+		const places = CALLOUT_WIDTHS.map(width => {
+			e.style.maxWidth = Math.min(width, room.w) + 'px';
+			return { ...calloutPlace(anchor || aboveMap, e.offsetWidth, e.offsetHeight, room, covered), width: e.style.maxWidth };
+		});
+		const { box, width } = cheapest(places);
+		e.style.maxWidth = width;
 		e.style.translate = `${box.x}px ${box.y}px`;
 		if (anchor)
 			e.prepend(calloutTip(box, anchor));

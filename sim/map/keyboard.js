@@ -6,6 +6,8 @@ const HELP = {
 	Color: 'The server that a device uses', Solid: 'Registered', 'Hollow, ring': 'Has not noticed a fault; the ring counts down',
 	Green: 'A call with audio', Dashed: 'Recovering, or a dead server', Slashed: 'No service', Hatched: 'A frozen server',
 	'Small sign': 'A phone rings, holds, hears nothing, or has lost its call',
+	'Diamond, square': 'A route point or port, at which an application takes calls',
+	SRST: 'A router that serves its branch while the WAN is down',
 	Pulse: 'A heartbeat, which stops where nothing answers',
 };
 const CLICKER_KEYS = { PageDown: 1, ArrowRight: 1, ArrowDown: 1, PageUp: -1, ArrowLeft: -1, ArrowUp: -1 };

@@ -56,8 +56,12 @@ class ClusterMap {
 		this.rings.push({ e, wait: wait?.until ? wait : null });
 	}
 
-	// Keeps a thing in view that would otherwise be counted with the rest.
-	open(thing) {
+	// Keeps a thing in view that would otherwise be counted with the rest. A site can be given its `side`.
+	open(thing, side) {
+		if (side !== undefined) {
+			this.opened = this.opened.filter(other => other.name !== this.branches[side]);
+			this.branches[side] = thing.name;
+		}
 		this.opened = [thing, ...this.opened.filter(other => other !== thing)].slice(0, KEPT_IN_VIEW_MAX);
 		this.redraw();
 	}
@@ -137,6 +141,16 @@ class ClusterMap {
 		this.parts.end();
 		this.tick();
 		this.drawHighlights();
+		this.scrollToFailure();
+	}
+
+	// A map that has to be scrolled shows the site at which something has just failed.
+	scrollToFailure() {
+		const failed = this.sites.filter(site => site.failed).map(site => site.name), { box, layout } = this;
+		const index = this.sites.findLastIndex(site => site.failed && !this.failedSites?.includes(site.name));
+		if (index >= 0)
+			box.scrollTop = index && (layout.sea?.y + layout.sea?.h || layout.height) * layout.scale + 2 * MAP_MARGIN - box.clientHeight;
+		this.failedSites = failed;
 	}
 
 	// Sets the things that must be in view (`asked`) or show their numbers (`named`), and the `sites` that are open or

@@ -104,7 +104,7 @@ function placeOf(film, device) {
 		return { look: 'twice', node: at, word: 'on ' + listOf(twice.map(title)), note: 'registered twice' };
 	if (!at) {
 		const unused = !device.values.slice(0, device.index).some(value => value?.at);
-		return unused && device.type === 'outside phone' ? { look: 'closed', node: 0, word: 'not registered' } :
+		return unused && device.type === 'outside phone' ? { look: 'closed', node: 0, word: 'not registered', unused } :
 			{ look: phase, node: 0, word: OUT_WORDS[phase], unused };
 	}
 	if (move === 'per call') {

@@ -2,12 +2,20 @@
 //
 // An incident is { marks, lasts, repair, groups }: the marks of one command, whether its fault lasts, and whether it is a
 // repair. Each group is { state, node, things }, with the devices or applications that are in that state because of it.
-/* global placeOf, obstacle, viewOf, isCause, causeOf, causeOfSilence, lastingMarks, repairMark */
+/* global placeOf, callsOf, obstacle, viewOf, isCause, causeOf, causeOfSilence, lastingMarks, repairMark */
 /* exported isPhone, situationOf, thingsIn */
 const isPhone = thing => thing.type.endsWith('phone');
 
 function thingsIn(incidents, state) {
 	return incidents.flatMap(({ groups }) => [...groups.values()].filter(group => group.state === state).flatMap(group => group.things));
+}
+
+// A phone in a call finds out when it hangs up, and can then call.
+function unawareState(film, device) {
+	const [leg] = callsOf(film, device);
+	if (!isPhone(device) || leg?.deaf)
+		return 'waiting';
+	return leg?.state === 'CONNECTED' || leg?.state === 'PRESERVED' ? 'preserved' : 'unaware';
 }
 
 // These two return { thing, state, cause, node }.
@@ -16,7 +24,7 @@ function deviceState(film, lasting, device) {
 	if (look === 'unaware') {
 		const client = film.program(device.value.controller, 'ctimanager'), { site } = client?.value ?? device.pool.value;
 		const cause = causeOfSilence(film, lasting, site, film.program(node), client?.name ?? 'phones');
-		return { thing: device, state: isPhone(device) ? 'unaware' : 'waiting', cause: cause ?? device.causes[device.index] };
+		return { thing: device, state: unawareState(film, device), cause: cause ?? device.causes[device.index] };
 	}
 	if (device.value.phase === 'kept')
 		return { thing: device, state: 'deserted', cause: causeOf(device, 'phase') };

@@ -15,3 +15,4 @@ call:expect_preserved(within "5s")
 -- When the node is back, the phone returns to it.
 c:start "ccm1"
 c:phone("1003"):wait_for_node "ccm1"
+advance "1s"

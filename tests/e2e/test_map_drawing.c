@@ -142,7 +142,7 @@ END_TEST
 START_TEST(a_pool_has_one_block_for_each_state_and_a_pulse_stops_at_a_torn_link)
 {
 	open_report(
-		"local c = cluster('call-center', { realistic = true }) advance '5s'\n"
+		"local c = cluster 'call-center' advance '5s'\n"
 		"c:talk('1003', '1004') c:fail_wan 'Denver' c:kill 'ccm2' advance '5s' say 'two'\n"
 		"c:freeze 'app:Call-center' advance '1s'");
 	go_to("two");

@@ -159,7 +159,7 @@ START_TEST(keys_move_the_film_and_the_panel_follows)
 {
 	open_report("local c = cluster 'three-nodes' advance '1s' c:freeze 'ccm1' advance '20s'");
 	browser_ask("player.goTo(film.beats.find(beat => beat.fault).end - 1)");
-	has(CAPTION, "8 phones are registered, and nothing is broken.");
+	has(CAPTION, "8 phones are registered, and nothing has failed.");
 	browser_click(PHONE("1"));
 	has(TEXT("#menu .why b"), "It is registered with ccm1");
 	browser_press("ArrowRight");

@@ -13,4 +13,4 @@ customers:call "5555000"
 c:phone("1001"):wait_for_state "RINGING"
 c:phone("1001"):answer()
 advance "2s"
-say "The customer in the menu was cut off. The next one reached the operator."
+say "The customer in the menu was cut off. The next one was forwarded to the operator, 1001."

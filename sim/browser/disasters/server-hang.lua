@@ -1,5 +1,5 @@
 -- A server hangs, and its connections stay open.
-local c = cluster("call-center", { realistic = true })
+local c = cluster "call-center"
 c:talk("1002", "1003")
 c:talk("2001", "2002")
 advance "3s"

@@ -10,7 +10,7 @@ const DISASTERS = [
 	{ name: 'branch-cut-off', title: 'A branch is cut off', question: 'What can SRST keep working?',
 		then: ['What if its router fails too?', 'Kill the SRST router', 'kill', { target: 'Denver:srst' }] },
 	{ name: 'application-crash', title: 'The application dies', question: 'Where do the customers\u2019 calls go?',
-		then: ['How fast does it come back?', 'Start it', 'start', { target: 'app:Call-center' }] },
+		then: ['Does it take calls again after a restart?', 'Start it', 'start', { target: 'app:Call-center' }] },
 	{ name: 'gateway-failure', title: '911 has no way out', question: 'Every phone works. One gateway does not.',
 		then: ['What if the office loses its own?', 'Unplug office-gw', 'unplug', { phone: 'office-gw' }] },
 	{ name: 'cluster-split', title: 'The cluster splits', question: 'Both halves run. Who can reach whom?',

@@ -71,6 +71,13 @@ async function playFiles(name, files, options = {}) {
 		placeCalls(cluster, calls);
 }
 
+// One that is still being simulated will open at its end.
+function skipDisaster() {
+	playing.skipped = true;
+	if (playing.started)
+		player.goTo(Infinity);
+}
+
 // The bar under the map keeps its place from the start, so that the map does not move at the end.
 function drawEnding() {
 	const { name, files, options: { disaster }, ended } = playing, bar = $('ending');
@@ -83,10 +90,10 @@ function drawEnding() {
 			button([symbol('play'), 'Play from the start'], () => playing.started && player.play(player.from)), lua, close);
 	if (!ended)
 		return bar.replaceChildren(el('p', {}, el('b', {}, disaster.title + '.'), ' ' + disaster.question),
-			button('Skip to the end', () => playing.started && player.goTo(Infinity), { id: 'skip-disaster', class: 'button flat' }));
+			button('Skip to the end', skipDisaster, { id: 'skip-disaster', class: 'button flat' }));
 	const [question, label, command, args] = disaster.then, next = DISASTERS[(DISASTERS.indexOf(disaster) + 1) % DISASTERS.length];
-	const answer = story.events.findLast(([, kind]) => kind === 'said')?.[2] ?? '';
-	bar.replaceChildren(el('p', {}, story.verdict ? story.error : answer, ' ', el('b', {}, question)),
+	const answer = story.verdict ? story.error : story.events.findLast(([, kind]) => kind === 'said')?.[2] ?? '';
+	bar.replaceChildren(el('p', {}, el('span', { id: 'conclusion' }, answer + ' '), el('b', {}, question)),
 		button(label, e => { e.currentTarget.disabled = true; act(command, args); }, { id: 'try-next', class: 'button primary' }),
 		button(['Next: ' + next.title, symbol('right')], () => playDisaster(next), { id: 'next-disaster' }), close);
 }
@@ -98,7 +105,9 @@ function onPlayedStory() {
 	const { options: { disaster, moment }, ended } = playing;
 	playing.started = false;
 	leaveSteps(!ended);
-	if (disaster && !ended) {
+	if (playing.skipped && !ended) {
+		player.goTo(Infinity);
+	} else if (disaster && !ended) {
 		player.play(film.beats.find(beat => beat.fault).start - LEAD_IN_MS);
 		player.rate = Math.max(1, (player.length - player.x) / DISASTER_MAX_MS);
 	} else if (!ended) {
@@ -110,6 +119,8 @@ function onPlayedStory() {
 
 // At the end of the film, the cluster runs on.
 function onPlayerMoved() {
+	if (model.session.length)
+		$('conclusion')?.remove(); // it may no longer hold
 	if (mode !== 'play' || !story?.over || !telling.left || !playing.started || playing.ended || !player.live)
 		return;
 	playing.ended = true;
