@@ -44,6 +44,12 @@ function isImplied(film, mark, marks) {
 		marks.some(other => faultIs(other, 'node', 'kills') && other.target === node?.name);
 }
 
+// A program that is down logs no cut of its own direction.
+function wasDown(film, name, t) {
+	const program = film.named.program.get(name);
+	return program?.values[lastAtMost(program.times, t)]?.state === 'down';
+}
+
 // The marks have the same fault and role.
 function faultSentence(film, marks) {
 	const [mark] = marks, pair = mark.on === 'pair', rank = name => film.named.program.get(name)?.node ?? Infinity;
@@ -59,7 +65,8 @@ function faultSentence(film, marks) {
 		subjects.length > 1 || subjects[0] === 'the phones' ? mark.wording.replace(/^was /, 'were ').replace(' its ', ' their ') : mark.wording,
 		pair && listOf(faultSubjects(film, mark, ways.map(m => m.peer))),
 		mark.detail && `(${mark.detail})`,
-		pair && faultIs(mark, 'pair', 'divides') && ways.length === marks.length && '(in one direction)',
+		pair && faultIs(mark, 'pair', 'divides') && ways.length === marks.length && !marks.every(m => wasDown(film, m.peer, m.t)) &&
+			'(in one direction)',
 	].filter(words => words).join(' ');
 }
 

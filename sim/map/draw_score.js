@@ -21,7 +21,7 @@ function farVerdict(ability) {
 		return partly;
 	if (ability.farCalls.every(call => call.works === false))
 		return { ...partly, word: 'Local only', short: 'Local' };
-	return unreached.length > 1 ? partly : { ...partly, word: 'Not ' + (site === 'main' ? 'main site' : site), short: 'Partly' };
+	return unreached.length > 1 ? partly : { ...partly, word: 'Not ' + site, short: 'Partly' };
 }
 
 // Returns { look, word, short, share }. Phones that were not tried are counted neither way.

@@ -133,16 +133,16 @@ function quietHeadline(film, change) {
 	return { cause: '', effect: change.news && change.effect || state, more: HINT, named: [] };
 }
 
-// The smaller line: older incidents, and then lost abilities.
+// The smaller line: lost abilities, and then older incidents.
 function earlierWords(lead, older, told, losses) {
 	const untold = older.slice(EARLIER_MAX).filter(incident => incident.lasts).length;
 	const label = lead.repair && older[0]?.lasts ? 'Not repaired: ' : 'Earlier: ';
-	const sentences = [
+	const now = asSentences(losses.map((text, i) => older.length && !i ? 'Now ' + text : text));
+	const earlier = asSentences([
 		...told.map(({ cause, effect }) => [cause, effect].filter(text => text).join(', ')),
 		untold && plural(untold, 'older fault lasts', 'older faults last'),
-		...losses.map((text, i) => older.length && !i ? 'Now ' + text : text),
-	];
-	return (told[0]?.cause ? label : '') + asSentences(sentences);
+	]);
+	return [now, earlier && (told[0]?.cause ? label : '') + earlier].filter(text => text).join(' ');
 }
 
 // Returns { cause, repair, effect, more, named }. `more` is the smaller line, and `named` has the devices that are told by

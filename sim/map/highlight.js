@@ -20,32 +20,31 @@ function partsNamed(film, name) {
 	];
 }
 
-// Returns for each line its pieces { text, marked }, or null if the lines do not have all of the words in order.
+// Returns for each line its `text` and the `marks` on it, each [from, to], or null if the lines do not have all of the words in order.
 function markWords(lines, shows) {
-	const texts = lines.map(plainText), whole = texts.join(' '), edges = [];
+	const texts = lines.map(plainText), whole = texts.join(' '), found = [];
 	for (const words of [shows].flat().map(plainText)) {
-		const start = whole.indexOf(words, edges.at(-1));
+		const start = whole.indexOf(words, found.at(-1)?.[1]);
 		if (start < 0)
 			return null;
-		edges.push(start, start + words.length);
+		found.push([start, start + words.length]);
 	}
 	let offset = 0;
 	return texts.map(text => {
-		const cuts = [0, ...edges.map(edge => between(0, edge - offset, text.length)), text.length];
+		const marks = found.map(edges => edges.map(edge => between(0, edge - offset, text.length))).filter(([from, to]) => from < to);
 		offset += text.length + 1;
-		const pieces = cuts.slice(1).map((end, i) => ({ text: text.slice(cuts[i], end), marked: i % 2 === 1 }));
-		return pieces.filter(piece => piece.text);
+		return { text, marks };
 	});
 }
 
 const cheapest = places => places.reduce((best, place) => place.cost < best.cost ? place : best);
 
-// A part has one callout, with each line that any of its highlights marks.
+// A part has one callout, with the marks of all its highlights.
 function joinFound(found) {
-	const byPart = new Map(), isMarked = line => line.some(piece => piece.marked);
+	const byPart = new Map();
 	for (const { part, lines } of found) {
 		const key = part && keyOf(part), known = byPart.get(key)?.lines;
-		byPart.set(key, { part, lines: lines.map((line, i) => known && isMarked(known[i]) ? known[i] : line) });
+		byPart.set(key, { part, lines: lines.map(({ text, marks }, i) => ({ text, marks: [...marks, ...known?.[i].marks ?? []] })) });
 	}
 	return [...byPart.values()];
 }
@@ -72,10 +71,16 @@ function calloutTip(box, anchor) {
 }
 
 // It has the name of the part, and the lines with marked words.
+function markedParagraph({ text, marks }) {
+	const cuts = [...new Set([0, ...marks.flat(), text.length])].sort((a, b) => a - b);
+	return el('p', {}, cuts.slice(1).map((end, i) => {
+		const piece = text.slice(cuts[i], end), marked = marks.some(([from, to]) => from <= cuts[i] && end <= to);
+		return marked ? el('mark', { 'data-highlight': 'words' }, piece) : piece;
+	}));
+}
+
 function calloutOf(part, lines) {
-	const shown = lines.filter((line, i) => part && i === 0 || line.some(piece => piece.marked));
-	const pieceOf = ({ text, marked }) => marked ? el('mark', { 'data-highlight': 'words' }, text) : text;
-	const paragraphs = shown.map(line => el('p', {}, line.map(pieceOf)));
+	const paragraphs = lines.filter((line, i) => part && i === 0 || line.marks.length).map(markedParagraph);
 	return el('div', { class: classes('callout', part && 'titled'), role: 'note' }, paragraphs);
 }
 

@@ -221,7 +221,7 @@ class ClusterMap {
 		for (const [key, e] of this.parts.drawn)
 			e.classList.toggle('pointed', outlined.has(key));
 		if (text !== this.calloutText)
-			drawCallouts(this, found.filter(({ lines }) => lines.flat().some(piece => piece.marked)));
+			drawCallouts(this, found.filter(({ lines }) => lines.some(line => line.marks.length)));
 		this.calloutText = text;
 	}
 }

@@ -34,6 +34,7 @@ const NEXT_WORDS = {
 	'link times out': ({ when }) => ['gives up a silent link', when],
 };
 const MINOR_WAITS = ['times out', 'releases it', 'call', 'link times out']; // each matters less than the one before
+const NOTICING_WAITS = ['keepalive', 'gives up'];
 const ALL_WAITS_MAX = 64; // a film with more devices has the waits of a few examples; see film_wait.c
 const SAME_MOMENT_MS = 1000;
 
@@ -76,13 +77,17 @@ function wordsWithoutWait(film, incidents) {
 
 // The wait that matters most, with the words `who` for those who wait, or else { text }. `incidents` is from situationOf().
 function nextOf(film, incidents) {
-	const [wait] = joinedWaits(film).sort((a, b) => a.rank - b.rank || b.things.length - a.things.length || a.until - b.until);
+	const waits = joinedWaits(film), [wait] = waits.sort((a, b) => a.rank - b.rank || b.things.length - a.things.length || a.until - b.until);
 	if (!wait)
 		return { text: wordsWithoutWait(film, incidents) };
 	const [thing] = wait.things;
 	if (thing.pool && film.of.device.length > ALL_WAITS_MAX)
 		return { ...wait, who: thing.type + 's', verb: verbFor(2) };
-	return { ...wait, who: thing.kind === 'site' ? thing.name : subjectOf(film, wait.things), verb: verbFor(wait.things.length) };
+	// Phones miss their keepalives at different times, so some are not as far as others.
+	const alike = waits.filter(other => [other, wait].every(({ kind, things }) => NOTICING_WAITS.includes(kind) && isPhone(things[0])))
+		.filter(other => other.at === wait.at && other.to === wait.to).flatMap(other => other.things), count = wait.things.length;
+	const who = alike.length > count ? `${count} of ${alike.length} phones` : subjectOf(film, wait.things);
+	return { ...wait, who: thing.kind === 'site' ? thing.name : who, verb: verbFor(count) };
 }
 
 function nextWords(film, next) {

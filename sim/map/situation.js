@@ -69,7 +69,7 @@ class Incidents {
 			this.byCause.set(cause, this.of(!this.known(marks[0])?.lasts && repairMark(this.film, marks) || marks[0]));
 		const { groups, repair } = this.byCause.get(cause);
 		const told = repair && state === 'moved' && marks[0].role === 'begins' ? 'stays' : state;
-		const key = [told, node, isPhone(thing) || thing.kind].join();
+		const key = [told, node || 0, isPhone(thing) || thing.kind].join();
 		if (!groups.has(key))
 			groups.set(key, { state: told, node, things: [] });
 		groups.get(key).things.push(thing);

@@ -283,8 +283,10 @@ START_TEST(names_stay_text_in_the_page_the_commands_and_the_scenarios)
 	snprintf(page, sizeof(page), "%s/rehome-report/audit/index.html", rehome_place);
 	browser_begin();
 	browser_open(page);
-	ck_assert_str_eq(browser_ask("document.querySelectorAll('img, i:not(:empty)').length"),
-			 "0");
+	ck_assert_str_eq(
+		browser_ask(
+			"document.querySelectorAll('img, i:not(:empty, :has(> .symbol))').length"),
+		"0");
 	ck_assert_str_eq(browser_ask("document.querySelector('.decision h3').firstChild.data"),
 			 "1. Add a CallManager to group <i>$(touch x) '\"]] ");
 	ck_assert_str_eq(browser_ask("[...document.querySelector('#failures tbody').rows].map("

@@ -180,16 +180,16 @@ START_TEST(the_break_menu_has_the_faults_and_repairs_of_its_cluster)
 }
 END_TEST
 
-START_TEST(the_default_cluster_has_an_application_and_details_offer_a_repair)
+START_TEST(details_offer_a_repair_and_inspect_lists_an_application_s_events)
 {
-	console_page_open("--host=virtual", "--port=0");
+	console_page_open("--host=virtual", "front-desk");
 	browser_shows(DEVICES("1") " === 13");
-	browser_ask("await act('kill', { target: 'app:ivr' })");
-	browser_click(PROGRAM("app:ivr"));
+	browser_ask("await act('kill', { target: 'app:aa' })");
+	browser_click(PROGRAM("app:aa"));
 	console_page_more("Details");
-	browser_shows("/press Start ivr/.test(" TEXT("#menu pre") ")");
+	browser_shows("/press Start aa/.test(" TEXT("#menu pre") ")");
 	browser_click("#menu pre button");
-	browser_shows(STATE("app:ivr") " === 'ready'");
+	browser_shows(STATE("app:aa") " === 'ready'");
 	console_page_inspect("events");
 	browser_shows(TEXT("#pane-events") ".includes('LineInService')");
 }
@@ -731,7 +731,7 @@ int main(int argc, char **argv)
 		CASE(pwr_04_a_node_is_powered_off_and_booted_from_the_menus),
 		CASE(phn_09_a_phone_is_unplugged_and_plugged_in_from_its_menu),
 		CASE(the_break_menu_has_the_faults_and_repairs_of_its_cluster),
-		CASE(the_default_cluster_has_an_application_and_details_offer_a_repair),
+		CASE(details_offer_a_repair_and_inspect_lists_an_application_s_events),
 		CASE(what_was_clicked_is_saved_and_runs),
 		CASE(why_a_device_is_where_it_is_stands_in_whole_rows),
 		CASE(on_a_telephone_no_tab_makes_the_page_scroll_sideways),

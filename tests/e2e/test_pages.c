@@ -75,7 +75,7 @@ static void open_from_console(void)
 	browser_open(address);
 	browser_shows("!!document.querySelector('[data-program]') && " TEXT("#admin") " === ''");
 	ck_assert_int_eq(rehome_run("activate ccm1 management --cluster lab"), 0);
-	browser_shows(TEXT("[data-program=\"ccm1:management\"] .name") " === 'management '");
+	browser_shows(TEXT("[data-program=\"ccm1:management\"]") " === 'management'");
 	browser_shows("document.querySelector('#admin a') !== null");
 	browser_keep("pages-console");
 	snprintf(address, sizeof(address), "%s",

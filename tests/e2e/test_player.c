@@ -116,7 +116,7 @@ END_TEST
 /* The faults hit different pools, so each pool has the counts of one of them. */
 START_TEST(each_of_two_faults_is_told_with_the_counts_of_its_own_phones)
 {
-	open_report("local c = cluster('call-center', { realistic = true }) advance '2s'\n"
+	open_report("local c = cluster 'call-center' advance '2s'\n"
 		    "c:talk('1001', '1002') c:fail_wan 'Denver' advance '20s' c:freeze 'ccm2' "
 		    "advance '2m'");
 	browser_ask(
@@ -125,7 +125,7 @@ START_TEST(each_of_two_faults_is_told_with_the_counts_of_its_own_phones)
 		"  const told = text.match(`(?:(\\\\d+) phones|phone \\\\d+) ${verb}`);"
 		"  const there = film.named.pool.get(name).devices.filter(d => d.type === "
 		"'phone' && "
-		"    placeOf(film, d).look === look);"
+		"    (callsOf(film, d).length ? 'preserved' : placeOf(film, d).look) === look);"
 		"  return there.length !== (told ? +(told[1] ?? 1) : 0) }), 0");
 	ck_assert_str_eq(
 		browser_ask(

@@ -82,6 +82,7 @@ async function filmProblems() {
 	let first;
 	for (const mark of player.film.marks.filter(({ say }) => say)) {
 		player.goTo(mark.t);
+		player.map.box.scrollTop = 0;
 		const problems = await geometryProblems(), places = boxPlaces();
 		first = first || places;
 		if (problems || places !== first)

@@ -4,9 +4,10 @@
 /* exported playing, playFiles, playDisaster, restartPlay, onPlayedStory, startPlay */
 const LEAD_IN_MS = 1500; // of the healthy cluster, before a disaster
 const DISASTER_MAX_MS = 35000;
-// `calls` are [caller, number, the phone that answers].
+const START_SKIPS_MAX = 20;
+// `calls` are [caller, number, the phone that answers]. They are placed when the device `awaited` is registered.
 const CLUSTERS = [
-	{ title: 'Three-site company', path: '/sim/topologies/call-center.lua',
+	{ title: 'Three-site company', path: '/sim/topologies/call-center.lua', awaited: 'CTIP_6004',
 		calls: [['2001', '2002', '2002'], ['1002', '1003', '1003'], ['denver-gw', '5553004', '3004'], ['office-gw', '5555000']] },
 	{ title: 'Three servers, one site', path: '/sim/topologies/hotline.lua', calls: [['1001', '1002', '1002']] },
 	{ title: 'One branch office', path: '/sim/topologies/gateways.lua', calls: [['1001', '2001', '2001']] },
@@ -44,8 +45,14 @@ function restartPlay() {
 	return name && !options.disaster ? playFiles(name, files, options) : playCluster(CLUSTERS[0]);
 }
 
-async function placeCalls(cluster, calls) {
+async function placeCalls(cluster, { calls = [], awaited }) {
 	const ask = (path, body) => cluster.ask({ path, body: JSON.stringify(body) });
+	const isAwaited = async () => {
+		const { text } = await ask('/do', { verb: 'status', args: { json: true } });
+		return text && !JSON.parse(JSON.parse(text).output).devices.find(device => device.name === awaited).at.length;
+	};
+	for (let skips = 0; awaited && skips < START_SKIPS_MAX && await isAwaited(); skips++)
+		ask('/time', { time: 'skip' });
 	for (const [caller, number, answerer] of calls) {
 		ask('/do', { subject: 'phone', name: caller, verb: 'call', args: { number } });
 		ask('/time', { time: 'skip' }); // until it rings
@@ -57,9 +64,9 @@ async function placeCalls(cluster, calls) {
 		Object.assign(cluster, { begins: model.now });
 }
 
-// Options: a `title`, and `calls` to place, a `disaster`, or the `moment` at which a replay opens.
+// Options: a `title`, and `calls` to place as in CLUSTERS, a `disaster`, or the `moment` at which a replay opens.
 async function playFiles(name, files, options = {}) {
-	const { title = name, calls = [] } = options, titles = new Set([...CLUSTERS.map(choice => choice.title), title]);
+	const { title = name } = options, titles = new Set([...CLUSTERS.map(choice => choice.title), title]);
 	playing = { name, files: new Map([[name, files.get(name)], ...files]), options, ended: false };
 	$('clusters').replaceChildren(...[...titles].map(text => el('option', { selected: text === title }, text)));
 	setMode('play');
@@ -68,7 +75,7 @@ async function playFiles(name, files, options = {}) {
 	if (cluster?.stopped && mode === 'play')
 		notice(cluster.error);
 	else if (cluster)
-		placeCalls(cluster, calls);
+		placeCalls(cluster, options);
 }
 
 // One that is still being simulated will open at its end.
