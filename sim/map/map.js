@@ -1,6 +1,6 @@
 // The map: sites with their scoreboards, applications, servers, device pools and gateways. Boxes stay where they are.
 // Wires change, and devices slide to the block of their state.
-/* global el, boxAt, keyOf, Parts, TextRuler, Wording, Wires, castOf, layoutMap, tileSlots, wantedPoolWidth, drawSites,
+/* global HEARTBEAT, beatPulses, el, boxAt, keyOf, Parts, TextRuler, Wording, Wires, castOf, layoutMap, tileSlots, wantedPoolWidth, drawSites,
    connectParts, partsNamed, markWords, drawCallouts, waitOf */
 /* exported ClusterMap */
 const OPEN_BRANCHES = 2, KEPT_IN_VIEW_MAX = 4, NODE_HUES = 8, MAP_MARGIN = 3, SCROLL_BAR_WIDTH = 10;
@@ -25,6 +25,7 @@ class ClusterMap {
 		this.sheet = el('div', { class: 'map-sheet' }, this.inner);
 		box.classList.add('map');
 		box.append(this.sheet);
+		this.heart = setInterval(() => beatPulses(this), HEARTBEAT.everyMs);
 		new ResizeObserver(() => this.redraw()).observe(box, { box: 'border-box' });
 	}
 

@@ -1,8 +1,9 @@
 // Draws the wires of connect.js, with their heartbeats. The rhythm is symbolic: the film has no heartbeats.
 /* global nodeTitle, el, svg, symbol, boxAt, sharedArea, classes, WireRouter, wirePath, splitWay, runsOf, runLength, TEXT */
-/* exported Wires */
+/* exported HEARTBEAT, beatPulses, Wires */
 const PULSE = { shape: 'M0 9h2l3.5-8l5.5 15l3-7h4', size: 18, margin: 19, runMin: 46 }, PULSE_DOT = { size: 7, margin: 3 };
 const STOP_DISTANCE = 7; // from a server that does not answer
+const HEARTBEAT = { everyMs: 3000, movesMs: 1300, steps: 32 };
 const NOTE_DISTANCE = 70; // stops that are closer share one note
 
 const isWithin = (box, { x, y }) => x >= box.x && x <= box.x + box.w && y >= box.y && y <= box.y + box.h;
@@ -27,12 +28,21 @@ function drawPulse(map, way, look, index) {
 	const level = spanOf(longestRun(way, 'x'), 'x') >= PULSE.runMin, { size, margin } = level ? PULSE : PULSE_DOT;
 	const [a, b] = longestRun(way, level ? 'x' : 'y'), dx = b.x - a.x, dy = b.y - a.y;
 	const box = boxAt(a.x + (dx - size) / 2, a.y + (dy - size) / 2, size, size);
-	const travel = length => Math.sign(length) * Math.max(Math.abs(length) / 2 - margin, 0) + 'px';
+	const travel = length => Math.sign(length) * Math.max(Math.abs(length) / 2 - margin, 0);
 	const shape = level && svg('svg', { viewBox: '0 0 18 18' }, svg('path', { d: PULSE.shape }));
 	const e = map.parts.put('pulse ' + index, box, { class: classes('pulse', look, !level && 'dot') }, shape);
-	e.style.setProperty('--dx', travel(dx));
-	e.style.setProperty('--dy', travel(dy));
-	e.style.animationDelay = -index * 0.7 % 3 + 's';
+	e.travel = { x: travel(dx), y: travel(dy) };
+}
+
+// A pulse rests in the middle of its run. At a heartbeat it goes on to the end, and the next one comes from the start.
+// The rests keep an idle page cheap.
+function beatPulses(map) {
+	if (document.hidden || matchMedia('(prefers-reduced-motion: reduce)').matches)
+		return;
+	for (const e of map.inner.querySelectorAll('.pulse')) {
+		const at = (way, offset) => ({ transform: `translate(${way * e.travel.x}px, ${way * e.travel.y}px)`, offset });
+		e.animate([at(0, 0), at(1, 0.5), at(-1, 0.5), at(0, 1)], { duration: HEARTBEAT.movesMs, easing: `steps(${HEARTBEAT.steps})` });
+	}
 }
 
 // The part of a wire that works and the part beyond its stop, or null if nothing stops it.

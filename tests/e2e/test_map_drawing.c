@@ -154,6 +154,14 @@ START_TEST(a_pool_has_one_block_for_each_state_and_a_pulse_stops_at_a_torn_link)
 			"document.querySelector('.pulse.belief').getBoundingClientRect().left > "
 			"document.querySelector('.pipe.down').getBoundingClientRect().right"),
 		"true");
+	/* The browser of the tests prefers reduced motion. */
+	ck_assert_str_eq(browser_ask("beatPulses(player.map), document.getAnimations().length"),
+			 "0");
+	ck_assert_str_eq(
+		browser_ask(
+			"window.matchMedia = () => ({ matches: false }), beatPulses(player.map), "
+			"selectAll('.pulse').every(e => e.getAnimations().length > 0)"),
+		"true");
 	browser_ask("player.goTo(Infinity)");
 	ck_assert_str_eq(browser_ask(COUNT(".device.idle")), "5");
 }
