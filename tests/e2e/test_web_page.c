@@ -79,7 +79,8 @@ static void enter_play(void)
 /* Its scenario checks the answer that the page gives. */
 START_TEST(each_disaster_passes_and_ends_with_something_to_try)
 {
-	const int n = atoi(browser_ask("document.querySelectorAll('.disaster').length"));
+	const int n =
+		(int)strtol(browser_ask("document.querySelectorAll('.disaster').length"), NULL, 10);
 
 	ck_assert_int_eq(n, 6);
 	browser_ask("void (player.advance = () => {})");
