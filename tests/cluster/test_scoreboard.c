@@ -158,7 +158,7 @@ static bool can_call_site(int site, int phone, int other)
 
 /* ---- generated clusters ---- */
 
-/* The last phone of each site may not call out. */
+/* The last phone of each site may not call out. Calls to an unreachable branch go to the operator. */
 static void generate(int sites_n)
 {
 	char *text;
@@ -188,7 +188,8 @@ static void generate(int sites_n)
 	      "  t.route_groups[n] = { name, trunks = { name .. '-gw' } }\n"
 	      "  t.pool_route_groups[n] = { name, local_group = 'local', route_group = name }\n"
 	      "  for i = 1, 4 do t.phones[#t.phones + 1] = { 'SEP00000000' .. n .. '00' .. i,"
-	      "    dn = n .. '00' .. i, pool = name, sip = sip, css = i < 4 and 'all' or nil } "
+	      "    dn = n .. '00' .. i, pool = name, sip = sip, css = i < 4 and 'all' or nil,"
+	      "    cfur = n > 1 and '1001' or nil } "
 	      "end\n"
 	      "end\n",
 	      f);

@@ -167,6 +167,34 @@ START_TEST(a_pool_has_one_block_for_each_state_and_a_pulse_stops_at_a_torn_link)
 }
 END_TEST
 
+START_TEST(the_scoreboard_names_the_sites_that_cannot_be_called)
+{
+	rehome_write("s.lua", "local c = cluster 'call-center' advance '5s' c:cut('ccm1', 'ccm3') "
+			      "advance '30s' say 'cut'\n"
+			      "c:heal('ccm1', 'ccm3') c:fail_wan 'Denver' advance '2m' say 'srst'\n"
+			      "c:power_off 'ccm1' advance '1s' c:cut('ccm1', 'ccm2') advance '1s'");
+	open_report_of("s.lua", 1, "--scoreboard");
+	browser_ask("window.inside = () => selectAll('.ability').map(e => e.title).filter(text => "
+		    "/inside/.test(text)).join('; '), 0");
+	go_to("cut");
+	has("inside()", "Main site, Call inside: Yes; Boston, Call inside: Not Denver; Denver, "
+			"Call inside: Not Boston");
+	has("$('caption').textContent", "Boston and Denver cannot call each other.");
+	go_to("srst");
+	has("inside()", "Main site, Call inside: Not Denver; Boston, Call inside: Not Denver; "
+			"Denver, Call inside: Local only");
+	has("$('caption').textContent", "Denver cannot call other sites.");
+	browser_click(".ability.some");
+	has(TEXT("#menu .why"),
+	    "Yes, but calls to Denver fail. A call to Denver that stands for all 16:");
+
+	/* A node without power logs no cut of its own, which does not make the cut one-way. */
+	browser_ask("player.goTo(Infinity)");
+	has("$('caption').textContent", "ccm2 was cut off from ccm1");
+	ck_assert_str_eq(browser_ask("$('caption').textContent.includes('direction')"), "false");
+}
+END_TEST
+
 /* ---- calls ---- */
 
 START_TEST(a_call_shows_its_path_its_hold_and_its_audio)
@@ -274,6 +302,7 @@ int main(int argc, char **argv)
 		CASE(among_many_sites_each_fault_stays_in_view),
 		CASE(generated_clusters_are_laid_out_cleanly_at_three_widths),
 		CASE(a_pool_has_one_block_for_each_state_and_a_pulse_stops_at_a_torn_link),
+		CASE(the_scoreboard_names_the_sites_that_cannot_be_called),
 		CASE(a_call_shows_its_path_its_hold_and_its_audio),
 		CASE(a_stale_registration_has_its_own_countdown),
 		CASE(only_those_who_lose_a_call_are_said_to),
