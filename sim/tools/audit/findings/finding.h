@@ -21,6 +21,9 @@ struct audit_finding {
 	struct audit_failures failures; /* that show it; none: the healthy cluster does */
 	json_t *devices, *commands;	/* arrays of strings */
 	json_t *cucm, *about;		/* the same; see menu.c and audit_finding_about */
+	json_t *words;			/* of those commands that are `rehome admin` commands */
+	const char *label;		/* for a button, if they are a complete fix; see fix.c */
+	json_t *fix;			/* the member "fix" of the result, or NULL */
 	json_t *listed;			/* see audit_finding_device */
 	json_t *objects;		/* the same: what its decision names, if not the subject */
 	/* Another, whose fix is likely to resolve this one too, or NULL. */
@@ -69,7 +72,9 @@ void audit_finding_about(struct audit_finding *finding, const char *name);
 /* A `rehome admin` command, as a JSON string. The words end with NULL. */
 json_t *audit_admin_command(struct audit *a, const char *const *words);
 #define AUDIT_COMMAND(a, ...) audit_admin_command(a, (const char *const[]){ __VA_ARGS__, NULL })
-/* Adds a `rehome admin` command and its place in CUCM Administration. */
+/* Adds a `rehome admin` command, unless the finding has it. Returns whether it does. */
+bool audit_add_command(struct audit *a, struct audit_finding *finding, const char *const *words);
+/* The same, with its place in CUCM Administration. */
 void audit_fix(struct audit *a, struct audit_finding *finding, const char *const *words);
 #define AUDIT_FIX(a, finding, ...) audit_fix(a, finding, (const char *const[]){ __VA_ARGS__, NULL })
 /* Adds the command that sets a limit of the node to needed[node]. Findings that raise the same limit
@@ -86,6 +91,11 @@ const char *audit_quoted(struct audit *a, const char *word);
 const char *audit_count(struct audit *a, size_t n, const char *noun);
 /* "when ccm1 fails", or "even without a failure". */
 const char *audit_when(struct audit *a, const struct audit_failure *f);
+
+/* ---- fix.c --------------------------------------------------------------------------- */
+
+/* Sets finding->fix, if the finding's commands remove it and make nothing worse. */
+void audit_offer_fix(struct audit *a, struct audit_finding *finding);
 
 /* ---- menu.c -------------------------------------------------------------------------- */
 

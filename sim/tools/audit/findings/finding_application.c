@@ -94,17 +94,27 @@ static void add_ctimanager(struct audit *a, struct audit_finding *finding,
 	}
 	if (inactive) {
 		finding->advice = audit_format(a, "Activate CTIManager on %s.", name);
+		finding->label = audit_format(a, "Activate CTIManager on %s", name);
 		return;
 	}
 	finding->advice = audit_format(
 		a, "Add %s to the CTIManager list in the application's own settings.", name);
 	for (size_t i = 0; i < CTI_CTIMANAGERS_MAX - 1 && s->apps[0]->ctimanagers[i]; i++)
 		list = audit_format(a, "%s%s,", list, audit_node(a, s->apps[0]->ctimanagers[i]));
+	list = audit_format(a, "%s%s", list, name);
+	finding->label = audit_format(a, "Add CTIManager %s as a backup", name);
 	for (size_t i = 0; i < s->n; i++)
-		command = audit_format(
-			a, "%s --ctimanagers %s", command,
-			audit_quoted(a, audit_format(a, "%s=%s%s", s->apps[i]->name, list, name)));
-	json_array_append_new(finding->commands, sim_json_text(command));
+		if (s->apps[i]->source == AUDIT_FROM_TOPOLOGY)
+			audit_add_command(a, finding,
+					  (const char *[]){ "change", "application",
+							    s->apps[i]->name, "--ctimanagers", list,
+							    NULL });
+		else
+			command = audit_format(
+				a, "%s --ctimanagers %s", command,
+				audit_quoted(a, audit_format(a, "%s=%s", s->apps[i]->name, list)));
+	if (command != a->command)
+		json_array_append_new(finding->commands, sim_json_text(command));
 }
 
 static void allow_connections(struct audit *a, struct audit_finding *finding,

@@ -232,7 +232,7 @@ static void fix_external(struct audit *a, struct audit_finding *finding, struct 
 	audit_menu_of_command(a, finding, c->words);
 	if (to.number && alone)
 		set(c, "--cfna-int-css", internal_search_space(a, n));
-	json_array_append_new(finding->commands, audit_admin_command(a, c->words));
+	audit_add_command(a, finding, c->words);
 }
 
 /* ---- the findings -------------------------------------------------------------------- */

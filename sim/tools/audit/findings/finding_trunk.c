@@ -207,8 +207,9 @@ static void fix_ping(struct audit *a, struct audit_finding *finding, const struc
 	AUDIT_MENU(a, finding, exists ? "change" : "add", "sipprofile", profile,
 		   "--enableoutboundoptionsping", "t");
 	AUDIT_MENU(a, finding, "change", "siptrunk", trunk->name, "--sipprofile", profile);
-	json_array_append_new(finding->commands,
-			      AUDIT_COMMAND(a, "change", "siptrunk", trunk->name, "--ping", "t"));
+	audit_add_command(
+		a, finding,
+		(const char *[]){ "change", "siptrunk", trunk->name, "--ping", "t", NULL });
 }
 
 /* An export omits CUCM's stock SIP profiles, so their settings are not known. */

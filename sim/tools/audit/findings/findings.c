@@ -28,6 +28,7 @@ struct audit_finding *audit_finding_add(struct audit *a, enum audit_scope scope,
 		.devices = json_array(),
 		.objects = json_array(),
 		.commands = json_array(),
+		.words = audit_json_scratch(a, json_array()),
 		.cucm = json_array(),
 		.about = json_array(),
 	};
@@ -148,15 +149,23 @@ json_t *audit_admin_command(struct audit *a, const char *const *words)
 	return sim_json_text(command);
 }
 
+bool audit_add_command(struct audit *a, struct audit_finding *finding, const char *const *words)
+{
+	json_t *command = audit_json_scratch(a, audit_admin_command(a, words)), *list;
+
+	if (audit_lists(finding->commands, json_string_value(command)))
+		return false;
+	json_array_append(finding->commands, command);
+	json_array_append_new(finding->words, list = json_array());
+	for (; *words; words++)
+		json_array_append_new(list, sim_json_text(*words));
+	return true;
+}
+
 void audit_fix(struct audit *a, struct audit_finding *finding, const char *const *words)
 {
-	json_t *command = audit_admin_command(a, words);
-
-	if (!audit_lists(finding->commands, json_string_value(command))) {
+	if (audit_add_command(a, finding, words))
 		audit_menu_of_command(a, finding, words);
-		json_array_append(finding->commands, command);
-	}
-	json_decref(command);
 }
 
 void audit_fix_limit(struct audit *a, struct audit_finding *finding, enum param_id limit,
@@ -248,6 +257,8 @@ void audit_complete_findings(struct audit *a)
 			audit_fix_limit(a, k, PARAM_MAX_REGISTERED_DEVICES, k->raise.node,
 					k->raise.needed);
 	audit_add_reservations(a);
+	for (struct audit_finding *k = a->findings; k; k = k->next)
+		audit_offer_fix(a, k);
 	DL_SORT(a->findings, worst_first); /* keeps the order of equal ones */
 	for (struct audit_finding *k = a->findings; k; k = k->next)
 		k->number = ++number;

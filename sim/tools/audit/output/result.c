@@ -325,6 +325,7 @@ static json_t *finding_json(const struct audit_finding *k)
 						      : json_pack("[o]", sim_json_text(k->subject)),
 			  "caused_by", root == k ? json_null() : integer(root->number), "settle",
 			  sim_json_text(k->settle), "placeholder", k->undefined));
+	json_object_set(json, "fix", k->fix ? k->fix : json_null());
 	return json;
 }
 
