@@ -6,6 +6,7 @@
  *	run.c					simulates it; see simulation.h
  *	checks.c and finding_*.c		judge the results; see check.h
  *	result.c				puts everything into one JSON object,
+ *	survival.h				adds the survival table to it,
  *	terminal.c, page.c			which these show
  *	moment.h				films the main findings for the page
  *
@@ -55,6 +56,8 @@ struct audit_device {
 	struct audit_line *lines;
 	size_t lines_n;
 	const struct audit_caller *caller; /* of one of its own lines; NULL if it has none */
+	struct audit_line first;	   /* the first line of a phone; otherwise dn is NULL */
+	bool forwarded;			   /* that line has Call Forward All */
 	json_t *name;
 	UT_hash_handle hh;
 };
@@ -71,6 +74,7 @@ struct audit_app {
 	bool site_assumed;
 	struct audit_device **devices;
 	size_t devices_n;
+	struct audit_failure *death; /* a row of the survival table, or NULL */
 };
 
 /* A line of a route point, or a hunt pilot. Strings are "" if not set. */
@@ -209,10 +213,11 @@ struct audit_failure {
 	const struct audit_site *host_site;
 	bool resource;	 /* the host is a media resource */
 	json_t *inbound; /* the calls from outside that it loses, as in `services`; or NULL */
-	struct audit_indexes calls; /* with `branch` or `host`: the only ones that it can change */
+	struct audit_indexes calls; /* if audit_is_local: the only ones that it can change */
 	/* Kind "maintenance", which is not in audit.failures: its step, and the state before that. */
 	const struct audit_step *step;
 	const struct audit_state *before;
+	const struct audit_app *app; /* kind "application", which is not there either */
 };
 
 /* Calls to a route point whose applications fail. */
@@ -274,7 +279,9 @@ struct audit {
 	void *shared;			     /* holds the results */
 	size_t shared_size;
 	struct audit_failures *changed_by; /* by test call */
-	struct audit_finding *findings;	   /* a list; see finding.h */
+	struct audit_failures
+		rows; /* of the survival table: the healthy cluster, then each first */
+	struct audit_finding *findings; /* a list; see finding.h */
 	size_t findings_n;
 	const struct audit_check *check; /* the one that is running; see check.h */
 	json_t *checks, *not_checked;
@@ -315,11 +322,11 @@ static inline bool audit_in_srst(const struct audit *a, const struct audit_state
 		->srst[device];
 }
 
-/* Whether the failure is that of one branch, gateway or far end. There can be thousands, so their cost
- * must not grow with the size of the cluster. */
+/* Whether the failure is that of one branch, gateway, far end or application. There can be thousands, so
+ * their cost must not grow with the size of the cluster. */
 static inline bool audit_is_local(const struct audit_failure *f)
 {
-	return f->branch || f->host;
+	return f->branch || f->host || f->app;
 }
 
 /* Whether it is the healthy cluster or a failure of servers, which a scenario can repeat. */

@@ -13,6 +13,7 @@
 #include "sim/tools/audit/simulate/maintenance.h"
 #include "sim/tools/audit/simulate/media.h"
 #include "sim/tools/audit/simulate/moment.h"
+#include "sim/tools/audit/output/survival.h"
 #include "sim/tools/audit/output/verdict.h"
 #include "sim/tools/audit/simulate/service.h"
 #include "sim/tools/run/series.h"
@@ -120,6 +121,7 @@ static int run(struct audit *a, const struct sim_command *c, const char *directo
 	json_t *result;
 	int status;
 
+	audit_list_abilities(a);
 	if (series_read_output(c, "junit", &junit, err) < 0 ||
 	    (junit && sim_job_expect(junit, SIM_JOB_JUNIT, err) < 0) ||
 	    (page && sim_job_expect(page, SIM_JOB_PAGE, err) < 0) || audit_run(a, err) < 0)
@@ -133,6 +135,7 @@ static int run(struct audit *a, const struct sim_command *c, const char *directo
 		audit_baseline_apply(result, baseline, sim_command_value(c, "baseline"));
 	audit_drop_repeated_additions(result);
 	audit_decide(result);
+	unwritten |= audit_add_survival(a, result, page && !unwritten ? directory : NULL, err) < 0;
 	audit_conclude(result, sim_command_value(c, "fail-on"));
 	json_object_set_new(result, "report", sim_json_text(page));
 	if (page &&

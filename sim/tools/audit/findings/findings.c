@@ -271,7 +271,8 @@ static void remove_scenarios(const char *directory)
 	DIR *dir = opendir(directory);
 
 	for (const struct dirent *e; dir && (e = readdir(dir));)
-		if (fnmatch("finding-[1-9]*.lua", e->d_name, 0) == 0)
+		if (fnmatch("finding-[1-9]*.lua", e->d_name, 0) == 0 ||
+		    fnmatch("survival-[0-9]*-[1-9]*.lua", e->d_name, 0) == 0)
 			unlinkat(dirfd(dir), e->d_name, 0);
 	if (dir)
 		closedir(dir);

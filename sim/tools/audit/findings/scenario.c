@@ -6,6 +6,9 @@
 
 #include "common/base/checked.h"
 #include "sim/base/lua_text.h"
+#include "sim/base/json_text.h"
+#include "sim/tools/audit/output/survival.h"
+#include "sim/tools/audit/output/view.h"
 #include "sim/tools/audit/simulate/gateway.h"
 #include "sim/tools/audit/simulate/sites.h"
 #include "sim/topology/trunk_place.h"
@@ -408,4 +411,66 @@ void audit_scenario_srst_call(struct audit *a, struct audit_finding *finding,
 			      call->way->name, call->truncated);
 	end(finding, out,
 	    audit_site_is_stored(a, c->site) && (!f->wan || audit_site_is_stored(a, f->wan)));
+}
+
+/* ---- the survival table -------------------------------------------------------------- */
+
+static void write_fault(struct audit *a, FILE *out, const struct audit_failure *f,
+			const json_t *fault, const struct audit_app *stand_in)
+{
+	void *argument = json_object_iter(json_object_get(fault, "args"));
+
+	if (stand_in) {
+		write_user(out);
+		write_app(a, out, 1, stand_in);
+		write_opens(out, 1, stand_in, false);
+	}
+	fputs("advance \"10s\" -- A gateway does not fall back while the cluster starts.\n\n", out);
+	if (fault)
+		sim_lua_print(out, "c:$ \"$\"\n", audit_text(fault, "verb"),
+			      stand_in && f->app == stand_in
+				      ? "app:audit1"
+				      : json_string_value(json_object_iter_value(argument)));
+}
+
+/* An application that the source does not start gets a stand-in, which is at the main site. */
+json_t *audit_scenario_cell(struct audit *a, const struct audit_example *e, const json_t *cell,
+			    const json_t *fault)
+{
+	const struct audit_call *before = audit_attempt(a, a->failures, e->caller, e->ability,
+							(size_t)(e->phone - a->devices))
+						  .call;
+	const struct audit_device *callee =
+		before->ringing_n ? &a->devices[*before->ringing] : NULL;
+	const struct audit_app *app =
+		callee && !callee->phone_site ? callee->owner : e->ability->app;
+	const struct audit_app *stand_in = app && app >= a->apps + a->topology->apps_n ? app : NULL;
+	const char *number = audit_sample(a, audit_healthy(a), e->caller, e->ability);
+	struct audit_finding test = { .summary =
+					      audit_format(a, "%s. %s", audit_text(cell, "title"),
+							   audit_text(cell, "text")) };
+	json_t *text;
+	FILE *out;
+
+	if (json_is_null(fault) || !number || e->phone->is->outside ||
+	    (before->way && before->way->trunk) || (before->diverted && !before->way) ||
+	    (stand_in && stand_in->site != a->sites) ||
+	    (e->failure->wan && !audit_site_is_stored(a, e->failure->wan)))
+		return json_null();
+	out = audit_scenario_begin(a, &test);
+	fputs("\trealistic = false, -- This only makes the run shorter.\n})\n", out);
+	write_fault(a, out, e->failure, fault, stand_in);
+	sim_lua_print(out,
+		      "\n-- The call must work within five minutes.\n"
+		      "local call, works\nfor _ = 1, 15 do\n\tadvance \"20s\"\n"
+		      "\tcall = c:explain(\"$\", { from = \"$\" })\n"
+		      "\tworks = call.story.outcome == \"offered\"",
+		      number, e->phone->is->name);
+	if (e->attempt.misled)
+		sim_lua_print(out, " and call.story.sent ~= \"$\"", e->attempt.misled);
+	fputs("\n\tif works then break end\nend\nassert(works, call.says[1])\n", out);
+	end(&test, out, true);
+	text = sim_json_text(test.scenario);
+	free(test.scenario);
+	return text;
 }

@@ -203,9 +203,8 @@ static bool *find_changes(const struct audit *a, const struct audit_failure *f)
 	     c < f->state->changes + f->state->changes_n; c++)
 		if (c->index < audit_first_dialed(a))
 			changed[c->index % numbers] = true;
-		else if (c->index < audit_first_service(a))
-			sites[plan->callers[(c->index - audit_first_dialed(a)) / plan->dials_n]
-				      .site->callers.of[0]] = true;
+		else if (c->index < audit_first_ability(a))
+			sites[audit_dialer(a, c->index)->site->callers.of[0]] = true;
 	for (size_t i = 0; !audit_is_local(f) && i < a->sites_n; i++)
 		if (a->sites[i].callers.n)
 			sites[a->sites[i].callers.of[0]] = true;

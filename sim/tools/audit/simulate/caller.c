@@ -1,6 +1,7 @@
 /* Makes all test calls of a state, each at the node where its caller is. */
 #include "sim/tools/audit/simulate/test_call.h"
 
+#include "sim/tools/audit/simulate/ability.h"
 #include "sim/tools/audit/simulate/media.h"
 
 #define OPEN_STEPS_MAX 1000
@@ -40,7 +41,7 @@ static int call(struct audit_cluster *c, const struct request *r, struct audit_c
 {
 	struct test_call t;
 
-	if (!r->node)
+	if (!r->node || !r->number)
 		return 0;
 	if (audit_call_dial(&t, c, r, 1, result, err) < 0)
 		return -1;
@@ -111,22 +112,46 @@ static struct request to_number(struct audit_cluster *c, const struct audit_numb
 /* Whether a call of the healthy cluster must have the same result now, if it can be made. Ringing takes
  * time, in which all phones send keepalives, so a call is not repeated only to ring the same phone. */
 static bool is_unaffected(const struct audit_cluster *c, const struct audit_state *state,
-			  const struct audit_call *call)
+			  const struct request *r, const struct audit_call *call)
 {
 	const struct audit *a = c->audit;
 	const struct audit_failure *f = c->failure;
 
 	if (f->resource)
 		return true;
-	if (state == audit_healthy(a) || (f->wan && !f->branch) || !call->made ||
+	if (state == audit_healthy(a) || (f->wan && !f->branch) || f->app || !call->made ||
 	    call->forwards_n || call->hunted)
 		return false;
 	if (call->way)
 		return audit_is_inside(f) && !f->callmanagers;
 	if (call->ringing_n == 1)
-		return a->devices[call->ringing[0]].phone_site &&
+		return (r->ability || a->devices[call->ringing[0]].phone_site) &&
 		       audit_at(a, state, call->ringing[0]);
 	return call->unmatched || call->blocked;
+}
+
+/* The number of an ability is chosen only if the call is made. */
+static struct request from_caller(const struct audit *a, const struct audit_state *state,
+				  const struct audit_caller *caller, size_t index)
+{
+	const struct audit_plan *plan = a->plan;
+	struct request r = { .node = node_of(a, state, caller),
+			     .css = { caller->css[0], caller->css[1] },
+			     .pool = caller->pool,
+			     .caller = caller };
+
+	if (index < audit_first_ability(a)) {
+		const struct audit_dial *d =
+			&plan->dials[(index - audit_first_dialed(a)) % plan->dials_n];
+
+		r.number = d->number;
+		r.emergency = d->emergency ? d : NULL;
+		return r;
+	}
+	r.ability = &plan->abilities[(index - audit_first_ability(a)) % plan->abilities_n];
+	if (!caller->phones.n || r.ability->kind == AUDIT_EMERGENCY)
+		r.node = 0;
+	return r;
 }
 
 static struct request request_for(struct audit_cluster *c, const struct audit_state *state,
@@ -135,22 +160,13 @@ static struct request request_for(struct audit_cluster *c, const struct audit_st
 	const struct audit *a = c->audit;
 	const struct audit_plan *plan = a->plan;
 	const size_t numbers = a->numbers_n + a->pilots_n;
-	const struct audit_caller *caller;
+	const struct audit_caller *caller = audit_dialer(a, index);
 	const struct audit_service *s;
-	const struct audit_dial *d;
 
 	if (index < audit_first_dialed(a))
 		return to_number(c, &a->numbers[index % numbers], index >= numbers);
-	if (index < audit_first_service(a)) {
-		caller = &plan->callers[(index - audit_first_dialed(a)) / plan->dials_n];
-		d = &plan->dials[(index - audit_first_dialed(a)) % plan->dials_n];
-		return (struct request){ .node = node_of(a, state, caller),
-					 .number = d->number,
-					 .css = { caller->css[0], caller->css[1] },
-					 .pool = caller->pool,
-					 .caller = caller,
-					 .emergency = d->emergency ? d : NULL };
-	}
+	if (caller)
+		return from_caller(a, state, caller, index);
 	s = &plan->services[index - audit_first_service(a)];
 	return (struct request){ .node = s->skipped  ? 0
 					 : s->caller ? node_for(a, state, s)
@@ -210,13 +226,15 @@ static int make_call(struct audit_cluster *c, struct audit_state *state, size_t 
 {
 	struct audit *a = c->audit;
 	const struct audit_call *before = audit_call_in(a, audit_healthy(a), index);
-	const struct request r = request_for(c, state, index);
+	struct request r = request_for(c, state, index);
 	struct audit_change *change = &state->changes[state->changes_n];
-	const bool same = r.node ? is_unaffected(c, state, before)
+	const bool same = r.node ? is_unaffected(c, state, &r, before)
 				 : state != audit_healthy(a) && !before->made;
 
 	if (same && !before->needs_media)
 		return 0;
+	if (!same && r.node && r.ability)
+		r.number = audit_sample(a, state, r.caller, r.ability);
 	memset(change, 0, sizeof(*change));
 	change->index = index;
 	if (same)
@@ -290,6 +308,13 @@ int audit_call_without(struct audit_cluster *c, const struct audit_app *app, str
 {
 	const struct audit *a = c->audit;
 
+	if (app->death && app->death->calls.n) {
+		audit_stand_in_close(c, app);
+		c->failure = app->death;
+		if (audit_cluster_advance(c, AUDIT_SECOND_NS, err) < 0 ||
+		    audit_call_all(c, app->death->state, err) < 0)
+			return -1;
+	}
 	for (size_t i = 0; i < a->numbers_n; i++)
 		if (a->numbers[i].device->owner == app)
 			audit_stand_ins_close_all(c, a->numbers[i].device);

@@ -11,9 +11,14 @@ size_t audit_first_dialed(const struct audit *a)
 	return 2 * (a->numbers_n + a->pilots_n);
 }
 
-size_t audit_first_service(const struct audit *a)
+size_t audit_first_ability(const struct audit *a)
 {
 	return audit_first_dialed(a) + a->plan->callers_n * a->plan->dials_n;
+}
+
+size_t audit_first_service(const struct audit *a)
+{
+	return audit_first_ability(a) + a->plan->callers_n * a->plan->abilities_n;
 }
 
 size_t audit_calls_n(const struct audit *a)
@@ -24,6 +29,17 @@ size_t audit_calls_n(const struct audit *a)
 size_t audit_dial_index(const struct audit *a, const struct audit_caller *c, size_t dial)
 {
 	return audit_first_dialed(a) + (size_t)(c - a->plan->callers) * a->plan->dials_n + dial;
+}
+
+const struct audit_caller *audit_dialer(const struct audit *a, size_t index)
+{
+	const struct audit_plan *plan = a->plan;
+
+	if (index < audit_first_dialed(a) || index >= audit_first_service(a))
+		return NULL;
+	return index < audit_first_ability(a)
+		       ? &plan->callers[(index - audit_first_dialed(a)) / plan->dials_n]
+		       : &plan->callers[(index - audit_first_ability(a)) / plan->abilities_n];
 }
 
 static int by_index(const void *index, const void *change)
@@ -118,22 +134,24 @@ static void depends_on_media(struct audit *a, size_t index, const struct audit_e
 void audit_find_affected_calls(struct audit *a)
 {
 	const struct audit_plan *plan = a->plan;
-	const size_t dialed = audit_first_dialed(a), services = audit_first_service(a);
+	const size_t services = audit_first_service(a);
 
 	for (size_t i = 0; i < audit_calls_n(a) - plan->forwards_n; i++) {
 		const struct audit_call *call = audit_call_in(a, audit_healthy(a), i);
 		const struct audit_caller *c =
-			i >= services ? plan->services[i - services].caller
-			: i >= dialed ? &plan->callers[(i - dialed) / plan->dials_n]
-				      : NULL;
+			i >= services ? plan->services[i - services].caller : audit_dialer(a, i);
 
 		if (c) {
 			depends_on_site(a, i, c->site);
 			depends_on_media(a, i, a->devices[c->devices[0]].end);
 		}
 		for (size_t k = 0; k < call->ringing_n && k < AUDIT_RINGING_MAX; k++) {
-			depends_on_site(a, i, a->devices[call->ringing[k]].phone_site);
-			depends_on_media(a, i, a->devices[call->ringing[k]].end);
+			const struct audit_device *d = &a->devices[call->ringing[k]];
+
+			depends_on_site(a, i, d->phone_site);
+			depends_on_media(a, i, d->end);
+			if (audit_dialer(a, i) && !d->phone_site && d->owner && d->owner->death)
+				audit_add_index(a, &d->owner->death->calls, i);
 		}
 		AUDIT_EACH_WAY (way, a, call) {
 			depends_on_site(a, i, way->site);

@@ -46,8 +46,8 @@ struct callers {
 	json_t *index;
 };
 
-static void join(struct audit *a, struct callers *all, const struct audit_device *d,
-		 const char *line_css, const char *device_css)
+static struct audit_caller *join(struct audit *a, struct callers *all, const struct audit_device *d,
+				 const char *line_css, const char *device_css)
 {
 	const bool needy = d->end->mtp || d->end->codecs != DB_CODECS_ANY;
 	const size_t device = (size_t)(d - a->devices);
@@ -68,15 +68,19 @@ static void join(struct audit *a, struct callers *all, const struct audit_device
 		c->devices = audit_grow(a, c->devices, c->devices_n, sizeof(*c->devices));
 		c->devices[c->devices_n++] = device;
 	}
+	return c;
 }
 
 /* Reads the lines of all devices. `desks` gets the phones at which users can log in. */
 static void read_lines(struct audit *a, struct callers *all, struct callers *desks)
 {
-	enum { DEVICE, LINE_CSS, DEVICE_CSS, DN, PARTITION, IS_DESK, COLUMNS };
+	enum { DEVICE, LINE_CSS, DEVICE_CSS, DN, PARTITION, IS_DESK, IS_FIRST, FORWARDED, COLUMNS };
 	static const char sql[] =
 		"SELECT d.name, l.name, s.name, n.dnorpattern, r.name, "
-		"d.allowhotelingflag = 't' AND " AUDIT_HAS_LOGIN_NODE " FROM device d "
+		"d.allowhotelingflag = 't' AND " AUDIT_HAS_LOGIN_NODE ", m.numplanindex = "
+		"(SELECT min(numplanindex) FROM devicenumplanmap WHERE fkdevice = d.pkid), "
+		"(SELECT 1 FROM callforwarddynamic WHERE fknumplan = n.pkid AND "
+		"(cfadestination <> '' OR cfavoicemailenabled = 't')) FROM device d "
 		"JOIN devicepool p ON p.pkid = d.fkdevicepool "
 		"JOIN devicenumplanmap m ON m.fkdevice = d.pkid "
 		"JOIN numplan n ON n.pkid = m.fknumplan "
@@ -89,6 +93,7 @@ static void read_lines(struct audit *a, struct callers *all, struct callers *des
 
 	for (const char **row = audit_query(a, sql, NULL, &rows); rows--; row += COLUMNS) {
 		struct audit_device *d = audit_device(a, row[DEVICE]);
+		struct audit_caller *c;
 
 		if (!d || d->excluded)
 			continue;
@@ -96,7 +101,12 @@ static void read_lines(struct audit *a, struct callers *all, struct callers *des
 		d->lines[d->lines_n++] = (struct audit_line){ e164_plain(row[DN]), row[PARTITION] };
 		if (!d->phone_site || sim_device_is_voice_mail(d->is))
 			continue;
-		join(a, all, d, row[LINE_CSS], row[DEVICE_CSS]);
+		c = join(a, all, d, row[LINE_CSS], row[DEVICE_CSS]);
+		if (*row[IS_FIRST] == '1') {
+			d->first = d->lines[d->lines_n - 1];
+			d->forwarded = *row[FORWARDED];
+			audit_add_index(a, &c->phones, (size_t)(d - a->devices));
+		}
 		if (*row[IS_DESK] == '1' && d->lines_n == 1)
 			join(a, desks, d, "", row[DEVICE_CSS]);
 	}

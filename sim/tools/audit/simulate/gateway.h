@@ -49,5 +49,9 @@ bool audit_matches(const char *pattern, const char *number);
  * digit by digit or not. */
 struct audit_srst_call audit_srst_call(struct audit *a, const struct audit_failure *f,
 				       const struct audit_caller *c, size_t dial, bool keys);
+/* The same for any number. `healthy` is the caller's call to it on the healthy cluster. */
+struct audit_srst_call audit_srst_dial(struct audit *a, const struct audit_failure *f,
+				       const struct audit_caller *c, const struct audit_dial *d,
+				       const struct audit_call *healthy, bool keys);
 
 #endif

@@ -101,6 +101,13 @@ static size_t lay_out(struct run *r, char *base)
 		f->state = take_state(a, is_brief(a, f) ? shared : own,
 				      audit_is_local(f) ? f->calls.n : calls, base, &used);
 	}
+	for (const struct audit_app *app = a->apps; app < a->apps + a->apps_n; app++) {
+		const struct audit_state same = { healthy->at, healthy->srst,
+						  .apps = healthy->apps };
+
+		if (app->death)
+			app->death->state = take_state(a, same, app->death->calls.n, base, &used);
+	}
 	for (size_t i = 0; i < a->steps_n; i++) {
 		a->steps[i].down.before = i ? a->steps[i - 1].after : healthy;
 		a->steps[i].down.state = take_state(a, own, calls, base, &used);
@@ -174,7 +181,7 @@ static int plan(struct run *r, struct sim_error *err)
 			r->tasks[r->tasks_n++] =
 				(struct task){ POWER_LOSS, .failure = &a->failures[i] };
 	for (size_t i = 0; i < a->apps_n; i++)
-		if (owns_number(a, &a->apps[i]))
+		if (owns_number(a, &a->apps[i]) || (a->apps[i].death && a->apps[i].death->calls.n))
 			r->tasks[r->tasks_n++] = (struct task){ APPLICATION, .app = &a->apps[i] };
 	return 0;
 }

@@ -41,7 +41,8 @@ struct audit_caller {
 	const char *css[2]; /* of the line and of the device; "" = none */
 	size_t *devices;
 	size_t devices_n;
-	const char *profile; /* the first device profile that has such a line, or NULL */
+	struct audit_indexes phones; /* those of the devices whose first line that is */
+	const char *profile;	     /* the first device profile that has such a line, or NULL */
 };
 
 struct audit_dial {
@@ -86,6 +87,8 @@ struct audit_plan {
 	size_t callers_n;
 	struct audit_dial dials[AUDIT_DIALS_MAX];
 	size_t dials_n;
+	struct audit_ability *abilities; /* see ability.h */
+	size_t abilities_n;
 	const char *dropped;		/* an emergency number that did not fit, or NULL */
 	struct audit_finding **losses;	/* by caller and dial: a finding about that call, or NULL */
 	uint8_t *worst;			/* by device: scratch space of result_call.c */
@@ -170,11 +173,15 @@ void audit_find_needs(struct audit *a);
 /* ---- calls.c ------------------------------------------------------------------------- */
 
 /* The test calls are numbered in this order: audit.numbers from inside, the same from a trunk, each
- * dial of each caller, and the services. These return the first index of a part, and the total. */
+ * dial of each caller, each ability of each caller, and the services. These return the first index of
+ * a part, and the total. */
 size_t audit_first_dialed(const struct audit *a);
+size_t audit_first_ability(const struct audit *a);
 size_t audit_first_service(const struct audit *a);
 size_t audit_calls_n(const struct audit *a);
 size_t audit_dial_index(const struct audit *a, const struct audit_caller *c, size_t dial);
+/* Who makes the call, if it is that of a dial or an ability; otherwise NULL. */
+const struct audit_caller *audit_dialer(const struct audit *a, size_t index);
 
 const struct audit_call *audit_call_in(const struct audit *a, const struct audit_state *s,
 				       size_t index);

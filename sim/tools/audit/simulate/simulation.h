@@ -105,7 +105,7 @@ int audit_callers_configure(struct audit *a, struct db_error *why);
 void audit_call_follow(void *cluster, struct sim_host *host);
 /* Makes all test calls for which a CallManager is left. The devices of the state must be filled in. */
 int audit_call_all(struct audit_cluster *c, struct audit_state *state, struct sim_error *err);
-/* Fails the application, and fills in audit.forwarding for the route points that it owns. */
+/* Fails the application, and fills in the state of its death, and audit.forwarding for its route points. */
 int audit_call_without(struct audit_cluster *c, const struct audit_app *app, struct sim_error *err);
 
 #endif

@@ -138,8 +138,14 @@ bool audit_srst_is_known(const struct audit *a, const struct audit_site *site)
 struct audit_srst_call audit_srst_call(struct audit *a, const struct audit_failure *f,
 				       const struct audit_caller *c, size_t dial, bool keys)
 {
-	const struct audit_dial *d = &a->plan->dials[dial];
-	const struct audit_call *healthy = audit_dial_call(a, audit_healthy(a), c, dial);
+	return audit_srst_dial(a, f, c, &a->plan->dials[dial],
+			       audit_dial_call(a, audit_healthy(a), c, dial), keys);
+}
+
+struct audit_srst_call audit_srst_dial(struct audit *a, const struct audit_failure *f,
+				       const struct audit_caller *c, const struct audit_dial *d,
+				       const struct audit_call *healthy, bool keys)
+{
 	struct audit_srst_call call = { .reach = AUDIT_FAILS };
 	const char *start = keys ? audit_srst_captured(a, f, c->site, d->number) : NULL;
 	const struct match best = match_site(a, f, c->site, start ? start : d->number);

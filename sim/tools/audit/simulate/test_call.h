@@ -16,8 +16,9 @@ struct request {
 	const char *number;
 	const char *css[2], *pool; /* NULL or "": none */
 	bool external, incomplete;
-	const struct audit_caller *caller;  /* of a dialed number */
-	const struct audit_dial *emergency; /* the number, if it is one */
+	const struct audit_caller *caller;   /* of a dialed number */
+	const struct audit_dial *emergency;  /* the number, if it is one */
+	const struct audit_ability *ability; /* that the call tries, or NULL */
 	bool forward; /* to a route point or hunt pilot, whose findings mention an older import */
 };
 
