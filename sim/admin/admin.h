@@ -32,7 +32,7 @@ struct db;
 struct sim_host;
 struct sim_topology;
 /* One line that adds, changes or removes ("add phone SEP000000000009 --model 7960"), done on a database
- * that is open. The programs are not told. */
+ * that is open, in the caller's transaction if there is one. The programs are not told. */
 int sim_admin_line(struct db *db, const char *line, struct sim_error *err);
 /* The same on the database of a host, which also gets the changes; see sim/host/change.h. */
 int sim_admin_host_line(struct sim_host *host, const char *line, struct sim_error *err);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/db/db_site.h"
 #include "common/db/db_sip.h"
 #include "sim/admin/field_private.h"
 #include "sim/admin/sentence.h"
@@ -103,8 +104,15 @@ static int store_site(struct admin *a, const struct admin_object *o, struct db_e
 	static const char *const members[][2] = { { "nodes", "node" },
 						  { "pools", "devicepool" },
 						  { "apps", "application" } };
+	const char *assumed = given(o, "assumed");
 	int rc = 0;
 
+	if (assumed && admin_flag(assumed) < 0)
+		return db_error_set(err, DB_EINPUT, "--assumed must be t or f.");
+	if (assumed)
+		rc = admin_flag(assumed)
+			     ? admin_run(a, o, "Changing", "DELETE FROM rehomesite", 0, NULL, err)
+			     : db_add_site(a->db, admin_text(o, "name"), true, err);
 	for (size_t i = 0; i < 3 && !rc; i++)
 		if (given(o, members[i][0]))
 			rc = place_members(a, o, members[i][1], given(o, members[i][0]), err);

@@ -2,6 +2,7 @@
 #include "sim/admin/work.h"
 
 #include <errno.h>
+#include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -417,9 +418,11 @@ static int run_with_impact(struct work *w, struct db_error *e)
 static int do_writing(struct work *w, int (*run)(struct work *w, struct db_error *e),
 		      struct db_error *e)
 {
-	int rc = db_begin(w->db, e);
+	int rc;
 
-	if (rc)
+	if (!sqlite3_get_autocommit(db_sqlite(w->db)))
+		return run(w, e);
+	if ((rc = db_begin(w->db, e)))
 		return rc;
 	rc = run(w, e);
 	if (!rc)

@@ -9,6 +9,7 @@
 #include "sim/browser/browser.h"
 #include "sim/script/script.h"
 #include "sim/tools/audit/audit.h"
+#include "sim/tools/design/design.h"
 #include "sim/tools/import/import.h"
 #include "sim/tools/text/text.h"
 
@@ -63,8 +64,14 @@ int main(int argc, char **argv)
 {
 	struct sim_command command;
 	struct sim_error err = { 0 };
-	int status = sim_command_parse(&command, argc - 1, argv + 1, &err);
+	int status;
 
+	if (argc == 2 && !strcmp(argv[1], "--design")) {
+		sim_json_print_line(stdout,
+				    design_step(sim_json_file("request.json", &err), "design.db"));
+		return fflush(stdout);
+	}
+	status = sim_command_parse(&command, argc - 1, argv + 1, &err);
 	status = status < 0 ? -1 : dispatch(&command, &err);
 	if (status && *err.text)
 		browser_event("error", err.text);

@@ -246,6 +246,8 @@ int text_from_db(struct text_model *m, struct admin *a, struct db_error *e);
 /* Reads one object into an empty model, without hiding what a topology cannot express. */
 int text_read_object(struct text_model *m, struct admin *a, enum text_id id, const char *pkid,
 		     struct db_error *e);
+/* The same for all objects of a type. */
+int text_read_type(struct text_model *m, struct admin *a, enum text_id id, struct db_error *e);
 /* The model of a new database, whose objects every cluster has. */
 int text_from_new_db(struct text_model *m, struct db_error *e);
 /* Borrows t. A password in clear gets a value that is no hash. The lines are not linked. */

@@ -24,7 +24,7 @@ struct db;
 struct sim_error;
 
 /*
- * Makes an edit. Call it in a transaction or savepoint, and roll back if it returns -1 with a message.
+ * Makes an edit. Call it after db_begin. If it returns -1 with a message, it has changed nothing.
  * Adds these members to result:
  *
  *	done		a phrase that can follow "you": "added ccm2 to pool Boston"

@@ -1,0 +1,167 @@
+/* A step of the Design page: text in, an edit, text out. */
+#include "sim/tools/design/design.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "common/base/checked.h"
+#include "common/db/db_snapshot.h"
+#include "sim/admin/impact.h"
+#include "sim/base/data.h"
+#include "sim/base/json_text.h"
+#include "sim/base/lua_token.h"
+#include "sim/tools/text/save.h"
+#include "sim/verb/save.h"
+
+struct step {
+	const char *name, *original;
+	struct db *db;
+	json_t *result;
+	struct sim_error err;
+};
+
+/* Sets a member to the lines of a text, and frees that. */
+static void set_lines(json_t *result, const char *key, char *text)
+{
+	json_object_set_new(result, key, json_array());
+	for (char *rest = text, *line; (line = strsep(&rest, "\n"));)
+		if (*line)
+			sim_json_append(result, key, sim_json_text(line + strspn(line, " ")));
+	free(text);
+}
+
+/* Makes s->db a copy of the original, and applies the text to it if there is one. */
+static int apply(struct step *s, const char *text)
+{
+	struct text_changes changes = { 0 };
+	struct db_error e = { 0 };
+	struct admin a;
+	char *lines;
+	size_t size;
+	FILE *out;
+	int rc;
+
+	db_close(&s->db);
+	if (db_open_scratch(&s->db, s->original, &e) || db_begin(s->db, &e))
+		return sim_fail_db(&s->err, NULL, &e);
+	out = checked_memstream(&lines, &size);
+	admin_open(&a, s->db);
+	a.reads_files = a.names_fields = true;
+	rc = text ? text_apply(&a, s->name, text, true, out, &changes, &s->err) : 0;
+	admin_placement_destroy(&changes.before);
+	admin_close(&a);
+	fclose(out);
+	set_lines(s->result, "changes", lines);
+	return !rc && db_commit(s->db, &e) ? sim_fail_db(&s->err, NULL, &e) : rc;
+}
+
+static int save(struct step *s)
+{
+	char *text, *unsaved;
+	size_t sizes[2];
+	FILE *out = checked_memstream(&text, sizes),
+	     *notes = checked_memstream(&unsaved, sizes + 1);
+	const int rc = text_save(s->db, out, notes, &s->err);
+
+	fclose(out);
+	fclose(notes);
+	json_object_set_new(s->result, "text", sim_json_text(text));
+	set_lines(s->result, "unsaved", unsaved);
+	free(text);
+	return rc < 0 ? -1 : 0;
+}
+
+/* Whether the saved text lacks a word or comment of the given one. Order and commas are layout. */
+static bool loses_words(const char *given, const char *saved)
+{
+	json_t *words = json_object();
+	bool lost = false;
+
+	for (const char *at = saved, *text = saved; !lost && (text == saved || *at);) {
+		const bool comment = !strncmp(at += strspn(at, " \t\r\n,;"), "--", 2);
+		const size_t n = comment ? strcspn(at, "\r\n") : sim_lua_token(at).n;
+
+		if (text == saved)
+			json_object_setn_nocheck(words, at, n, json_true());
+		lost = !json_object_getn(words, at, n);
+		at = n || text == given ? at + n : (text = given);
+	}
+	json_decref(words);
+	return lost;
+}
+
+/* Compares the given topology with the saved one. Passwords and paths are not in their models. */
+static void find_dropped(struct step *s, const struct sim_topology *given)
+{
+	struct text_model before, after;
+	struct db_error unread;
+	struct admin a;
+
+	admin_open(&a, s->db);
+	text_from_topology(&before, given);
+	text_from_db(&after, &a, &unread);
+	for (enum text_id id = 0; id < TEXT_TYPES; id++)
+		TEXT_EACH (o, &before, id) {
+			const struct text_object *kept = text_find(&after, id, o->key);
+
+			for (size_t i = 0; kept && i < o->type->n; i++)
+				if (o->values[i] &&
+				    (!kept->values[i] || strcasecmp(o->values[i], kept->values[i])))
+					sim_json_append(
+						s->result, "dropped",
+						json_sprintf(
+							"The %s of %s %s is not kept as written.",
+							o->type->fields[i].key,
+							o->type->kind->title, o->key));
+		}
+	text_free(&before);
+	text_free(&after);
+	admin_close(&a);
+}
+
+static int edit(struct step *s, const json_t *what)
+{
+	struct sim_topology *t = NULL;
+	struct db_error e = { 0 };
+	int rc = db_begin(s->db, &e) ? -1 : design_edit(s->db, what, s->result, &s->err);
+
+	if (e.code || db_commit(s->db, &e))
+		return sim_fail_db(&s->err, NULL, &e);
+	/* The next step starts from this text, so it must load. */
+	if (!rc && !(rc = save(s)))
+		rc = s->original ? apply(s, sim_json_string(s->result, "text"))
+				 : sim_topology_parse(&t, s->name,
+						      sim_json_string(s->result, "text"), &s->err);
+	sim_topology_destroy(&t);
+	return rc;
+}
+
+json_t *design_step(const json_t *request, const char *database)
+{
+	struct step s = { .name = sim_json_string(request, "text"),
+			  .original = json_string_value(json_object_get(request, "original")),
+			  .result = json_pack("{s:[], s:b}", "dropped", "rewrites", false) };
+	const bool has_text = !s.original || !access(s.name, F_OK);
+	char *text = has_text ? sim_data_file(s.name, "topology", &s.err) : NULL;
+	struct sim_topology *t = NULL;
+	int rc = !has_text ? 0 : !text ? -1 : sim_topology_parse(&t, s.name, text, &s.err);
+
+	if (!rc)
+		rc = s.original ? apply(&s, text) : sim_topology_scratch(t, 1, &s.db, &s.err);
+	if (!rc && !(rc = save(&s)) && text &&
+	    loses_words(text, sim_json_string(s.result, "text"))) {
+		json_object_set_new(s.result, "rewrites", json_true());
+		find_dropped(&s, t);
+	}
+	if (!rc && json_is_object(json_object_get(request, "edit")))
+		rc = edit(&s, json_object_get(request, "edit"));
+	if (!rc && s.original)
+		rc = sim_save_pages(db_sqlite(s.db), database, &s.err);
+	if (rc)
+		json_object_set_new(s.result, "error", sim_json_text(s.err.text));
+	db_close(&s.db);
+	sim_topology_destroy(&t);
+	free(text);
+	return s.result;
+}
