@@ -262,6 +262,8 @@ void text_add_sites(struct text_model *m);
 const char *text_phone_model(const struct phone_model *model, char buffer[16]);
 /* An application's configuration in one spelling. NULL if it is not a table of data. */
 const char *text_config(struct text_model *m, const char *source);
+/* The same for a text, a file or a built-in name. For a file that has no such table, its full path. */
+const char *text_config_of(struct text_model *m, const char *config);
 
 /* ---- write.c -------------------------------------------------------------------------------- */
 

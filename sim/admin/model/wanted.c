@@ -256,20 +256,17 @@ const char *text_config(struct text_model *m, const char *source)
 	return kept;
 }
 
-/* A file is compared by its contents, as a table is. */
-static const char *config_of(struct text_model *m, const char *config)
+const char *text_config_of(struct text_model *m, const char *config)
 {
 	char path[SIM_APP_PATH], whole[SIM_APP_PATH], *file;
 	struct sim_error unread;
 	const char *table;
 
-	if (!sim_app_config_is_path(config))
-		return strncmp(config, "return", strlen("return")) ? config
-								   : text_config(m, config);
 	file = sim_app_file_find(config, path, &unread);
 	table = file ? text_config(m, file) : NULL;
 	free(file);
-	return table || !sim_place_absolute(whole, sizeof(whole), config)
+	return table || !sim_app_config_is_path(config) ||
+			       !sim_place_absolute(whole, sizeof(whole), config)
 		       ? table
 		       : sim_memory_text(m->memory, whole);
 }
@@ -282,7 +279,12 @@ static void add_app(struct text_model *m, const struct sim_topology *t,
 	text_set(m, o, "kind", a->kind);
 	text_set(m, o, "user", text_same(a->user, a->name) ? NULL : a->user);
 	text_put_list(m, o, text_field(o->type, "ctimanagers"), a->ctimanagers, a->ctimanagers_n);
-	text_set(m, o, "config", a->config ? config_of(m, a->config) : NULL);
+	/* A file is compared by its contents, as a table is, and a built-in one by its name. */
+	if (a->config &&
+	    (sim_app_config_is_path(a->config) || !strncmp(a->config, "return", strlen("return"))))
+		text_set(m, o, "config", text_config_of(m, a->config));
+	else
+		text_set(m, o, "config", a->config);
 	text_set(m, o, "clock", a->clock);
 	text_set(m, o, "key", a->key);
 	text_set(m, o, "wrong_password", sim_application_has_wrong_password(t, a) ? "t" : "f");

@@ -144,10 +144,12 @@ int text_write_note(struct text_writing *w)
 
 /* ---- writers of fields ---------------------------------------------------------------------- */
 
-/* A pool without a location is at the site of its devices, so it reaches the main site only with them. */
+/* A pool without a location is at the site of its devices, so it reaches the main site only with them.
+ * They must also leave a site that the topology no longer has. */
 int text_write_pool_site(struct text_writing *w)
 {
-	const char *site = wanted(w, "site");
+	const char *site = wanted(w, "site"), *old = w->have ? text_get(w->have, "site") : NULL;
+	const char *kept = old && !text_find(w->wanted, TEXT_SITE, old) ? NULL : site;
 	int moved;
 
 	if ((site && db_add_site(w->a->db, site, false, w->e)) ||
@@ -159,7 +161,7 @@ int text_write_pool_site(struct text_writing *w)
 		"UPDATE device SET fklocation = " HUB
 		" WHERE ?2 IS NULL AND fkdevicepool = (SELECT pkid FROM devicepool WHERE name = "
 		"?1) AND tkclass NOT IN (2, 18) AND fklocation <> " HUB,
-		1, &site))
+		1, &kept))
 		return w->e->code;
 	moved = sqlite3_changes(db_sqlite(w->a->db));
 	if (moved)

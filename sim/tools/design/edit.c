@@ -4,12 +4,11 @@
 #include <lauxlib.h>
 #include <lualib.h>
 #include <sqlite3.h>
-#include <stdlib.h>
+#include <string.h>
 
 #include "sim/admin/admin.h"
 #include "sim/admin/model/model.h"
 #include "sim/apps/framework/kind.h"
-#include "sim/base/data.h"
 #include "sim/base/json_text.h"
 #include "sim/script/result.h"
 #include "sim/topology/abilities.h"
@@ -19,10 +18,12 @@ static const char edits[] =
 #include "page/tools/design/edits.lua.inc"
 	;
 
-static json_t *object_json(const struct text_model *m, const struct text_object *o)
+static json_t *object_json(struct text_model *m, const struct text_object *o)
 {
-	json_t *json =
-		json_pack("{s:s, s:o}", "class", o->type->kind->name, "id", sim_json_text(o->key));
+	const enum text_id id = text_id(o->type);
+	const char *site = text_get(o, "site"), *config = text_get(o, "config");
+	json_t *json = json_pack("{s:s, s:s, s:o}", "class", o->type->kind->name, "title",
+				 o->type->kind->title, "id", sim_json_text(o->key));
 
 	for (size_t i = 0; i < o->type->n; i++) {
 		const struct text_field *f = &o->type->fields[i];
@@ -33,15 +34,17 @@ static json_t *object_json(const struct text_model *m, const struct text_object 
 		for (size_t k = 0; k < list.n; k++)
 			sim_json_append(json, f->key, sim_json_text(list.names[k]));
 	}
-	if (text_id(o->type) == TEXT_NODE)
-		json_object_set_new(json, "site",
-				    sim_json_text(sim_site_name(
-					    m->topology, sim_site_of_node(m->topology, o->key))));
+	if (id == TEXT_NODE)
+		site = sim_site_name(m->topology, sim_site_of_node(m->topology, o->key));
+	if (id == TEXT_NODE || id == TEXT_POOL || id == TEXT_APP)
+		json_object_set_new(json, "site", sim_json_text(site ? site : SIM_MAIN_SITE));
+	if (config && !sim_app_config_is_path(config)) /* a built-in one can name devices too */
+		json_object_set_new(json, "config", sim_json_text(text_config_of(m, config)));
 	return json;
 }
 
-/* objects(class): all objects of an admin type, and the [class, field] pairs that can refer to one. */
-static int objects(lua_State *L)
+/* Returns to Lua the objects of an admin type, and the fields that can refer to one. */
+static int read_objects(lua_State *L)
 {
 	struct admin *a = lua_touserdata(L, lua_upvalueindex(1));
 	json_t *all = json_array(), *referrers = json_array();
@@ -49,7 +52,7 @@ static int objects(lua_State *L)
 	struct text_model m;
 	enum text_id id = 0;
 
-	while (text_type(id)->kind != admin_kind(lua_tostring(L, 1)))
+	while (strcmp(text_type(id)->kind->name, lua_tostring(L, 1)) != 0)
 		id++;
 	if (!text_read_type(&m, a, id, &e))
 		TEXT_EACH (o, &m, id)
@@ -59,25 +62,11 @@ static int objects(lua_State *L)
 		for (const struct text_field *f = t->fields; f < t->fields + t->n; f++)
 			if (text_type(id)->referred_as >> f->reference & 1)
 				json_array_append_new(referrers,
-						      json_pack("[s, s]", t->kind->name, f->key));
+						      json_pack("{s:s, s:s}", "class",
+								t->kind->name, "field", f->key));
 	result_push(L, all);
 	result_push(L, referrers);
 	return e.code ? luaL_error(L, "%s", e.text) : 2;
-}
-
-/* configuration(value): the text of a configuration, or nil; or the reverse, for a table. */
-static int configuration(lua_State *L)
-{
-	char path[SIM_APP_PATH], *text = NULL;
-	struct sim_error unread;
-
-	if (lua_istable(L, 1))
-		text = sim_data_print(L, 1);
-	else if (!sim_app_config_is_path(lua_tostring(L, 1)))
-		text = sim_app_file_find(lua_tostring(L, 1), path, &unread);
-	lua_pushstring(L, text);
-	free(text);
-	return 1;
 }
 
 /* Pops a string, or a list of such values. */
@@ -108,17 +97,12 @@ static json_t *plan(struct db *db, const json_t *edit, json_t *result, struct si
 	result_push(L, json_deep_copy(edit));
 	result_push(L, sim_abilities(db));
 	lua_pushlightuserdata(L, &a);
-	lua_pushcclosure(L, objects, 1);
-	lua_pushcfunction(L, configuration);
-	if (lua_pcall(L, 4, 5, 0) == LUA_OK) {
-		json_t *object = pop_json(L);
-
-		if (json_is_string(object))
-			json_object_set_new(result, "object",
-					    json_pack("{s:O, s:O}", "kind",
-						      json_object_get(edit, "kind"), "name",
-						      object));
-		json_decref(object);
+	lua_pushcclosure(L, read_objects, 1);
+	if (lua_pcall(L, 3, 5, 0) == LUA_OK) {
+		json_object_set_new(result, "object",
+				    json_pack("{s:O, s:s}", "kind", json_object_get(edit, "kind"),
+					      "name", lua_tostring(L, -1)));
+		lua_pop(L, 1);
 		json_object_set_new(result, "dependents", pop_json(L));
 		json_object_set_new(result, "done", pop_json(L));
 		json_object_set_new(result, "commands", pop_json(L));

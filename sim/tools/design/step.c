@@ -8,6 +8,7 @@
 #include "common/base/checked.h"
 #include "common/db/db_snapshot.h"
 #include "sim/admin/impact.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/base/data.h"
 #include "sim/base/json_text.h"
 #include "sim/base/lua_token.h"
@@ -56,13 +57,14 @@ static int apply(struct step *s, const char *text)
 	return !rc && db_commit(s->db, &e) ? sim_fail_db(&s->err, NULL, &e) : rc;
 }
 
-static int save(struct step *s)
+/* Looking for what is not saved takes longer than saving. */
+static int save(struct step *s, bool with_unsaved)
 {
 	char *text, *unsaved;
 	size_t sizes[2];
 	FILE *out = checked_memstream(&text, sizes),
 	     *notes = checked_memstream(&unsaved, sizes + 1);
-	const int rc = text_save(s->db, out, notes, &s->err);
+	const int rc = text_save(s->db, out, with_unsaved ? notes : NULL, &s->err);
 
 	fclose(out);
 	fclose(notes);
@@ -91,32 +93,43 @@ static bool loses_words(const char *given, const char *saved)
 	return lost;
 }
 
-/* Compares the given topology with the saved one. Passwords and paths are not in their models. */
-static void find_dropped(struct step *s, const struct sim_topology *given)
+static void drop(struct step *s, const char *field, const char *type, const char *name,
+		 const char *fate)
 {
-	struct text_model before, after;
-	struct db_error unread;
+	sim_json_append(s->result, "dropped",
+			json_sprintf("The %s of %s %s is %s.", field, type, name, fate));
+}
+
+/* Compares the model of the given topology with that of the database, and adds what a model lacks. */
+static void find_dropped(struct step *s, const struct sim_topology *t)
+{
+	struct text_model given, stored;
 	struct admin a;
 
 	admin_open(&a, s->db);
-	text_from_topology(&before, given);
-	text_from_db(&after, &a, &unread);
+	text_from_topology(&given, t);
+	text_from_db(&stored, &a, &(struct db_error){ 0 });
 	for (enum text_id id = 0; id < TEXT_TYPES; id++)
-		TEXT_EACH (o, &before, id) {
-			const struct text_object *kept = text_find(&after, id, o->key);
+		TEXT_EACH (o, &given, id) {
+			const struct text_object *kept = text_find(&stored, id, o->key);
 
-			for (size_t i = 0; kept && i < o->type->n; i++)
+			for (size_t i = 0; i < o->type->n; i++)
 				if (o->values[i] &&
-				    (!kept->values[i] || strcasecmp(o->values[i], kept->values[i])))
-					sim_json_append(
-						s->result, "dropped",
-						json_sprintf(
-							"The %s of %s %s is not kept as written.",
-							o->type->fields[i].key,
-							o->type->kind->title, o->key));
+				    (!kept || !kept->values[i] ||
+				     strcasecmp(o->values[i], kept->values[i]) != 0))
+					drop(s, o->type->fields[i].key, o->type->kind->title,
+					     o->key,
+					     o->type->fields[i].how & TEXT_SECRET
+						     ? "kept only as a hash"
+						     : "not kept as written");
 		}
-	text_free(&before);
-	text_free(&after);
+	for (const struct sim_application *app = t->apps; app && app < t->apps + t->apps_n; app++)
+		if (app->config && sim_app_config_is_path(app->config))
+			drop(s, "file", "application", app->name, "copied into the text");
+	if (t->route_pattern_with_css)
+		drop(s, "css", "route pattern", t->route_pattern_with_css, "not kept");
+	text_free(&given);
+	text_free(&stored);
 	admin_close(&a);
 }
 
@@ -129,7 +142,7 @@ static int edit(struct step *s, const json_t *what)
 	if (e.code || db_commit(s->db, &e))
 		return sim_fail_db(&s->err, NULL, &e);
 	/* The next step starts from this text, so it must load. */
-	if (!rc && !(rc = save(s)))
+	if (!rc && !(rc = save(s, s->original || !strcmp(sim_json_string(what, "op"), "admin"))))
 		rc = s->original ? apply(s, sim_json_string(s->result, "text"))
 				 : sim_topology_parse(&t, s->name,
 						      sim_json_string(s->result, "text"), &s->err);
@@ -142,6 +155,7 @@ json_t *design_step(const json_t *request, const char *database)
 	struct step s = { .name = sim_json_string(request, "text"),
 			  .original = json_string_value(json_object_get(request, "original")),
 			  .result = json_pack("{s:[], s:b}", "dropped", "rewrites", false) };
+	const json_t *what = json_object_get(request, "edit");
 	const bool has_text = !s.original || !access(s.name, F_OK);
 	char *text = has_text ? sim_data_file(s.name, "topology", &s.err) : NULL;
 	struct sim_topology *t = NULL;
@@ -149,13 +163,16 @@ json_t *design_step(const json_t *request, const char *database)
 
 	if (!rc)
 		rc = s.original ? apply(&s, text) : sim_topology_scratch(t, 1, &s.db, &s.err);
-	if (!rc && !(rc = save(&s)) && text &&
-	    loses_words(text, sim_json_string(s.result, "text"))) {
-		json_object_set_new(s.result, "rewrites", json_true());
+	if (!rc && !(rc = save(&s, s.original && !json_is_object(what))) && text &&
+	    strcmp(text, sim_json_string(s.result, "text")) != 0) {
 		find_dropped(&s, t);
+		json_object_set_new(
+			s.result, "rewrites",
+			json_boolean(json_array_size(json_object_get(s.result, "dropped")) ||
+				     loses_words(text, sim_json_string(s.result, "text"))));
 	}
-	if (!rc && json_is_object(json_object_get(request, "edit")))
-		rc = edit(&s, json_object_get(request, "edit"));
+	if (!rc && json_is_object(what))
+		rc = edit(&s, what);
 	if (!rc && s.original)
 		rc = sim_save_pages(db_sqlite(s.db), database, &s.err);
 	if (rc)

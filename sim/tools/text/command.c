@@ -70,7 +70,7 @@ int text_save(struct db *db, FILE *out, FILE *unsaved, struct sim_error *err)
 
 	admin_open(&a, db);
 	if (text_from_new_db(&fresh, &e) || text_from_db(&m, &a, &e) ||
-	    text_unsaved(&m, &fresh, &a, unsaved, &e))
+	    (unsaved && text_unsaved(&m, &fresh, &a, unsaved, &e)))
 		rc = sim_fail_db(err, NULL, &e);
 	else if (!m.objects[TEXT_NODE])
 		rc = sim_fail(err, SIM_USAGE,

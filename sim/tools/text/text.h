@@ -11,8 +11,8 @@ struct db;
 struct sim_command;
 struct sim_error;
 
-/* Writes the database as a topology, and to `unsaved` a line for each kind of thing that a topology
- * cannot express. Returns 1 if the text has a hash and 0 if not, or -1 with a message. */
+/* Writes the database as a topology, and to `unsaved` (or NULL) a line for each kind of thing that a
+ * topology cannot express. Returns 1 if the text has a hash and 0 if not, or -1 with a message. */
 int text_save(struct db *db, FILE *out, FILE *unsaved, struct sim_error *err);
 
 struct text_changes {
