@@ -45,7 +45,12 @@ local function of_kind(kind, field, value)
 	for _, class in ipairs(CLASSES[kind] or {}) do found = joined(found, having(class, field, value)) end
 	return found
 end
-local function need(kind, name) return of_kind(kind, "id", name)[1] or refuse("there is no %s '%s'", kind, name) end
+-- The built-in pool has no servers, and is then no part of a topology.
+local function servers_of(pool) return (get("group", pool.group) or {}).nodes end
+local function need(kind, name)
+	local o = of_kind(kind, "id", name)[1]
+	return o and (kind ~= "pool" or servers_of(o)) and o or refuse("there is no %s '%s'", kind, name)
+end
 local function need_site(name) return name == MAIN and name or need("site", name).id end
 -- Returns what refers to the object, and the field of each.
 local function users(o)
@@ -86,7 +91,6 @@ end
 
 ---- Sites and servers
 
-local function servers_of(pool) return (get("group", pool.group) or {}).nodes end
 local function pools_at(site)
 	local pools = site and having("devicepool", "site", site) or all("devicepool")
 	return collect(pools, function(pool) return servers_of(pool) and pool end)
@@ -339,15 +343,23 @@ local function release(o)
 	if o and o.id ~= "Default" and o.id ~= "Use Default Gateway" and not users(o)[1] then command("remove", o).removed = true end
 end
 
+-- After an import, a server is at a site only while that has pools, and a name that is in the server's.
+local function pin_servers(site)
+	for _, node in ipairs((get("location", site) or {}).assumed and having("node", "site", site) or {}) do
+		change(node, { site = site })
+	end
+end
+
 function operations.move(kind, name)
 	local o, site = need(kind, name), need_site(edit.site)
 	if not o.site then refuse("only servers, pools and applications can move") end
 	if o.site == site then refuse("%s is there already", title(o)) end
 	if kind == "server" and site == MAIN and all("location")[1].assumed then -- its name would put it back
-		for _, node in ipairs(without(all("node"), o)) do change(node, { site = node.site }) end
+		for _, other in ipairs(all("location")) do pin_servers(other.id) end
 		change(all("location")[1], { assumed = "f" })
 	end
 	local srst, gateways = get("srst", o.srst), kind == "pool" and of_kind("gateway", "pool", o.id)
+	if gateways and not pools_at(o.site)[2] then pin_servers(o.site) end
 	change(o, { site = site, srst = gateways and (srst_at(site) or "") or nil })
 	-- A pool without a location is at that of its devices.
 	for _, device in ipairs(gateways and site == MAIN and joined(gateways, of_kind("device", "pool", o.id)) or {}) do
@@ -362,7 +374,7 @@ local NAMED_AFTER = { pool = { "group", "routegroup", "gateway" }, site = { "dev
 function operations.rename(kind, old)
 	if kind == "router" then refuse("a router has the name of its site; rename the site") end
 	local o, new = need(kind, old), edit.to or refuse("the new name is missing")
-	for _, node in ipairs(o.assumed and having("node", "site", old) or {}) do change(node, { site = old }) end
+	if kind == "site" then pin_servers(old) end
 	change(o, { name = new, user = kind == "application" and not o.user and old or nil, site = kind == "server" and o.site or nil })
 	for _, app in ipairs(kind == "device" and all("application") or {}) do
 		if replaced(app, o, { new }) then change(app, { config = replaced(app, o, { new }) }) end
@@ -381,6 +393,7 @@ end
 ---- Removal
 
 local GLUE = { "line", "poolroutegroup", "routegroup", "routelist", "mediagroup" }
+local LAST_SERVER = "the last server that runs a %s cannot be removed"
 local discard, device_counts, gone_numbers = nil, {}, {}
 local function report(o, fate)
 	local phones = o.class == "devicepool" and #having("phone", "pool", o.id) or 0
@@ -396,7 +409,7 @@ local function detach(o, user, field)
 	if field == "devices" then return table.insert(commands, { "remove", "controlled", user.id, o.id }) end
 	local rest, service = without(user[field], o.id), user.class == "application" and "CTIManager" or "CallManager"
 	if o.class == "node" then
-		rest[1] = rest[1] or running(service:lower(), all("node"))[1] or refuse("no other server runs a %s", service)
+		rest[1] = rest[1] or running(service:lower(), all("node"))[1] or refuse(LAST_SERVER, service)
 	end
 	for _, affected in ipairs(user.class == "group" and users(user) or { user }) do
 		report(affected, o.class == "node" and ", which would use " .. table.concat(rest, " and ") or ", which would get smaller")
@@ -415,8 +428,8 @@ function discard(o)
 	o.removed = true
 	for _, app in ipairs(has(CLASSES.device, o.class) and all("application") or {}) do
 		local config = replaced(app, o, {})
-		if config and config:find('"%] = [%[}]') or config and config:find("= { }") then discard(report(app))
-		elseif config then change(app, { config = config }).shrunk = true end
+		local lacks_devices = config and (config:find('"%] = [%[}]') or config:find("= { }"))
+		if lacks_devices then discard(report(app)) elseif config then change(app, { config = config }).shrunk = true end
 	end
 	local found, fields = users(o)
 	for n = #found, 1, -1 do -- a site's pools go before its servers
@@ -441,7 +454,7 @@ local function clear_forwards()
 		for field, to in pairs(number) do
 			if field:find("^cf") and gone_numbers[to] then fields[field] = "" end
 		end
-		if next(fields) then dependents = with(dependents, "the forwards of other numbers"), change(number, fields) end
+		if next(fields) and change(number, fields) then dependents = with(dependents, "the forwards of other numbers") end
 	end
 end
 
@@ -455,8 +468,9 @@ function operations.remove(kind, name)
 		return "removed the SRST router at " .. name
 	end
 	local o, routed = need(kind, name), collect(pools_at(), is_routed)
+	if kind == "pool" and not pools_at(o.site)[2] then pin_servers(o.site) end
 	discard(o)
-	if not running("callmanager", all("node"))[1] then refuse("the last server that runs a CallManager cannot be removed") end
+	if not running("callmanager", all("node"))[1] then refuse(LAST_SERVER, "CallManager") end
 	clear_forwards()
 	for _, pool in ipairs(routed) do
 		if not pool.removed and not is_routed(pool) then reroute(pool) end
@@ -477,9 +491,9 @@ local name = edit.op == "add" and edit.name or edit.to
 if name and (type(name) ~= "string" or not name:find("^[^%s-]") or name:find("%s$") or name:find("%c")) then
 	refuse("a name cannot be empty, begin with a hyphen or a blank, or end with a blank")
 end
-if edit.kind == "site" and (name or edit.name or ""):lower() == MAIN or edit.kind == "site" and edit.name == MAIN then
+if edit.kind == "site" and (edit.name == MAIN or name and name:lower() == MAIN) then
 	refuse("'main' stands for the main site, which cannot be added, renamed or removed")
 end
 local done, new = (operations[edit.op] or refuse("there is no edit '%s'", edit.op))(edit.kind, edit.name)
-local function quoted(word) return "'" .. word:gsub("'", "'\\''") .. "'" end
+local function quoted(word) return "'" .. word:gsub("'", [['"'"']]) .. "'" end
 return collect(commands, function(words) return table.concat(collect(words, quoted), " ") end), commands, done, dependents, new

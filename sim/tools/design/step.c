@@ -74,23 +74,16 @@ static int save(struct step *s, bool with_unsaved)
 	return rc < 0 ? -1 : 0;
 }
 
-/* Whether the saved text lacks a word or comment of the given one. Order and commas are layout. */
-static bool loses_words(const char *given, const char *saved)
+/* The words and comments of a text, as keys. Their order and the commas between them are layout. */
+static json_t *words_of(const char *text)
 {
 	json_t *words = json_object();
-	bool lost = false;
 
-	for (const char *at = saved, *text = saved; !lost && (text == saved || *at);) {
-		const bool comment = !strncmp(at += strspn(at, " \t\r\n,;"), "--", 2);
-		const size_t n = comment ? strcspn(at, "\r\n") : sim_lua_token(at).n;
-
-		if (text == saved)
-			json_object_setn_nocheck(words, at, n, json_true());
-		lost = !json_object_getn(words, at, n);
-		at = n || text == given ? at + n : (text = given);
+	for (size_t n; *(text += strspn(text, " \t\r\n,;")); text += n ? n : 1) {
+		n = strncmp(text, "--", 2) ? sim_lua_token(text).n : strcspn(text, "\r\n");
+		json_object_setn_nocheck(words, text, n, json_true());
 	}
-	json_decref(words);
-	return lost;
+	return words;
 }
 
 static void drop(struct step *s, const char *field, const char *type, const char *name,
@@ -133,6 +126,20 @@ static void find_dropped(struct step *s, const struct sim_topology *t)
 	admin_close(&a);
 }
 
+static void find_losses(struct step *s, const struct sim_topology *t, const char *text)
+{
+	json_t *words = words_of(sim_json_string(s->result, "text")), *given = words_of(text);
+	const size_t kept = json_object_size(words);
+
+	if (strcmp(text, sim_json_string(s->result, "text")) != 0)
+		find_dropped(s, t);
+	json_object_update_new(words, given);
+	if (json_object_size(words) > kept ||
+	    json_array_size(json_object_get(s->result, "dropped")))
+		json_object_set_new(s->result, "rewrites", json_true());
+	json_decref(words);
+}
+
 static int edit(struct step *s, const json_t *what)
 {
 	struct sim_topology *t = NULL;
@@ -163,14 +170,8 @@ json_t *design_step(const json_t *request, const char *database)
 
 	if (!rc)
 		rc = s.original ? apply(&s, text) : sim_topology_scratch(t, 1, &s.db, &s.err);
-	if (!rc && !(rc = save(&s, s.original && !json_is_object(what))) && text &&
-	    strcmp(text, sim_json_string(s.result, "text")) != 0) {
-		find_dropped(&s, t);
-		json_object_set_new(
-			s.result, "rewrites",
-			json_boolean(json_array_size(json_object_get(s.result, "dropped")) ||
-				     loses_words(text, sim_json_string(s.result, "text"))));
-	}
+	if (!rc && !(rc = save(&s, s.original && !json_is_object(what))) && text)
+		find_losses(&s, t, text);
 	if (!rc && json_is_object(what))
 		rc = edit(&s, what);
 	if (!rc && s.original)
