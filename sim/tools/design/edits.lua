@@ -226,8 +226,7 @@ local function emergency_route(pool, phone)
 	return group
 end
 
----- Additions. Each returns the new object.
-
+-- Each addition returns the new object.
 local additions = {}
 function additions.server(site, name)
 	return add("node", name or unused("node", "ccm1", "ccm"), { ctimanager = "t", site = site })
@@ -323,8 +322,9 @@ function operations.servers(kind, name)
 	local old, group = o.ctimanagers or servers_of(o), get("group", o.group)
 	local added = collect(names, function(node) return not has(old, node) and need("server", node).id end)
 	local gone = collect(old, function(node) return not has(names, node) and node end)
-	for _, node in ipairs(added) do
-		if get("node", node)[service:lower()] then refuse("%s does not run a %s", node, service) end
+	for _, node in ipairs(names) do
+		if #without(names, node) < #names - 1 then refuse("%s would list %s twice", title(o), node) end
+		if has(added, node) and get("node", node)[service:lower()] then refuse("%s does not run a %s", node, service) end
 	end
 	local function shares(user) return user ~= o and not (user.class == "routelist" and user.all_nodes) end
 	local function equal(other) return listed(other.nodes) == listed(names) and other end
@@ -495,5 +495,5 @@ if edit.kind == "site" and (edit.name == MAIN or name and name:lower() == MAIN) 
 	refuse("'main' stands for the main site, which cannot be added, renamed or removed")
 end
 local done, new = (operations[edit.op] or refuse("there is no edit '%s'", edit.op))(edit.kind, edit.name)
-local function quoted(word) return "'" .. word:gsub("'", [['"'"']]) .. "'" end
+local function quoted(word) return "'" .. tostring(word):gsub("'", [['"'"']]) .. "'" end
 return collect(commands, function(words) return table.concat(collect(words, quoted), " ") end), commands, done, dependents, new
