@@ -7,8 +7,10 @@
 
 #include "sim/verb/command.h"
 
-/* ---- console.c. After `console FILE` has returned 0, worker.js calls the other two. ---- */
+/* ---- console.c. After `console FILE` has returned 0, worker.js calls the last two. ---- */
 int browser_console(struct sim_command *command, struct sim_error *err);
+/* `--map FILE`: a console without a scoreboard, for Design. */
+int browser_map(const char *topology, struct sim_error *err);
 void browser_request(unsigned id, const char *path, const char *body);
 void browser_tick(void);
 

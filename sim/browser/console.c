@@ -94,6 +94,12 @@ int browser_console(struct sim_command *command, struct sim_error *err)
 	return 0;
 }
 
+int browser_map(const char *topology, struct sim_error *err)
+{
+	console.now = console_scene();
+	return stage_unscored(&console.now.stage, topology, console.now.news, err);
+}
+
 /* A row for each lesson, for the teacher. */
 static void answer_scores(unsigned id, const char *student)
 {

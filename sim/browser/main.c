@@ -71,8 +71,10 @@ int main(int argc, char **argv)
 				    design_step(sim_json_file("request.json", &err), "design.db"));
 		return fflush(stdout);
 	}
-	status = sim_command_parse(&command, argc - 1, argv + 1, &err);
-	status = status < 0 ? -1 : dispatch(&command, &err);
+	if (argc == 3 && !strcmp(argv[1], "--map"))
+		status = browser_map(argv[2], &err);
+	else if ((status = sim_command_parse(&command, argc - 1, argv + 1, &err)) >= 0)
+		status = dispatch(&command, &err);
 	if (status && *err.text)
 		browser_event("error", err.text);
 	fflush(stdout);

@@ -76,6 +76,9 @@ int stage_real(struct stage **stage, const char *cluster, struct news *news, str
 /* One of its own in virtual time; topology NULL: three nodes. It tells all to news. */
 int stage_virtual(struct stage **stage, const char *topology, bool realistic, struct news *news,
 		  struct sim_error *err);
+/* The same without a scoreboard. */
+int stage_unscored(struct stage **stage, const char *topology, struct news *news,
+		   struct sim_error *err);
 /* That of a scenario, which acts until it is over; the story is the stage's from now on. */
 int stage_story(struct stage **stage, struct story **story, struct news *news,
 		struct sim_error *err);

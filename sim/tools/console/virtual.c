@@ -23,6 +23,8 @@
 #define SKIP_NS	       900000000000LL /* the longest skip to the next change */
 #define BURST_NS       100000000LL    /* changes that belong to it */
 #define HURRY_NS       500000000LL    /* of the machine's time, for one request to hurry */
+#define SETTLED_NS     100000000000LL /* without a change; longer than three missed keepalives */
+#define SETTLE_NS      300000000000LL /* the longest wait for that */
 #define SEED	       1
 
 /* The turns of programs that were had before; from when all was ready. */
@@ -51,6 +53,7 @@ struct virtual
 	 * when that has come. */
 	int64_t ahead_ns;
 	bool unread;
+	bool unscored; /* it has no scoreboard */
 };
 
 static struct virtual *virtual_of(const struct stage *stage)
@@ -163,7 +166,8 @@ static int make_cluster(struct virtual *v, struct sim_error *err)
 	sim_film(v->host, true);
 	if (sim_host_up(v->host, sim_host_now(v->host) + READY_NS, err) < 0)
 		return -1;
-	sim_scoreboard_keep(v->host, SIM_SCORE_LIVE);
+	if (!v->unscored)
+		sim_scoreboard_keep(v->host, SIM_SCORE_LIVE);
 	return 0;
 }
 
@@ -254,17 +258,31 @@ static void step(struct virtual *v)
 		;
 }
 
-/* To the next change on the map. */
-static void skip(struct virtual *v)
+/* To the next change on the map, but for no longer than most_ns. Returns whether there was one. */
+static bool skip(struct virtual *v, int64_t most_ns)
 {
 	struct sim_film *film = sim_film(v->host, true);
 	const uint64_t events = sim_film_events(film);
-	const int64_t end_ns = sim_host_now(v->host) + SKIP_NS;
+	const int64_t end_ns = sim_host_now(v->host) + most_ns;
 
 	while (sim_film_events(film) == events && wall_ns() - v->wall_ns < 4 * HURRY_NS &&
 	       turn(v, end_ns))
 		;
 	for (const int64_t until_ns = sim_host_now(v->host) + BURST_NS; turn(v, until_ns);)
+		;
+	return sim_film_events(film) != events;
+}
+
+static void skip_once(struct virtual *v)
+{
+	skip(v, SKIP_NS);
+}
+
+static void settle(struct virtual *v)
+{
+	const int64_t end_ns = sim_host_now(v->host) + SETTLE_NS;
+
+	while (skip(v, SETTLED_NS) && sim_host_now(v->host) < end_ns)
 		;
 }
 
@@ -320,6 +338,13 @@ static int back(struct virtual *v, struct sim_error *err)
 
 static int virtual_move(struct stage *stage, const char *how, struct sim_error *err)
 {
+	static const struct {
+		const char *name;
+		void (*run)(struct virtual *v);
+		bool pauses;
+	} leaps[] = { { "skip", skip_once, false },
+		      { "ahead", run_ahead, true },
+		      { "settle", settle, true } };
 	struct virtual *v = virtual_of(stage);
 	double speed;
 
@@ -329,12 +354,13 @@ static int virtual_move(struct stage *stage, const char *how, struct sim_error *
 		stage->paused = !strcmp(how, "pause");
 		return 0;
 	}
-	if (!strcmp(how, "skip") || !strcmp(how, "ahead")) {
-		stage->paused |= *how == 'a';
-		(*how == 'a' ? run_ahead : skip)(v);
-		v->wall_ns = wall_ns();
-		return 0;
-	}
+	for (size_t i = 0; i < sizeof(leaps) / sizeof(leaps[0]); i++)
+		if (!strcmp(how, leaps[i].name)) {
+			stage->paused |= leaps[i].pauses;
+			leaps[i].run(v);
+			v->wall_ns = wall_ns();
+			return 0;
+		}
 	if (!strcmp(how, "step") || !strcmp(how, "back")) {
 		stage->paused = true;
 		if (!strcmp(how, "back"))
@@ -346,9 +372,10 @@ static int virtual_move(struct stage *stage, const char *how, struct sim_error *
 	}
 	speed = strtod(how, NULL);
 	if (!(speed >= 0.001 && speed <= 1000))
-		return sim_fail(err, SIM_USAGE,
-				"time must be pause, go, step, back, skip, ahead, or a speed from "
-				"0.001 to 1000");
+		return sim_fail(
+			err, SIM_USAGE,
+			"time must be pause, go, step, back, skip, ahead, settle, or a speed "
+			"from 0.001 to 1000");
 	stage->speed = speed;
 	return 0;
 }
@@ -434,11 +461,9 @@ static int begin(struct virtual *v, struct stage **stage, struct sim_error *err)
 	return 0;
 }
 
-int stage_virtual(struct stage **stage, const char *topology, bool realistic, struct news *news,
-		  struct sim_error *err)
+static int open_topology(struct virtual *v, struct stage **stage, const char *topology,
+			 bool realistic, struct sim_error *err)
 {
-	struct virtual *v = virtual_new(news);
-
 	if ((topology ? sim_topology_open(&v->topology, topology, err)
 		      : sim_topology_generate(&v->topology, 3, err)) < 0) {
 		virtual_destroy(&v->stage);
@@ -447,6 +472,21 @@ int stage_virtual(struct stage **stage, const char *topology, bool realistic, st
 	v->topology->realistic |= realistic;
 	v->stage.database = v->topology->from_database ? v->topology->path : NULL;
 	return begin(v, stage, err);
+}
+
+int stage_virtual(struct stage **stage, const char *topology, bool realistic, struct news *news,
+		  struct sim_error *err)
+{
+	return open_topology(virtual_new(news), stage, topology, realistic, err);
+}
+
+int stage_unscored(struct stage **stage, const char *topology, struct news *news,
+		   struct sim_error *err)
+{
+	struct virtual *v = virtual_new(news);
+
+	v->unscored = true;
+	return open_topology(v, stage, topology, false, err);
 }
 
 int stage_story(struct stage **stage, struct story **story, struct news *news,
