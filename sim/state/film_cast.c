@@ -25,7 +25,7 @@ static void copy_group(uint8_t to[STATE_GROUP_MAX], const struct db_group *group
 		to[i] = (uint8_t)group->members[i];
 }
 
-/* Only the database follows changes of groups. A pool that has no devices is left out. */
+/* Only the database follows changes of groups. */
 static const struct film_thing *cast_pool(struct sim_film *f, const char *name, const char *device,
 					  const struct db_group *group)
 {
@@ -120,6 +120,21 @@ static void cast_devices(struct sim_film *f, const struct sim_topology *t)
 	}
 }
 
+/* Those without devices, except the one that every cluster has. */
+static void cast_empty_pools(struct sim_film *f, const struct sim_topology *t)
+{
+	for (const struct sim_pool *p = t->pools; p && p < t->pools + t->pools_n; p++) {
+		struct db_group group = { .n_members = 0 };
+
+		for (const struct sim_group *g = t->groups; g && g < t->groups + t->groups_n; g++)
+			for (size_t i = 0; i < g->nodes_n && !strcmp(g->name, p->group); i++)
+				group.members[group.n_members++] =
+					sim_topology_node(t, g->nodes[i]);
+		if (strcmp(p->name, "Default") != 0)
+			cast_pool(f, p->name, "", &group);
+	}
+}
+
 /* A program gets a new name when its node does. */
 static bool is_gone(struct sim_film *f, const struct film_thing *thing)
 {
@@ -175,6 +190,7 @@ static void cast_configuration(struct sim_film *f)
 						  t, sim_wan_site_of(f->host, node)))));
 	}
 	cast_devices(f, t);
+	cast_empty_pools(f, t);
 	for (size_t i = 0; i < f->things_n; i++)
 		if (is_gone(f, f->things[i]))
 			film_set(f, f->things[i], NULL, 0);
