@@ -15,10 +15,10 @@ function rowItem(thing, { wanted, failed, troubled }) {
 	return { kind: thing.kind, name: thing.name, thing, failed, urgency };
 }
 
-function addPool(film, site, pool, wanted) {
+function addPool(film, site, pool, wanted, withEmpty) {
 	const summary = poolSummary(film, pool, device => !isGateway(device));
 	const failed = summary.places.some(place => place.look === 'off');
-	if (summary.size)
+	if (summary.size || withEmpty)
 		site.pools.push({ ...rowItem(pool, { wanted: wanted.has(pool), failed, troubled: summary.troubled }), summary });
 	for (const gateway of pool.devices.filter(device => isGateway(device) && device.value)) {
 		const found = placeOf(film, gateway), place = found.unused ? { ...found, look: 'closed' } : found;
@@ -43,7 +43,8 @@ function finishSite(film, site, wanted) {
 }
 
 // The sites, the main one first. Each is an item with the rows apps, servers, pools and gateways. `wanted` is a set of things.
-function castOf(film, wanted) {
+// A pool that has only gateways, or nothing, is left out unless `withEmpty`.
+function castOf(film, wanted, withEmpty) {
 	const [main, ...others] = film.present('site');
 	const blank = thing => ({ thing, name: thing.name, main: thing === main, apps: [], servers: [], pools: [], gateways: [] });
 	const sites = new Map((main ? [main, ...others.sort(nameOrder)] : []).map(thing => [thing.name, blank(thing)]));
@@ -58,7 +59,7 @@ function castOf(film, wanted) {
 	}
 	for (const pool of film.present('pool').sort(primaryOrder))
 		if (sites.has(pool.value.site))
-			addPool(film, sites.get(pool.value.site), pool, wanted);
+			addPool(film, sites.get(pool.value.site), pool, wanted, withEmpty);
 	return [...sites.values()].map(site => finishSite(film, site, wanted));
 }
 

@@ -32,13 +32,15 @@ function chipLook({ look, word, stale, blocked }) {
 // `role` is that of an application's servers, or '' for a pool.
 function drawChips(map, owner, ownerBox, members, role) {
 	const { ruler } = map, names = members.map(member => memberName(map.film, member.node, role));
-	const texts = chipTexts(ruler, members, names, ownerBox.w), y = ownerBox.y + (role ? ownerBox.h : 0) - CHIP.height / 2;
-	let x = ownerBox.x + (ownerBox.w - chipsWidth(ruler, names, texts) + CHIP.gap) / 2;
+	const width = ownerBox.w - (map.editor ? CHIP.height + CHIP.gap : 0); // an editor adds a button
+	const texts = chipTexts(ruler, members, names, width), y = ownerBox.y + (role ? ownerBox.h : 0) - CHIP.height / 2;
+	let x = ownerBox.x + (width - chipsWidth(ruler, names, texts) + CHIP.gap) / 2;
 	texts.forEach((text, i) => {
 		const member = members[i], look = chipLook(member), box = boxAt(x, y, chipWidth(ruler, names[i], text), CHIP.height);
 		const rank = names[i] === 'SRST' ? !text && 'S' : member.rank;
 		const mark = look === 'gone' ? symbol('cross') : rank && el('span', {}, rank);
-		const attributes = { class: classes('chip', look, map.hue(member.node)), 'aria-hidden': true, 'data-of': owner.name };
+		const behavior = map.editor?.chip(owner, member) ?? { 'aria-hidden': true };
+		const attributes = { class: classes('chip', look, map.hue(member.node)), 'data-of': owner.name, ...behavior };
 		map.parts.put(`chip ${owner.kind} ${owner.name} ${member.node}`, box, attributes, mark, text && el('b', {}, text));
 		map.obstacles.push(box);
 		map.chips.push({ owner, member, look, box, role });

@@ -122,16 +122,16 @@ const roomInPool = ({ x, y, w, h }) => h < 112 ? boxAt(x + 7, y + 14, w - 14, h 
 function drawPool(map, summary, box) {
 	const { ruler } = map, { pool, size, members } = summary, room = roomInPool(box);
 	const name = ruler.fit(pool.name, box.w - 28, TEXT.strong), nameWidth = ruler.width(name, TEXT.strong) + 6;
-	const note = ruler.first([kindsOf(pool) || 'device pool', 'pool'], box.w - 28 - nameWidth, TEXT.small);
+	const note = ruler.first(map.editor ? ['pool'] : [kindsOf(pool) || 'device pool', 'pool'], box.w - 28 - nameWidth, TEXT.small);
 	const footer = boxAt(box.x + 14, box.y + box.h - 20, nameWidth + ruler.width(note, TEXT.small), 14);
 	const xs = [box.x + 5, box.x + box.w - 5, footer.x + footer.w + 6], ys = [box.y + 15, footer.y - 2];
-	const inside = { box, obstacles: [footer], xs, ys }, found = size <= POOL_SIZES.roomy && arrangeDevices(map, summary, room);
+	const inside = { box, obstacles: [footer], xs, ys }, found = size > 0 && size <= POOL_SIZES.roomy && arrangeDevices(map, summary, room);
 	map.putThing(pool, box, { class: 'pool' }, el('span', {}, el('b', {}, name), el('small', {}, note)));
 	map.addSolid(pool, box);
 	drawChips(map, pool, box, members, '');
 	if (found)
 		drawBlocks(map, pool, found, room, inside);
-	else
+	else if (size)
 		drawLargePool(map, summary, room, inside);
 }
 

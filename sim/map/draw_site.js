@@ -1,13 +1,13 @@
 // Draws sites with their WAN links, and the tiles of the sites that are not open.
-/* global el, svg, boxAt, middleOf, classes, sumOf, plural, capital, fillSlots, drawScoreboard, verdictMarks, drawServers,
-   drawApplications, drawPools, drawStateBar, drawGateways, drawSea, programWord, isFaulty, nodeTitle, TEXT */
+/* global el, svg, boxAt, middleOf, classes, sumOf, plural, capital, fillSlots, tileSlots, drawScoreboard, verdictMarks, drawServers,
+   drawApplications, drawPools, drawStateBar, drawGateways, drawSea, programWord, isFaulty, nodeTitle, popup, TEXT */
 /* exported siteName, drawSites, restPart */
 const siteName = site => site.name === 'main' ? 'Main site' : capital(site.name);
 
 // The part for the panel that lists what a slot only counts.
 function restPart(map, title, items) {
 	const noteOf = thing => map.wording.lines(thing).slice(1).join(', ');
-	const entryOf = ({ thing }) => ({ label: thing.name, note: noteOf(thing), onclick: () => map.open(thing) });
+	const entryOf = ({ thing }) => ({ label: thing.name, note: noteOf(thing), onclick: () => map.editor?.pick(thing, popup.from) ?? map.open(thing) });
 	return { kind: 'list', title, items: items.map(entryOf) };
 }
 
@@ -85,10 +85,10 @@ function drawTile(map, item, { box, pipe }, slot) {
 function drawSiteTitle(map, site, room) {
 	const { ruler } = map, name = ruler.fit(siteName(site), room.w - 4, TEXT.title);
 	const nameWidth = ruler.width(name, TEXT.title) + 8, kind = site.main ? 'main site' : 'branch';
-	const note = ruler.first([name.toLowerCase() === kind ? '' : kind], room.w - nameWidth - 4, TEXT.note);
+	const note = ruler.first([name.toLowerCase() === kind ? '' : kind], room.w - nameWidth - (map.editor ? 26 : 4), TEXT.note);
 	const title = { ...room, w: Math.min(room.w, nameWidth + ruler.width(note, TEXT.note) + 4) };
 	const contents = [el('b', {}, name), el('small', {}, note)];
-	if (site.main)
+	if (site.main && !map.editor)
 		map.parts.put('main title', title, { class: 'site-title' }, contents);
 	else
 		map.putThing(site.thing, title, { class: 'site-title' }, contents);
@@ -128,7 +128,7 @@ function drawSites(map) {
 		if (i)
 			drawWanLink(map, site, layout.pipes[i - 1]);
 	});
-	fillSlots(map.folded, layout.tiles.length).forEach((item, i) => drawTile(map, item, layout.tiles[i], i));
+	fillSlots(map.folded, tileSlots(map.folded.length)).forEach((item, i) => drawTile(map, item, layout.tiles[i], i));
 	if (layout.sea)
 		drawSea(map);
 	drawBanner(map);

@@ -109,12 +109,13 @@ function largestLayout(arrange, task, scaleMax) {
 }
 
 // The task is { sites, tiles, width, height }, with the main site and up to two open branches. Returns the layout at the
-// largest `scale` at which it fits. One that is too high even at the least scale has to be scrolled.
+// largest `scale` at which it fits. One that is too high even at the least scale has to be scrolled. With `steady`, the
+// sites stand side by side whenever they can.
 function layoutMap(task) {
 	const { least, step, nearFull, small } = MAP_SCALES, narrow = task.width < STACKED_BELOW;
 	const stepsUp = Math.ceil((small * Math.max(1, task.height / LAPTOP.height) - 1) / step);
 	const wide = largestLayout(layoutBeside, task, 1 + step * stepsUp), usable = !narrow && wide.mainWidth >= MAIN_WIDTH_MIN;
-	if (usable && (wide.scale > nearFull || task.sites.length === 1))
+	if (usable && (wide.scale > nearFull || task.sites.length === 1 || task.steady))
 		return wide;
 	const tall = largestLayout(layoutStacked, task, narrow ? 1 : small);
 	if (usable && !(tall.fits && tall.scale > wide.scale))

@@ -2,24 +2,27 @@
 /* global boxAt, sumOf */
 /* exported wantedWidth, planSite, planRows, placeSite, addGutters, SERVICE_HEIGHT, LOWER_GUTTER_MIN */
 // The least and the most that a box is wide.
-const BOX_WIDTHS = { app: [150, 250], server: [92, 156], pool: [128, 420], gateway: [104, 170], ability: [64, 400] };
+const BOX_WIDTHS = { app: [150, 250], server: [92, 156], pool: [128, 420], gateway: [104, 170], editedGateway: [90, 170], ability: [64, 400] };
 const ROW_GAPS = { apps: 28, servers: 16, pools: 30 }, UPPER_GUTTER_MIN = 32, LOWER_GUTTER_MIN = 44;
 const SERVICE_HEIGHT = 18, LANE_PITCH = 8, TITLE_ROUTER_WIDTH = 70;
 const CROWDED = { serverHeight: 60, strip: 17, scoreHeight: 24 }; // for those that need several rows
+const NO_SPARE = { apps: 0, servers: 0, gateways: 0 }; // a site's `spare` stays free at the right end of these rows
 
-function wantedWidth({ main, apps, nodes, minor, pools, gateways, abilities }) {
-	const serversWidth = nodes > 3 ? Math.min(nodes + minor, 10) * 112 : (nodes + minor) * 172;
+function wantedWidth({ main, apps, nodes, minor, pools, gateways, abilities, spare = NO_SPARE, widthMin = 0 }) {
+	const serversWidth = spare.servers + (nodes > 3 ? Math.min(nodes + minor, 10) * 112 : (nodes + minor) * (widthMin ? 128 : 172));
+	const gatewaysWidth = spare.gateways + Math.min(gateways, 5) * 120;
 	const branchPoolsMax = pools.length > 1 ? 360 : 290;
 	const poolsWidth = Math.min(sumOf(pools.slice(0, 4)), main ? 1000 : branchPoolsMax);
 	const scoreWidth = abilities > 3 ? 290 : 240;
-	return 32 + Math.max(scoreWidth, serversWidth, Math.min(apps, 4) * 230, poolsWidth, Math.min(gateways, 5) * 120);
+	return 32 + Math.max(widthMin, scoreWidth, serversWidth, spare.apps + Math.min(apps, 4) * 230, poolsWidth, gatewaysWidth);
 }
 
-// `room` is the width to fill. There are fewer slots than `count` if `rowsMax` rows cannot hold all.
-function gridOf(count, room, [least, most], gap, rowsMax) {
+// `whole` is the width to fill. There are fewer slots than `count` if `rowsMax` rows cannot hold all.
+function gridOf(count, whole, [least, most], gap, rowsMax, spare = 0) {
+	const room = whole - spare;
 	const fit = Math.max(1, Math.floor((room + gap) / (least + gap))), slots = Math.min(count, fit * rowsMax);
 	const rows = Math.ceil(slots / fit), columns = Math.ceil(slots / rows) || 1;
-	return { slots, rows, columns, gap, width: Math.min(most, (room - gap * (columns - 1)) / columns) };
+	return { slots, rows, columns, gap, spare, width: Math.min(most, (room - gap * (columns - 1)) / columns) };
 }
 
 const stackHeight = (rows, height, gap) => Math.max(rows * (height + gap) - gap, 0);
@@ -28,8 +31,8 @@ const stackHeight = (rows, height, gap) => Math.max(rows * (height + gap) - gap,
 function planSite({ sizes, stacked }, site, width) {
 	// Under the main site, an SRST router that has the row to itself stands beside the title.
 	const titleRouter = stacked && site.router && site.nodes + site.minor === 1;
-	const room = width - 2 * sizes.pad, count = titleRouter ? 0 : site.nodes + site.minor;
-	const servers = gridOf(count, room, BOX_WIDTHS.server, count * 170 < room + 22 ? 22 : 10, Infinity);
+	const room = width - 2 * sizes.pad, count = titleRouter ? 0 : site.nodes + site.minor, { spare = NO_SPARE } = site;
+	const servers = gridOf(count, room, BOX_WIDTHS.server, count * 170 < room + 22 ? 22 : 10, Infinity, spare.servers);
 	const abilities = gridOf(site.abilities, width - 28, BOX_WIDTHS.ability, 0, width < 200 ? 3 : 2);
 	const nodeHeight = servers.rows === 1 ? sizes.server + site.services * SERVICE_HEIGHT : CROWDED.serverHeight;
 	const serverHeight = site.nodes ? nodeHeight : sizes.minor;
@@ -37,9 +40,9 @@ function planSite({ sizes, stacked }, site, width) {
 	return {
 		site, width, titleRouter, servers, abilities, serverHeight, scoreHeight,
 		serversHeight: stackHeight(servers.rows, serverHeight, ROW_GAPS.servers),
-		apps: gridOf(site.apps, room, BOX_WIDTHS.app, 10, 2),
+		apps: gridOf(site.apps, room, BOX_WIDTHS.app, 10, 2, spare.apps),
 		pools: gridOf(site.pools.length, room, [BOX_WIDTHS.pool[0] + 14, BOX_WIDTHS.pool[1]], 12, 2),
-		gateways: gridOf(site.gateways, width - 12, BOX_WIDTHS.gateway, 6, 1),
+		gateways: gridOf(site.gateways, width - 12, spare.gateways ? BOX_WIDTHS.editedGateway : BOX_WIDTHS.gateway, 6, 1, spare.gateways),
 		strip: servers.rows === 1 ? sizes.strip : CROWDED.strip,
 		head: sizes.title + (site.abilities ? scoreHeight + 14 : 6),
 	};
@@ -95,7 +98,7 @@ function addGutters(layout, { upper, serversTop, serversEnd, pools, poolsEnd }) 
 function placeGrid(layout, grid, center, y, height, rowGap) {
 	if (!grid.slots)
 		return [];
-	const pitch = grid.width + grid.gap, left = center - (grid.columns * pitch - grid.gap) / 2;
+	const pitch = grid.width + grid.gap, left = center - (grid.columns * pitch - grid.gap + grid.spare) / 2;
 	const xOf = column => left + column * pitch, yOf = row => y + row * (height + rowGap);
 	for (let column = 0; column <= grid.columns; column++)
 		layout.channels.push(xOf(column) - Math.min(grid.gap / 2, column % grid.columns ? Infinity : 6));

@@ -17,6 +17,7 @@ const emptyCollections = layout => ({
 
 class ClusterMap {
 	// onPick(part, element) is called for a click on a part; see explainPart(). options.onScores() asks for the scoreboard.
+	// While options.editor is set, the map can be edited; see sim/browser/page/design_slots.js.
 	constructor(box, onPick, options = {}) {
 		const layer = el('div');
 		Object.assign(this, { box, options, parts: new Parts(layer, onPick), ruler: new TextRuler(box), wires: new Wires() });
@@ -30,6 +31,8 @@ class ClusterMap {
 	}
 
 	// ---- for the functions that draw ----
+
+	get editor() { return this.options.editor; }
 
 	// The class that has the color of a node. All SRST routers share one.
 	hue(node) {
@@ -127,17 +130,21 @@ class ClusterMap {
 
 	// Draws the film's position.
 	draw(film) {
-		const isNewFilm = film !== this.film;
-		if (isNewFilm)
-			Object.assign(this, { film, opened: [], branches: [], selected: null });
+		// After an edit, the next film shows the same places.
+		const isNewCluster = film !== this.film && !(this.editor && this.edited);
+		if (film !== this.film) {
+			const opened = isNewCluster ? [] : this.opened.flatMap(({ kind, name }) => film.named[kind].get(name) ?? []);
+			Object.assign(this, { film, opened, branches: isNewCluster ? [] : this.branches, selected: null, edited: !!this.editor });
+		}
 		this.wording = new Wording(film);
 		if (!this.box.offsetWidth || !this.box.offsetHeight || !this.chooseSites())
 			return; // it is hidden or empty
 		const moved = this.arrange();
 		Object.assign(this, emptyCollections(this.layout), { calloutText: null });
-		this.inner.classList.toggle('still', moved || isNewFilm);
-		this.parts.begin(!isNewFilm);
+		this.inner.classList.toggle('still', moved || isNewCluster);
+		this.parts.begin(!isNewCluster);
 		drawSites(this);
+		this.editor?.draw(this);
 		this.wires.draw(this, connectParts(this));
 		this.parts.end();
 		this.tick();
@@ -160,7 +167,7 @@ class ClusterMap {
 		const { film } = this;
 		const siteOf = thing => thing.kind === 'site' ? thing : film.named.site.get((thing.pool || thing).value?.site);
 		const asked = [...this.highlights.flatMap(({ on }) => partsNamed(film, on)), ...this.opened.filter(thing => thing.value)];
-		const [main, ...others] = castOf(film, new Set([...asked, ...asked.map(thing => thing.pool)]));
+		const [main, ...others] = castOf(film, new Set([...asked, ...asked.map(thing => thing.pool)]), !!this.editor);
 		if (!main)
 			return false;
 		const sites = [main, ...this.chooseBranches(others, asked.map(siteOf))];
@@ -198,7 +205,8 @@ class ClusterMap {
 	// Computes the layout, if what it depends on has changed. Returns whether it has.
 	arrange() {
 		const width = this.box.offsetWidth - 2 * MAP_MARGIN, height = this.box.offsetHeight - 2 * MAP_MARGIN;
-		const task = { sites: this.sites.map(site => this.countsOf(site)), tiles: tileSlots(this.folded.length), width, height };
+		const counts = { sites: this.sites.map(site => this.countsOf(site)), tiles: tileSlots(this.folded.length) };
+		const task = { ...this.editor?.addRoom(counts) ?? counts, width, height };
 		const signature = JSON.stringify(task);
 		if (signature === this.layout?.signature)
 			return false;

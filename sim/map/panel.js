@@ -1,12 +1,14 @@
 // The one panel of a page. It holds a menu, or the explanation and the actions of the selected part of the map.
 /* global el, $, symbol */
-/* exported popup, openMenu, closeMenu */
+/* exported popup, openMenu, closeMenu, hideMenu */
 const PANEL_GAP = 8;
-const popup = { box: null, from: null, onClose: null };
+const popup = { box: null, from: null, onClose: null, onHidden: null }; // the last is called once
 
 function hideMenu() {
 	popup.box.hidden = true;
 	popup.onClose?.();
+	popup.onHidden?.();
+	popup.onHidden = null;
 }
 
 function closeMenu() {

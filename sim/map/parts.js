@@ -37,7 +37,7 @@ class Parts {
 		const children = contents.flat().filter(child => child), same = (child, i) => child.isEqualNode(e.childNodes[i]);
 		if (children.length !== e.childNodes.length || !children.every(same))
 			e.replaceChildren(...children);
-		Object.assign(e, { box, onclick: action || (part ? () => this.onPick(part, e) : null) });
+		Object.assign(e, { box, thing: part, onclick: action || (part ? () => this.onPick(part, e) : null) });
 		const translate = [box.x, box.y].map(n => n.toFixed(1) + 'px').join(' ');
 		Object.assign(e.style, { translate, width: box.w + 'px', height: box.h + 'px' });
 		this.drawn.set(key, setAttributes(e, part ? { ...attributes, 'aria-haspopup': 'dialog' } : attributes));

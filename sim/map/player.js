@@ -148,6 +148,8 @@ class Player {
 	select(part, element) {
 		if (part.kind === 'list')
 			return openMenu(element, ...listPart(part));
+		if (this.options.editor?.pick(part, element))
+			return;
 		const [title, why, details] = explainPart(this.film, part, this.zero);
 		openMenu(element, title, why, this.options.actions?.(part), details);
 		this.selected = { part, why, details };
@@ -158,13 +160,20 @@ class Player {
 	// Only the explanation changes, so the actions keep their focus and input.
 	drawPanel() {
 		const { film, selected } = this, moment = film.version + ' ' + Math.floor(film.time / 250);
-		if (!selected || selected.moment === moment)
+		if (!selected?.why || selected.moment === moment)
 			return;
 		const [, why, details] = explainPart(film, selected.part, this.zero);
 		selected.moment = moment;
 		for (const [shown, now] of [[selected.why, why], [selected.details.lastChild, details.lastChild]])
 			if (shown.textContent !== now.textContent)
 				shown.replaceChildren(...now.childNodes);
+	}
+
+	// Draws the same position again, after a change that is not in the film.
+	refresh() {
+		this.told = null;
+		this.map.redraw();
+		this.show(this.t);
 	}
 
 	show(t) {
@@ -209,7 +218,8 @@ class Player {
 		const { film, told } = this, moment = [film.version, this.from].join();
 		if (film !== told?.film || moment !== told.moment || film.time >= told.next.from) {
 			const change = this.change = this.newestChange(), situation = situationOf(film, change.marks);
-			const { cause, effect, more, repair, named } = headlineOf(film, situation, change), before = this.caption.textContent;
+			const headline = headlineOf(film, situation, change), before = this.caption.textContent;
+			const { cause, effect, more, repair, named } = this.options.editor?.headline(headline) ?? headline;
 			this.told = { film, moment, next: nextOf(film, situation) };
 			[cause && cause + ' ', effect + ' ', more].forEach((text, k) => setText(this.caption.children[k], text));
 			setAttributes(this.caption.firstChild, { class: repair ? 'cause repair' : 'cause' });

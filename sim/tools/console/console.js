@@ -56,7 +56,7 @@ function extendTimeline() {
 	if (!model.ready || !film.things.length || storyPlays())
 		return;
 	const passed = isVirtual() ? 0 : performance.now() - model.heard;
-	player.zero = isVirtual() ? 0 : film.start;
+	player.zero = player.options.editor ? model.begins : isVirtual() ? 0 : film.start;
 	player.load(film, Math.max(film.start, Math.min(model.begins, model.now)), Math.max(film.now, model.now + Math.min(passed, 1500), film === player.film ? player.to : 0));
 }
 
