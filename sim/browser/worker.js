@@ -4,6 +4,7 @@
 const WORK = '/files', MEMORY_MAX = 2 ** 31;
 const BLOCK = 2048; // words
 const HIDDEN_MS = 500;
+let compiled, builtInFiles; // kept for the next process of this Worker
 let engine, wasm, memory;
 const snapshots = []; // unused buffers of isolate()
 // The page passes the copies of aside() to a second Worker. Both have a `mirror` of the last copy, so only changed blocks are sent.
@@ -113,9 +114,9 @@ function showProgress() {
 }
 
 async function load(bytes, options) {
-	const module = await WebAssembly.compile(bytes);
+	compiled = compiled || await WebAssembly.compile(bytes);
 	options.instantiateWasm = (imports, done) => {
-		const instance = new WebAssembly.Instance(module, imports);
+		const instance = new WebAssembly.Instance(compiled, imports);
 		({ memory } = wasm = instance.exports);
 		done(instance);
 		return wasm;
@@ -123,7 +124,7 @@ async function load(bytes, options) {
 	engine = await loadEngine(options);
 }
 
-async function start({ bytes, builtIn, files, args }) {
+async function start({ bytes, builtIn, files, args, stays }) {
 	const options = { print: text => page.send({ event: 'output', text: text + '\n' }), printErr() {},
 		preRun: [() => { options.ENV.HOME = '/home'; }],
 		onExit: status => { options.status = status; },
@@ -136,12 +137,12 @@ async function start({ bytes, builtIn, files, args }) {
 	showProgress();
 	engine.FS.mkdir(WORK);
 	engine.FS.chdir(WORK);
-	for (const [path, data] of builtIn)
+	for (const [path, data] of builtInFiles = builtIn || builtInFiles)
 		writeFile(path, data);
 	for (const [name, data] of files)
 		writeFile(WORK + '/' + name, data);
 	engine.callMain(args);
-	return { status: options.status, directory: WORK, files: args[0] !== 'console' && readTree(WORK, new Map()) };
+	return { status: options.status, directory: WORK, files: !stays && readTree(WORK, new Map()) };
 }
 
 function request({ id, path, body }) {
@@ -158,6 +159,9 @@ onmessage = async ({ data }) => {
 	try {
 		if (data.args) {
 			page.send({ id: data.id, ...await start(data), memory: memory.buffer.byteLength });
+		} else if (data.end) {
+			engine = wasm = memory = null;
+			page.send({ ended: true });
 		} else if (data.blocks) {
 			await runAside(data);
 		} else if ('result' in data) {

@@ -1,4 +1,4 @@
-/* Run by `make web`: prints the console's page, style and scripts, and the audit's script, as JSON. */
+/* Run by `make web`: prints the console's page, style and scripts, as JSON. */
 #include <jansson.h>
 #include <stdio.h>
 
@@ -11,16 +11,10 @@ static const char style[] =
 static const char script[] =
 #include "sim/tools/console/scripts.def"
 	;
-static const char audit_script[] =
-#include "sim/map/scripts.def"
-/* In the order of sim/tools/audit/output/page.c. */
-#include "page/tools/audit/output/audit.js.inc"
-	;
 
 int main(void)
 {
-	json_t *all = json_pack("{s:s, s:s, s:s, s:s}", "page", page, "style", style, "script",
-				script, "audit_script", audit_script);
+	json_t *all = json_pack("{s:s, s:s, s:s}", "page", page, "style", style, "script", script);
 
 	return json_dumpf(all, stdout, 0) != 0 || fflush(stdout) != 0;
 }

@@ -1,10 +1,8 @@
-// Audit: audits a topology, a database or a Bulk Administration export.
-/* global $, el, contents, loaded, clusters, openCluster, playFiles, runCommand, saveAs, setMode, mode, openText, decodeText, button, say */
-/* exported bring, bringing, exampleExport, startBring */
+// Audit: reads a topology, a database or a Bulk Administration export, and opens it in Design.
+/* global $, el, contents, loaded, clusters, openCluster, runCommand, setMode, mode, openText, decodeText, button, openDesign, forgetLink */
+/* exported bring, exampleExport, startBring */
 const BYTES_MAX = 64 << 20, FILES_MAX = 2000, EXAMPLE_EXPORT = '/docs/examples/three-sites/';
-const REPORT = 'report/audit/';
-// What is shown stays until other files have been opened. `files` are those of the audited cluster.
-const bringing = { process: null, turn: 0, files: new Map(), audit: {} };
+const bringing = { process: null, turn: 0 };
 
 const exampleExport = () => new Map(Object.entries(contents.files).filter(([path]) => path.startsWith(EXAMPLE_EXPORT))
 	.map(([path, text]) => [path.slice(EXAMPLE_EXPORT.length), text]));
@@ -12,19 +10,14 @@ const begins = (data, signature) => typeof data !== 'string' && [...signature].e
 const failure = (text, ...more) => $('bringing').append(el('pre', { class: 'r1', role: 'alert' }, text), ...more);
 
 // Runs a command, with its progress and a way to stop it. Resolves with null if another one has replaced it.
-async function step(title, args, files, owner, box) {
+async function runWithProgress(title, args, files) {
 	const progress = el('span', {}, title + '\u2026');
-	const process = owner.process = runCommand(args, files, text => { progress.textContent = `${title}\u2026 ${text}`; });
+	const process = bringing.process = runCommand(args, files, text => { progress.textContent = `${title}\u2026 ${text}`; });
 	const line = el('p', { role: 'status' }, progress, ' ', button('Stop', () => process.stop('You stopped it.')));
-	box.append(line);
+	$('bringing').append(line);
 	const result = await process.result;
 	line.remove();
-	return owner.process === process ? result : null;
-}
-
-function cancelStep(owner) {
-	owner?.process?.stop();
-	delete owner?.process;
+	return bringing.process === process ? result : null;
 }
 
 // Resolves with { files, about } for the new database, or with nothing.
@@ -32,72 +25,20 @@ async function importExport(files, name, skipInvalid) {
 	const [[first, data]] = files, alone = files.size === 1;
 	if (alone && ['BZh', '\xfd7zXZ', '\x28\xb5\x2f\xfd'].some(signature => begins(data, signature)))
 		return failure(`${first}: this page reads tar, zip and gzip. Unpack the file and bring the result, or install Rehome and use 'rehome import'.`);
-	const result = await step('Importing', ['import', '--database', name, ...skipInvalid ? ['--skip-invalid'] : [], '--', alone ? first : 'export'],
-		alone ? files : [...files].map(([path, bytes]) => ['export/' + path, bytes]), bringing, $('bringing'));
+	const result = await runWithProgress('Importing', ['import', '--database', name, ...skipInvalid ? ['--skip-invalid'] : [], '--', alone ? first : 'export'],
+		alone ? files : [...files].map(([path, bytes]) => ['export/' + path, bytes]));
 	if (result?.status)
 		return failure(result.error, result.error.includes('--skip-invalid') ? button('Import the valid rows only', () => bring(files, true), { id: 'skip-invalid' }) : '');
-	if (!result)
-		return null;
-	const [summary, ...rest] = result.output.trim().split('\n');
-	return { files: new Map([[name, result.files.get(name)]]), about: el('details', { id: 'imported' }, el('summary', {}, summary), el('pre', {}, rest.join('\n').trim())) };
-}
-
-// The frame inherits this page's security policy, which allows the report's script by its hash and no other.
-// Its links name the scenarios beside it, which show each failure. They have the path of the database
-// in the Worker, which a download would not find.
-function reportFrame({ files: written, directory }, files) {
-	const frame = el('iframe', { id: 'audit', title: 'Audit report', sandbox: 'allow-same-origin allow-scripts', srcdoc: decodeText(written.get(REPORT + 'index.html')) });
-	frame.addEventListener('load', () => frame.contentDocument.addEventListener('click', e => {
-		const href = e.target.closest('a')?.getAttribute('href'), name = href && decodeURIComponent(href);
-		if (!href)
-			return;
-		e.preventDefault();
-		if (written.has(REPORT + name))
-			openText(name, decodeText(written.get(REPORT + name)).replace(`cluster("${directory}/`, 'cluster("'), { others: files });
-		else
-			frame.contentDocument.getElementById(name.slice(1))?.scrollIntoView();
-	}));
-	return frame;
-}
-
-async function downloadDatabase(name, files) {
-	const database = name.replace(/\.lua$/i, '.db');
-	const result = database === name ? { files } : await runCommand(['admin', 'create', database, '--topology', name], files).result;
-	if (result.status)
-		say(result.error);
-	else
-		saveAs(database, result.files.get(database));
-}
-
-// The numbers of requirements mean nothing to a user of the page, so they are removed.
-async function writeTest(name, files) {
-	const { files: written, error } = await runCommand(['new', 'scenario', 'my-cluster', '--topology', name], files).result;
-	return error ? say(error) : openText('my-cluster.lua', decodeText(written.get('my-cluster.lua')).replace(/, clause "[\w-]+"/g, ''));
+	return result && { files: new Map([[name, result.files.get(name)]]), about: result.output };
 }
 
 function begin() {
-	cancelStep(bringing);
+	bringing.process?.stop();
+	bringing.process = null;
+	forgetLink();
 	setMode('bring');
 	$('bringing').replaceChildren();
 	return ++bringing.turn;
-}
-
-async function showAudit(name, files, about) {
-	const tools = el('p', { class: 'tools' }, el('b', {}, name), button('Break it in Play', () => playFiles(name, files), { id: 'play-brought' }),
-		button('Write a test', () => writeTest(name, files), { id: 'write-test' }),
-		button('Download the database', () => downloadDatabase(name, files), { id: 'download-database' }));
-	cancelStep(bringing.audit);
-	bringing.files = files;
-	$('brought').replaceChildren(tools, about || '');
-	const result = await step('Auditing', ['audit', '--jobs', '1', '--report', 'report', '--', name], files, bringing.audit, $('brought'));
-	if (result?.status > 1)
-		return $('brought').append(el('pre', { class: 'r1', role: 'alert' }, result.error));
-	if (!result)
-		return;
-	tools.append(button('Download the report', () => saveAs('audit.html', result.files.get(REPORT + 'index.html')), { id: 'download-report' }));
-	if (document.fullscreenEnabled)
-		tools.append(button('Report in full screen', () => $('audit').requestFullscreen(), { id: 'enlarge-report' }));
-	$('brought').append(reportFrame(result, files));
 }
 
 // `brought` maps names to bytes or text.
@@ -117,7 +58,12 @@ async function bring(brought, skipInvalid) {
 	if (cluster.stopped)
 		return failure(cluster.error);
 	cluster.stop();
-	return cluster.isScenario ? openText(name, decodeText(files.get(name)), { others: files }) : showAudit(name, files, about);
+	if (cluster.isScenario)
+		return openText(name, decodeText(files.get(name)), { others: files });
+	const others = new Map([...files].filter(([other]) => other !== name)), data = files.get(name);
+	const error = await openDesign(begins(data, 'SQLite format 3') ? { name: name.replace(/(\.\w*)?$/, '.lua'), original: data, about } :
+		{ name, text: decodeText(data), others });
+	return error && failure(error);
 }
 
 // ---- reading what was dropped or chosen ----
@@ -152,13 +98,13 @@ async function receive(list, entries = []) {
 function startBring() {
 	const chooser = el('input', { type: 'file', id: 'chooser', multiple: true, hidden: true, onchange: () => receive(chooser.files).then(() => { chooser.value = ''; }) });
 	$('side').append(el('section', { id: 'bring', 'aria-label': 'Your cluster' }, el('div', { id: 'drop' },
-		el('p', { class: 'first headline' }, 'Audit your export'),
-		el('p', { class: 'first' }, 'Drop a file or folder anywhere on this page, to find out what each failure would break:'),
-		el('ul', { class: 'first' }, el('li', {}, 'an export from CUCM (Bulk Administration > Import/Export > Export), as tar, zip or CSV files'),
+		el('p', { class: 'headline' }, 'Audit your export'),
+		el('p', {}, 'Drop a file or folder anywhere on this page, to find out what each failure would break:'),
+		el('ul', {}, el('li', {}, 'an export from CUCM (Bulk Administration > Import/Export > Export), as tar, zip or CSV files'),
 			el('li', {}, 'a Rehome topology (.lua) or a saved database (.db)')),
 		el('p', { class: 'tools' }, button('Choose files', () => chooser.click(), { class: 'button primary' }), chooser, button('Try the example export', () => loaded.then(() => bring(exampleExport())), { id: 'example-export' }),
-			el('span', {}, el('b', {}, 'Nothing leaves your computer.'), el('span', { class: 'first' }, ' The files are read in this page, which cannot use the network and forgets them when you leave it.')))),
-	el('div', { id: 'bringing' }), el('div', { id: 'brought' })));
+			el('span', {}, el('b', {}, 'Nothing leaves your computer.'), ' This page cannot use the network, and forgets an export when you close its tab.'))),
+	el('div', { id: 'bringing' })));
 	// CodeMirror would insert a file's text.
 	for (const name of ['dragover', 'drop'])
 		addEventListener(name, e => {

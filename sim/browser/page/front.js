@@ -18,9 +18,10 @@ const DISASTERS = [
 ];
 const WAYS_ON = [
 	['play', 'bolt', 'Break it yourself', 'Any server, link or application'],
-	['learn', 'book', 'Learn how failover works', 'Short lessons, no CUCM needed'],
+	['learn', 'book', 'Learn failover', 'Short lessons, no CUCM'],
+	['design', 'server', 'Design a cluster', 'See what it survives'],
 	['bring', 'file', 'Audit your export', 'Drop a Bulk Administration file'],
-	['write', 'code', 'Write a test', 'Script a failure in Lua, run it in CI'],
+	['write', 'code', 'Write a test', 'Script a failure, run it in CI'],
 ];
 
 // enter(name) opens a mode.

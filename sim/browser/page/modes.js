@@ -1,9 +1,10 @@
-// The frame around the console: the front page and the modes. Play, Learn and Test have a cluster each.
+// The frame around the console: the front page and the modes. Play, Learn, Design and Test have a cluster each.
 /* global $, el, symbol, button, toolButton, addModes, model, story, telling, goToStep, start, choose, say, notice, startLesson, openMenu,
    contents, loaded, clusters, openCluster, showCluster, startTransport, download, stored, store, saveScore, startWrite, enterWrite, openText,
-   onWrittenStory, startBring, readLink, showLink, frontPage, startPlay, restartPlay, playFiles, onPlayedStory */
+   onWrittenStory, startBring, readLink, showLink, frontPage, startPlay, restartPlay, playFiles, onPlayedStory, player, startDesign,
+   enterDesign, openDesign, onDesignEvent, designEditor */
 /* exported mode, onClusterEvent, forgetLink */
-const MODES = [['play', 'Play'], ['learn', 'Learn'], ['bring', 'Audit'], ['write', 'Test']]; // the names are stored
+const MODES = [['play', 'Play'], ['learn', 'Learn'], ['design', 'Design'], ['bring', 'Audit'], ['write', 'Test']]; // the names are stored
 const NEEDS_A_MACHINE = [['Real processes, which you can kill yourself', 'rehome up'], ['Testing your own application', 'rehome drill'],
 	['Scenarios that start other programs', 'rehome run --host=real --allow-spawn'], ['Real SIP phones, with sound', 'rehome up sip-lab'],
 	['AXL, RisPort70 and the administration pages', 'rehome up --management'], ['Further options of the audit', 'rehome audit']];
@@ -15,6 +16,7 @@ function setMode(name) {
 	if (mode === 'learn' && story)
 		lessonStep = telling.at;
 	document.body.dataset.mode = mode = name;
+	player.options.editor = name === 'design' ? designEditor : null;
 	choose('');
 	showCluster(name);
 	store('mode', name);
@@ -36,6 +38,8 @@ async function enter(name) {
 		return;
 	if (name === 'write')
 		enterWrite();
+	if (name === 'design')
+		await enterDesign();
 	if (name === 'learn' && !running)
 		await startLearn();
 	if (name === 'play' && !running)
@@ -56,6 +60,8 @@ function onClusterEvent(name) {
 		onWrittenStory();
 	if (story && mode === 'play')
 		onPlayedStory();
+	if (mode === 'design')
+		onDesignEvent();
 	if (mode !== 'learn')
 		return;
 	if (name === 'snapshot' && !story)
@@ -75,10 +81,12 @@ function forgetLink() {
 }
 
 async function followLink(fragment) {
-	const { lesson, files, t, error } = await readLink(fragment);
+	const { lesson, files, t, isDesign, error } = await readLink(fragment);
 	if (files) {
 		const [[name, text]] = files;
 		await loaded;
+		if (isDesign)
+			return openDesign({ name, text, others: new Map([...files].slice(1)) });
 		return name === 'actions.lua' ? playFiles(name, files, { title: 'Shared replay', moment: t }) : openText(name, text, { others: files, moment: t });
 	}
 	if (lesson || !mode)
@@ -134,6 +142,7 @@ startTransport();
 startWrite();
 startBring();
 startPlay();
+startDesign();
 if (location.hash)
 	followLink(location.hash.slice(1));
 else

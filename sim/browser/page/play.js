@@ -1,7 +1,7 @@
 // Play: a cluster to break. It begins as one of CLUSTERS, with a disaster of the front page, or with the replay of a link.
 /* global $, el, symbol, button, act, notice, say, model, film, player, story, telling, handlers, leaveSteps, moveTime, contents, loaded, mode,
    setMode, forgetLink, clusters, openCluster, runCommand, exampleExport, openText, DISASTERS */
-/* exported playing, playFiles, playDisaster, restartPlay, onPlayedStory, startPlay */
+/* exported playing, playFiles, playDisaster, restartPlay, onPlayedStory, startPlay, LEAD_IN_MS */
 const LEAD_IN_MS = 1500; // of the healthy cluster, before a disaster
 const DISASTER_MAX_MS = 35000;
 const START_SKIPS_MAX = 20;

@@ -1,6 +1,6 @@
 // Starts processes of the simulator. Each is a Worker with its own files and memory, so it can always be stopped.
 /* global $ */
-/* exported contents, fromBase64, loaded, Process, runCommand, transform */
+/* exported contents, fromBase64, toBase64, loaded, Process, runCommand, transform */
 let contents; // { version, worker, files, notices }; see packaging/web/assemble
 
 // Compresses or decompresses. Throws a RangeError as soon as the result is longer than `most`.
@@ -14,6 +14,8 @@ async function transform(bytes, stream, most = Infinity) {
 	} }));
 	return new Uint8Array(await new Blob(parts).arrayBuffer());
 }
+
+const toBase64 = bytes => btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(''));
 
 function fromBase64(text) {
 	const binary = atob(text), bytes = new Uint8Array(binary.length);
@@ -45,17 +47,25 @@ const loaded = (async () => {
 	return { engine, module, url: URL.createObjectURL(new Blob([contents.worker], { type: 'text/javascript' })) };
 })();
 
+const IDLE_WORKERS_MAX = 3;
+const idleWorkers = [];
+
 class Process {
 	// `files` maps names in its working directory to text or bytes. `started` resolves when main() has returned.
-	constructor(args, files, onEvent, state = []) {
-		Object.assign(this, { waiting: new Map(), next: 1, error: '', stopped: false });
+	// Options: `state` has more built-in files. One that `stays` takes requests. With `reuse`, it shares its Worker with
+	// earlier and later processes, which is faster than a new one, but frees its memory later. It then has only the built-in
+	// files that a topology can name.
+	constructor(args, files, onEvent, { state = [], stays = false, reuse = false } = {}) {
+		Object.assign(this, { waiting: new Map(), next: 1, error: '', stopped: false, reuse });
 		this.started = loaded.then(({ engine, url }) => {
+			const used = reuse && !this.stopped && idleWorkers.pop();
 			if (!this.stopped) {
-				this.worker = new Worker(url);
+				this.worker = used || new Worker(url);
 				this.worker.onerror = e => this.stop(`The simulator could not start (${e.message || 'no details'}).`);
 				this.worker.onmessage = ({ data }) => data.copy ? this.runCopy(data.copy, engine, url) : this.receive(data, onEvent);
 			}
-			return this.ask({ bytes: engine, args, files, builtIn: [...Object.entries(contents.files), ...state] });
+			const builtIn = [...Object.entries(contents.files).filter(([path]) => !reuse || path.startsWith('/sim/applications/')), ...state];
+			return this.ask({ args, files, stays, ...used ? {} : { bytes: engine, builtIn } });
 		});
 	}
 
@@ -97,9 +107,16 @@ class Process {
 	}
 
 	stop(why) {
-		this.error = this.stopped ? this.error : why || this.error;
-		this.stopped = true;
-		this.worker?.terminate();
+		if (this.stopped)
+			return;
+		const { worker } = this;
+		Object.assign(this, { error: why || this.error, stopped: true });
+		if (worker && this.reuse && !why && !this.waiting.size && idleWorkers.length < IDLE_WORKERS_MAX) {
+			worker.onmessage = ({ data }) => data.ended && idleWorkers.push(worker);
+			worker.postMessage({ end: true });
+		} else {
+			worker?.terminate();
+		}
 		this.second?.terminate();
 		this.waiting.forEach(resolve => resolve({ status: 3 }));
 		this.waiting.clear();
@@ -107,9 +124,9 @@ class Process {
 }
 
 // Runs `rehome ARGS`. Its `result` resolves with { status, output, error, files, directory }.
-function runCommand(args, files, onProgress) {
+function runCommand(args, files, onProgress, options) {
 	let output = '';
-	const process = new Process(args, files, (event, text) => event === 'progress' ? onProgress?.(text) : output += text);
+	const process = new Process(args, files, (event, text) => event === 'progress' ? onProgress?.(text) : output += text, options);
 	process.result = process.started.then(result => {
 		process.stop();
 		return { ...result, output, error: process.error };

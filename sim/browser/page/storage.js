@@ -1,6 +1,6 @@
 // What stays in the browser: the user's files and scores. Each has its own key, so two tabs overwrite nothing of each other.
-/* global say */
-/* exported stored, store, storedNames, savedScores, saveScore */
+/* global say, transform, fromBase64, toBase64 */
+/* exported stored, store, storedNames, savedScores, saveScore, keepImport, keptImport */
 const PREFIX = 'rehome/';
 const unsaved = new Map(); // what the browser has refused lasts until the page is closed
 
@@ -35,6 +35,31 @@ function storedNames(folder) {
 		// as above
 	}
 	return [...new Set(keys)].filter(key => key.startsWith(folder + '/') && stored(key) !== null).map(key => key.slice(folder.length + 1)).sort();
+}
+
+// An imported cluster survives a reload, but not the closing of its tab. It takes a design, or nothing to forget it.
+async function keepImport(imported) {
+	const turn = keepImport.turn = {}, { name, text, about, handwritten, originalText } = imported || {};
+	const packed = imported && (imported.packed = imported.packed || toBase64(await transform(imported.original, new CompressionStream('gzip'))));
+	try {
+		if (turn !== keepImport.turn)
+			return;
+		sessionStorage.removeItem(PREFIX + 'import');
+		if (imported)
+			sessionStorage.setItem(PREFIX + 'import', JSON.stringify({ name, text, about, handwritten, originalText, packed }));
+	} catch (e) {
+		if (imported?.past.length)
+			say('This browser cannot keep the imported cluster over a reload. Download your changes before you leave.');
+	}
+}
+
+async function keptImport() {
+	try {
+		const kept = JSON.parse(sessionStorage.getItem(PREFIX + 'import'));
+		return kept && { ...kept, original: await transform(fromBase64(kept.packed), new DecompressionStream('gzip')) };
+	} catch (e) {
+		return null;
+	}
 }
 
 const bestScore = lesson => /^\d{1,4}$/.test(stored('score/' + lesson)) ? Number(stored('score/' + lesson)) : -1;

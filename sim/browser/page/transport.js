@@ -1,7 +1,7 @@
 // The console's transport in the web page; see http.js of the console. Each mode has its own cluster, and only the one
 // that is shown advances.
 /* global $, el, button, handlers, live, notice, closeMenu, Process, savedScores, onClusterEvent */
-/* exported post, get, download, saveAs, openCluster, showCluster, clusters, startTransport */
+/* exported post, get, download, saveAs, startConsole, openCluster, showCluster, clusters, startTransport */
 const TICK_MS = 40, SLOW_MS = 1000, PATIENCE_MS = 60000;
 const QUIET_TICKS = 25, QUIET_STRIDE = 4; // a quiet cluster gets only every fourth tick
 const clusters = new Map(); // by mode
@@ -43,20 +43,26 @@ function showCluster(mode) {
 	dispatch('anew', '{}');
 	notice(cluster?.ready && cluster.stopped ? cluster.error : '');
 	document.body.classList.toggle('empty', !cluster?.ready || cluster.stopped);
-	if (cluster?.ready)
+	if (cluster?.ready && !cluster.stopped)
 		cluster.worker.postMessage({ path: '/events', body: '', id: -1 }); // which has no answer
+}
+
+// A console that sends its events to the page while it is shown.
+function startConsole(args, files, options) {
+	const cluster = new Process(args, files, (event, text) => {
+		if (event === 'scenario')
+			cluster.isScenario = true;
+		else if (cluster === shown)
+			dispatch(event, text);
+	}, { stays: true, ...options });
+	return cluster;
 }
 
 // Replaces the mode's cluster with that of a topology, database or scenario among the files. Resolves with its process,
 // which has an `error` if it did not start, or with null if another one has replaced it meanwhile.
 // With `keep`, the mode goes back to its last good cluster if this one does not start.
 async function openCluster(mode, name, files, keep) {
-	const cluster = new Process(['console', '--', name], files, (event, text) => {
-		if (event === 'scenario')
-			cluster.isScenario = true;
-		else if (cluster === shown)
-			dispatch(event, text);
-	}, savedScores());
+	const cluster = startConsole(['console', '--', name], files, { state: savedScores() });
 	const old = clusters.get(mode), lastGood = !keep ? null : old?.ready ? old : old?.lastGood;
 	if (old !== lastGood)
 		old?.stop();

@@ -1,7 +1,7 @@
 // Write: an editor for topologies and scenarios. An example or a link becomes a file of the user's with the first edit.
 /* global CodeMirror, $, el, plural, model, player, film, story, telling, leaveSteps, showReference, contents, clusters, openCluster, runCommand,
-   saveAs, stored, store, storedNames, say, setMode, bring, bringing, forgetLink, button, startCompletion, openMenu, closeMenu */
-/* exported writing, startWrite, enterWrite, openText, filesToRun, decodeText, onWrittenStory, FILE_NAME, TEXT_MAX */
+   saveAs, stored, store, storedNames, say, setMode, bring, forgetLink, button, startCompletion, openMenu, closeMenu */
+/* exported writing, startWrite, enterWrite, openText, filesToRun, decodeText, onWrittenStory, makeEditor, unusedName, FILE_NAME, TEXT_MAX */
 const FILE_NAME = /^\w[\w.-]{0,59}\.lua$/, TEXT_MAX = 1 << 20;
 const EXAMPLES = [['Example scenarios', '/sim/scenarios/'], ['Example topologies', '/sim/topologies/']];
 const TEMPLATES = { 'new/scenario': '/sim/scenarios/first-test.lua', 'new/topology': '/sim/topologies/three-nodes.lua' };
@@ -12,6 +12,8 @@ const baseName = path => path.slice(path.lastIndexOf('/') + 1);
 
 // As the simulator reads a file: UTF-16 with a byte order mark, UTF-8, or else Windows-1252.
 function decodeText(bytes) {
+	if (typeof bytes === 'string')
+		return bytes;
 	try {
 		return new TextDecoder({ 0xfffe: 'utf-16le', 0xfeff: 'utf-16be' }[bytes[0] << 8 | bytes[1]] || 'utf-8', { fatal: true }).decode(bytes);
 	} catch (e) {
@@ -22,7 +24,7 @@ function decodeText(bytes) {
 // The open file, those that came with it, and those of the user that it names. A link gets none of the user's until it is edited.
 function filesToRun() {
 	const files = new Map([[writing.name, writing.editor.getValue()], ...[...writing.others || []].filter(([name]) => name !== writing.name)]);
-	const own = writing.others && !writing.saved ? [] : [...storedNames('file').map(name => [name, stored('file/' + name)]), ...bringing.files];
+	const own = writing.others && !writing.saved ? [] : storedNames('file').map(name => [name, stored('file/' + name)]);
 	const isNamed = name => [...files.values()].some(text => typeof text === 'string' && (text.includes(`"${name}"`) || text.includes(`'${name}'`)));
 	for (const [name, data] of [...own, ...own]) // a scenario names a topology, which names the file of an application
 		if (!files.has(name) && isNamed(name))
@@ -64,12 +66,15 @@ function saveText() {
 	}
 }
 
-function openText(name, text, options = {}) {
+// With `keep`, the text is saved at once.
+function openText(name, text, { keep, ...options } = {}) {
 	if (text.length > TEXT_MAX)
 		return say(`${name} is larger than 1 MB, which is the most that the editor takes.`);
 	Object.assign(writing, { name: FILE_NAME.test(name) ? name : 'unnamed.lua', saved: false, others: null, moment: undefined }, options);
 	setMode('write');
 	writing.editor.swapDoc(new CodeMirror.Doc(text, 'lua'));
+	if (keep)
+		saveText();
 	drawFiles();
 	return run();
 }
@@ -131,7 +136,7 @@ async function run() {
 		report(cluster.error, 'r1');
 	} else if (cluster) {
 		clearResult(el('p', {}, el('b', { class: 'r0' }, 'The cluster is running. '), 'Click anything on the map to break it. ',
-			button('Audit it', () => bring(filesToRun()), { id: 'audit-text' })));
+			button('Open it in Design', () => bring(filesToRun()), { id: 'audit-text' })));
 	}
 }
 
@@ -207,7 +212,7 @@ function rename(name) {
 		return say('A name can have only letters, digits, hyphens, underscores and periods, and at most 60 of them.');
 	if (stored('file/' + name) !== null)
 		return say(`You already have a file ${name}.`);
-	for (const folder of ['file/', 'with/']) {
+	for (const folder of ['file/', 'with/', 'design/']) {
 		store(folder + name, stored(folder + writing.name));
 		store(folder + writing.name, null);
 	}
@@ -217,35 +222,50 @@ function rename(name) {
 function remove() {
 	if (!confirm(`Delete ${writing.name} from this browser?`))
 		return;
-	['file/', 'with/'].forEach(folder => store(folder + writing.name, null));
+	['file/', 'with/', 'design/'].forEach(folder => store(folder + writing.name, null));
 	writing.name = '';
 	enterWrite();
+}
+
+// Design, or another tab, may have changed the file.
+function followStoredText() {
+	const text = writing.saved && stored('file/' + writing.name);
+	if (text && text !== writing.editor.getValue())
+		writing.editor.setValue(text);
 }
 
 function enterWrite() {
 	writing.editor.refresh();
 	if (!writing.name)
-		openFile(stored('file/' + stored('open')) === null ? TEMPLATES['new/scenario'] : stored('open'));
+		return openFile(stored('file/' + stored('open')) === null ? TEMPLATES['new/scenario'] : stored('open'));
+	followStoredText();
+	drawFiles();
+	return [...writing.ran].some(([name, data]) => filesToRun().get(name) !== data) && !writing.changed && run();
+}
+
+function makeEditor(box, label, extraKeys) {
+	const editor = new CodeMirror(box, { mode: 'lua', theme: 'rehome', lineNumbers: true, lineWrapping: true, matchBrackets: true, indentWithTabs: true,
+		indentUnit: 4, gutters: ['verdicts', 'CodeMirror-linenumbers'], screenReaderLabel: label + '; press Escape to leave', extraKeys });
+	startCompletion(editor);
+	editor.on('beforeChange', (unused, change) => {
+		const length = editor.getValue().length - editor.getRange(change.from, change.to).length + change.text.join('\n').length;
+		if (length > TEXT_MAX && change.origin !== 'setValue') {
+			change.cancel();
+			say('The editor takes at most 1 MB of text.');
+		}
+	});
+	return editor;
 }
 
 function startWrite() {
-	const box = el('div', { id: 'editor' });
+	const box = el('div', { id: 'editor', class: 'editor' });
 	$('side').append(el('section', { id: 'write', 'aria-label': 'Editor' }, el('div', { class: 'tools' },
 		button('Run', run, { id: 'run', class: 'button primary', title: 'Ctrl+Enter' }),
 		el('select', { id: 'files', class: 'button', 'aria-label': 'File', onchange: e => { forgetLink(); openFile(e.target.value); } }),
 		button('Download', () => saveAs(writing.name, writing.editor.getValue()), { id: 'download-text' }),
 		button('Rename', askName, { id: 'rename', 'aria-haspopup': 'dialog' }), button('Delete', remove, { id: 'delete' }),
 		button('Reference', showReference, { id: 'show-reference', 'aria-haspopup': 'dialog' })), box, el('div', { id: 'result', role: 'status' })));
-	writing.editor = new CodeMirror(box, { mode: 'lua', theme: 'rehome', lineNumbers: true, lineWrapping: true, matchBrackets: true, indentWithTabs: true, indentUnit: 4,
-		gutters: ['verdicts', 'CodeMirror-linenumbers'], screenReaderLabel: 'Topology or scenario; press Escape to leave',
-		extraKeys: { 'Ctrl-Enter': run, 'Cmd-Enter': run, 'Ctrl-S': run, 'Cmd-S': run, Esc: () => $('run').focus() } });
-	startCompletion(writing.editor);
-	writing.editor.on('beforeChange', (editor, change) => {
-		if (editor.getValue().length - editor.getRange(change.from, change.to).length + change.text.join('\n').length > TEXT_MAX) {
-			change.cancel();
-			say('The editor takes at most 1 MB of text.');
-		}
-	});
+	writing.editor = makeEditor(box, 'Topology or scenario', { 'Ctrl-Enter': run, 'Cmd-Enter': run, 'Ctrl-S': run, 'Cmd-S': run, Esc: () => $('run').focus() });
 	writing.editor.on('changes', (editor, changes) => {
 		if (changes.some(change => change.origin !== 'setValue'))
 			saveText();
@@ -253,10 +273,6 @@ function startWrite() {
 			$('result').prepend(changeNote());
 		writing.changed = true;
 	});
-	addEventListener('storage', () => { // another tab has edited it
-		const text = writing.saved && stored('file/' + writing.name);
-		if (text && text !== writing.editor.getValue())
-			writing.editor.setValue(text);
-	});
+	addEventListener('storage', followStoredText);
 	setInterval(() => clusters.has('write') && followFilm(), 100);
 }

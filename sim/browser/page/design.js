@@ -1,0 +1,206 @@
+// Design: a topology's text, its history, and the cluster that the map shows for it. The simulator makes every edit; see
+// sim/tools/design/design.h. An imported cluster also has its `original` database, to which the text is applied.
+/* global model, film, player, extendTimeline, say, notice, clusters, startConsole, showCluster, runCommand, mode, setMode,
+   forgetLink, stored, store, keptImport, keepImport, unusedName, decodeText, FILE_NAME, LEAD_IN_MS, survival, forgetTable,
+   stopCheck, drawSurvival, checkDesign, drawDesign, showRefusal, confirmRewrite, openTemplate */
+/* exported design, openDesign, openSavedDesign, databaseName, editDesign, typeDesign, stepHistory, enterDesign, designFiles,
+   playFailure, onDesignEvent, saveDesign */
+const HISTORY_MAX = 200, FAILURE_FILM_MS = 8000;
+// `others` are the files that came with it. `said` is the last change, as a phrase that follows "you". `past` and `future`
+// have { text, said }. `step` is the result of runStep() for the text, and `error` says why the text has none.
+let design = { name: '' };
+let designWork = Promise.resolve(); // changes are made one after the other
+
+const afterDesignWork = work => designWork = designWork.then(work).catch(e => say(e.message));
+const databaseName = () => design.name.replace(/\.lua$/, '.db');
+
+// The first file is the cluster.
+const designFiles = () => new Map([design.original ? [databaseName(), design.step.database] : [design.name, design.text], ...design.others]);
+
+// Without `text`, it is that of the original.
+async function runStep({ name, text, original, others = [] }, edit = null) {
+	const request = JSON.stringify({ text: name, original: original ? 'original.db' : null, edit });
+	const files = [...others, ['request.json', request], [name, text], ['original.db', original]].filter(([, data]) => data != null);
+	const { output, error, files: written } = await runCommand(['--design'], files, null, { reuse: true }).result;
+	return output.startsWith('{') ? { ...JSON.parse(output), database: written?.get('design.db') } : { error };
+}
+
+// ---- the map ----
+
+// Starts the cluster out of sight, with the table's selected failure. If it `plays`, the map shows that from its start.
+async function showDesignMap(plays) {
+	const files = designFiles(), fault = survival.selected?.fault, cluster = startConsole(['--map', [...files.keys()][0]], files, { reuse: true });
+	const ask = (path, body) => cluster.ask({ path, body: JSON.stringify(body) });
+	clusters.get('next design')?.stop();
+	clusters.set('next design', cluster);
+	if ((await cluster.started).status)
+		cluster.stop();
+	await ask('/time', { time: 'settle' });
+	const refusal = fault && JSON.parse((await ask('/do', { subject: 'cluster', name: '', ...fault })).text ?? '{}').error;
+	if (fault)
+		await ask('/time', { time: 'settle' });
+	if (cluster !== clusters.get('next design'))
+		return;
+	clusters.delete('next design');
+	if (cluster.stopped)
+		return reportMistake(cluster.error);
+	if (refusal && plays)
+		say('The map cannot show this failure: ' + refusal);
+	clusters.get('design')?.stop();
+	clusters.set('design', Object.assign(cluster, { ready: true, fresh: true, plays }));
+	if (mode === 'design')
+		showCluster(mode);
+}
+
+const playFailure = () => design.error || showDesignMap(true);
+
+// The timeline has only the failure.
+function onDesignEvent() {
+	const cluster = clusters.get('design');
+	if (!cluster?.fresh || !model.ready || !film.things.length)
+		return;
+	const fault = film.marks.find(mark => mark.fault), { kind, name } = design.added ?? {};
+	const shown = fault ? film.named.site.get(survival.selected?.site) : ['site', 'pool'].includes(kind) && film.named[kind].get(name);
+	cluster.fresh = false;
+	cluster.begins = model.begins = fault ? fault.t - LEAD_IN_MS : 0;
+	document.body.classList.toggle('failing', !!fault);
+	player.live = true;
+	extendTimeline();
+	player.goTo(Infinity);
+	if (shown)
+		player.map.open(shown);
+	if (fault && cluster.plays) {
+		player.play(player.from);
+		player.rate = Math.max(1, player.length / FAILURE_FILM_MS);
+	}
+	drawSurvival();
+}
+
+function reportMistake(error) {
+	design.error = error;
+	stopCheck();
+	drawSurvival();
+	drawDesign();
+	if (mode === 'design' && !clusters.has('design'))
+		notice(error);
+}
+
+// ---- changes ----
+
+// An example or a link becomes a file of the user's with the first change.
+function saveDesign() {
+	if (design.original)
+		return keepImport(design);
+	if (!design.saved) {
+		Object.assign(design, { name: unusedName(design.name), saved: true });
+		store('with/' + design.name, design.others.size ? JSON.stringify([...design.others].map(([name, data]) => [name, decodeText(data)])) : null);
+		store('design/' + design.name, '');
+		forgetLink();
+	}
+	store('file/' + design.name, design.text);
+	store('design', design.name);
+}
+
+// Shows the text. `step` is the result of runStep() for it, if that is known.
+async function showDesign(step) {
+	stopCheck();
+	design.error = '';
+	drawSurvival();
+	design.step = step ?? (design.original ? await runStep(design) : {});
+	if (design.step.error)
+		return reportMistake(design.step.error);
+	drawDesign();
+	checkDesign();
+	showDesignMap();
+}
+
+function changeText(text, said) {
+	design.past = [...design.past.slice(1 - HISTORY_MAX), { text: design.text, said }];
+	Object.assign(design, { text, said, future: [] });
+	saveDesign();
+}
+
+// Keeps a text that an edit is about to replace.
+function keepHandwritten() {
+	design.handwritten = design.text;
+	if (!design.original)
+		store('file/' + unusedName(design.name.replace(/\.lua$/, '').slice(0, 45) + '-original.lua'), design.text);
+}
+
+// `from` is the element beside which a question or a refusal appears. Resolves with whether the edit was made.
+function editDesign(edit, from) {
+	return afterDesignWork(async () => {
+		const step = await runStep(design, edit);
+		if (step.error)
+			return showRefusal(edit, step, from);
+		if (step.text === design.text)
+			return true;
+		if (step.rewrites || step.dropped?.length) {
+			if (!await confirmRewrite(step, from))
+				return false;
+			keepHandwritten();
+		}
+		changeText(step.text, step.done);
+		design.added = step.object;
+		await showDesign(step);
+		return true;
+	});
+}
+
+function typeDesign(text) {
+	return afterDesignWork(() => {
+		if (text === design.text)
+			return design.error ? drawSurvival() : checkDesign();
+		changeText(text, 'edited the text');
+		return showDesign();
+	});
+}
+
+// Undoes (-1) or redoes (1) one change.
+function stepHistory(way) {
+	return afterDesignWork(() => {
+		const [from, to] = way < 0 ? [design.past, design.future] : [design.future, design.past], entry = from.pop();
+		if (!entry)
+			return null;
+		to.push({ text: design.text, said: entry.said });
+		Object.assign(design, { text: entry.text, said: way < 0 ? `undid a change (${entry.said})` : entry.said, added: null });
+		saveDesign();
+		return showDesign();
+	});
+}
+
+// ---- opening ----
+
+// `fields` has a `name`, and a `text` or an `original` or both. `about` is what an import printed. With `printed`, the text is
+// first rewritten as an edit would do it. Resolves with an error message, or with nothing.
+function openDesign({ printed, ...fields }) {
+	return afterDesignWork(async () => {
+		const next = { others: new Map(), past: [], future: [], ...fields, name: FILE_NAME.test(fields.name) ? fields.name : 'unnamed.lua' };
+		const step = printed || next.original ? await runStep(next) : {};
+		if (step.error && next.text === undefined)
+			return step.error;
+		design = { originalText: step.text, ...next, text: printed || next.text === undefined ? step.text : next.text };
+		keepImport(design.original && design);
+		store('design', design.saved ? design.name : null);
+		clusters.get('design')?.stop();
+		clusters.delete('design');
+		forgetTable();
+		setMode('design');
+		showCluster('design');
+		return showDesign(step);
+	});
+}
+
+function openSavedDesign(name) {
+	return openDesign({ name, text: stored('file/' + name), saved: true, others: new Map(JSON.parse(stored('with/' + name))) });
+}
+
+// Test, or another tab, may have changed the file.
+async function enterDesign() {
+	const last = design.name || stored('design'), text = stored('file/' + last), imported = !design.name && await keptImport();
+	if (design.name)
+		return design.saved && text !== null && typeDesign(text);
+	if (imported)
+		return openDesign(imported);
+	return text === null ? openTemplate('company') : openSavedDesign(last);
+}
