@@ -15,9 +15,10 @@
 #include "sim/base/data.h"
 #include "sim/base/json_text.h"
 
-#define RESULT	"$('result').textContent"
-#define BROUGHT "$('bringing').textContent"
-#define MOVED	"film.named.device.get('SEP000000001005').value.at === 3"
+#define RESULT	 "$('result').textContent"
+#define BROUGHT	 "$('bringing').textContent"
+#define SURVIVAL "$('survival').textContent"
+#define MOVED	 "film.named.device.get('SEP000000001005').value.at === 3"
 #define AUDIT                                                                                      \
 	"audit export.db --json --no-report --maintenance hq-sub1.example.com,hq-sub2.example.com"
 #define EXPORT "docs/examples/three-sites"
@@ -38,6 +39,13 @@ static void choose_file(const char *name)
 		      json_pack("{s:[s++], s:s}", "files", rehome_place, "/", name, "objectId",
 				chromium_text(json_object_get(input, "result"), "objectId")));
 	json_decref(input);
+}
+
+/* Chooses an entry of Design's Download menu. */
+static void download(const char *entry)
+{
+	browser_click("#download");
+	browser_click(entry);
 }
 
 static void write_and_run(const char *text)
@@ -339,25 +347,24 @@ START_TEST(an_export_is_audited_with_the_native_findings)
 	browser_click("#mode-bring");
 	says("$('drop').textContent", "Nothing leaves your computer");
 	choose_file("export.tar.gz");
-	says("$('audit').contentDocument.body.textContent", "Add a CallManager to group CMG-West");
-	browser_shows("!mapIsLive()");
-	says("$('audit').contentDocument.getElementById('player').textContent", "hq-sub1");
-	browser_click("#download-report");
+	says(SURVIVAL, "Add a CallManager to group CMG-West");
+	download("#download-report");
 	says("decodeText(saved['audit.html'])", "Redundancy audit of export.db");
-	browser_click("#download-database");
+	download("#download-database");
 	browser_shows("'export.db' in saved");
 	audits_as_natively();
 
-	/* The report's scenarios use the database. */
-	browser_ask("$('audit').contentDocument.querySelector('a[href$=\".lua\"]').click()");
-	says(RESULT, "Failed"); /* until the finding is fixed */
+	/* A cell's test uses the database. */
+	browser_click("#survival .cell.lost[data-focus$=emergency]");
+	browser_click("#save-test");
+	says(RESULT, "Failed"); /* until the design is fixed */
 	says("writing.editor.getValue()", "cluster(\"export.db\"");
-	browser_click("#mode-bring");
-	browser_click("#write-test");
-	says("(writing.name + " RESULT ")", "my-cluster.luaPassed");
+	browser_click("#mode-design");
+	download("#write-test");
+	says("(writing.name + " RESULT ")", "export-test.luaPassed");
 	browser_click("#mode-bring");
 	choose_file("native.db");
-	says("$('audit').contentDocument.body.textContent", "Redundancy audit of native.db");
+	browser_shows("design.name === 'native.lua' && designIsCurrent()");
 }
 END_TEST
 
@@ -381,13 +388,14 @@ START_TEST(a_dropped_topology_is_shown_and_a_damaged_file_is_explained)
 		    "contents.files['/sim/topologies/branch-office.lua']], 'lab.lua'));"
 		    "document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: "
 		    "true }))");
-	says("$('audit').contentDocument.body.textContent", "Redundancy audit of lab.lua");
+	browser_shows("design.name === 'lab.lua' && designIsCurrent()");
 	choose_file("junk");
 	says(BROUGHT, "nothing to import");
-	browser_click("#play-brought");
-	browser_shows("mapIsLive() && film.named.site.has('branch')");
-	browser_click("#mode-bring");
-	browser_click("#download-database");
+	browser_click("#mode-design");
+	download("#play-design");
+	browser_shows("mode === 'play' && mapIsLive() && film.named.site.has('branch')");
+	browser_click("#mode-design");
+	download("#download-database");
 	web_page_keep_download("lab.db");
 	ck_assert_int_eq(rehome_run("admin --database %s/lab.db list srst", rehome_place), 0);
 }

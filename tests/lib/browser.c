@@ -161,11 +161,11 @@ static const struct {
 	const char *name, *text;
 	int code;
 } keys[] = {
-	{ "Tab", "", 9 },	{ "Enter", "\r", 13 },	  { "Escape", "", 27 },
-	{ "Space", " ", 32 },	{ "PageUp", "", 33 },	  { "PageDown", "", 34 },
-	{ "End", "", 35 },	{ "Home", "", 36 },	  { "ArrowLeft", "", 37 },
-	{ "ArrowUp", "", 38 },	{ "ArrowRight", "", 39 }, { "ArrowDown", "", 40 },
-	{ "Backspace", "", 8 }, { "Delete", "", 46 },
+	{ "Delete", "", 46 },	 { "Tab", "", 9 },	 { "Enter", "\r", 13 },
+	{ "Escape", "", 27 },	 { "Space", " ", 32 },	 { "PageUp", "", 33 },
+	{ "PageDown", "", 34 },	 { "End", "", 35 },	 { "Home", "", 36 },
+	{ "ArrowLeft", "", 37 }, { "ArrowUp", "", 38 },	 { "ArrowRight", "", 39 },
+	{ "ArrowDown", "", 40 }, { "Backspace", "", 8 }, { "Delete", "", 46 },
 };
 
 static void stroke(const char *type, const char *key, const char *text, int code, int modifiers)
@@ -265,6 +265,31 @@ void browser_click_button(const char *words)
 		 "e.textContent.startsWith(`%s`))",
 		 words);
 	click(element);
+}
+
+static void move_pointer(const char *selector, int stage, bool by_touch)
+{
+	static const char *const types[][3] = { { "mousePressed", "mouseMoved", "mouseReleased" },
+						{ "touchStart", "touchMove", "touchEnd" } };
+	json_t *at = json_loads(
+		browser_askf("(r => ({ x: r.x + r.width / 2 - 3, y: r.y + r.height / 2 }))"
+			     "(document.querySelector(`%s`).getBoundingClientRect())",
+			     selector),
+		0, NULL);
+	json_t *event = by_touch ? json_pack("{s:[O*]}", "touchPoints", stage < 2 ? at : NULL)
+				 : json_pack("{s:s, s:i, s:i}", "button", "left", "buttons", 1,
+					     "clickCount", 1);
+
+	json_object_update(event, at);
+	json_object_set_new(event, "type", json_string(types[by_touch][stage]));
+	chromium_tell(by_touch ? "Input.dispatchTouchEvent" : "Input.dispatchMouseEvent", event);
+	json_decref(at);
+}
+
+void browser_drag(const char *from, const char *to, bool by_touch)
+{
+	for (int stage = 0; stage < 3; stage++)
+		move_pointer(stage ? to : from, stage, by_touch);
 }
 
 /* ---- work ---------------------------------------------------------------------------------- */

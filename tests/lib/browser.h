@@ -41,6 +41,8 @@ void browser_press(const char *key);
 void browser_type(const char *text);
 /* The middle of the first element that the selector finds, as soon as it can be clicked. */
 void browser_click(const char *selector);
+/* From the middle of one element to just left of the middle of another, with the mouse or a finger. */
+void browser_drag(const char *from, const char *to, bool by_touch);
 /* Makes a double-click of it: once more at the same place, whatever is there by now. */
 void browser_click_again(void);
 /* The first one in sight whose words begin so. */

@@ -49,7 +49,7 @@ void web_page_tear_down(void)
 		ck_assert_str_eq(browser_ask("performance.getEntriesByType('resource').filter(r => "
 					     "!/^(blob|data):/.test(r.name)).length"),
 				 "0");
-		browser_ask("localStorage.clear()");
+		browser_ask("localStorage.clear(), sessionStorage.clear()");
 		browser_end();
 	}
 	rehome_tear_down();

@@ -117,6 +117,8 @@ enum {
 	IDLE_NONE,
 	SCORE,
 	SCORE_NONE,
+	DESIGN,
+	DESIGN_NATIVE,
 	FIGURES
 };
 
@@ -222,30 +224,64 @@ static int run_scenarios(struct browser *b, bool quick, struct bench_samples *of
 	return result < 0 ? -1 : 0;
 }
 
-static int audit_example(struct browser *b, char *folder, struct bench_samples *of)
+/* Runs a shell command, which must print a number, in the folder. $0 has the programs, and $2 is the
+ * argument. Returns the milliseconds, or -1. */
+static double time_natively(const char *command, char *folder, char *argument,
+			    struct sim_error *err)
 {
-	static char command[] =
-		"cd \"$1\" && \"$0/rehome\" import \"$2\" --database a.db >/dev/null && "
-		"{ \"$0/rehome\" audit a.db >/dev/null; echo $?; }";
-	char programs[PATH_MAX], export[PATH_MAX] = "";
-	char *argv[] = { "/bin/sh", "-c", command, programs, folder, export, NULL };
-	const double ms = evaluate(
-		b, json_string("const began = performance.now(); "
-			       "$('example-export').click(); "
-			       "await until(() => $('audit')); performance.now() - began"));
+	char programs[PATH_MAX], line[400];
+	char *argv[] = { "/bin/sh", "-c", line, programs, folder, argument, NULL };
 	const int64_t began_ns = bench_now_ns();
 	struct bench_external native;
 	double status;
 
+	snprintf(line, sizeof(line), "cd \"$1\" && { %s; } >/dev/null; echo $?", command);
 	sim_place_programs(programs, sizeof(programs));
-	sim_place(export, sizeof(export), "docs/examples/three-sites", "examples/three-sites");
-	if (ms < 0 || bench_external_start(&native, argv, b->err) < 0)
+	if (bench_external_start(&native, argv, err) < 0)
 		return -1;
-	status = bench_external_ask(&native, "", b->err);
+	status = bench_external_ask(&native, "", err);
 	bench_external_stop(&native);
+	if (status > 1)
+		return sim_fail(err, SIM_FAILED, "bench: this failed: %s", command);
+	return status < 0 ? -1 : (double)(bench_now_ns() - began_ns) / 1e6;
+}
+
+static int audit_example(struct browser *b, char *folder, struct bench_samples *of)
+{
+	char export[PATH_MAX] = "";
+	double ms =
+		evaluate(b, json_string("const began = performance.now(); "
+					"$('example-export').click(); "
+					"await until(designIsCurrent); performance.now() - began"));
+
 	bench_sample(&of[AUDIT], ms);
-	bench_sample(&of[AUDIT_NATIVE], (double)(bench_now_ns() - began_ns) / 1e6);
-	return status < 0 ? -1 : 0;
+	sim_place(export, sizeof(export), "docs/examples/three-sites", "examples/three-sites");
+	if (ms >= 0)
+		ms = time_natively("\"$0/rehome\" import \"$2\" --database a.db && "
+				   "\"$0/rehome\" audit a.db --json --no-report",
+				   folder, export, b->err);
+	bench_sample(&of[AUDIT_NATIVE], ms);
+	return ms < 0 ? -1 : 0;
+}
+
+/* Natively, the audit runs as in the page: one failure at a time. */
+static int edit_company(struct browser *b, char *folder, struct bench_samples *of)
+{
+	static char company[] = "call-center";
+	double ms = evaluate(b, json_string("await timeDesign()"));
+
+	bench_sample(&of[DESIGN], ms);
+	if (ms >= 0)
+		ms = time_natively(
+			"\"$0/rehome\" admin create c.db --topology \"$2\" && \"$0/rehome\" "
+			"admin --database c.db change group Denver --nodes ccm3",
+			folder, company, b->err);
+	if (ms >= 0)
+		ms = time_natively("\"$0/rehome\" apply \"$2\" --database c.db && "
+				   "\"$0/rehome\" audit c.db --json --no-report --jobs 1",
+				   folder, company, b->err);
+	bench_sample(&of[DESIGN_NATIVE], ms);
+	return ms < 0 ? -1 : 0;
 }
 
 static int sample(struct bench *bench, char *program, const char *page, struct bench_samples *of,
@@ -268,8 +304,8 @@ static int sample(struct bench *bench, char *program, const char *page, struct b
 						      "0].domInteractive")));
 		if (watch_company(&b, bench->quick, of) == 0 &&
 		    take_lessons(&b, bench->quick, of) == 0 &&
-		    run_scenarios(&b, bench->quick, of) == 0)
-			result = audit_example(&b, profile, of);
+		    run_scenarios(&b, bench->quick, of) == 0 && audit_example(&b, profile, of) == 0)
+			result = edit_company(&b, profile, of);
 	}
 	close_page(&b);
 	sim_remove_tree(profile);
@@ -288,6 +324,7 @@ int bench_row_web(struct bench *bench, struct sim_error *err)
 		{ "web.scenarios", "s", "the native build", "ratio 0.5 or more" },
 		{ "web.idle", "%", NULL, "10" },
 		{ "web.scoreboard", "ms", NULL, "1000" },
+		{ "web.design", "ms", "the native build", "ratio 0.33 or more" },
 	};
 	struct bench_samples of[FIGURES] = { 0 };
 	char program[PATH_MAX], page[PATH_MAX];

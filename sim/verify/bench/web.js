@@ -1,6 +1,6 @@
 // Uses the web page as a person would, for `rehome bench web` and for the page's tests.
-/* global $, story, telling, model, film, pendingAsk, runCommand, post, scoreOf */
-/* exported until, takeLesson, runScenarios, mapIsLive, enterPlay, timeScoreboard */
+/* global $, story, telling, model, film, pendingAsk, runCommand, post, scoreOf, design, survival, clusters, designWork, editDesign, openTemplate */
+/* exported until, takeLesson, runScenarios, mapIsLive, enterPlay, timeScoreboard, designIsCurrent, timeDesign */
 const pause = () => new Promise(resolve => setTimeout(resolve, 2));
 
 async function until(condition) {
@@ -28,6 +28,24 @@ async function timeScoreboard() {
 	await until(() => emergency().no);
 	await new Promise(requestAnimationFrame);
 	return performance.now() - began;
+}
+
+// The table and the map are those of the text.
+const designIsCurrent = () => !!design.name && survival.text === design.text && mapIsLive() && !clusters.has('next design') && !clusters.get('design').fresh;
+
+// The median of the milliseconds from an edit of the company to its table.
+async function timeDesign() {
+	const times = [];
+	await openTemplate('company');
+	for (let i = 0; i < 7; i++) {
+		await until(designIsCurrent);
+		const began = performance.now();
+		editDesign({ op: 'servers', kind: 'pool', name: 'Denver', servers: i % 2 ? ['ccm3', 'ccm2'] : ['ccm3'] });
+		await designWork;
+		await until(() => survival.text === design.text);
+		times.push(performance.now() - began);
+	}
+	return times.sort((a, b) => a - b)[3];
 }
 
 // Takes the lesson from the list with the first choice of each question, and skips each film. Returns the answers as in an answer file.

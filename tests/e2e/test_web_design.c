@@ -1,0 +1,295 @@
+/* Design in the web page, used by pointing. It is skipped unless `make web` has built the page. */
+#include "tests/lib/browser.h"
+#include "tests/lib/rehome.h"
+#include "tests/lib/suite.h"
+#include "tests/lib/web_page.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define TABLE  "$('survival').textContent"
+#define MENU   "$('menu').textContent"
+#define RESULT "$('result').textContent"
+#define LOSES_EMERGENCY_CALLS                                                                      \
+	"!!document.querySelector('.cell:is(.lost, .not_checked)[data-focus$=emergency]')"
+#define CHIP(owner, server) ".chip[data-of=\"" owner "\"][data-member=" server "]"
+
+#define says web_page_says
+
+static void set_up(void)
+{
+	web_page_set_up();
+	browser_click("#mode-design");
+	browser_shows("designIsCurrent()");
+}
+
+/* Waits until the map and the table show that change. */
+static void has_done(const char *said)
+{
+	web_page_define("done", json_string(said));
+	browser_shows("design.said?.includes(done) && designIsCurrent()");
+}
+
+static void add(const char *kind, const char *at, const char *name)
+{
+	char slot[100];
+
+	snprintf(slot, sizeof(slot), "[data-add=%s][data-at=\"%s\"]", kind, at);
+	browser_click(slot);
+	has_done(name);
+}
+
+static void has_servers(const char *kind, const char *owner, const char *list)
+{
+	browser_showsf(
+		"designIsCurrent() && serversOf(film, film.named.%s.get('%s')).join() === '%s'",
+		kind, owner, list);
+}
+
+static void type_text(const char *script)
+{
+	browser_click("#view-text");
+	browser_askf("designText.editor.focus(), window.typed = %s, "
+		     "designText.editor.execCommand('selectAll')",
+		     script);
+	browser_type(strdupa(browser_ask("typed")));
+	browser_shows("designText.editor.getValue() === typed");
+	browser_click("#view-map");
+	browser_shows("design.text === typed");
+}
+
+static void download(const char *entry, const char *name)
+{
+	browser_askf("delete saved['%s']", name);
+	browser_click("#download");
+	browser_click(entry);
+	web_page_keep_download(name);
+}
+
+static void has_the_native_table(const char *name)
+{
+	json_t *shown = json_loads(browser_ask("survival.audit.survival"), 0, NULL), *native;
+	char script[200], path[PATH_MAX];
+
+	/* A cell's test names the file where it is. */
+	snprintf(script, sizeof(script),
+		 "\"$program\" audit %s --json --no-report >audit.json\n"
+		 "sed -i \"s|$PWD/|/files/|g\" audit.json\n",
+		 name);
+	rehome_script("", script);
+	snprintf(path, sizeof(path), "%s/audit.json", rehome_place);
+	native = json_load_file(path, 0, NULL);
+	ck_assert_uint_gt(json_array_size(json_object_get(shown, "rows")), 0);
+	ck_assert(json_equal(shown, json_object_get(native, "survival")));
+	json_decref(shown);
+	json_decref(native);
+}
+
+START_TEST(three_sites_are_built_from_nothing_and_keep_their_emergency_calls)
+{
+	static const char *const sites[] = { "main", "Branch1", "Branch2" };
+
+	browser_click("#new-design");
+	browser_click("#new-nothing");
+	says(TABLE, "Nothing to check yet");
+	add("pool", "main", "pool main");
+	says(TABLE, "The dial plan has no outside calls or emergency calls");
+	add("server", "main", "ccm2");
+	browser_drag("[data-server=ccm2]", ".pool", false);
+	has_done("ccm2 to pool main");
+	says("document.querySelector('.cell.fixed').dataset.focus", "ccm1 inside");
+	for (size_t i = 0; i < 3; i++) {
+		if (i) {
+			add("site", "", sites[i]);
+			add("router", sites[i], "SRST");
+		}
+		add("gateway", sites[i], "-gw");
+		browser_shows(LOSES_EMERGENCY_CALLS);
+		add("gateway", sites[i], "-gw2");
+	}
+	browser_shows("!" LOSES_EMERGENCY_CALLS " && survival.audit.sites.length === 3");
+	download("#download-design", "my-design.lua");
+	has_the_native_table("my-design.lua");
+}
+END_TEST
+
+START_TEST(a_cell_plays_its_failure_and_its_test_passes_after_the_fix)
+{
+	browser_click(".cell.lost[data-focus$=\"office-gw emergency\"]");
+	browser_shows("designIsCurrent() && film.marks.some(mark => mark.fault)");
+	browser_ask("player.goTo(Infinity)");
+	says("$('caption').textContent", "If office-gw fails, 16 phones");
+	says("document.querySelector('#map .tag').textContent", "unplugged");
+	browser_click("#save-test");
+	says(RESULT, "Failed");
+	browser_click("#download-text");
+	web_page_keep_download("my-company-office-gw.lua");
+
+	browser_click("#mode-design");
+	browser_click("#survival footer .fix");
+	browser_shows("design.past.length === 1 && designIsCurrent() && film.faults.length === 1");
+	says("document.querySelector('.cell[aria-pressed=true]').textContent", "Fixed");
+	download("#download-design", "my-company.lua");
+	ck_assert_int_eq(rehome_run("run --no-report %s/my-company-office-gw.lua", rehome_place), 0);
+	browser_click("#mode-write");
+	says(RESULT, "Passed");
+}
+END_TEST
+
+START_TEST(servers_are_ordered_by_mouse_touch_and_keyboard)
+{
+	browser_drag("[data-server=ccm1]", CHIP("Office", "ccm3"), false);
+	has_servers("pool", "Office", "ccm2,ccm1,ccm3");
+	has_servers("pool", "CTI", "ccm2,ccm3"); /* the two had the same group */
+	browser_drag(CHIP("app:Call-center", "ccm3"), CHIP("app:Call-center", "ccm2"), true);
+	has_servers("program", "app:Call-center", "ccm3,ccm2");
+	browser_ask("document.querySelector(`" CHIP("Denver", "ccm3") "`).focus()");
+	browser_press("ArrowRight");
+	has_servers("pool", "Denver", "ccm2,ccm3");
+	browser_press("Delete"); /* the chip has kept the focus */
+	has_servers("pool", "Denver", "ccm2");
+	says(TABLE, "worse since you removed ccm3 from pool Denver");
+	browser_drag("[data-server=ccm3]", ".site-title[title^=Denver]", false);
+	browser_shows("designIsCurrent() && film.named.node.get('ccm3').value.site === 'Denver'");
+}
+END_TEST
+
+START_TEST(a_removal_says_what_depends_on_it_and_a_name_stays_text)
+{
+	browser_click(".site-title[title^=Boston]");
+	browser_click("#remove-object");
+	says("$('dependents').textContent", "8 phones");
+	browser_click("#remove-anyway");
+	browser_shows("designIsCurrent() && !film.named.site.has('Boston')");
+	browser_click("#undo");
+	browser_shows("designIsCurrent() && film.named.site.has('Boston')");
+
+	browser_click(".map .pool");
+	browser_ask("$('object-name').select()");
+	browser_type("<i id=evil>");
+	browser_press("Enter");
+	browser_shows("designIsCurrent() && film.named.pool.has('<i id=evil>') || " MENU
+		      ".includes('Nothing was changed')");
+	ck_assert_str_eq(browser_ask("$('evil')"), "null");
+}
+END_TEST
+
+START_TEST(the_text_is_the_truth_and_its_original_is_kept)
+{
+	type_text("design.text.replace('count = 16', 'count = 16,,')");
+	says(TABLE, "The text has a mistake");
+	says("$('design-error').textContent", "my-company.lua:");
+	browser_shows("$('survival').matches('.stale')");
+	type_text("design.text.replace('count = 16,,', 'count = 10 + 10 --[[ mine ]]')");
+	browser_shows("designIsCurrent() && film.named.pool.get('Office').devices.length === 21");
+
+	browser_click("[data-add=server]");
+	says(MENU, "without comments and loops");
+	browser_press("Escape");
+	browser_click("[data-add=server]");
+	browser_click("#rewrite");
+	has_done("ccm4");
+	browser_shows("stored('file/my-company-original.lua') === typed && design.past.length === 3");
+	says("designText.editor.getValue()", "\"ccm4\"");
+
+	/* A reload keeps it, and a link opens a copy. */
+	browser_reload();
+	web_page_prepare();
+	browser_shows("designIsCurrent() && film.named.node.has('ccm4')");
+	browser_click("#share");
+	browser_shows("!!$('link')");
+	web_page_open(strdupa(browser_ask("new URL($('link').value).hash")));
+	browser_shows("designIsCurrent() && design.text === stored('file/my-company.lua')");
+	add("server", "main", "ccm5");
+	ck_assert_str_eq(browser_ask("design.name + stored('file/my-company.lua').includes('ccm5')"),
+			 "my-company-2.luafalse");
+}
+END_TEST
+
+START_TEST(the_worst_finding_of_an_export_is_fixed_and_its_changes_are_listed)
+{
+	browser_click("#new-design");
+	browser_click("#new-export");
+	browser_shows("!!design.original && designIsCurrent() && !$('changes')");
+	says("$('unsaved').textContent", "phone, its location");
+	browser_ask("window.worst = survival.audit.decisions[0].title");
+	browser_click(".finding .fix");
+	browser_shows("design.past.length === 1 && designIsCurrent()");
+	browser_shows("survival.audit.decisions.every(({ title }) => title !== worst)");
+
+	browser_shows("sessionStorage.getItem('rehome/import').includes('gw2')");
+	browser_reload();
+	web_page_prepare();
+	browser_shows("!!design.original && designIsCurrent()");
+	download("#download-changes", "changes.txt");
+	ck_assert(rehome_wrote("changes.txt", "add gateway"));
+	/* An export does not outlast its tab. */
+	ck_assert_str_eq(browser_ask("JSON.stringify(localStorage).includes('example.com')"),
+			 "false");
+}
+END_TEST
+
+START_TEST(a_large_cluster_is_checked_on_request)
+{
+	type_text("design.text.replace('count = 16', 'count = 600')");
+	browser_shows("designIsCurrent()");
+	browser_click("[data-add=server]");
+	says(TABLE, "Out of date");
+	browser_shows("!survival.process && document.querySelector('#results .current').inert");
+	browser_ask("$('check-design').click(), $('cancel-check').click()");
+	says(TABLE, "Out of dateYou canceled the check.");
+	browser_click("#check-design");
+	says(TABLE, "Survives");
+	says(TABLE, "ccm4");
+}
+END_TEST
+
+/* tests/unit/test_design.c makes many more edits, without the page. */
+START_TEST(undo_and_redo_restore_the_text_of_random_edits)
+{
+	browser_ask("window.texts = [design.text], window.seed = 7, "
+		    "window.pick = list => list[(seed = seed * 48271 % 2147483647) % list.length]");
+	for (int i = 0; i < 12; i++) {
+		browser_ask(
+			"pick([...document.querySelectorAll('#map :is([data-add], .node, .pool, "
+			".application, .gateway)')]).click();"
+			"if ($('menu')?.checkVisibility()) "
+			"pick([...$('menu').querySelectorAll('button:not(.close)')]).click();"
+			"await designWork;"
+			"if ($('remove-anyway')?.checkVisibility()) $('remove-anyway').click();"
+			"await designWork; closeMenu();"
+			"texts.at(-1) === design.text || texts.push(design.text)");
+		browser_shows("designIsCurrent() && !design.error");
+	}
+	ck_assert_int_gt(strtol(browser_ask("texts.length"), NULL, 10), 6);
+	ck_assert_str_eq(
+		browser_ask(
+			"const seen = []; for (const way of [-1, 1]) for (const unused of "
+			"texts.slice(1)) { $(way < 0 ? 'undo' : 'redo').click(); await designWork; "
+			"seen.push(designText.editor.getValue()); } "
+			"seen.join() === [...texts.slice(0, -1).reverse(), "
+			"...texts.slice(1)].join()"),
+		"true");
+}
+END_TEST
+
+#define CASE(name) SUITE_CASE_WITH(name, set_up, web_page_tear_down)
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		CASE(three_sites_are_built_from_nothing_and_keep_their_emergency_calls),
+		CASE(a_cell_plays_its_failure_and_its_test_passes_after_the_fix),
+		CASE(servers_are_ordered_by_mouse_touch_and_keyboard),
+		CASE(a_removal_says_what_depends_on_it_and_a_name_stays_text),
+		CASE(the_text_is_the_truth_and_its_original_is_kept),
+		CASE(the_worst_finding_of_an_export_is_fixed_and_its_changes_are_listed),
+		CASE(a_large_cluster_is_checked_on_request),
+		CASE(undo_and_redo_restore_the_text_of_random_edits),
+	};
+
+	browser_share();
+	return suite_main(argc, argv, "e2e/test_web_design", cases,
+			  sizeof(cases) / sizeof(cases[0]));
+}
