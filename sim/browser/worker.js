@@ -114,9 +114,9 @@ function showProgress() {
 }
 
 async function load(bytes, options) {
-	compiled = compiled || await WebAssembly.compile(bytes);
+	const module = await (compiled = compiled || WebAssembly.compile(bytes));
 	options.instantiateWasm = (imports, done) => {
-		const instance = new WebAssembly.Instance(compiled, imports);
+		const instance = new WebAssembly.Instance(module, imports);
 		({ memory } = wasm = instance.exports);
 		done(instance);
 		return wasm;

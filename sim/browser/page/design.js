@@ -6,8 +6,9 @@
 /* exported design, openDesign, openSavedDesign, databaseName, editDesign, typeDesign, stepHistory, enterDesign, designFiles,
    playFailure, onDesignEvent, saveDesign */
 const HISTORY_MAX = 200, FAILURE_FILM_MS = 8000;
-// `others` are the files that came with it. `said` is the last change, as a phrase that follows "you". `past` and `future`
-// have { text, said }. `step` is the result of runStep() for the text, and `error` says why the text has none.
+// `others` are the files that came with it. `said` is the last change, as a phrase that follows "you", and `added` its
+// new object. `past` and `future` have { text, said }. `step` is the result of runStep() for the text,
+// and `error` says why the text has none.
 let design = { name: '' };
 let designWork = Promise.resolve(); // changes are made one after the other
 
@@ -101,22 +102,23 @@ function saveDesign() {
 	store('design', design.name);
 }
 
-// Shows the text. `step` is the result of runStep() for it, if that is known.
-async function showDesign(step) {
+// Shows the text. `known` is the result of runStep() for it, if there is one.
+async function showDesign(known) {
 	stopCheck();
 	design.error = '';
 	drawSurvival();
-	design.step = step ?? (design.original ? await runStep(design) : {});
-	if (design.step.error)
-		return reportMistake(design.step.error);
-	drawDesign();
+	const step = known ?? (design.original ? await runStep(design) : {});
+	Object.assign(design, { step });
+	if (step.error)
+		return reportMistake(step.error);
 	checkDesign();
 	showDesignMap();
+	return drawDesign();
 }
 
-function changeText(text, said) {
+function changeText(text, said, added) {
 	design.past = [...design.past.slice(1 - HISTORY_MAX), { text: design.text, said }];
-	Object.assign(design, { text, said, future: [] });
+	Object.assign(design, { text, said, added, future: [] });
 	saveDesign();
 }
 
@@ -140,8 +142,7 @@ function editDesign(edit, from) {
 				return false;
 			keepHandwritten();
 		}
-		changeText(step.text, step.done);
-		design.added = step.object;
+		changeText(step.text, step.done, step.object);
 		await showDesign(step);
 		return true;
 	});

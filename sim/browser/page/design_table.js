@@ -38,8 +38,8 @@ async function checkDesign(requested) {
 	if (status > 1)
 		return drawSurvival();
 	const audit = JSON.parse(output), adjacent = [design.past, design.future].some(entries => entries.at(-1)?.text === survival.text);
-	Object.assign(survival, { before: survival.audit, audit, text, directory, since: adjacent ? 'you ' + design.said : 'the last check' });
-	survival.rows = arrangeRows(audit, survival.before, survival.rows);
+	const before = survival.audit, rows = arrangeRows(audit, before, survival.rows);
+	Object.assign(survival, { before, audit, rows, text, directory, since: adjacent ? 'you ' + design.said : 'the last check' });
 	return drawSurvival();
 }
 

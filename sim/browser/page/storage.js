@@ -40,7 +40,7 @@ function storedNames(folder) {
 // An imported cluster survives a reload, but not the closing of its tab. It takes a design, or nothing to forget it.
 async function keepImport(imported) {
 	const turn = keepImport.turn = {}, { name, text, about, handwritten, originalText } = imported || {};
-	const packed = imported && (imported.packed = imported.packed || toBase64(await transform(imported.original, new CompressionStream('gzip'))));
+	const packed = imported && await (imported.packing = imported.packing || transform(imported.original, new CompressionStream('gzip')).then(toBase64));
 	try {
 		if (turn !== keepImport.turn)
 			return;
