@@ -236,7 +236,11 @@ START_TEST(a_number_stands_for_its_device_and_a_site_lists_its_members)
 	refuses(db, "remove controlled u 1002", "is on several devices (SEP1, SEP2)");
 	admin(db, "add site far --nodes a --pools p");
 	admin(db, "change site far --nodes b");
-	refuses(db, "change site far --assumed t", "There is no location column");
+	refuses(db, "change site far --assumed maybe", "must be t or f");
+	admin(db, "change site far --assumed f");
+	saves(db, "return {\n  nodes");
+	admin(db, "change site far --assumed t");
+	saves(db, "assumed_sites = true");
 	admin(db, "change pool p --srst true");
 	saves(db, "far = { nodes = { \"b\" }, pools = { { \"p\", srst = true } } }");
 	admin(db, "change pool p --srst false");

@@ -159,6 +159,18 @@ static json_t *random_edit(struct prng *random, const struct sim_topology *t)
 	return e;
 }
 
+static void assert_text(const json_t *other)
+{
+	const char *text = member("text"), *wanted = sim_json_string(other, "text");
+	size_t n = 0;
+
+	while (text[n] && text[n] == wanted[n])
+		n++;
+	ck_assert_msg(text[n] == wanted[n], "%s%s: %.300s\ninstead of: %.300s",
+		      sim_json_string(other, "done"), sim_json_string(other, "error"), text + n,
+		      wanted + n);
+}
+
 static void assert_commands_give(const json_t *commands, const char *text)
 {
 	struct sim_error err = { 0 };
@@ -173,7 +185,9 @@ static void assert_commands_give(const json_t *commands, const char *text)
 		ck_assert_msg(!sim_admin_run(NULL, words, n, NULL, &err), "%s", err.text);
 	}
 	ck_assert_int_eq(rehome_here("save replayed.lua --force --database before.db"), 0);
-	ck_assert(rehome_wrote("replayed.lua", text));
+	/* In an import, a server that replaces another can get a different number, and so another place. */
+	ck_assert(rehome_wrote("replayed.lua", original ? strstr(text, "  groups = ") : text));
+	ck_assert_int_eq(rehome_here("apply lab.lua --check --prune --database before.db"), 0);
 }
 
 START_TEST(a_random_edit_is_refused_or_gives_a_stable_text_that_its_commands_give_too)
@@ -207,8 +221,8 @@ START_TEST(a_random_edit_is_refused_or_gives_a_stable_text_that_its_commands_giv
 		if (done)
 			assert_commands_give(json_object_get(after, "commands"), member("text"));
 		ck_assert_msg(step(NULL), "%s", member("error"));
-		ck_assert_str_eq(member("text"), sim_json_string(done ? after : before, "text"));
-		ck_assert_str_eq(member("text"), sim_json_string(after, "text"));
+		assert_text(done ? after : before);
+		assert_text(after);
 		audit_assert(result, "rewrites", "false");
 		sim_topology_destroy(&t);
 		json_decref(before);

@@ -21,7 +21,7 @@ local function has(list, item) return #without(list, item) < #(list or {}) end
 local function joined(list, more) return table.move(more, 1, #more, #(list or {}) + 1, without(list)) end
 local function with(list, item) return has(list, item) and list or joined(list, { item }) end
 local function counted(n, noun) return ("%d %s%s"):format(n, noun, n == 1 and "" or "s") end
-local function title(o) return (TITLES[o.class] or o.title) .. " " .. o.id end
+local function title(o) return (TITLES[o.class] or o.title or o.class) .. " " .. o.id end
 local function plain(name) return name:gsub("[^%w_.-]+", "_"):sub(1, 36) end
 
 -- The objects whose field has or lists the value, after the commands so far.
@@ -62,6 +62,7 @@ local function users(o)
 end
 
 local function command(verb, o, fields)
+	if title(o) == "pool Default" and (verb == "remove" or fields.name) then refuse("the pool Default is built in, and must stay") end
 	local second = o.class == "line" and o.index or o.local_group
 	local words, names = { verb, o.class, second and o.name or o.id, second }, {}
 	for name in pairs(fields or {}) do names[#names + 1] = name end
@@ -311,8 +312,6 @@ function operations.add(kind)
 	if kind == "pool" then add_devices("phone", o, NEW_DEVICES) end
 	return ("added %s %s"):format(o.title or kind, o.id), o.id
 end
-
----- Changes
 
 function operations.servers(kind, name)
 	local o, names, service = need(kind, name), edit.servers, ({ pool = "CallManager", application = "CTIManager" })[kind]

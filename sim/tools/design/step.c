@@ -148,11 +148,12 @@ static int edit(struct step *s, const json_t *what)
 
 	if (e.code || db_commit(s->db, &e))
 		return sim_fail_db(&s->err, NULL, &e);
-	/* The next step starts from this text, so it must load. */
-	if (!rc && !(rc = save(s, s->original || !strcmp(sim_json_string(what, "op"), "admin"))))
-		rc = s->original ? apply(s, sim_json_string(s->result, "text"))
-				 : sim_topology_parse(&t, s->name,
-						      sim_json_string(s->result, "text"), &s->err);
+	if (rc || save(s, !s->original && !strcmp(sim_json_string(what, "op"), "admin")))
+		return -1;
+	/* The next step starts from this text, so it must load. That can give new nodes other numbers. */
+	if (s->original)
+		return apply(s, sim_json_string(s->result, "text")) ? -1 : save(s, true);
+	rc = sim_topology_parse(&t, s->name, sim_json_string(s->result, "text"), &s->err);
 	sim_topology_destroy(&t);
 	return rc;
 }
