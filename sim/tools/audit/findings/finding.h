@@ -21,13 +21,15 @@ struct audit_finding {
 	struct audit_failures failures; /* that show it; none: the healthy cluster does */
 	json_t *devices, *commands;	/* arrays of strings */
 	json_t *cucm, *about;		/* the same; see menu.c and audit_finding_about */
-	json_t *words;			/* of those commands that are `rehome admin` commands */
-	const char *label;		/* for a button, if they are a complete fix; see fix.c */
-	json_t *fix;			/* the member "fix" of the result, or NULL */
 	json_t *listed;			/* see audit_finding_device */
 	json_t *objects;		/* the same: what its decision names, if not the subject */
+	json_t *words, *fix;		/* of its admin commands; and those as an edit, or NULL */
+	const char *label;		/* of the fix; by default the action of the check */
+	bool doubtful;			/* the commands may not suffice, or make another finding */
+	const char *unless;		/* they are doubtful if there is a finding of this kind */
 	/* Another, whose fix is likely to resolve this one too, or NULL. */
 	const struct audit_finding *cause;
+	bool shares_fix;    /* that fix is certain to, and is its own too */
 	bool no_route;	    /* its subject is a way out that carries no calls at all */
 	bool undefined;	    /* it follows from placeholders alone, which are its objects */
 	const char *settle; /* if the summary has a condition: how to settle that */
@@ -74,6 +76,7 @@ json_t *audit_admin_command(struct audit *a, const char *const *words);
 #define AUDIT_COMMAND(a, ...) audit_admin_command(a, (const char *const[]){ __VA_ARGS__, NULL })
 /* Adds a `rehome admin` command, unless the finding has it. Returns whether it does. */
 bool audit_add_command(struct audit *a, struct audit_finding *finding, const char *const *words);
+#define AUDIT_ADD(a, k, ...) audit_add_command(a, k, (const char *const[]){ __VA_ARGS__, NULL })
 /* The same, with its place in CUCM Administration. */
 void audit_fix(struct audit *a, struct audit_finding *finding, const char *const *words);
 #define AUDIT_FIX(a, finding, ...) audit_fix(a, finding, (const char *const[]){ __VA_ARGS__, NULL })
@@ -85,17 +88,14 @@ void audit_fix_limit(struct audit *a, struct audit_finding *finding, enum param_
  * node's name; NULL if the cluster is full. */
 const char *audit_fix_service(struct audit *a, struct audit_finding *finding, const char *service,
 			      uint32_t avoid);
+/* A free name for a device or route group: OWNER-ROLE. The index replaces an unsuitable owner. */
+const char *audit_new_name(struct audit *a, const char *owner, size_t index, const char *role);
 /* One word of a shell command. */
 const char *audit_quoted(struct audit *a, const char *word);
 /* "1 device", "2 devices". */
 const char *audit_count(struct audit *a, size_t n, const char *noun);
 /* "when ccm1 fails", or "even without a failure". */
 const char *audit_when(struct audit *a, const struct audit_failure *f);
-
-/* ---- fix.c --------------------------------------------------------------------------- */
-
-/* Sets finding->fix, if the finding's commands remove it and make nothing worse. */
-void audit_offer_fix(struct audit *a, struct audit_finding *finding);
 
 /* ---- menu.c -------------------------------------------------------------------------- */
 
@@ -119,6 +119,13 @@ void audit_fix_route(struct audit *a, struct audit_finding *finding, const struc
 struct audit_finding *audit_cause_of(const struct audit *a, const struct audit_failure *f,
 				     const struct audit_call *call,
 				     const struct audit_call *healthy);
+
+/* finding_trunk.c: these add the commands for a second gateway beside that one; for a way to be the
+ * first choice of a call; and for emergency calls in SRST, with a new gateway if the site has none. */
+void audit_fix_backup(struct audit *a, struct audit_finding *k, const struct audit_way *way);
+void audit_fix_choice(struct audit *a, struct audit_finding *k, const struct audit_caller *c,
+		      const struct audit_call *call, const char *way);
+void audit_fix_srst(struct audit *a, struct audit_finding *k, const struct audit_site *site);
 
 /* finding_media.c: the finding that explains why the call lacks a resource in that failure, or NULL. */
 struct audit_finding *audit_media_cause(const struct audit *a, const struct audit_failure *f,

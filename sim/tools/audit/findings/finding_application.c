@@ -94,7 +94,6 @@ static void add_ctimanager(struct audit *a, struct audit_finding *finding,
 	}
 	if (inactive) {
 		finding->advice = audit_format(a, "Activate CTIManager on %s.", name);
-		finding->label = audit_format(a, "Activate CTIManager on %s", name);
 		return;
 	}
 	finding->advice = audit_format(
@@ -105,10 +104,8 @@ static void add_ctimanager(struct audit *a, struct audit_finding *finding,
 	finding->label = audit_format(a, "Add CTIManager %s as a backup", name);
 	for (size_t i = 0; i < s->n; i++)
 		if (s->apps[i]->source == AUDIT_FROM_TOPOLOGY)
-			audit_add_command(a, finding,
-					  (const char *[]){ "change", "application",
-							    s->apps[i]->name, "--ctimanagers", list,
-							    NULL });
+			AUDIT_ADD(a, finding, "change", "app", s->apps[i]->name, "--ctimanagers",
+				  list);
 		else
 			command = audit_format(
 				a, "%s --ctimanagers %s", command,

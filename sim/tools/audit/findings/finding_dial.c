@@ -159,6 +159,24 @@ static void fix_class_of_service(struct audit *a, struct audit_finding *finding,
 			       "fkcallingsearchspace");
 }
 
+/* Copies the pattern of other phones in the pool. Without a partition, all search spaces reach it. */
+static void add_pattern(struct audit *a, struct audit_finding *k, const struct loss *l)
+{
+	const char *number = a->plan->dials[l->dial].number;
+
+	k->unless = "emergency-call-lost";
+	k->doubtful = json_object_size(l->calls) > 1 || json_array_size(a->media_needs);
+	AUDIT_EACH_INDEX (i, &l->caller->site->callers) {
+		const struct audit_caller *c = &a->plan->callers[i];
+		const struct audit_call *call = audit_dial_call(a, audit_healthy(a), c, l->dial);
+
+		if (!json_array_size(k->words) && !strcmp(c->pool, l->caller->pool) && call->way &&
+		    !strcmp(call->digits, number))
+			AUDIT_FIX(a, k, "add", "routepattern", number, "--trunk",
+				  call->pattern->target, "--urgent", "t");
+	}
+}
+
 void audit_fix_route(struct audit *a, struct audit_finding *finding, const struct audit_failure *f,
 		     const struct audit_call *call, const struct audit_call *healthy,
 		     const char *pool)
@@ -183,10 +201,13 @@ void audit_fix_route(struct audit *a, struct audit_finding *finding, const struc
 		AUDIT_FIX(a, finding, "change", "routelist", list->name, "--all-nodes", "t");
 	if (trunk && !trunk->all_nodes && !f->wan && !(sim_trunk_nodes(a->topology, trunk) & left))
 		AUDIT_FIX(a, finding, "change", "siptrunk", trunk->name, "--all-nodes", "t");
-	if (json_array_size(finding->commands))
+	if ((finding->doubtful = json_array_size(finding->commands)))
 		finding->advice =
 			audit_format(a, "Run the route on all nodes. If that is not enough: %s",
 				     finding->advice);
+	for (size_t i = 0; f->host && list && i < a->ways_n; i++)
+		if (a->ways[i].needs && audit_finding_shows(finding, a->ways[i].needs))
+			audit_fix_backup(a, finding, &a->ways[i]);
 	if (list && audit_has_local_group(a, list->name))
 		audit_fix_menu(a, finding, "devicepool", pool, "Local Route Group Settings");
 	if (list)
@@ -237,6 +258,8 @@ static void fix(struct audit *a, struct audit_finding *finding, const struct los
 	} else if (l->call->blocked || l->call->diverted ||
 		   (l->call->unmatched && !p && !l->call->forwards_n)) {
 		fix_class_of_service(a, finding, l->caller);
+		if (finding->emergency && l->call->unmatched && !p && !l->call->diverted)
+			add_pattern(a, finding, l);
 	} else if (p && audit_is_dead_end(l->call)) {
 		finding->advice = p->translation ? "Correct the translation or its search space."
 						 : "Give the pattern a destination that works.";

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "common/db/db_sip.h"
-#include "sim/tools/audit/simulate/service.h"
+#include "sim/tools/audit/simulate/media.h"
 #include "sim/tools/audit/simulate/sites.h"
 
 struct dialed {
@@ -226,6 +226,9 @@ struct audit_outcome audit_check_emergency_site(struct audit *a, const struct au
 						   : NULL);
 	if (!(k = audit_finding_of(a, "emergency-call-leaves-elsewhere", subject, NULL)))
 		k = report_site(a, d, far, own, subject);
+	k->label = "Use the site's own gateway first";
+	k->doubtful |= own->end->mtp || own->end->codecs != DB_CODECS_ANY;
+	audit_fix_choice(a, k, d.caller, d.call, own->name);
 	for (size_t i = 0; i < d.caller->devices_n; i++)
 		audit_finding_device(a, k, d.caller->devices[i]);
 	return audit_failed(k);

@@ -208,8 +208,13 @@ static struct audit_finding *report_remote(struct audit *a, const struct need *n
 				  "failure silences %s.",
 				  n->site->name, bridge ? "conference bridge" : "MTP", n->pool,
 				  bridge ? "its conferences" : "its calls that require an MTP");
-	k->advice =
-		"Add one at the site, and put its group first in the media resource group list.";
+	k->advice = "Buy one for the site, and put it first in the media resource group list.";
+	if (bridge) {
+		AUDIT_FIX(a, k, "add", "mediaresource",
+			  audit_new_name(a, n->site->name, (size_t)(n->site - a->sites), "bridge"),
+			  "bridge", "--pool", n->pool);
+		k->unless = "no-bridge";
+	}
 	audit_mention_places(a, k, nodes);
 	return k;
 }

@@ -341,7 +341,7 @@ struct audit_outcome audit_check_pilot(struct audit *a, const struct audit_subje
 		if (audit_is_like(f, g) && lost_call(a, g, i))
 			audit_finding_failure(a, finding, g);
 	option = &lost_call(a, f, i)->hunt_option;
-	if (*option->group) {
+	if ((finding->doubtful = *option->group)) {
 		finding->advice = audit_format(
 			a,
 			"The %s hunt option of line group %s leaves out the other members. "

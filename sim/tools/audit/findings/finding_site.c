@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/lua_text.h"
-#include "sim/tools/audit/simulate/service.h"
+#include "sim/tools/audit/simulate/gateway.h"
 #include "sim/tools/audit/simulate/sites.h"
 #include "sim/topology/site.h"
 
@@ -94,18 +94,16 @@ static void fix_srst(struct audit *a, struct audit_finding *finding, const struc
 	const char *reference = DB_SRST_DEFAULT_GATEWAY;
 
 	finding->advice =
-		a->topology->sites_declared && !a->on_database
-			? "Set srst = true for the site's pools in the topology."
-			: "Configure SRST on the site's router, and give its pools an SRST "
-			  "reference.";
+		"Configure SRST on the site's router, and give its pools an SRST reference.";
+	finding->label = audit_format(a, "Add an SRST router at %s", finding->subject);
 	for (const struct audit_place *p = a->places; p < a->places + a->places_n; p++)
 		reference = p->site == site && p->srst ? p->srst : reference;
 	for (size_t i = 0; i < a->pools_n; i++)
-		if (pools[i] && a->topology->sites_declared && !a->on_database)
-			audit_fix_menu(a, finding, "devicepool", a->pools[i].name, "fksrst");
-		else if (pools[i])
+		if (pools[i])
 			AUDIT_FIX(a, finding, "change", "pool", a->pools[i].name, "--srst",
 				  reference);
+	if (audit_srst_is_known(a, site))
+		audit_fix_srst(a, finding, site);
 }
 
 static const char *site_doubt(struct audit *a, const struct audit_site *site)
@@ -202,6 +200,7 @@ static bool fix_group(struct audit *a, struct audit_finding *finding, const stru
 				n++;
 			}
 		}
+	finding->doubtful = true; /* the phones' calls may need more than a server */
 	AUDIT_FIX(a, finding, shared ? "add" : "change", "group", shared ? name : g->name,
 		  "--nodes", members);
 	for (size_t i = 0; shared && i < a->pools_n; i++)

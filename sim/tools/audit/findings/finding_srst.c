@@ -105,6 +105,8 @@ static void check_inbound(struct audit *a, struct outage *o, const struct audit_
 						   "CallManager group."
 						 : "Give the router dial peers for the gateway, "
 						   "and state them in its SRST patterns.");
+		if (o->outside && !way->srst)
+			audit_fix_srst(a, o->outside, o->site);
 	}
 }
 

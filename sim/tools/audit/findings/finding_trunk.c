@@ -55,6 +55,7 @@ static void fix_gateway(struct audit *a, struct audit_finding *finding, const st
 	const char *members = "";
 
 	finding->cause = audit_finding_of(a, "group-", p->group, NULL);
+	finding->shares_fix = finding->cause != NULL;
 	for (size_t i = 0; i < n; i++)
 		members = audit_format(a, "%s%s,", members, row[i]);
 	finding->advice = audit_format(a, "Add another CallManager to group %s.", p->group);
@@ -207,9 +208,7 @@ static void fix_ping(struct audit *a, struct audit_finding *finding, const struc
 	AUDIT_MENU(a, finding, exists ? "change" : "add", "sipprofile", profile,
 		   "--enableoutboundoptionsping", "t");
 	AUDIT_MENU(a, finding, "change", "siptrunk", trunk->name, "--sipprofile", profile);
-	audit_add_command(
-		a, finding,
-		(const char *[]){ "change", "siptrunk", trunk->name, "--ping", "t", NULL });
+	AUDIT_ADD(a, finding, "change", "siptrunk", trunk->name, "--ping", "t");
 }
 
 /* An export omits CUCM's stock SIP profiles, so their settings are not known. */
@@ -352,4 +351,115 @@ struct audit_outcome audit_check_list_nodes(struct audit *a, const struct audit_
 	return check_nodes(a, &(struct placed){ "route-list", "Route list", "routelist", list->name,
 						sim_route_list_nodes(a->topology, list), NULL,
 						list->all_nodes ? NULL : list->group });
+}
+
+/* ---- fixes that add a gateway, or use one for more calls ------------------------------ */
+
+#define LOCAL	 "Own site first" /* the local route group that they add */
+#define HARDWARE "A new gateway stands for hardware that must be bought."
+
+/* Its SRST patterns, and the emergency numbers that they lack. */
+static const char *srst_patterns(struct audit *a, struct audit_finding *k,
+				 const struct audit_way *way)
+{
+	const char *list = way->srst ? a->topology->gateways[way - a->ways].srst_patterns : "";
+
+	for (size_t i = 0; i < a->plan->dials_n; i++) {
+		const char *item = audit_format(a, ",%s,", a->plan->dials[i].number);
+
+		if (a->plan->dials[i].emergency && !strstr(audit_format(a, ",%s,", list), item))
+			list = audit_format(a, "%s,%s", list, a->plan->dials[i].number);
+	}
+	k->doubtful |= !*list || strlen(list) >= DB_DN || strchr(list, '+');
+	return list + (*list == ',');
+}
+
+/* It takes inbound calls as `like` does. With H.323, a router can use it whatever its CallManagers do. */
+static void add_gateway(struct audit *a, struct audit_finding *k, const char *name,
+			const char *pool, const struct audit_way *like, const char *patterns)
+{
+	AUDIT_ADD(a, k, "add", "gateway", name, "H.323", "--pool", pool, "--css", like->css,
+		  "--prefix", like->prefix, "--significant-digits",
+		  audit_format(a, "%zu", like->significant_digits), "--srst-patterns", patterns);
+	audit_fix_menu(a, k, "gateway", "Add New", NULL);
+	k->unless = "inbound-calls-fail";
+	k->doubtful |= audit_finding_of(a, "group-of-one", group_of(a, pool), NULL) ||
+		       audit_finding_of(a, "gateway-on-one", like->name, NULL);
+	if (!strstr(k->advice, HARDWARE))
+		k->advice = audit_format(a, "%s " HARDWARE, k->advice);
+}
+
+static const char *appended(struct audit *a, const struct db_route_group *g, const char *name)
+{
+	for (size_t i = g->trunks_n; i--;)
+		name = audit_format(a, "%s,%s", g->trunks[i], name);
+	return name;
+}
+
+void audit_fix_backup(struct audit *a, struct audit_finding *k, const struct audit_way *way)
+{
+	const char *name = audit_new_name(a, way->name, (size_t)(way - a->ways), "backup");
+	const struct db_route_group *g = a->topology->route_groups;
+
+	k->label = "Add a second gateway";
+	add_gateway(a, k, name, way->pool, way, way->srst ? srst_patterns(a, k, way) : "");
+	for (size_t n = a->topology->route_groups_n; n; n--, g++)
+		for (size_t i = 0; i < g->trunks_n; i++)
+			if (!strcasecmp(g->trunks[i], way->name))
+				AUDIT_FIX(a, k, "change", "routegroup", g->name, "--trunks",
+					  appended(a, g, name));
+}
+
+/* Puts a local route group first in the route list. It affects only the pools that define it. */
+void audit_fix_choice(struct audit *a, struct audit_finding *k, const struct audit_caller *c,
+		      const struct audit_call *call, const char *way)
+{
+	const struct db_route_list *list =
+		sim_topology_route_list(a->topology, call->pattern->target);
+	const char *group = audit_new_name(a, c->site->name, (size_t)(c->site - a->sites), "local");
+	const char *members = LOCAL;
+	bool exists = false;
+
+	k->doubtful |= !list || call->needs_media;
+	if (!list)
+		return;
+	for (size_t i = 0; i < a->topology->local_route_groups_n; i++)
+		exists |= !strcasecmp(a->topology->local_route_groups[i].name, LOCAL);
+	if (!exists)
+		AUDIT_FIX(a, k, "add", "localroutegroup", LOCAL);
+	AUDIT_FIX(a, k, "add", "routegroup", group, way);
+	AUDIT_ADD(a, k, "add", "poolroutegroup", c->pool, LOCAL, group);
+	audit_fix_menu(a, k, "devicepool", c->pool, "Local Route Group Settings");
+	for (size_t i = 0; i < list->route_groups_n; i++)
+		if (strcmp(list->route_groups[i], LOCAL) != 0)
+			members = audit_format(a, "%s,%s", members, list->route_groups[i]);
+	AUDIT_FIX(a, k, "change", "routelist", list->name, "--route-groups", members);
+}
+
+void audit_fix_srst(struct audit *a, struct audit_finding *k, const struct audit_site *site)
+{
+	const char *name = audit_new_name(a, site->name, (size_t)(site - a->sites), "gw");
+	size_t added = 0;
+
+	k->doubtful = a->plan->translations.n; /* a router lacks them */
+	AUDIT_EACH_INDEX (i, &site->callers) {
+		const struct audit_caller *c = &a->plan->callers[i];
+		const uint32_t nodes = audit_members(a, a->devices[*c->devices].pool->group);
+
+		AUDIT_EACH_INDEX (g, &site->gateways) {
+			k->doubtful |= a->ways[g].callmanagers & ~nodes; /* it may not fall back */
+			AUDIT_ADD(a, k, "change", "gateway", a->ways[g].name, "--srst-patterns",
+				  srst_patterns(a, k, &a->ways[g]));
+		}
+		for (size_t n = 0; !site->gateways.n && n < a->plan->dials_n; n++) {
+			const struct audit_call *call = audit_dial_call(a, audit_healthy(a), c, n);
+
+			if (!call->way || !a->plan->dials[n].emergency)
+				continue;
+			if (!added++)
+				add_gateway(a, k, name, c->pool, call->way,
+					    srst_patterns(a, k, call->way));
+			audit_fix_choice(a, k, c, call, name);
+		}
+	}
 }

@@ -1,5 +1,5 @@
 /* The list of findings, and the parts that their texts and commands share. */
-#include "sim/tools/audit/findings/finding.h"
+#include "sim/tools/audit/findings/check.h"
 
 #include <dirent.h>
 #include <fnmatch.h>
@@ -12,6 +12,9 @@
 #include "sim/base/output.h"
 #include "sim/tools/audit/simulate/service.h"
 #include "sim/tools/audit/output/verdict.h"
+#include "sim/topology/trunk_place.h"
+
+enum { LABEL_MAX = 44, OWNER_MAX = 36 };
 
 struct audit_finding *audit_finding_add(struct audit *a, enum audit_scope scope, const char *kind,
 					const char *subject)
@@ -215,6 +218,36 @@ const char *audit_fix_service(struct audit *a, struct audit_finding *finding, co
 	return name;
 }
 
+const char *audit_new_name(struct audit *a, const char *owner, size_t index, const char *role)
+{
+	const char *name = NULL; /* %.0zu prints nothing for 0 */
+
+	if (strlen(owner) > OWNER_MAX || fnmatch("*[!A-Za-z0-9_.-]*", owner, 0) == 0)
+		owner = audit_format(a, "new%zu", index);
+	for (size_t n = 0, taken = 1; taken || sim_topology_route_group(a->topology, name); n++)
+		audit_query(a, "SELECT 1 FROM device WHERE name = ?1 COLLATE NOCASE",
+			    name = audit_format(a, "%s-%s%.0zu", owner, role, n), &taken);
+	return name;
+}
+
+static void offer_fix(struct audit *a, struct audit_finding *k)
+{
+	if (k->shares_fix) {
+		json_array_extend(k->commands, k->cause->commands);
+		k->words = k->cause->words;
+		k->label = k->cause->label;
+	}
+	if (k->doubtful || !json_array_size(k->words) ||
+	    json_array_size(k->words) != json_array_size(k->commands) ||
+	    (k->unless && audit_finding_of(a, k->unless, NULL, NULL)))
+		return;
+	if (!k->label || strlen(k->label) > LABEL_MAX)
+		k->label = audit_format(a, "%s the %s", k->check->action, k->check->noun);
+	k->fix = audit_json_scratch(a, json_pack("{s:o, s:{s:s, s:O}}", "label",
+						 sim_json_text(k->label), "edit", "op", "admin",
+						 "commands", k->words));
+}
+
 /* ---- the list ------------------------------------------------------------------------ */
 
 static int worst_first(const struct audit_finding *l, const struct audit_finding *r)
@@ -258,7 +291,7 @@ void audit_complete_findings(struct audit *a)
 					k->raise.needed);
 	audit_add_reservations(a);
 	for (struct audit_finding *k = a->findings; k; k = k->next)
-		audit_offer_fix(a, k);
+		offer_fix(a, k);
 	DL_SORT(a->findings, worst_first); /* keeps the order of equal ones */
 	for (struct audit_finding *k = a->findings; k; k = k->next)
 		k->number = ++number;

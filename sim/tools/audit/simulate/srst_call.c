@@ -217,6 +217,8 @@ static struct audit_finding *report(struct audit *a, const struct audit_failure 
 				  "number to the SRST patterns of its gateway.";
 		audit_fix_menu(a, finding, "Not in CUCM, but on the SRST router", NULL, NULL);
 	}
+	if (d->emergency && !call->way && !call->phone)
+		audit_fix_srst(a, finding, c->site);
 	audit_mention_guess(a, finding, d);
 	if (!call->phone)
 		audit_scenario_srst_call(a, finding, f, c, d->number, call);
