@@ -258,11 +258,11 @@ static void show_finding(const json_t *finding, bool details)
 			show_line(NULL, place_index ? "" : "where", json_string_value(place),
 				  false);
 	AUDIT_EACH (command, finding, "commands")
-		if (details || command_index < LINES_MAX)
+		if (details || audit_size(finding, "commands") <= FINDINGS_MAX)
 			show_command(command_index ? "" : "in Rehome", "",
 				     json_string_value(command));
-	if (!details && audit_size(finding, "commands") > LINES_MAX)
-		show_command("", "", "--details has further commands");
+	if (!details && audit_size(finding, "commands") > FINDINGS_MAX)
+		show_command("in Rehome", "", "--details has the commands");
 	if (*audit_text(finding, "scenario"))
 		show_command("to see it", "rehome run ",
 			     SHELL_WORD(audit_text(finding, "scenario")));
