@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/base/srst.h"
 #include "sim/base/json_text.h"
 #include "sim/host/host_private.h"
 #include "sim/state/effects.h"
@@ -14,9 +15,10 @@
 #include "sim/verb/predict.h"
 #include "sim/verb/twin.h"
 
-#define RESULT_SIZE (1u << 16) /* of one call */
-#define SCORES_SIZE (1u << 24)
-#define MESHED_MAX  3 /* with more branches, they call only the main site, and not each other */
+#define RESULT_SIZE	     (1u << 16) /* of one call */
+#define SCORES_SIZE	     (1u << 24)
+#define EMERGENCY_DIGITS_MIN 3
+#define MESHED_MAX	     3 /* with more branches, they call only the main site, and not each other */
 
 struct test {
 	struct sim_host *host;
@@ -85,13 +87,18 @@ static bool is_served(const struct sim_film *f, const struct film_thing *d)
 static int rank_colleague(const struct test *t, const struct film_thing *d, const json_t *callee)
 {
 	const struct film_thing *from = device_of(t, t->caller);
+	const uint8_t at = state_of(d)->at;
+	const bool apart = d->site != from->site &&
+			   (srst_is_router(at) || film_is_cut_off(t->film, from->site, at));
 
 	if (json_equal(json_object_get(callee, "number"), json_object_get(t->caller, "number")) ||
 	    (t->between_sites && d->site != t->called_site))
 		return -1;
-	return (is_served(t->film, from) ? 32 : 4) * is_served(t->film, d) +
-	       16 * !*sim_json_string(callee, "forwarded") + 8 * (d->site == from->site) +
-	       2 * !(d->calls && d->calls->value) + (state_of(d)->at == state_of(from)->at);
+	return (is_served(t->film, from) ? 32 : 4) * (is_served(t->film, d) && !apart) +
+	       16 * (!*sim_json_string(callee, "forwarded") &&
+		     strcmp(sim_json_string(callee, "number"), "911")) +
+	       8 * (d->site == from->site) + 2 * !(d->calls && d->calls->value) +
+	       (state_of(d)->at == state_of(from)->at);
 }
 
 /* An application is called at a device that it has open: a route point, or else an idle port. */
@@ -137,6 +144,11 @@ static json_t *verdict(const struct test *t, const struct call_placed *r)
 		return json_boolean(r->reach == REACH_APPLICATION);
 	if (t->between_sites)
 		return verdict_between_sites(t, r);
+	/* A pattern such as 9.! sends 911 as 11, and an extension 911 can hide the way out. */
+	if (r->works && !strcmp(t->ability, "emergency") &&
+	    (d ? t->host->options.topology->gateways_n && !strcmp(r->number, t->order.number)
+	       : strlen(r->number) < EMERGENCY_DIGITS_MIN))
+		return json_false();
 	/* Without the emergency pattern, 911 may match 9.! and reach somebody else. */
 	if (r->reach || (r->works && !strcmp(t->ability, "emergency") &&
 			 !sim_caller_reaches(t->caller, t->number)))

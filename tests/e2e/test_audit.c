@@ -88,7 +88,7 @@ START_TEST(pairs_and_sites_are_reported_but_do_not_change_the_exit_status)
 	audit_assert(call(failure(result, "ccm1:ctimanager + ccm2"), "5000"), "rings",
 		     "['SEP000000000007']");
 	ck_assert_int_ne(access("rehome-report", F_OK), 0);
-	runs(0, "audit three-nodes --pairs", "20 of 27 pairs leave everything in service");
+	runs(0, "audit three-nodes --pairs", "20 of 27 pairs leave every device in service");
 }
 END_TEST
 
@@ -289,9 +289,8 @@ START_TEST(names_stay_text_in_the_page_the_commands_and_the_scenarios)
 		"0");
 	ck_assert_str_eq(browser_ask("document.querySelector('.decision h3').firstChild.data"),
 			 "1. Add a CallManager to group <i>$(touch x) '\"]] ");
-	ck_assert_str_eq(browser_ask("[...document.querySelector('#failures tbody').rows].map("
-				     "r => r.cells[0].innerText + '=' + r.cells[1].className)[0]"),
-			 "a, a:callmanager=lost");
+	ck_assert_str_eq(
+		browser_ask("document.querySelector('#survival tr:has(.lost) th').innerText"), "a");
 	ck_assert_str_eq(browser_ask("[...document.querySelectorAll('a[href^=\"#\"]')].every("
 				     "a => document.querySelector(a.hash))"),
 			 "true");

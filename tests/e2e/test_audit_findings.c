@@ -178,7 +178,7 @@ START_TEST(a_finding_has_a_scenario_that_shows_it_and_commands_that_fix_it)
 		run_scenarios(result, 0);
 	}
 	assert_findings(audit_json(0, options), "");
-	ck_assert_int_ne(system("ls rehome-report/audit/*.lua >/dev/null 2>&1"), 0);
+	ck_assert_int_ne(system("ls rehome-report/audit/finding-*.lua >/dev/null 2>&1"), 0);
 	rehome_tear_down();
 }
 END_TEST

@@ -40,9 +40,10 @@ START_TEST(a_pass_says_that_emergency_calls_fail_and_junit_agrees_with_the_statu
 		functions,
 		"exits 0 audit lab.lua --junit j.xml\n"
 		"tail -n 1 said | grep '^passed for registration, but emergency calls fail: '\n"
-		"sed -n 6p said | grep '^1. warning, emergency calls: Use all nodes for trunk t$'\n"
+		"sed -n 4p said | grep '^Survives 9 of 12 single failures$'\n"
+		"has said '^1. warning, emergency calls: Use all nodes for trunk t$'\n"
 		"has said 'also fixes  21 phones at west, main cannot call 112, 911'\n"
-		"has said 'can call  112, 911: yes, via t'; has said 'no WAN    phones use SRST'\n"
+		"has said '^   c  *\u2713  *\u2717 All  *\u2717 All'\n"
 		"has j.xml 'name=\"check group-redundancy\"'\n"
 		"has said \"<i>'\\\"&? \"; test $(grep -c $(printf '\\302\\233') said) = 0\n"
 		"for f in said rehome-report/audit/index.html; do\n"
@@ -57,7 +58,7 @@ START_TEST(a_pass_says_that_emergency_calls_fail_and_junit_agrees_with_the_statu
 }
 END_TEST
 
-START_TEST(the_page_starts_with_the_decisions_and_groups_what_is_alike)
+START_TEST(the_page_starts_with_the_survival_table_and_the_decisions)
 {
 	char page[PATH_MAX];
 
@@ -73,17 +74,14 @@ START_TEST(the_page_starts_with_the_decisions_and_groups_what_is_alike)
 			 "0");
 	ck_assert_str_eq(
 		browser_ask("[...document.querySelectorAll('h2')].map(h => h.innerText).join()"),
-		"Main findings,Decisions to make,Sites,Failures,Limits of this audit");
+		"Survives 9 of 12 single failures,Main findings,Decisions to "
+		"make,Failures,Limits of this audit");
 	ck_assert_str_eq(browser_ask("document.querySelector('.decision h3').innerText"),
 			 "1. Use all nodes for trunk t warning, emergency calls");
 	ck_assert_str_eq(
-		browser_ask(
-			"[...document.querySelector('#sites tbody').rows].map(r => "
-			"[...r.cells].map(c => c.firstChild.textContent).join('|')).join(' / ')"),
-		"main|112, 911: yes, via t|c|\u2013 / west|112, 911: yes, via t|c|phones use SRST");
-	ck_assert_str_eq(
-		browser_ask("document.querySelector('#failures tbody tr').innerText"),
-		"c, c:callmanager\t\ncalls to 112, 911 from west, main FAIL; 3 other numbers fail");
+		browser_ask("[...document.querySelector('#survival tbody').rows[1].cells].map(c => "
+			    "c.textContent.trim()).join('|')"),
+		"c|\u2713|\u2717 All|\u2717 All");
 	browser_end();
 }
 END_TEST
@@ -144,7 +142,7 @@ START_TEST(many_sites_that_are_alike_need_few_decisions_and_lines)
 		functions,
 		"exits 0 audit lab.lua; test $(wc -l <said) -lt 70; has said ': 2 decisions'\n"
 		"has said 'Set up SRST at 150 sites'; has said 'second way out at 150 sites'\n"
-		"has said '300 findings'; has said ' and 147 more (150 phones)'\n"
+		"has said '300 findings'; has said 'WAN of 150 sites .*That site'\n"
 		"rehome audit lab.lua --json --no-report | python3 -c 'import json, sys; "
 		"f = json.load(sys.stdin)[\"failures\"]; "
 		"print(*sorted({(s[\"kind\"], s[\"changes_only\"], len(s[\"dial\"])) for s in "
@@ -203,7 +201,7 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		CASE(a_pass_says_that_emergency_calls_fail_and_junit_agrees_with_the_status),
-		CASE(the_page_starts_with_the_decisions_and_groups_what_is_alike),
+		CASE(the_page_starts_with_the_survival_table_and_the_decisions),
 		CASE(a_fix_resolves_a_finding_although_far_ends_and_srst_are_not_checked),
 		CASE(the_page_shows_the_main_findings_on_the_map),
 		CASE(many_sites_that_are_alike_need_few_decisions_and_lines),

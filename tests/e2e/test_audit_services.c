@@ -49,7 +49,7 @@ static const struct row {
 	const char *says;     /* in the terminal, or NULL */
 } rows[] = {
 	/* emergency calls */
-	{ PHONES SOUND_TRUNK ROUTES(EMERGENCY), "", 0, "", "yes, via t" },
+	{ PHONES SOUND_TRUNK ROUTES(EMERGENCY), "--details", 0, "", "yes, via t" },
 	{ PHONES TRUNK("pool = 'q', css = 'Local'") ROUTES(EMERGENCY), "", 0,
 	  "!emergency-call-lost:911 trunk-on-one-node:t", "2 phones cannot call 911 when c fails" },
 	{ PHONE("pool = 'p', css = 'Local'") SOUND_TRUNK ROUTES(EMERGENCY), "", 0,
@@ -107,8 +107,7 @@ static const struct row {
 	/* A failure is not blamed for a call that never works. */
 	{ PHONE("pool = 'p', css = 'Local'") GATEWAYS("p") SOUND_TRUNK LIST("'S0@gw', 't'")
 		  ROUTES("{ '911', partition = 'Out', route_list = 'L' }"),
-	  "", 0, "!emergency-call-fails:911",
-	  "gateway gw calls to 911 from main take another way" },
+	  "", 0, "!emergency-call-fails:911", "gw \u2713 \u2713" },
 	/* gateways and far ends that fail */
 	{ PHONES GATEWAYS("p") LIST("'S0@gw', 'S1@gw'") VIA_LIST, "", 0, "!emergency-call-lost:911",
 	  "when gateway gw fails" },
@@ -160,7 +159,7 @@ static const struct row {
 	{ PHONES
 	  "gateways = { { 'S0/DS1-0@gw', protocol = 'MGCP', pool = 'p', group = 'h' } }, " LIST(
 		  "'S0/DS1-0@gw'") VIA_LIST,
-	  "", 0,
+	  "--details", 0,
 	  "!emergency-call-lost:911 !emergency-call-lost:911 gateway-on-one-node:S0/DS1-0@gw",
 	  "via S0/DS1-0@gw" },
 	{ PHONES SOUND_TRUNK

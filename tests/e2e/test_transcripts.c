@@ -223,7 +223,7 @@ START_TEST(a_new_topology_passes_the_audit)
 	ck_assert_int_eq(rehome_run("new topology %s/lab", rehome_place), 0);
 	ck_assert_int_eq(rehome_run("audit %s/lab.lua --no-report", rehome_place), 0);
 	rehome_says("No findings");
-	rehome_says("phones use SRST");
+	rehome_says("\u25d0 Local");
 	ck_assert_int_eq(rehome_run("admin create %s/lab.db --topology company", rehome_place), 0);
 	ck_assert_int_eq(
 		rehome_run("new topology %s/copy --topology %s/lab.db", rehome_place, rehome_place),

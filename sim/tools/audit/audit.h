@@ -6,7 +6,7 @@
  *	run.c					simulates it; see simulation.h
  *	checks.c and finding_*.c		judge the results; see check.h
  *	result.c				puts everything into one JSON object,
- *	survival.h				adds the survival table to it,
+ *	survival.c				adds the survival table to it,
  *	terminal.c, page.c			which these show
  *	moment.h				films the main findings for the page
  *
@@ -211,7 +211,9 @@ struct audit_failure {
 	 * nothing moves. */
 	const char *host;
 	const struct audit_site *host_site;
-	bool resource;	 /* the host is a media resource */
+	bool hosts_media; /* kind "node": it has media resources, which killing its programs leaves */
+	bool resource;	  /* the host is a media resource */
+	json_t *unplugs; /* the gateway's endpoints, or the resource, by name; else NULL */
 	json_t *inbound; /* the calls from outside that it loses, as in `services`; or NULL */
 	struct audit_indexes calls; /* if audit_is_local: the only ones that it can change */
 	/* Kind "maintenance", which is not in audit.failures: its step, and the state before that. */
@@ -279,8 +281,7 @@ struct audit {
 	void *shared;			     /* holds the results */
 	size_t shared_size;
 	struct audit_failures *changed_by; /* by test call */
-	struct audit_failures
-		rows; /* of the survival table: the healthy cluster, then each first */
+	struct audit_failures rows;	/* of the survival table: healthy, then the first of each */
 	struct audit_finding *findings; /* a list; see finding.h */
 	size_t findings_n;
 	const struct audit_check *check; /* the one that is running; see check.h */
@@ -435,8 +436,13 @@ void audit_check_all(struct audit *a);
 #define AUDIT_EMERGENCY_CALLS "emergency calls" /* if they are not checked, the verdict says so */
 /* Replaces the scenarios of an earlier audit in that directory. */
 int audit_write_scenarios(struct audit *a, const char *directory, struct sim_error *err);
+int audit_write_scenario(const char *path, const char *text, struct sim_error *err);
 /* The result. Its failures have only the calls that change; audit_print_json adds the others. */
 json_t *audit_result(struct audit *a);
+/* Adds `survival` to a result whose findings are final, and fills in a->rows. With a directory, it also
+ * writes the tests of the rows there. */
+int audit_add_survival(struct audit *a, json_t *result, const char *directory,
+		       struct sim_error *err);
 void audit_print_json(const json_t *result);
 /* Where a call ends up, in words. n is NULL unless the call is to a route point or hunt pilot. */
 const char *audit_call_text(struct audit *a, const struct audit_number *n,

@@ -188,15 +188,11 @@ void audit_scenario_call(struct audit *a, struct audit_finding *finding,
 /* A call to the number, whose key is given, must ring without its internal forward. */
 void audit_scenario_external_call(struct audit *a, struct audit_finding *finding,
 				  const struct audit_number *n, const char *key);
-/* The caller must reach the number without the failure's gateway. Other failures get no scenario. */
+/* The caller must reach the number without the failure's gateway, or in SRST if its site is stored.
+ * The call must not leave with the digits `misled`, which may be NULL. */
 struct audit_caller;
-void audit_scenario_gateway(struct audit *a, struct audit_finding *finding,
-			    const struct audit_failure *f, const struct audit_caller *c,
-			    const char *number);
-/* The caller must reach the number in SRST. There is no scenario unless its site is stored. */
-struct audit_srst_call;
-void audit_scenario_srst_call(struct audit *a, struct audit_finding *finding,
-			      const struct audit_failure *f, const struct audit_caller *c,
-			      const char *number, const struct audit_srst_call *call);
+void audit_scenario_dial(struct audit *a, struct audit_finding *finding,
+			 const struct audit_failure *f, const struct audit_caller *c,
+			 const char *number, const char *misled);
 
 #endif

@@ -326,8 +326,8 @@ static struct audit_finding *report(struct audit *a, const struct loss *l)
 	fix(a, finding, l);
 	mention_pools(a, finding, l);
 	audit_mention_guess(a, finding, d);
-	if (!l->call->lacks) /* the scenario does not answer */
-		audit_scenario_gateway(a, finding, f, l->caller, d->number);
+	if (!l->call->lacks && !strcmp(f->kind, "gateway"))
+		audit_scenario_dial(a, finding, f, l->caller, d->number, NULL);
 	free(numbers);
 	return finding;
 }

@@ -147,8 +147,8 @@ static struct audit_finding *report_route(struct audit *a, const struct route *r
 	if (f->host)
 		finding->cause = audit_finding_of(a, "emergency-call-lost", NULL, f);
 	audit_fix_route(a, finding, f, call, healthy, s->pool);
-	if (s->caller)
-		audit_scenario_gateway(a, finding, f, s->caller, s->dial);
+	if (s->caller && !strcmp(f->kind, "gateway"))
+		audit_scenario_dial(a, finding, f, s->caller, s->dial, NULL);
 	return finding;
 }
 

@@ -305,10 +305,20 @@ static void remove_scenarios(const char *directory)
 
 	for (const struct dirent *e; dir && (e = readdir(dir));)
 		if (fnmatch("finding-[1-9]*.lua", e->d_name, 0) == 0 ||
-		    fnmatch("survival-[0-9]*-[1-9]*.lua", e->d_name, 0) == 0)
+		    fnmatch("survival-[1-9]*.lua", e->d_name, 0) == 0)
 			unlinkat(dirfd(dir), e->d_name, 0);
 	if (dir)
 		closedir(dir);
+}
+
+int audit_write_scenario(const char *path, const char *text, struct sim_error *err)
+{
+	struct sim_output out;
+
+	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, err) < 0)
+		return -1;
+	fputs(text, out.file);
+	return sim_output_commit(&out, err);
 }
 
 int audit_write_scenarios(struct audit *a, const char *directory, struct sim_error *err)
@@ -316,15 +326,10 @@ int audit_write_scenarios(struct audit *a, const char *directory, struct sim_err
 	if (!sim_output_holds_input(directory))
 		remove_scenarios(directory);
 	for (struct audit_finding *finding = a->findings; finding; finding = finding->next) {
-		struct sim_output out;
-
 		if (!finding->scenario)
 			continue;
 		finding->path = audit_format(a, "%s/finding-%zu.lua", directory, finding->number);
-		if (sim_output_open(&out, finding->path, SIM_OUTPUT_REPLACE, err) < 0)
-			return -1;
-		fputs(finding->scenario, out.file);
-		if (sim_output_commit(&out, err) < 0)
+		if (audit_write_scenario(finding->path, finding->scenario, err) < 0)
 			return -1;
 	}
 	return 0;

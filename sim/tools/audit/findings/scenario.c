@@ -7,9 +7,7 @@
 #include "common/base/checked.h"
 #include "sim/base/lua_text.h"
 #include "sim/base/json_text.h"
-#include "sim/tools/audit/output/survival.h"
-#include "sim/tools/audit/output/view.h"
-#include "sim/tools/audit/simulate/gateway.h"
+#include "sim/tools/audit/simulate/ability.h"
 #include "sim/tools/audit/simulate/sites.h"
 #include "sim/topology/trunk_place.h"
 
@@ -359,117 +357,89 @@ static void write_similar_phone(struct audit *a, FILE *out, const struct audit_c
 		      "\t\" --device-css $\")\n"
 		      "c:administer \"add line " CALLER " 1 00000000/" AUDIT_NAME "\"\n"
 		      "local caller = c:phone \"" CALLER "\"\n"
-		      "expect(caller, \"StationRegisterAck\", within \"15s\")\n"
-		      "settle \"15s\"\n\n",
+		      "expect(caller, \"StationRegisterAck\", within \"15s\")\n\n",
 		      audit_quoted(a, c->css[0]), audit_quoted(a, c->pool),
 		      audit_quoted(a, c->css[1]));
 }
 
-void audit_scenario_gateway(struct audit *a, struct audit_finding *finding,
-			    const struct audit_failure *f, const struct audit_caller *c,
-			    const char *number)
+/* Causes any failure but that of an application, and then requires that the call works, and does not
+ * leave as `misled`, which may be NULL. Returns false if a scenario cannot cause the failure. */
+static bool write_attempt(struct audit *a, FILE *out, const struct audit_failure *f,
+			  const char *phone, const char *number, const char *misled)
 {
-	bool possible = true;
-	FILE *out;
+	bool possible = f->wan ? audit_site_is_stored(a, f->wan) : !f->host || f->unplugs;
 
-	if (strcmp(f->kind, "gateway") != 0)
-		return;
-	out = begin(a, finding);
-	write_similar_phone(a, out, c);
-	for (const struct audit_way *way = a->ways; way < a->ways + a->ways_n; way++)
-		if (way->needs == f && !way->trunk) {
-			sim_lua_print(out, "c:unplug \"$\"\n", way->name);
-			possible = possible && strlen(way->name) <= SIM_GATEWAY_NAME_MAX;
-		}
-	fputs("advance \"3s\"\n\n-- If the fix is a SIP trunk, give it a far end here.\n", out);
-	write_call(a, out, number, "GWY-09");
-	end(finding, out, possible);
+	fputs("advance \"10s\" -- A gateway does not fall back while the cluster starts.\n", out);
+	write_failure(a, out, f);
+	if (f->wan || f->hosts_media)
+		sim_lua_print(out, f->wan ? "c:fail_wan \"$\"\n" : "c:power_off \"$\"\n",
+			      f->wan ? f->wan->name : f->name);
+	for (size_t i = 0; i < json_array_size(f->unplugs); i++) {
+		const char *name = json_string_value(json_array_get(f->unplugs, i));
+
+		sim_lua_print(out, "c:unplug \"$\"\n", name);
+		possible = possible && strlen(name) <= SIM_GATEWAY_NAME_MAX;
+	}
+	sim_lua_print(out,
+		      "\n-- If the fix is a SIP trunk, give it a far end here.\n"
+		      "local call, works\nfor _ = 1, $ do\n\tadvance \"$\"\n"
+		      "\tcall = c:explain(\"$\", { from = \"$\" })\n"
+		      "\tworks = call.story.outcome == \"offered\"",
+		      f->wan ? "15" : "3", f->wan ? "20s" : "5s", number, phone);
+	if (misled)
+		sim_lua_print(out, " and call.story.sent ~= \"$\"", misled);
+	fputs("\n\tif works then break end\nend\nassert(works, call.says[1])\n", out);
+	return possible;
 }
 
-void audit_scenario_srst_call(struct audit *a, struct audit_finding *finding,
-			      const struct audit_failure *f, const struct audit_caller *c,
-			      const char *number, const struct audit_srst_call *call)
+static FILE *begin_with_sites(struct audit *a, struct audit_finding *finding)
 {
 	FILE *out = audit_scenario_begin(a, finding);
 
 	fputs("\trealistic = false, -- This only makes the run shorter.\n})\n", out);
-	write_similar_phone(a, out, c);
-	fputs("advance \"10s\" -- A gateway does not fall back while the cluster starts.\n"
-	      "local start = mark()\n",
-	      out);
-	write_failure(a, out, f);
-	if (f->wan)
-		sim_lua_print(out, "c:fail_wan \"$\"\n", f->wan->name);
-	fputs("expect(caller, \"StationRegisterAck\", from(start), within \"5m\")\n"
-	      "advance \"3s\"\n",
-	      out);
-	write_call(a, out, number, "GWY-07");
-	if (call->truncated)
-		sim_lua_print(out,
-			      "never(c:gateway \"$\", \"GatewayCall\", { called = \"$\" },\n"
-			      "\tfrom(start), within \"1s\")\n",
-			      call->way->name, call->truncated);
-	end(finding, out,
-	    audit_site_is_stored(a, c->site) && (!f->wan || audit_site_is_stored(a, f->wan)));
+	return out;
 }
 
-/* ---- the survival table -------------------------------------------------------------- */
-
-static void write_fault(struct audit *a, FILE *out, const struct audit_failure *f,
-			const json_t *fault, const struct audit_app *stand_in)
+void audit_scenario_dial(struct audit *a, struct audit_finding *finding,
+			 const struct audit_failure *f, const struct audit_caller *c,
+			 const char *number, const char *misled)
 {
-	void *argument = json_object_iter(json_object_get(fault, "args"));
+	FILE *out = begin_with_sites(a, finding);
 
-	if (stand_in) {
-		write_user(out);
-		write_app(a, out, 1, stand_in);
-		write_opens(out, 1, stand_in, false);
-	}
-	fputs("advance \"10s\" -- A gateway does not fall back while the cluster starts.\n\n", out);
-	if (fault)
-		sim_lua_print(out, "c:$ \"$\"\n", audit_text(fault, "verb"),
-			      stand_in && f->app == stand_in
-				      ? "app:audit1"
-				      : json_string_value(json_object_iter_value(argument)));
+	write_similar_phone(a, out, c);
+	end(finding, out,
+	    write_attempt(a, out, f, CALLER, number, misled) &&
+		    (f->host || audit_site_is_stored(a, c->site)));
 }
 
 /* An application that the source does not start gets a stand-in, which is at the main site. */
-json_t *audit_scenario_cell(struct audit *a, const struct audit_example *e, const json_t *cell,
-			    const json_t *fault)
+json_t *audit_scenario_attempt(struct audit *a, const struct audit_attempt *t, const char *summary)
 {
-	const struct audit_call *before = audit_attempt(a, a->failures, e->caller, e->ability,
-							(size_t)(e->phone - a->devices))
-						  .call;
-	const struct audit_device *callee =
-		before->ringing_n ? &a->devices[*before->ringing] : NULL;
-	const struct audit_app *app =
-		callee && !callee->phone_site ? callee->owner : e->ability->app;
-	const struct audit_app *stand_in = app && app >= a->apps + a->topology->apps_n ? app : NULL;
-	const char *number = audit_sample(a, audit_healthy(a), e->caller, e->ability);
-	struct audit_finding test = { .summary =
-					      audit_format(a, "%s. %s", audit_text(cell, "title"),
-							   audit_text(cell, "text")) };
+	const struct audit_call *usual = t->healthy;
+	const struct sim_device *phone = a->devices[t->phone].is;
+	const bool to_app = usual->ringing_n && !a->devices[*usual->ringing].phone_site;
+	const struct audit_app *app = to_app ? a->devices[*usual->ringing].owner : t->ability->app;
+	const bool stand_in = app && app >= a->apps + a->topology->apps_n;
+	const char *number = audit_sample(a, a->failures, t->caller, t->ability), *misled = NULL;
+	struct audit_finding test = { .summary = summary };
 	json_t *text;
 	FILE *out;
 
-	if (json_is_null(fault) || !number || e->phone->is->outside ||
-	    (before->way && before->way->trunk) || (before->diverted && !before->way) ||
-	    (stand_in && stand_in->site != a->sites) ||
-	    (e->failure->wan && !audit_site_is_stored(a, e->failure->wan)))
+	if (!number || phone->outside || (stand_in && app->site != a->sites) || usual->diverted ||
+	    (usual->way && usual->way->trunk))
 		return json_null();
-	out = audit_scenario_begin(a, &test);
-	fputs("\trealistic = false, -- This only makes the run shorter.\n})\n", out);
-	write_fault(a, out, e->failure, fault, stand_in);
-	sim_lua_print(out,
-		      "\n-- The call must work within five minutes.\n"
-		      "local call, works\nfor _ = 1, 15 do\n\tadvance \"20s\"\n"
-		      "\tcall = c:explain(\"$\", { from = \"$\" })\n"
-		      "\tworks = call.story.outcome == \"offered\"",
-		      number, e->phone->is->name);
-	if (e->attempt.misled)
-		sim_lua_print(out, " and call.story.sent ~= \"$\"", e->attempt.misled);
-	fputs("\n\tif works then break end\nend\nassert(works, call.says[1])\n", out);
-	end(&test, out, true);
+	out = begin_with_sites(a, &test);
+	if (stand_in) {
+		write_user(out);
+		write_app(a, out, 1, app);
+		write_opens(out, 1, app, false);
+	}
+	if (t->failure->app)
+		sim_lua_print(out, "c:kill \"app:$\"\n",
+			      stand_in ? "audit1" : t->failure->app->name);
+	if (t->ability->kind == AUDIT_EMERGENCY && strlen(number) > 2)
+		misled = number + strlen(number) - 2; /* as 9.! sends 911 */
+	end(&test, out, write_attempt(a, out, t->failure, phone->name, number, misled));
 	text = sim_json_text(test.scenario);
 	free(test.scenario);
 	return text;

@@ -1,5 +1,5 @@
-/* The HTML page of an audit: the result, the main findings on the map and the decisions, then the sites
- * and failures that behave alike. Details are folded, and are not printed. */
+/* The HTML page of an audit: the result, the survival table and the map, the decisions, and then the
+ * failures. Details are folded, and are not printed. */
 #include "sim/tools/audit/audit.h"
 
 #include <stdlib.h>
@@ -11,7 +11,7 @@
 #include "sim/tools/audit/output/view.h"
 
 #define NAMES_IN_VIEW 8
-#define MEMBERS_MAX   25 /* failures of one group that are shown in full */
+#define KIND_MAX      50 /* failures that are shown in full */
 #define LINES_MAX     50
 
 static const char style[] =
@@ -123,68 +123,85 @@ static void put_decision(FILE *f, const json_t *result, const json_t *decision, 
 	fputs("</section>\n", f);
 }
 
-/* ---- sites and failures -------------------------------------------------------------- */
+/* ---- failures ------------------------------------------------------------------------ */
 
-static void put_cell(FILE *f, const char *tone, const char *text)
+/* A cell links to its explanation, which is shown as the target. `shown` is the row's first failure. */
+static void put_row(FILE *f, FILE *notes, size_t number, const json_t *row, const json_t *shown)
 {
-	fprintf(f, "<td class=\"%s\">", tone);
-	xml_put(f, *text ? "" : "&ndash;", text, "</td>");
+	xml_put(f, "<tr><th scope=\"row\">", number ? audit_text(row, "label") : "Nothing",
+		"</th>");
+	AUDIT_EACH (cell, row, "cells") {
+		const json_t *own = json_array_get(json_object_get(shown, "cells"), cell_index);
+		const char *test = basename(audit_text(own, "scenario"));
+		const char *title =
+			*audit_text(own, "title") ? audit_text(own, "title") : "This works";
+
+		fprintf(f, "<td><a class=\"%s\" href=\"#cell-%zu-%zu\" data-row=\"%zu\" ",
+			audit_text(cell, "result"), number, cell_index, number);
+		xml_put(f, "title=\"", title, "\">");
+		fprintf(f, "%s ", audit_cell_symbol(cell));
+		xml_put(f, "", audit_is(cell, "word", "?") ? "Unknown" : audit_text(cell, "word"),
+			"</a></td>");
+		fprintf(notes, "<div id=\"cell-%zu-%zu\">", number, cell_index);
+		xml_put(notes, "<h3>", title, "</h3>");
+		xml_put(notes, "<p>", audit_text(own, "text"), "</p>");
+		if (*test)
+			fprintf(notes, "<p><a href=\"%s\">%s</a> fails until this is fixed.</p>",
+				test, test);
+		fputs("</div>\n", notes);
+	}
+	fputs("</tr>\n", f);
 }
 
-static void put_sites(FILE *f, const json_t *result)
+static void put_survival(FILE *f, const json_t *table)
 {
-	json_t *groups = audit_site_groups(result);
+	const json_t *healthy = json_object_get(table, "healthy"),
+		     *failures = json_object_get(table, "failures");
+	char *text;
+	size_t size;
+	FILE *notes = audit_text_open(&text, &size);
 
-	fputs("<h2>Sites</h2>\n<p class=\"hint\">Sites that behave alike share a row.</p>\n<table "
-	      "id=\"sites\">"
-	      "<thead><tr><th>Sites</th><th>Can call</th><th>These calls need</th><th>Without its "
-	      "WAN link</th></tr></thead>\n<tbody>\n",
-	      f);
-	AUDIT_EACH_OF (g, groups) {
-		put_names(f, "<tr><th scope=\"row\">", g, "names", "");
-		fprintf(f, "<small>%lld phone%s</small></th>", audit_number(g, "phones"),
-			audit_number(g, "phones") == 1 ? "" : "s");
-		put_cell(f, audit_flag(g, "calls_lost") ? "lost" : "", audit_text(g, "calls"));
-		put_cell(f, *audit_text(g, "losses") ? "lost" : "", audit_text(g, "losses"));
-		put_cell(f, audit_flag(g, "wan_lost") ? "lost" : "", audit_text(g, "wan"));
-		fputs("</tr>\n", f);
+	xml_put(f, "<section id=\"survival\"><h2>", audit_text(table, "title"),
+		"</h2>\n<div><table><thead><tr><th>If this fails</th>");
+	AUDIT_EACH (ability, table, "abilities")
+		xml_put(f, "<th>", audit_text(ability, "label"), "</th>");
+	fputs("</tr></thead>\n<tbody>\n", f);
+	put_row(f, notes, 0, healthy, healthy);
+	AUDIT_EACH (row, table, "rows") {
+		const json_t *first = json_array_get(json_object_get(row, "failures"), 0);
+
+		put_row(f, notes, row_index + 1, row,
+			json_array_get(failures, (size_t)json_integer_value(first)));
 	}
-	fputs("</tbody></table>\n", f);
-	json_decref(groups);
+	fclose(notes);
+	xml_put(f, "</tbody></table></div>\n<p class=\"hint\">", audit_text(table, "note"),
+		" Select a cell to see why.</p>\n");
+	fprintf(f, "<aside>%s</aside></section>\n", text);
+	free(text);
 }
 
 static void put_failures(FILE *f, const json_t *result)
 {
 	const struct audit_view view = { put_line, f, NAMES_IN_VIEW, LINES_MAX };
-	json_t *groups = audit_failure_groups(result);
+	const json_t *state, *previous = NULL;
+	size_t alike = 0;
 
-	fputs("<h2>Failures</h2>\n<p class=\"hint\">Failures with the same effect share a row. "
-	      "<code>rehome audit --json</code> has each in full.</p>\n<table id=\"failures\">"
-	      "<thead><tr><th>Failure</th><th>Effect</th></tr></thead>\n<tbody>\n",
-	      f);
-	AUDIT_EACH_OF (g, groups) {
-		put_names(f, "<tr><th scope=\"row\">", g, "names", "</th>");
-		fprintf(f, "<td class=\"%s\"><details><summary>", audit_text(g, "tone"));
-		xml_put(f, "", audit_text(g, "effect"), "</summary>\n");
-		for (size_t i = 0; i < audit_size(g, "states") && i < MEMBERS_MAX; i++) {
-			const json_t *state =
-				audit_state_at(result, (size_t)json_integer_value(json_array_get(
-							       json_object_get(g, "states"), i)));
-
-			xml_put(f, "<div class=\"state\"><h4>", audit_text(state, "name"),
-				"</h4><dl>");
-			audit_view_failure(&view, state);
-			fputs("</dl></div>\n", f);
-		}
-		if (audit_size(g, "states") > MEMBERS_MAX)
-			fprintf(f, "<p>And %zu more like these.</p>",
-				audit_size(g, "states") - MEMBERS_MAX);
-		fputs("</details></td></tr>\n", f);
+	fprintf(f,
+		"<h2>Failures</h2>\n<p class=\"hint\">Up to %d of each kind, without the pairs "
+		"that leave all devices in service. <code>rehome audit --json</code> has "
+		"all.</p>\n<div id=\"failures\">",
+		KIND_MAX);
+	for (size_t i = 0; (state = audit_state_at(result, i)); i++, previous = state) {
+		alike = audit_is(previous, "kind", audit_text(state, "kind")) ? alike : 0;
+		if ((audit_is(state, "kind", "pair") && !audit_size(state, "out_of_service")) ||
+		    ++alike > KIND_MAX)
+			continue;
+		xml_put(f, "<details class=\"more\"><summary>", audit_text(state, "name"),
+			"</summary><dl>");
+		audit_view_failure(&view, state);
+		fputs("</dl></details>\n", f);
 	}
-	fputs("</tbody></table>\n<details class=\"more\"><summary>Without a failure</summary><dl>",
-	      f);
-	audit_view_failure(&view, audit_state_at(result, 0));
-	fputs("</dl></details>\n", f);
+	fputs("</div>\n", f);
 	if (audit_size(result, "application_failures")) {
 		fputs("<details class=\"more\"><summary>When the application of a route point "
 		      "fails</summary><dl>",
@@ -192,7 +209,6 @@ static void put_failures(FILE *f, const json_t *result)
 		audit_view_application_failures(&view, result);
 		fputs("</dl></details>\n", f);
 	}
-	json_decref(groups);
 }
 
 /* ---- the map ------------------------------------------------------------------------- */
@@ -212,16 +228,15 @@ static void put_data(FILE *f, const char *id, const char *json)
 /* The script fills the section in, and shows it. */
 static void put_map(FILE *f, const json_t *result, const json_t *map)
 {
-	const size_t n = audit_size(map, "moments");
+	const size_t n = audit_size(json_object_get(map, "scenes"), "moments");
 
 	if (*audit_text(map, "omitted"))
 		xml_put(f, "<p class=\"hint\" id=\"no-map\">This page has no map: ",
 			audit_text(map, "omitted"), ".</p>\n");
-	if (!n)
+	if (!audit_size(map, "films"))
 		return;
-	fputs("<section id=\"on-map\" hidden><header><h2>Main findings</h2><span "
-	      "id=\"choices\"></span>",
-	      f);
+	fprintf(f, "<section id=\"on-map\" hidden><header><h2>%s</h2><span id=\"choices\"></span>",
+		n ? "Main findings" : "Map");
 	if (n < audit_size(result, "decisions"))
 		fprintf(f,
 			"<span class=\"hint\">The map shows the first %zu of %zu decisions.</span>",
@@ -233,7 +248,7 @@ static void put_map(FILE *f, const json_t *result, const json_t *map)
 
 static void put_script(FILE *f, const json_t *map)
 {
-	char id[32], *moments = json_dumps(json_object_get(map, "moments"), JSON_COMPACT);
+	char id[32], *moments = json_dumps(json_object_get(map, "scenes"), JSON_COMPACT);
 
 	if (!moments)
 		return;
@@ -285,7 +300,7 @@ static void put_head(FILE *f, const json_t *result, const json_t *map)
 		"<title>Redundancy audit: "
 		"%s</title>\n<style>\n%s%s</style>\n</head>\n<body>\n<main>\n"
 		"<h1 class=\"%s\">Result: %s</h1>\n",
-		outcome, style, audit_size(map, "moments") ? map_style : "", audit_tone(result),
+		outcome, style, audit_size(map, "films") ? map_style : "", audit_tone(result),
 		outcome);
 	xml_put(f, "<p>", audit_text(result, "summary"), " ");
 	xml_put(f, "", audit_tally(result, tally), "</p>\n");
@@ -337,7 +352,6 @@ static void put_body(FILE *f, const json_t *result)
 		audit_view_baseline(&view, result);
 		fputs("</dl>\n", f);
 	}
-	put_sites(f, result);
 	if (audit_size(result, "gateways")) {
 		fputs("<h2>Gateways</h2>\n<dl>", f);
 		audit_view_gateways(&view, result);
@@ -362,7 +376,10 @@ int audit_write_page(const json_t *result, const json_t *map, const char *path,
 	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, err) < 0)
 		return -1;
 	put_head(out.file, result, map);
+	fputs("<div id=\"first\">", out.file);
+	put_survival(out.file, json_object_get(result, "survival"));
 	put_map(out.file, result, map);
+	fputs("</div>\n", out.file);
 	put_body(out.file, result);
 	fputs("</main>\n", out.file);
 	put_script(out.file, map);

@@ -1,19 +1,46 @@
-/* The survival table as JSON: its columns, its failures, and the rows into which they fold. */
-#include "sim/tools/audit/output/survival.h"
-
-#include <stdlib.h>
+/* The survival table as JSON: who loses which ability in each single failure, and why. */
+#include <ctype.h>
 #include <string.h>
 
 #include "sim/base/json_text.h"
-#include "sim/base/output.h"
 #include "sim/tools/audit/findings/finding.h"
 #include "sim/tools/audit/output/view.h"
+#include "sim/tools/audit/simulate/ability.h"
 #include "sim/tools/audit/simulate/sites.h"
 
-#define TESTS_MAX  100
-#define LABELS_MAX 3 /* in the label of a row */
+#define FINDINGS_MAX 5 /* of a cell */
+#define LABELS_MAX   3 /* in the label of a row */
+#define LABEL_WIDTH  24
+#define TESTS_MAX    60 /* twice as many, to give one to the first failure of each row */
+#define SERVERS	     " node-capacity group-redundancy site-server "
+#define CTI	     SERVERS "ctimanager-redundancy application-wan application-login "
 
-/* Failures of one family can share a row. A label is a name and `suffix`. */
+enum result { OK, REDUCED, NOT_CHECKED, LOST };
+
+/* A title has `before` and `after` around the ability. The findings of `checks` can be the cause. */
+static const struct fate {
+	enum result result;
+	const char *word, *before, *after, *checks;
+} fates[] = {
+	[AUDIT_VIA] = { REDUCED, NULL, "can", " only through another site", " emergency-site " },
+	[AUDIT_ONLY_SRST] = { REDUCED, "In SRST", "can", " only in SRST", SERVERS },
+	[AUDIT_LOCAL] = { REDUCED, "Local", "can", " only within the site", SERVERS },
+	[AUDIT_FORWARDED] = { REDUCED, "Forwarded", "cannot", ", but the call is forwarded", CTI },
+	[AUDIT_UNTRIED] = { NOT_CHECKED, "?", "may be unable to", "", "" },
+	[AUDIT_CALL_FAILS] = { LOST, NULL, "cannot", "", " media-failover site-media " },
+	[AUDIT_SRST_FAILS] = { LOST, NULL, "cannot", "", SERVERS "srst-calls srst-phones " },
+	[AUDIT_UNREGISTERED] = { LOST, NULL, "cannot", "", SERVERS "site-srst device-service " },
+};
+
+/* The checks for AUDIT_CALL_FAILS, unless the call lacks a media resource. */
+static const char *const call_checks[] = {
+	[AUDIT_INSIDE] = " hidden-number ",
+	[AUDIT_OUT] = " route route-list route-list-nodes gateway-nodes trunk-nodes ",
+	[AUDIT_EMERGENCY] = " emergency-dialing emergency-failover route-point ",
+	[AUDIT_APP] = CTI "route-point ",
+};
+
+/* The failures in the table. Those of one family can share a row. A label ends with `suffix`. */
 static const struct kind {
 	const char *name, *family, *suffix;
 } kinds[] = {
@@ -27,267 +54,449 @@ static const struct kind {
 	{ "application", "applications", "" },
 };
 
-struct row {
-	struct audit_indexes trials;
-	json_t *cells;
-	long long lost, doubts, reduced; /* in the cells of its first failure; lost counts phones */
+struct column {
+	const struct audit_ability *ability;
+	bool *never;	   /* by device: it lacks the ability even without a failure */
+	size_t able;	   /* the number of the other phones */
+	const char *doubt; /* why it is not known for some of those, or NULL */
+
+	/* Of the latest failure: the phones that have the worst result, and their worst attempt. */
+	size_t phones;
+	json_t *sites;
+	const struct audit_site *last; /* of those sites */
+	struct audit_attempt worst;
 };
+
+struct row {
+	const struct audit_failure *first;
+	json_t *cells, *failures, *labels; /* the cells are those of the first failure */
+	uint32_t nodes; /* that fail as a whole, and so stand for their programs */
+	bool several_sites;
+	long long weight;
+	UT_hash_handle hh;
+};
+
+struct table {
+	struct audit *audit;
+	const json_t *result;
+	json_t *json;
+	const char *directory; /* for the tests, or NULL */
+	struct column *columns;
+	struct row *rows;
+	int tests, survived, not_checked;
+	json_t *by_failure;	/* the indexes of findings, by the name of a failure or "" */
+	size_t *visited, visit; /* by site */
+};
+
+static const struct audit_site *site_of(const struct audit_failure *f)
+{
+	return f->wan ? f->wan : f->app ? f->app->site : f->host_site;
+}
+
+/* ---- counting phones ----------------------------------------------------------------- */
+
+static const char *reason(struct audit *a, const struct audit_attempt *e)
+{
+	const char *number = audit_sample(a, e->failure, e->caller, e->ability);
+	const char *from = a->devices[e->phone].first.dn, *when = audit_when(a, e->failure);
+
+	if (e->fate == AUDIT_UNREGISTERED)
+		return audit_format(a, "Phones of pool %s have no CallManager and no SRST %s.",
+				    e->caller->pool, when);
+	if (!number)
+		return audit_format(a, "%s has no colleague with service to call %s.", from, when);
+	return audit_format(a, "%c%s, a call from %s to %s %s.", toupper(*when), when + 1, from,
+			    number, e->text ? e->text : audit_call_text(a, NULL, e->call));
+}
+
+static void count(struct audit *a, struct column *column, const struct audit_attempt *e)
+{
+	const enum result result = fates[e->fate].result, before = fates[column->worst.fate].result;
+
+	if (e->failure->scope == AUDIT_HEALTHY) {
+		column->never[e->phone] = result == LOST || e->fate == AUDIT_FORWARDED;
+		column->able += !column->never[e->phone];
+		if (result == NOT_CHECKED && !column->doubt)
+			column->doubt = reason(a, e);
+	}
+	if (result == OK || result < before)
+		return;
+	if (result > before) {
+		column->phones = 0;
+		column->sites = audit_json_scratch(a, json_array());
+	}
+	if (!column->phones++ || column->last != e->caller->site)
+		json_array_append_new(column->sites, sim_json_text(e->caller->site->name));
+	column->last = e->caller->site;
+	if (e->fate > column->worst.fate)
+		column->worst = *e;
+}
+
+/* Phones of one caller that are in the same state share an attempt. */
+static void count_site(struct table *t, const struct audit_failure *f, struct column *column,
+		       const struct audit_site *site)
+{
+	struct audit *a = t->audit;
+
+	if (!site || t->visited[site - a->sites] == t->visit)
+		return;
+	t->visited[site - a->sites] = t->visit;
+	AUDIT_EACH_INDEX (k, &site->callers) {
+		struct audit_attempt e = { f, column->ability, .caller = &a->plan->callers[k] };
+		int known = -1;
+
+		AUDIT_EACH_INDEX (i, &e.caller->phones) {
+			const int state = 4 * !audit_at(a, f->state, i) +
+					  2 * audit_in_srst(a, f->state, i) +
+					  audit_keys(&a->devices[i]);
+
+			e.phone = i;
+			if (state != known)
+				audit_try(a, &e);
+			known = state;
+			if (!column->never[i])
+				count(a, column, &e);
+		}
+	}
+}
+
+/* A local failure can affect only its own site, and those whose calls it changes. */
+static void count_sites(struct table *t, const struct audit_failure *f, struct column *column)
+{
+	const struct audit *a = t->audit;
+	const bool everywhere = !audit_is_local(f) || (f->app && f->app == column->ability->app);
+
+	t->visit++;
+	column->worst.fate = AUDIT_ABLE;
+	count_site(t, f, column, f->wan);
+	for (size_t i = 0; everywhere && i < a->sites_n; i++)
+		count_site(t, f, column, &a->sites[i]);
+	for (size_t i = 0; !everywhere && i < f->state->changes_n; i++) {
+		const struct audit_caller *c = audit_dialer(a, f->state->changes[i].index);
+
+		count_site(t, f, column, c ? c->site : NULL);
+	}
+}
+
+/* ---- a cell -------------------------------------------------------------------------- */
+
+static bool explains(struct audit *a, const json_t *finding, const struct audit_attempt *e)
+{
+	const struct audit_device *d = audit_device(a, audit_text(finding, "subject"));
+	const char *checks = fates[e->fate].checks;
+	char check[64];
+
+	if (e->failure->app)
+		return d && d->owner == e->failure->app && e->fate != AUDIT_FORWARDED;
+	if (e->fate == AUDIT_SRST_FAILS && e->ability->app)
+		checks = SERVERS;
+	if (e->fate == AUDIT_CALL_FAILS && !e->call->lacks)
+		checks = call_checks[e->ability->kind];
+	snprintf(check, sizeof(check), " %s ", audit_text(finding, "check"));
+	return strstr(checks, check) != NULL;
+}
+
+/* Those that name the phone come first, and a cause comes before its consequences. */
+static json_t *findings_of(struct table *t, const struct audit_attempt *e)
+{
+	const bool own = e->failure->scope != AUDIT_HEALTHY && !e->failure->app;
+	const char *phone = t->audit->devices[e->phone].is->name;
+	json_t *list = json_array();
+
+	for (int rank = 0; rank < 4; rank++)
+		AUDIT_EACH (index, t->by_failure, own ? e->failure->name : "") {
+			const json_t *k = audit_finding_at(t->result, index);
+
+			if (json_array_size(list) < FINDINGS_MAX && explains(t->audit, k, e) &&
+			    rank == 2 * !audit_lists(json_object_get(k, "devices"), phone) +
+					    !!audit_number(k, "caused_by"))
+				json_array_append_new(list, json_deep_copy(index));
+		}
+	return list;
+}
+
+static const char *word(struct audit *a, const struct column *c)
+{
+	const struct audit_failure *f = c->worst.failure;
+
+	if (fates[c->worst.fate].word)
+		return fates[c->worst.fate].word;
+	if (c->worst.fate == AUDIT_VIA)
+		return audit_format(a, "Via %s", c->worst.call->way->location->name);
+	if (f->scope == AUDIT_HEALTHY ? !c->able : c->phones == c->able && !f->wan)
+		return "All";
+	if (json_array_size(c->sites) > 1)
+		return audit_count(a, json_array_size(c->sites), "site");
+	if (c->last != site_of(f) && c->phones < c->last->phones.n)
+		return audit_count(a, c->phones, "phone");
+	return c->last->name;
+}
+
+static json_t *title(struct audit *a, const struct column *c)
+{
+	const struct fate *fate = &fates[c->worst.fate];
+	const size_t sites = json_array_size(c->sites);
+	const char *who = sites > 1 ? audit_count(a, sites, "site") : c->last->name;
+	const char *what = c->ability->key;
+
+	if (c->ability->kind == AUDIT_EMERGENCY)
+		what = audit_sample(a, c->worst.failure, c->worst.caller, c->ability);
+	if (sites > 1 || c->phones < c->last->phones.n || c->last == a->sites)
+		who = audit_format(a, "%s at %s", audit_count(a, c->phones, "phone"), who);
+	return sim_json_text(
+		audit_format(a, "%s %s call %s%s", who, fate->before, what, fate->after));
+}
+
+static json_t *cell_of(struct table *t, const struct audit_failure *f, struct column *c)
+{
+	static const char *const results[] = { "ok", "reduced", "not_checked", "lost" };
+	enum result result;
+
+	count_sites(t, f, c);
+	result = fates[c->worst.fate].result;
+	if (result < NOT_CHECKED && (c->doubt || (!c->able && result == OK)))
+		return json_pack("{s:s, s:s, s:s, s:o, s:[], s:i, s:[]}", "result", "not_checked",
+				 "word", "?", "title", "Not checked", "text",
+				 sim_json_text(c->doubt ? c->doubt : "No phone can ever do this."),
+				 "sites", "phones", 0, "findings");
+	if (result == OK)
+		return json_pack("{s:s}", "result", "ok");
+	return json_pack("{s:s, s:o, s:o, s:o, s:O, s:I, s:o, s:o*}", "result", results[result],
+			 "word", sim_json_text(word(t->audit, c)), "title", title(t->audit, c),
+			 "text", sim_json_text(reason(t->audit, &c->worst)), "sites", c->sites,
+			 "phones", (json_int_t)c->phones, "findings", findings_of(t, &c->worst),
+			 "test", result == LOST ? json_null() : NULL);
+}
+
+static json_t *cells_of(struct table *t, const struct audit_failure *f)
+{
+	json_t *cells = json_array();
+
+	for (size_t i = 0; i < t->audit->plan->abilities_n; i++)
+		json_array_append_new(cells, cell_of(t, f, &t->columns[i]));
+	return cells;
+}
+
+/* For the latest cells. Those of the first failure of a row also become files. */
+static int add_tests(struct table *t, const json_t *cells, bool first, struct sim_error *err)
+{
+	struct audit *a = t->audit;
+	json_t *cell;
+
+	for (size_t i = 0; t->tests < TESTS_MAX * (1 + first) && (cell = json_array_get(cells, i));
+	     i++) {
+		const char *summary, *path;
+
+		if (!audit_is(cell, "result", "lost"))
+			continue;
+		summary = audit_format(a, "%s. %s", audit_text(cell, "title"),
+				       audit_text(cell, "text"));
+		json_object_set_new(cell, "test",
+				    audit_scenario_attempt(a, &t->columns[i].worst, summary));
+		t->tests++;
+		if (!first || !t->directory || !*audit_text(cell, "test"))
+			continue;
+		path = audit_format(a, "%s/survival-%d.lua", t->directory, t->tests);
+		if (audit_write_scenario(path, audit_text(cell, "test"), err) < 0)
+			return -1;
+		json_object_set_new(cell, "scenario", sim_json_text(path));
+	}
+	return 0;
+}
+
+/* ---- failures and rows --------------------------------------------------------------- */
+
+/* NULL if no single command causes it, as for a far end or an application that is not configured. */
+static json_t *fault_of(struct audit *a, const struct audit_failure *f)
+{
+	const char *const format = "{s:s, s:{s:s}}";
+	const char *target = f->app ? audit_format(a, "app:%s", f->app->name) : f->name;
+
+	if (f->wan && audit_site_number(a, f->wan))
+		return json_pack(format, "verb", "fail_wan", "args", "site", f->wan->name);
+	if (json_array_size(f->unplugs) == 1)
+		return json_pack(format, "verb", "unplug", "args", "phone",
+				 json_string_value(json_array_get(f->unplugs, 0)));
+	if (f->hosts_media)
+		return json_pack(format, "verb", "power_off", "args", "node", target);
+	if (f->wan || f->host || (f->app && f->app >= a->apps + a->topology->apps_n))
+		return NULL;
+	return json_pack(format, "verb", "kill", "args", "target", target);
+}
+
+/* Failures at different sites can share this word. */
+static const char *common_word(const struct audit_failure *f, const json_t *cell)
+{
+	const bool own = site_of(f) && audit_is(cell, "word", site_of(f)->name);
+
+	return own && audit_is(cell, "result", "lost") ? "That site" : audit_text(cell, "word");
+}
+
+/* The row with these results. A lost emergency call weighs most, and a reduced ability least. */
+static struct row *fold(struct table *t, const struct audit_failure *f, const char *key,
+			json_t *cells)
+{
+	struct audit *a = t->audit;
+	long long weight = 0;
+	struct row *row;
+
+	AUDIT_EACH_OF (cell, cells) {
+		const bool emergency = t->columns[cell_index].ability->kind == AUDIT_EMERGENCY;
+
+		key = audit_format(a, "%s\n%s %s", key, audit_text(cell, "result"),
+				   common_word(f, cell));
+		if (audit_is(cell, "result", "lost"))
+			weight += audit_number(cell, "phones") << (emergency ? 40 : 16);
+		weight += 256 * audit_is(cell, "result", "not_checked") +
+			  audit_is(cell, "result", "reduced");
+	}
+	HASH_FIND_STR(t->rows, key, row);
+	if (!row) {
+		row = audit_alloc(a, 1, sizeof(*row));
+		*row = (struct row){ f, cells, json_array(), json_array(), .weight = weight };
+		HASH_ADD_KEYPTR(hh, t->rows, key, strlen(key), row);
+	}
+	row->several_sites |= site_of(f) != site_of(row->first);
+	return row;
+}
 
 static const struct kind *kind_of(const struct audit_failure *f)
 {
-	for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++)
+	for (size_t i = 0; f && i < sizeof(kinds) / sizeof(kinds[0]); i++)
 		if (!strcmp(kinds[i].name, f->kind))
 			return &kinds[i];
 	return NULL;
 }
 
-/* ---- failures ------------------------------------------------------------------------ */
-
-static unsigned node_of(const struct audit_failure *f)
+static int add_failure(struct table *t, const struct audit_failure *f, struct sim_error *err)
 {
-	return (unsigned)__builtin_ctz(f->nodes | f->callmanagers | f->ctimanagers);
+	struct audit *a = t->audit;
+	const uint32_t nodes = f->nodes | f->callmanagers | f->ctimanagers;
+	const unsigned node = nodes ? (unsigned)__builtin_ctz(nodes) : 0;
+	const struct audit_site *site = node ? audit_node_site(a, node) : site_of(f);
+	const char *name = node ? audit_node(a, node) : strchr(f->name, ' ') + 1;
+	json_t *label = sim_json_text(audit_format(a, "%s%s",
+						   f->wan    ? site->name
+						   : f->host ? f->host
+							     : name,
+						   kind_of(f)->suffix));
+	json_t *cells = cells_of(t, f);
+	json_t *json = json_pack("{s:o, s:s, s:o, s:s?, s:o?, s:o}", "name", sim_json_text(f->name),
+				 "kind", f->kind, "label", label, "site", site ? site->name : NULL,
+				 "fault", fault_of(a, f), "cells", cells);
+	const bool lost = audit_member(json, "cells", "result", "lost");
+	const bool doubt = audit_member(json, "cells", "result", "not_checked");
+	struct row *row = fold(t, f, kind_of(f)->family, cells);
+
+	json_object_set_new(json, "survived", json_boolean(!lost && !doubt));
+	t->survived += !lost && !doubt;
+	t->not_checked += !lost && doubt;
+	if (!audit_has(row->nodes, node))
+		json_array_append(row->labels, label);
+	row->nodes |= f->nodes;
+	json_array_append_new(row->failures,
+			      json_integer((json_int_t)audit_size(t->json, "failures")));
+	sim_json_append(t->json, "failures", json);
+	return add_tests(t, cells, row->first == f, err);
 }
 
-static const char *label_of(struct audit *a, const struct audit_failure *f)
+static int worst_first(const struct row *l, const struct row *r)
 {
-	return audit_format(a, "%s%s",
-			    f->wan    ? f->wan->name
-			    : f->app  ? f->app->name
-			    : f->host ? f->host
-				      : audit_node(a, node_of(f)),
-			    kind_of(f)->suffix);
+	return (l->weight < r->weight) - (l->weight > r->weight);
 }
 
-static json_t *command(const char *verb, const char *argument, const char *value)
+static json_t *row_json(struct audit *a, struct row *row)
 {
-	return json_pack("{s:s, s:{s:o}}", "verb", verb, "args", argument, sim_json_text(value));
-}
+	const struct audit_failure *f = row->first;
+	const size_t n = json_array_size(row->labels);
+	const bool programs =
+		f->scope == AUDIT_SINGLE && n > (size_t)__builtin_popcount(row->nodes);
+	const char *label = audit_some_names(a, row->labels);
+	json_t *cells = json_array();
 
-/* Null if no command causes it: far ends are not simulated, and not every site has a link. */
-static json_t *fault_of(struct audit *a, const struct audit_failure *f)
-{
-	if (f->wan)
-		return audit_site_number(a, f->wan) ? command("fail_wan", "site", f->wan->name)
-						    : json_null();
-	if (f->app)
-		return command("kill", "target", audit_format(a, "app:%s", f->app->name));
-	if (!f->host)
-		return command("kill", "target", f->name);
-	return strcmp(f->kind, "far_end") ? command("unplug", "phone", f->host) : json_null();
-}
+	if (n > LABELS_MAX || (n > 1 && strlen(label) > LABEL_WIDTH))
+		label = audit_format(a, "%s%zu %s%s", f->wan ? "WAN of " : "", n,
+				     kind_of(f)->family, programs ? " or services" : "");
+	json_decref(row->labels);
+	AUDIT_EACH_OF (cell, row->cells) {
+		const char *text =
+			row->several_sites ? common_word(f, cell) : audit_text(cell, "word");
 
-static json_t *failure_json(struct audit *a, const struct audit_trial *t, json_int_t *survived,
-			    json_int_t *not_checked)
-{
-	const struct audit_failure *f = t->failure;
-	const struct audit_site *site =
-		f->scope == AUDIT_SINGLE ? audit_node_site(a, node_of(f)) : audit_failure_site(f);
-	bool lost = false, doubt = false;
-
-	AUDIT_EACH_OF (cell, t->cells) {
-		lost = lost || audit_is(cell, "result", "lost");
-		doubt = doubt || audit_is(cell, "result", "not_checked");
+		json_array_append_new(cells, json_pack("{s:s, s:s}", "result",
+						       audit_text(cell, "result"), "word", text));
 	}
-	*survived += !lost && !doubt;
-	*not_checked += !lost && doubt;
-	return json_pack("{s:o, s:s, s:o, s:o, s:b, s:o, s:O}", "name", sim_json_text(f->name),
-			 "kind", f->kind, "label", sim_json_text(label_of(a, f)), "site",
-			 sim_json_text(site ? site->name : NULL), "survived", !lost && !doubt,
-			 "fault", fault_of(a, f), "cells", t->cells);
-}
-
-/* ---- rows ---------------------------------------------------------------------------- */
-
-static struct row row_of(const struct audit_trial *t)
-{
-	const struct audit_site *site = audit_failure_site(t->failure);
-	struct row row = { .cells = json_array() };
-
-	AUDIT_EACH_OF (cell, t->cells) {
-		const bool lost = audit_is(cell, "result", "lost");
-		const bool own = lost && site && audit_is(cell, "word", site->name);
-
-		json_array_append_new(
-			row.cells, json_pack("{s:s, s:s}", "result", audit_text(cell, "result"),
-					     "word", own ? "That site" : audit_text(cell, "word")));
-		row.lost += lost ? audit_number(cell, "phones") : 0;
-		row.doubts += audit_is(cell, "result", "not_checked");
-		row.reduced += audit_is(cell, "result", "reduced");
-	}
-	return row;
-}
-
-static int worst_first(const void *left, const void *right)
-{
-	const struct row *l = left, *r = right;
-	const long long order = l->lost != r->lost	 ? r->lost - l->lost
-				: l->doubts != r->doubts ? r->doubts - l->doubts
-							 : r->reduced - l->reduced;
-
-	return order ? (order > 0) - (order < 0) : (int)l->trials.of[0] - (int)r->trials.of[0];
-}
-
-static size_t fold(struct audit *a, const struct audit_trial *trials, size_t n, struct row *rows)
-{
-	json_t *index = audit_json_scratch(a, json_object());
-	size_t rows_n = 0;
-
-	for (size_t i = 0; i < n; i++) {
-		const struct row row = row_of(&trials[i]);
-		char *cells = json_dumps(audit_json_scratch(a, row.cells), JSON_COMPACT);
-		const char *key =
-			audit_format(a, "%s%s", kind_of(trials[i].failure)->family, cells);
-
-		if (!json_object_get(index, key)) {
-			json_object_set_new(index, key, json_integer((json_int_t)rows_n));
-			rows[rows_n++] = row;
-		}
-		audit_add_index(a, &rows[audit_number(index, key)].trials, i);
-		free(cells);
-	}
-	qsort(rows, rows_n, sizeof(*rows), worst_first);
-	return rows_n;
-}
-
-/* A node stands for its programs. A row of one site names it. */
-static json_t *row_json(struct audit *a, const struct audit_trial *trials, const struct row *row)
-{
-	const struct audit_trial *first = &trials[row->trials.of[0]];
-	json_t *labels = audit_json_scratch(a, json_array()), *indexes = json_array();
-	bool one_site = true, programs = false;
-	const char *label = "";
-	uint32_t nodes = 0;
-
-	AUDIT_EACH_INDEX (i, &row->trials) {
-		const struct audit_failure *f = trials[i].failure;
-		const bool program = f->scope == AUDIT_SINGLE && !f->nodes;
-
-		json_array_append_new(indexes, json_integer((json_int_t)i));
-		one_site = one_site && audit_failure_site(f) == audit_failure_site(first->failure);
-		nodes |= f->nodes;
-		if (program && audit_has(nodes, node_of(f)))
-			continue;
-		programs = programs || program;
-		json_array_append_new(labels, sim_json_text(label_of(a, f)));
-	}
-	for (size_t i = 0; one_site && i < json_array_size(row->cells); i++)
-		json_object_update_existing(json_array_get(row->cells, i),
-					    json_array_get(first->cells, i));
-	for (size_t i = 0; i < json_array_size(labels) && i < LABELS_MAX; i++)
-		label = audit_format(a, "%s%s%s", label, i ? ", " : "",
-				     json_string_value(json_array_get(labels, i)));
-	if (json_array_size(labels) > LABELS_MAX)
-		label = audit_format(a, "%s%zu %s%s", first->failure->wan ? "WAN of " : "",
-				     json_array_size(labels), kind_of(first->failure)->family,
-				     programs ? " or services" : "");
-	return json_pack("{s:o, s:o, s:O}", "label", sim_json_text(label), "failures", indexes,
-			 "cells", row->cells);
-}
-
-/* ---- tests --------------------------------------------------------------------------- */
-
-/* With a path, it also writes them to files whose names start so. */
-static int add_tests(struct audit *a, const struct audit_trial *t, size_t *left, const char *path,
-		     struct sim_error *err)
-{
-	json_t *cell;
-
-	for (size_t i = 0; *left && (cell = json_array_get(t->cells, i)); i++) {
-		const char *file = audit_format(a, "%s-%zu.lua", path ? path : "", i + 1);
-		struct sim_output out;
-
-		if (!json_is_null(json_object_get(cell, "test")))
-			continue;
-		--*left;
-		json_object_set_new(
-			cell, "test",
-			audit_scenario_cell(
-				a, &t->examples[i], cell,
-				t->failure->scope == AUDIT_HEALTHY
-					? NULL
-					: audit_json_scratch(a, fault_of(a, t->failure))));
-		if (!path || !*audit_text(cell, "test"))
-			continue;
-		if (sim_output_open(&out, file, SIM_OUTPUT_REPLACE, err) < 0)
-			return -1;
-		fputs(audit_text(cell, "test"), out.file);
-		if (sim_output_commit(&out, err) < 0)
-			return -1;
-		json_object_set_new(cell, "scenario", sim_json_text(file));
-	}
-	return 0;
+	return json_pack("{s:s, s:o, s:o}", "label", label, "failures", row->failures, "cells",
+			 cells);
 }
 
 /* ---- the whole ----------------------------------------------------------------------- */
 
-static json_t *columns_json(struct audit *a)
+/* Explains the symbols, and says what the table does not show. */
+static json_t *note(struct audit *a, const json_t *table)
 {
-	json_t *abilities = json_array(), *absent = json_array(), *omitted = json_array();
-	json_t *all = json_pack("{s:o, s:o, s:o}", "abilities", abilities, "absent", absent,
-				"omitted", omitted);
+	const char *text = "\u2713 works, \u25d0 reduced, \u2717 lost, \u2013 not checked.";
 
-	for (const struct audit_ability *b = a->plan->abilities;
-	     b < a->plan->abilities + a->plan->abilities_n; b++) {
-		const char *what = b->kind == AUDIT_EMERGENCY
-					   ? audit_text(sim_best_number(b->numbers, NULL), "number")
-					   : b->key;
-
-		json_array_append_new(
-			abilities,
-			json_pack("{s:o, s:s, s:o}", "key", sim_json_text(b->key), "kind",
-				  b->app ? "application" : b->key, "label",
-				  sim_json_text(b->app ? what : audit_format(a, "Call %s", what))));
-	}
-	if (!audit_member(all, "abilities", "kind", "out"))
-		audit_add_name(absent, "out");
-	if (!audit_member(all, "abilities", "kind", "emergency"))
-		audit_add_name(absent, "emergency");
-	for (size_t i = 0; i < a->apps_n; i++)
-		if (a->apps[i].user && !a->apps[i].death)
-			json_array_append_new(omitted, sim_json_text(a->apps[i].name));
-	return all;
+	AUDIT_EACH (kind, table, "absent")
+		text = audit_format(a, "%s No %s number was found.", text,
+				    strcmp(json_string_value(kind), "out") ? "emergency"
+									   : "outside");
+	if (audit_size(table, "omitted"))
+		text = audit_format(a, "%s Left out: %s.", text,
+				    audit_some_names(a, json_object_get(table, "omitted")));
+	return json_string(text);
 }
 
 int audit_add_survival(struct audit *a, json_t *result, const char *directory,
 		       struct sim_error *err)
 {
-	struct audit_trial *healthy = audit_alloc(a, a->failures_n + a->apps_n, sizeof(*healthy));
-	struct audit_trial *trials = healthy + 1;
-	struct row *rows = audit_alloc(a, a->failures_n + a->apps_n, sizeof(*rows));
-	json_t *table = columns_json(a), *failures = json_array(), *folded = json_array();
-	json_int_t survived = 0, not_checked = 0;
-	size_t n = 0, left = TESTS_MAX;
-	int rc = 0;
+	struct table t = {
+		.audit = a,
+		.result = result,
+		.directory = directory,
+		.columns = audit_alloc(a, a->plan->abilities_n, sizeof(*t.columns)),
+		.json = json_incref(a->plan->table),
+		.by_failure = audit_json_scratch(a, json_object()),
+		.visited = audit_alloc(a, a->sites_n, sizeof(*t.visited)),
+	};
+	json_t *healthy;
+	int rc;
 
-	healthy->failure = a->failures;
-	for (size_t i = 0; i < a->failures_n; i++)
-		if (kind_of(&a->failures[i]))
-			trials[n++].failure = &a->failures[i];
-	for (size_t i = 0; i < a->apps_n; i++)
-		if (a->apps[i].death)
-			trials[n++].failure = a->apps[i].death;
-	audit_judge_cells(a, result, healthy, n + 1);
-	for (size_t i = 0; i < n; i++)
-		json_array_append_new(failures,
-				      failure_json(a, &trials[i], &survived, &not_checked));
-	for (size_t i = 0, rows_n = fold(a, trials, n, rows); i <= rows_n; i++) {
-		const struct audit_trial *first = i ? &trials[rows[i - 1].trials.of[0]] : healthy;
+	for (size_t i = 0; i < a->plan->abilities_n; i++)
+		t.columns[i] = (struct column){ &a->plan->abilities[i],
+						.never = audit_alloc(a, a->devices_n, 1) };
+	AUDIT_EACH (k, result, "findings")
+		for (size_t i = 0; !i || i < audit_size(k, "failures"); i++) {
+			const json_t *name = json_array_get(json_object_get(k, "failures"), i);
 
-		audit_add_failure(a, &a->rows, first->failure);
-		if (i)
-			json_array_append_new(folded, row_json(a, trials, &rows[i - 1]));
-		if (rc == 0)
-			rc = add_tests(a, first, &left,
-				       directory ? audit_format(a, "%s/survival-%zu", directory, i)
-						 : NULL,
-				       err);
+			sim_json_append(t.by_failure, name ? json_string_value(name) : "",
+					json_integer((json_int_t)k_index));
+		}
+	healthy = cells_of(&t, a->failures);
+	rc = add_tests(&t, healthy, true, err);
+	for (size_t i = 0; i < a->failures_n + a->apps_n; i++) {
+		const struct audit_failure *f =
+			i < a->failures_n ? &a->failures[i] : a->apps[i - a->failures_n].death;
+
+		if (kind_of(f) && add_failure(&t, f, err) < 0)
+			rc = -1;
 	}
-	for (size_t i = 0; i < n; i++)
-		add_tests(a, &trials[i], &left, NULL, err);
-	json_object_update_new(table,
-			       json_pack("{s:{s:O}, s:o, s:o, s:I, s:I}", "healthy", "cells",
-					 healthy->cells, "failures", failures, "rows", folded,
-					 "survived", survived, "not_checked", not_checked));
-	json_object_set_new(result, "survival", table);
+	audit_add_failure(a, &a->rows, a->failures);
+	HASH_SORT(t.rows, worst_first);
+	for (struct row *row = t.rows; row; row = row->hh.next) {
+		sim_json_append(t.json, "rows", row_json(a, row));
+		audit_add_failure(a, &a->rows, row->first);
+	}
+	HASH_CLEAR(hh, t.rows);
+	json_object_update_new(t.json,
+			       json_pack("{s:{s:o}, s:i, s:i}", "healthy", "cells", healthy,
+					 "survived", t.survived, "not_checked", t.not_checked));
+	json_object_set_new(
+		t.json, "title",
+		json_sprintf("Survives %d of %zu single failures%s", t.survived,
+			     audit_size(t.json, "failures"),
+			     t.not_checked ? audit_format(a, "; %d not checked", t.not_checked)
+					   : ""));
+	json_object_set_new(t.json, "note", note(a, t.json));
+	json_object_set_new(result, "survival", t.json);
 	return rc;
 }

@@ -1,7 +1,8 @@
-/* The terminal output of an audit. The decisions come first, and the verdict is the last line. */
+/* The terminal output of an audit. The survival table comes first, and the verdict is the last line. */
 #include "sim/tools/audit/audit.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "common/base/shell_text.h"
 #include "sim/base/wrap.h"
@@ -10,8 +11,10 @@
 
 #define NAMES_MAX    3
 #define LINES_MAX    10
-#define GROUPS_MAX   12 /* of sites or failures */
-#define FINDINGS_MAX 3	/* of a decision */
+#define GROUPS_MAX   12 /* of failures */
+#define LABEL_WIDTH  24
+#define CELL_WIDTH   13
+#define FINDINGS_MAX 3 /* of a decision */
 #define INDENT	     15
 #define COLUMNS_MAX  100
 
@@ -43,11 +46,15 @@ static void put(const char *text, size_t n)
 		}
 }
 
+static size_t line_width(void)
+{
+	return series_on_terminal() ? MIN(sim_wrap_columns(), COLUMNS_MAX) : COLUMNS_MAX;
+}
+
 /* Continues a line at that column, and indents further lines. */
 static void put_wrapped(const char *text, size_t column, size_t indent)
 {
-	size_t width = series_on_terminal() && sim_wrap_columns() < COLUMNS_MAX ? sim_wrap_columns()
-										: COLUMNS_MAX;
+	const size_t width = line_width();
 
 	for (bool first = true; *text; first = false) {
 		size_t word = strcspn(text, " ");
@@ -88,80 +95,63 @@ static void show_names(const char *label, const json_t *object, const char *key,
 	free(names);
 }
 
-/* ---- sites and failures -------------------------------------------------------------- */
-
-static void show_members(const json_t *group, const char *after)
-{
-	char *names = audit_names(group, "names", NAMES_MAX);
-	json_t *text = json_sprintf("%s%s", names, after);
-
-	printf("   %s", color(BOLD));
-	put_wrapped(json_string_value(text), 3, 3);
-	json_decref(text);
-	free(names);
-}
+/* ---- failures ------------------------------------------------------------------------ */
 
 static void show_rest(size_t n, size_t max, const char *what)
 {
 	if (n > max)
-		printf("   The report and --details have %zu more group%s of %s.\n", n - max,
-		       n - max == 1 ? "" : "s", what);
+		printf("   The report and --details have %zu more %s.\n", n - max, what);
 }
 
-static void show_sites(const json_t *result, size_t max)
+/* Cuts or pads the text to that many characters. */
+static void put_column(const char *text, int width)
 {
-	json_t *groups = audit_site_groups(result);
-	const json_t *first = json_array_get(groups, 0);
+	size_t n = 0;
 
-	if (!*audit_text(first, "calls") && audit_size(result, "sites") == 1)
-		json_array_clear(groups);
-	if (json_array_size(groups))
-		show_heading("Sites", "", "");
-	for (size_t i = 0; i < json_array_size(groups) && i < max; i++) {
-		const json_t *g = json_array_get(groups, i);
-		char phones[40];
-
-		snprintf(phones, sizeof(phones), " (%lld phone%s)", audit_number(g, "phones"),
-			 audit_number(g, "phones") == 1 ? "" : "s");
-		show_members(g, phones);
-		if (*audit_text(g, "calls"))
-			show_line(NULL, "  can call", audit_text(g, "calls"),
-				  audit_flag(g, "calls_lost"));
-		if (*audit_text(g, "losses"))
-			show_line(NULL, "  but needs", audit_text(g, "losses"), true);
-		if (*audit_text(g, "wan"))
-			show_line(NULL, "  no WAN", audit_text(g, "wan"),
-				  audit_flag(g, "wan_lost"));
-	}
-	show_rest(json_array_size(groups), max, "sites");
-	json_decref(groups);
+	for (; text[n] && (width || (text[n] & 0xc0) == 0x80); n++)
+		width -= (text[n] & 0xc0) != 0x80;
+	put(text, n);
+	printf("%s%*s", plain(), width, "");
 }
 
-/* The steps of --maintenance are always shown in full. */
-static void show_effects(const json_t *result, size_t max)
+static void show_row(const char *label, const json_t *cells, size_t first, size_t n)
 {
-	json_t *groups = audit_failure_groups(result);
-	size_t n = 0, pairs = 0, harmless = 0;
+	fputs("   ", stdout);
+	put_column(label, LABEL_WIDTH);
+	for (size_t i = first; i < first + n && i < json_array_size(cells); i++) {
+		const json_t *cell = json_array_get(cells, i);
+		const bool head = *audit_text(cell, "label");
 
-	show_heading("Failures", "", "");
-	AUDIT_EACH_OF (g, groups) {
-		if (audit_is(g, "kind", "maintenance") || n++ >= max)
-			continue;
-		show_members(g, "");
-		printf("     %s", color(audit_is(g, "tone", "lost") ? RED : ""));
-		put_wrapped(audit_text(g, "effect"), 5, 5);
+		printf(" %s%s%s",
+		       color(head				? BOLD
+			     : audit_is(cell, "result", "lost") ? RED
+			     : *audit_text(cell, "word")	? YELLOW
+								: ""),
+		       head ? "" : audit_cell_symbol(cell), head ? "" : " ");
+		put_column(audit_text(cell, head ? "label" : "word"), CELL_WIDTH - (head ? 1 : 3));
 	}
-	show_rest(n, max, "failures");
-	AUDIT_EACH_OF (g, groups) {
-		const size_t members = audit_is(g, "kind", "pair") ? audit_size(g, "names") : 0;
+	putchar('\n');
+}
 
-		pairs += members;
-		harmless +=
-			audit_is(g, "tone", "lost") || audit_is(g, "tone", "doubt") ? 0 : members;
+/* The columns that do not fit continue in a further block. */
+static void show_survival(const json_t *table, size_t max)
+{
+	const size_t spare = line_width() - MIN(line_width(), 3 + LABEL_WIDTH + CELL_WIDTH);
+	const size_t n = 1 + spare / CELL_WIDTH;
+
+	show_heading("", audit_text(table, "title"), "");
+	for (size_t first = 0; first < audit_size(table, "abilities"); first += n) {
+		show_row("If this fails", json_object_get(table, "abilities"), first, n);
+		show_row("(nothing)", json_object_get(json_object_get(table, "healthy"), "cells"),
+			 first, n);
+		AUDIT_EACH (row, table, "rows")
+			if (row_index < max)
+				show_row(audit_text(row, "label"), json_object_get(row, "cells"),
+					 first, n);
 	}
-	if (pairs)
-		printf("   %zu of %zu pairs leave everything in service.\n", harmless, pairs);
-	json_decref(groups);
+	show_rest(audit_size(table, "rows"), max, "rows");
+	fputs("   ", stdout);
+	put_wrapped(audit_text(table, "note"), 3, 3);
 }
 
 static void show_state(const json_t *f)
@@ -178,21 +168,27 @@ static void show_state(const json_t *f)
 	audit_view_failure(&view, f);
 }
 
-/* Recovery times and restart steps are what their options ask for, so they need no --details. */
+/* The table lacks site outages, pairs, recovery times and restart steps, so they need no --details. */
 static void show_failures(const json_t *result, bool details)
 {
-	size_t timed = 0;
+	size_t shown = 0, pairs = 0, harmless = 0;
 
 	if (details) {
 		show_heading("Without a failure", "", "");
 		audit_view_failure(&view, audit_state_at(result, 0));
 	}
 	AUDIT_EACH (f, result, "failures")
-		if (audit_is(f, "kind", "maintenance") ||
-		    (!audit_is(f, "kind", "pair") &&
-		     (details || (audit_size(f, "recovery") && timed++ < 3 * (size_t)GROUPS_MAX))))
+		if (audit_is(f, "kind", "pair")) {
+			pairs++;
+			harmless += !audit_size(f, "out_of_service");
+		} else if (details || audit_is(f, "kind", "maintenance") ||
+			   ((audit_size(f, "recovery") || audit_is(f, "kind", "site")) &&
+			    shown++ < 3 * (size_t)GROUPS_MAX)) {
 			show_state(f);
-	show_rest(timed, 3 * (size_t)GROUPS_MAX, "recovery times");
+		}
+	show_rest(shown, 3 * (size_t)GROUPS_MAX, "failures");
+	if (pairs)
+		printf("\n%zu of %zu pairs leave every device in service.\n", harmless, pairs);
 	if (details && audit_size(result, "application_failures")) {
 		show_heading("When the application of a route point fails", "", "");
 		audit_view_application_failures(&view, result);
@@ -381,13 +377,13 @@ void audit_show(const json_t *result, enum audit_length length)
 	fputs("Result: ", stdout);
 	show_outcome(result);
 	printf(". %s\n", audit_check_tally(result, tally));
+	if (length != AUDIT_BRIEF)
+		show_survival(json_object_get(result, "survival"), max);
 	show_decisions(result, length == AUDIT_DETAILS);
 	if (length != AUDIT_BRIEF) {
-		show_sites(result, max);
 		if (audit_size(result, "gateways"))
 			show_heading("Gateways", "", "");
 		audit_view_gateways(&view, result);
-		show_effects(result, max);
 		show_failures(result, length == AUDIT_DETAILS);
 	}
 	show_heading("Limits of this audit", "", "");

@@ -83,46 +83,26 @@ char *audit_names(const json_t *object, const char *key, size_t max)
 	return audit_join(json_object_get(object, key), max);
 }
 
-size_t audit_apps_lost(const json_t *failure)
-{
-	size_t n = 0;
-
-	AUDIT_EACH (app, failure, "applications")
-		n += json_is_false(json_object_get(app, "in_service"));
-	return n;
-}
-
 static bool is_lost(const json_t *call)
 {
 	return audit_is(call, "result", "lost") || audit_is(call, "result", "not_called");
 }
 
-size_t audit_calls_lost(const json_t *failure)
+const char *audit_cell_symbol(const json_t *cell)
 {
-	size_t n = 0;
-
-	AUDIT_EACH (call, failure, "route_points")
-		n += is_lost(call);
-	AUDIT_EACH (call, failure, "hunt_pilots")
-		n += is_lost(call);
-	return n;
+	return audit_is(cell, "result", "ok")	     ? "\u2713"
+	       : audit_is(cell, "result", "lost")    ? "\u2717"
+	       : audit_is(cell, "result", "reduced") ? "\u25d0"
+						     : "\u2013";
 }
 
-bool audit_dial_fails(const json_t *call)
+static bool dial_fails(const json_t *call)
 {
 	return audit_is(call, "result", "lost") || audit_is(call, "result", "partial");
 }
 
-size_t audit_services_lost(const json_t *state)
-{
-	size_t n = 0;
-
-	AUDIT_EACH (call, state, "services")
-		n += !audit_flag(call, "dialed");
-	return n;
-}
-
-char *audit_dial_words(const json_t *call)
+/* Whether the site can call, and by which way out. The caller frees it. */
+static char *dial_words(const json_t *call)
 {
 	char *via = audit_names(call, "via", SIZE_MAX), *text;
 	size_t size;
@@ -140,7 +120,7 @@ char *audit_dial_words(const json_t *call)
 								 : "not checked",
 		      out);
 	/* The text has several parts if the site's phones get different results. */
-	if (audit_dial_fails(call) || strstr(audit_text(call, "text"), "; ") ||
+	if (dial_fails(call) || strstr(audit_text(call, "text"), "; ") ||
 	    audit_number(call, "wait_s"))
 		fprintf(out, ": the call %s", audit_text(call, "text"));
 	else if (*via)
@@ -364,9 +344,9 @@ static void view_dial(const struct audit_view *v, const json_t *state)
 			const char *site = audit_text(call, "site"),
 				   *number = audit_text(call, "number");
 
-			if (audit_dial_fails(call) != bad)
+			if (dial_fails(call) != bad)
 				continue;
-			add_to_group(by_site, site, text = audit_dial_words(call), number);
+			add_to_group(by_site, site, text = dial_words(call), number);
 			free(text);
 		}
 		json_object_foreach(by_site, key, group)

@@ -35,15 +35,6 @@ FILE *audit_text_open(char **text, size_t *size);
 /* "A, B and 7 more", for an array of strings. The caller frees it. */
 char *audit_join(const json_t *list, size_t max);
 char *audit_names(const json_t *object, const char *key, size_t max);
-/* The applications without service, and the calls to route points and hunt pilots that a state loses. */
-size_t audit_apps_lost(const json_t *failure);
-size_t audit_calls_lost(const json_t *failure);
-
-bool audit_dial_fails(const json_t *call);
-/* The number of its `services` that no dialed number shows already. */
-size_t audit_services_lost(const json_t *state);
-/* Whether the site can call, and by which way out. The caller frees it. */
-char *audit_dial_words(const json_t *call);
 
 /* The verdict's color: "passed", "failed", or "warning" for a pass that needs attention. */
 const char *audit_tone(const json_t *result);
@@ -58,12 +49,8 @@ const char *audit_decision_label(const json_t *decision, char *text);
 /* The finding that an element of a decision's `findings` or `consequences` refers to. */
 const json_t *audit_finding_at(const json_t *result, const json_t *index);
 
-/* overview.c. These return arrays, worst first, which the caller releases. Each element has the `names`
- * of its members, and a `tone`: "lost", "doubt", "moved" or "". */
-/* Further members: `phones`; the texts `calls`, `wan` and `losses`; and `calls_lost` and `wan_lost`. */
-json_t *audit_site_groups(const json_t *result);
-/* Further members: the text `effect`, a `kind`, and `states`, which are numbers for audit_state_at. */
-json_t *audit_failure_groups(const json_t *result);
+/* The symbol for the result of a cell of the survival table. */
+const char *audit_cell_symbol(const json_t *cell);
 
 struct audit_view {
 	/* Receives one sentence. label is its topic, or "" if that is the same as before. */

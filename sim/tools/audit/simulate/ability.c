@@ -7,8 +7,8 @@
 #include "sim/tools/audit/simulate/gateway.h"
 #include "sim/tools/audit/simulate/sites.h"
 
-#define APPLICATIONS_MAX 12 /* each column costs a call from every caller */
-#define IDEAL_COLLEAGUE	 15
+#define COLUMNS_MAX    15 /* each costs a call from every caller */
+#define GOOD_COLLEAGUE 6  /* the rank of one that can be dialed, and does not forward */
 
 /* ---- whom to call -------------------------------------------------------------------- */
 
@@ -26,95 +26,91 @@ static const char *best_number(const struct audit *a, const struct audit_caller 
 	return sim_json_string(best, "number");
 }
 
-static bool has_service(const struct audit *a, const struct audit_state *s, size_t phone)
+/* Phones with the same result can reach each other. 0 means that the phone has no service. */
+static int island(const struct audit *a, const struct audit_failure *f, size_t phone)
 {
-	return audit_at(a, s, phone) || audit_in_srst(a, s, phone);
+	return audit_at(a, f->state, phone) ? 2 + (a->devices[phone].phone_site == f->wan)
+					    : audit_in_srst(a, f->state, phone);
 }
 
-/* The phone that is most likely to answer. One in SRST can call only those on its own router. */
-static const char *colleague(const struct audit *a, const struct audit_state *s,
+/* The phone that is most likely to answer. One in SRST can call only those of its own site. */
+static const char *colleague(const struct audit *a, const struct audit_failure *f,
 			     const struct audit_caller *c)
 {
-	const struct audit_indexes *const lists[] = { &c->site->phones, &a->all_devices };
-	const struct audit_device *best = NULL;
+	const char *best = NULL;
 	size_t self = c->phones.of[0];
 	int highest = -1;
 
 	AUDIT_EACH_INDEX (i, &c->phones)
-		self = has_service(a, s, self) ? self : i;
-	for (size_t far = 0; far < (audit_at(a, s, self) ? 2 : 1); far++)
-		AUDIT_EACH_INDEX (i, lists[far]) {
+		self = island(a, f, i) > island(a, f, self) ? i : self;
+	for (int far = 0; far <= !!audit_at(a, f->state, self) && highest < GOOD_COLLEAGUE; far++)
+		AUDIT_EACH_INDEX (i, far ? &a->all_devices : &c->site->phones) {
 			const struct audit_device *d = &a->devices[i];
 			int rank;
 
-			if (!d->first.dn || !has_service(a, s, i) ||
-			    !audit_at(a, s, i) != !audit_at(a, s, self) ||
+			if (!d->first.dn || island(a, f, i) != island(a, f, self) ||
 			    !strcmp(d->first.dn, a->devices[self].first.dn))
 				continue;
-			rank = 8 * audit_reaches(a, c->css, d->first.partition) +
-			       4 * !d->forwarded + 2 * !far + (d->pool == a->devices[self].pool);
-			best = rank > highest ? d : best;
+			rank = 4 * audit_reaches(a, c->css, d->first.partition) +
+			       2 * !d->forwarded + (d->pool == a->devices[self].pool);
+			best = rank > highest ? d->first.dn : best;
 			highest = rank > highest ? rank : highest;
-			if (highest >= IDEAL_COLLEAGUE - 3 * (int)far)
-				return best->first.dn;
+			if (highest >= GOOD_COLLEAGUE + !far)
+				break;
 		}
-	return best ? best->first.dn : NULL;
+	return best;
 }
 
-/* An application is called at a device that it has open, preferably a route point. */
-const char *audit_sample(const struct audit *a, const struct audit_state *s,
+const char *audit_sample(const struct audit *a, const struct audit_failure *f,
 			 const struct audit_caller *c, const struct audit_ability *ability)
 {
-	json_t *number;
-
-	if (!ability->app)
-		return ability->samples ? ability->samples[c - a->plan->callers]
-					: colleague(a, s, c);
-	for (size_t i = 0; (number = json_array_get(ability->numbers, i)); i++) {
-		const struct audit_device *d = audit_device(a, audit_text(number, "device"));
-		const bool open = d && s->at[d - a->devices];
-
-		json_integer_set(json_object_get(number, "rank"),
-				 audit_number(number, "rank") % 4 + 4 * open);
-	}
-	return best_number(a, c, ability->numbers);
+	return ability->samples ? ability->samples[c - a->plan->callers] : colleague(a, f, c);
 }
 
 /* ---- the columns --------------------------------------------------------------------- */
 
-static void add_ability(struct audit *a, struct audit_ability ability)
+static void add_ability(struct audit *a, enum audit_ability_kind kind, const char *key,
+			const json_t *numbers, const struct audit_app *app)
 {
 	struct audit_plan *plan = a->plan;
+	const char **samples =
+		kind == AUDIT_INSIDE ? NULL : audit_alloc(a, plan->callers_n, sizeof(char *));
+	const char *what = kind == AUDIT_EMERGENCY
+				   ? audit_text(sim_best_number(numbers, NULL), "number")
+				   : key;
 
-	if (!ability.numbers)
-		return;
-	if (ability.kind == AUDIT_OUT || ability.kind == AUDIT_EMERGENCY)
-		ability.samples = (const char **)audit_alloc(a, plan->callers_n, sizeof(char *));
-	for (size_t i = 0; ability.samples && i < plan->callers_n; i++)
-		ability.samples[i] = best_number(a, &plan->callers[i], ability.numbers);
-	plan->abilities = audit_grow(a, plan->abilities, plan->abilities_n, sizeof(ability));
-	plan->abilities[plan->abilities_n++] = ability;
+	for (size_t i = 0; samples && i < plan->callers_n; i++)
+		samples[i] = best_number(a, &plan->callers[i], numbers);
+	plan->abilities[plan->abilities_n++] = (struct audit_ability){ kind, key, app, samples };
+	sim_json_append(plan->table, "abilities",
+			json_pack("{s:s, s:s, s:s}", "key", key, "kind", app ? "application" : key,
+				  "label", app ? key : audit_format(a, "Call %s", what)));
 }
 
 void audit_list_abilities(struct audit *a)
 {
 	static const char *const keys[] = { "inside", "out", "emergency" };
 	json_t *all = audit_json_scratch(a, sim_abilities(a->db));
-	size_t columns = 0;
+	struct audit_plan *plan = a->plan;
 
-	for (enum audit_ability_kind kind = 0; kind < AUDIT_APPLICATION; kind++)
-		add_ability(a,
-			    (struct audit_ability){ kind, keys[kind],
-						    .numbers = json_object_get(all, keys[kind]) });
+	plan->abilities = audit_alloc(a, COLUMNS_MAX, sizeof(*plan->abilities));
+	plan->table = audit_json_scratch(
+		a, json_pack("{s:[], s:[], s:[], s:[]}", "absent", "omitted", "failures", "rows"));
+	for (enum audit_ability_kind kind = 0; kind < AUDIT_APP; kind++)
+		if (json_object_get(all, keys[kind]))
+			add_ability(a, kind, keys[kind], json_object_get(all, keys[kind]), NULL);
+		else
+			sim_json_append(plan->table, "absent", json_string(keys[kind]));
 	for (struct audit_app *app = a->apps; app < a->apps + a->apps_n && app->user; app++) {
 		json_t *own = audit_json_scratch(a, json_object());
 
 		sim_abilities_add(own, a->db, "numbers", app->user);
-		if (json_object_size(own) && ++columns > APPLICATIONS_MAX)
+		if (json_object_size(own) && plan->abilities_n == COLUMNS_MAX) {
+			sim_json_append(plan->table, "omitted", sim_json_text(app->name));
 			continue;
-		add_ability(a,
-			    (struct audit_ability){ AUDIT_APPLICATION, app->name,
-						    json_object_get(own, "numbers"), .app = app });
+		}
+		if (json_object_size(own))
+			add_ability(a, AUDIT_APP, app->name, json_object_get(own, "numbers"), app);
 		app->death = audit_alloc(a, 1, sizeof(*app->death));
 		*app->death = (struct audit_failure){
 			.name = audit_format(a, "application %s", app->name),
@@ -128,107 +124,87 @@ void audit_list_abilities(struct audit *a)
 /* ---- the result of an attempt -------------------------------------------------------- */
 
 static const struct audit_call *call_in(const struct audit *a, const struct audit_state *s,
-					const struct audit_caller *c,
-					const struct audit_ability *ability)
+					const struct audit_attempt *t)
 {
-	static const struct audit_call dropped = {
-		.made = true, .unchecked = "the dial plan has too many emergency numbers"
-	};
+	static const struct audit_call dropped = { true, .unchecked = "it is not dialed" };
 	const struct audit_plan *plan = a->plan;
+	const size_t caller = (size_t)(t->caller - plan->callers);
 
-	if (ability->kind != AUDIT_EMERGENCY)
+	if (t->ability->kind != AUDIT_EMERGENCY)
 		return audit_call_in(a, s,
-				     audit_first_ability(a) +
-					     (size_t)(c - plan->callers) * plan->abilities_n +
-					     (size_t)(ability - plan->abilities));
+				     audit_first_ability(a) + caller * plan->abilities_n +
+					     (size_t)(t->ability - plan->abilities));
 	for (size_t i = 0; i < plan->dials_n; i++)
-		if (!strcmp(plan->dials[i].number, audit_sample(a, s, c, ability)))
-			return audit_dial_call(a, s, c, i);
+		if (!strcmp(plan->dials[i].number, t->ability->samples[caller]))
+			return audit_dial_call(a, s, t->caller, i);
 	return &dropped;
 }
 
-static void try_in_srst(struct audit *a, const struct audit_failure *f,
-			const struct audit_caller *c, const struct audit_ability *ability,
-			bool keys, struct audit_attempt *t)
+static enum audit_fate try_in_srst(struct audit *a, struct audit_attempt *t)
 {
-	const struct audit_dial dial = {
-		.number = ability->app ? NULL : audit_sample(a, f->state, c, ability),
-		.emergency = ability->kind == AUDIT_EMERGENCY,
-	};
-	struct audit_srst_call call = { AUDIT_FAILS, .text = "cannot leave the site in SRST" };
+	const struct audit_failure *f = t->failure;
+	struct audit_srst_call call = { AUDIT_FAILS, .text = "cannot reach the cluster from SRST" };
+	struct audit_dial dial = { .emergency = t->ability->kind == AUDIT_EMERGENCY };
 
-	if (dial.number)
-		call = audit_srst_dial(a, f, c, &dial, call_in(a, audit_healthy(a), c, ability),
-				       false);
-	t->text = call.reach == AUDIT_IN_SRST
-			  ? audit_format(a, "is not checked in SRST, like all such calls: %s",
-					 audit_srst_doubt(a, c->site))
-			  : call.text;
-	t->misled = call.truncated;
+	if (!t->ability->app && (dial.number = audit_sample(a, f, t->caller, t->ability)))
+		call = audit_srst_dial(a, f, t->caller, &dial, t->healthy,
+				       audit_keys(&a->devices[t->phone]));
+	t->text = call.text ? call.text : "depends on the SRST router's unknown dial plan";
 	if (call.reach != AUDIT_WORKS)
-		t->fate = call.reach == AUDIT_FAILS ? AUDIT_SRST_FAILS : AUDIT_UNTRIED;
-	else if (ability->kind == AUDIT_INSIDE)
-		t->fate = AUDIT_LOCAL;
-	else if (keys && audit_srst_captured(a, f, c->site, dial.number))
-		t->fate = AUDIT_ON_HOOK;
-	else
-		t->fate = f->wan ? AUDIT_ABLE : AUDIT_ONLY_SRST;
+		return call.reach == AUDIT_FAILS ? AUDIT_SRST_FAILS : AUDIT_UNTRIED;
+	if (t->ability->kind == AUDIT_INSIDE)
+		return AUDIT_LOCAL;
+	return f->wan ? AUDIT_ABLE : AUDIT_ONLY_SRST;
 }
 
-static bool rings_application(const struct audit *a, const struct audit_failure *f,
-			      const struct audit_app *app, const struct audit_call *call)
+static enum audit_fate arrival_at_application(const struct audit *a, const struct audit_attempt *t)
 {
-	if (f->app == app || !f->state->apps[app - a->apps].ctimanager)
-		return false;
-	for (size_t k = 0; k < call->ringing_n && k < AUDIT_RINGING_MAX; k++)
-		for (size_t i = 0; i < app->devices_n; i++)
-			if (app->devices[i] == &a->devices[call->ringing[k]])
-				return !app->devices[i]->phone_site;
-	return false;
+	const struct audit_app *app = t->ability->app;
+	const bool runs =
+		t->failure->app != app && t->failure->state->apps[app - a->apps].ctimanager;
+
+	for (size_t k = 0; runs && k < t->call->ringing_n && k < AUDIT_RINGING_MAX; k++)
+		for (struct audit_device **d = app->devices; d < app->devices + app->devices_n; d++)
+			if (*d == &a->devices[t->call->ringing[k]] && !(*d)->phone_site)
+				return AUDIT_ABLE;
+	return AUDIT_FORWARDED;
 }
 
-/* For a call that has arrived somewhere. A site that always uses the way out of another does not lose
- * anything by that, but its emergency calls are shown as reduced on the healthy cluster. */
-static enum audit_fate arrival(const struct audit *a, const struct audit_failure *f,
-			       const struct audit_caller *c, const struct audit_ability *ability,
-			       const struct audit_call *call)
+/* A site that always uses the way out of another loses nothing by that, but its emergency calls are
+ * shown as reduced on the healthy cluster. */
+static enum audit_fate arrival(const struct audit *a, const struct audit_attempt *t)
 {
-	const struct audit_call *before = call_in(a, audit_healthy(a), c, ability);
-	const struct audit_device *d = call->ringing_n ? &a->devices[call->ringing[0]] : NULL;
+	const struct audit_site *site = t->caller->site;
+	const struct audit_way *way = t->call->way, *usual = t->healthy->way;
+	const bool alone = t->failure->wan == site && site->callers.n < a->plan->callers_n;
 
-	if (ability->app && !rings_application(a, f, ability->app, call))
-		return AUDIT_FORWARDED;
-	if (ability->app)
-		return call->ringing[0] == before->ringing[0] ? AUDIT_ABLE : AUDIT_OTHER_NUMBER;
-	if (ability->kind == AUDIT_INSIDE && (!d || !d->first.dn))
+	if (t->ability->kind == AUDIT_INSIDE && t->call->ringing_n &&
+	    a->devices[*t->call->ringing].first.dn)
+		return alone ? AUDIT_LOCAL : AUDIT_ABLE;
+	if (t->ability->kind == AUDIT_INSIDE || (!way && !t->call->ringing_n))
 		return AUDIT_UNTRIED;
-	if (ability->kind == AUDIT_INSIDE)
-		return f->wan == c->site && c->site->callers.n < a->plan->callers_n ? AUDIT_LOCAL
-										    : AUDIT_ABLE;
-	if (!call->way)
-		return d ? AUDIT_ABLE : AUDIT_CALL_FAILS;
-	if (f->scope == AUDIT_HEALTHY ? ability->kind == AUDIT_OUT
-				      : before->way && before->way->location == call->way->location)
+	if (!way || way->location == site)
 		return AUDIT_ABLE;
-	return call->way->location == c->site ? AUDIT_ABLE : AUDIT_VIA;
+	if (t->failure->scope == AUDIT_HEALTHY)
+		return t->ability->kind == AUDIT_OUT ? AUDIT_ABLE : AUDIT_VIA;
+	return usual && usual->location == way->location ? AUDIT_ABLE : AUDIT_VIA;
 }
 
-struct audit_attempt audit_attempt(struct audit *a, const struct audit_failure *f,
-				   const struct audit_caller *c,
-				   const struct audit_ability *ability, size_t phone)
+void audit_try(struct audit *a, struct audit_attempt *t)
 {
-	const struct audit_call *call = call_in(a, f->state, c, ability);
-	struct audit_attempt t = { AUDIT_CALL_FAILS, .call = call };
+	const struct audit_state *s = t->failure->state;
 
-	if (!has_service(a, f->state, phone))
-		t.fate = AUDIT_UNREGISTERED;
-	else if (!audit_at(a, f->state, phone))
-		try_in_srst(a, f, c, ability, audit_keys(&a->devices[phone]), &t);
-	else if (call->unchecked)
-		t.fate = AUDIT_UNTRIED;
-	else if (call->diverted)
-		t.misled = call->digits;
-	else if (call->made && !audit_call_lost(call))
-		t.fate = arrival(a, f, c, ability, call);
-	return t;
+	t->call = call_in(a, s, t);
+	t->healthy = call_in(a, audit_healthy(a), t);
+	t->text = t->call->captured && audit_keys(&a->devices[t->phone])
+			  ? "matches a shorter pattern before its last digit"
+			  : NULL;
+	if (!audit_at(a, s, t->phone))
+		t->fate = audit_in_srst(a, s, t->phone) ? try_in_srst(a, t) : AUDIT_UNREGISTERED;
+	else if (t->call->unchecked || (t->text && !audit_call_lost(t->call)))
+		t->fate = AUDIT_UNTRIED;
+	else if (!t->call->made || t->call->diverted || audit_call_lost(t->call))
+		t->fate = AUDIT_CALL_FAILS;
+	else
+		t->fate = t->ability->app ? arrival_at_application(a, t) : arrival(a, t);
 }

@@ -9,21 +9,16 @@
 
 #include "sim/tools/audit/simulate/service.h"
 
-enum audit_ability_kind { AUDIT_INSIDE, AUDIT_OUT, AUDIT_EMERGENCY, AUDIT_APPLICATION };
-
 struct audit_ability {
-	enum audit_ability_kind kind;
+	enum audit_ability_kind { AUDIT_INSIDE, AUDIT_OUT, AUDIT_EMERGENCY, AUDIT_APP } kind;
 	const char *key;
-	json_t *numbers; /* from sim_abilities */
 	const struct audit_app *app;
-	const char **samples; /* by caller, for AUDIT_OUT and AUDIT_EMERGENCY */
+	const char **samples; /* by caller, except for AUDIT_INSIDE */
 };
 
 /* From best to worst. */
 enum audit_fate {
 	AUDIT_ABLE,
-	AUDIT_ON_HOOK,
-	AUDIT_OTHER_NUMBER,
 	AUDIT_VIA,
 	AUDIT_ONLY_SRST,
 	AUDIT_LOCAL,
@@ -34,21 +29,24 @@ enum audit_fate {
 	AUDIT_UNREGISTERED,
 };
 
+/* One phone tries one ability after one failure. audit_try fills in the members from `fate` on. */
 struct audit_attempt {
+	const struct audit_failure *failure;
+	const struct audit_ability *ability;
+	const struct audit_caller *caller;
+	size_t phone;
 	enum audit_fate fate;
-	const struct audit_call *call;
-	const char *text;   /* as from audit_call_text, if no CallManager has the call */
-	const char *misled; /* the digits that leave in place of the number, or NULL */
+	const struct audit_call *call, *healthy;
+	const char *text; /* if audit_call_text does not describe it, as in SRST */
 };
 
-/* Fills in plan->abilities and the death of each application. Call it after audit_list_callers. */
+/* Fills in plan->abilities, plan->table and the death of each application. Call it after audit_list_callers. */
 void audit_list_abilities(struct audit *a);
-/* What the caller dials in that state; NULL if there is nobody to call. */
-const char *audit_sample(const struct audit *a, const struct audit_state *s,
+/* What the caller dials after the failure; NULL if there is nobody to call. */
+const char *audit_sample(const struct audit *a, const struct audit_failure *f,
 			 const struct audit_caller *c, const struct audit_ability *ability);
-/* What happens when that phone of the caller tries. */
-struct audit_attempt audit_attempt(struct audit *a, const struct audit_failure *f,
-				   const struct audit_caller *c,
-				   const struct audit_ability *ability, size_t phone);
+void audit_try(struct audit *a, struct audit_attempt *t);
+/* scenario.c: a test that the attempt succeeds, as a JSON string; null if no scenario can repeat it. */
+json_t *audit_scenario_attempt(struct audit *a, const struct audit_attempt *t, const char *summary);
 
 #endif

@@ -149,8 +149,7 @@ static struct request from_caller(const struct audit *a, const struct audit_stat
 		return r;
 	}
 	r.ability = &plan->abilities[(index - audit_first_ability(a)) % plan->abilities_n];
-	if (!caller->phones.n || r.ability->kind == AUDIT_EMERGENCY)
-		r.node = 0;
+	r.node = caller->phones.n && r.ability->kind != AUDIT_EMERGENCY ? r.node : 0;
 	return r;
 }
 
@@ -206,7 +205,7 @@ static int dial_slowly(struct audit_cluster *c, struct request r, struct audit_c
 	}
 	result->waits = r.node && part.waits;
 	/* A caller of 9.999 reaches 999 after three keys, and that is where it wants to go. */
-	for (size_t i = 0; part.way && i < c->audit->plan->dials_n; i++)
+	for (size_t i = 0; r.emergency && part.way && i < c->audit->plan->dials_n; i++)
 		if (c->audit->plan->dials[i].emergency &&
 		    !strcmp(c->audit->plan->dials[i].number, r.number))
 			return 0;
@@ -234,7 +233,7 @@ static int make_call(struct audit_cluster *c, struct audit_state *state, size_t 
 	if (same && !before->needs_media)
 		return 0;
 	if (!same && r.node && r.ability)
-		r.number = audit_sample(a, state, r.caller, r.ability);
+		r.number = audit_sample(a, c->failure, r.caller, r.ability);
 	memset(change, 0, sizeof(*change));
 	change->index = index;
 	if (same)
@@ -250,7 +249,8 @@ static int make_call(struct audit_cluster *c, struct audit_state *state, size_t 
 		if (improve(c, &a->plan->services[index - audit_first_service(a)], r, &change->call,
 			    err) < 0)
 			return -1;
-	} else if (r.emergency && dial_slowly(c, r, &change->call, err) < 0) {
+	} else if ((r.emergency || r.ability) && r.number &&
+		   dial_slowly(c, r, &change->call, err) < 0) {
 		return -1;
 	}
 	if (index >= audit_first_dialed(a))

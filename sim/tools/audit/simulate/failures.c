@@ -48,6 +48,7 @@ void audit_list_failures(struct audit *a)
 
 		if (n->callmanager || n->ctimanager || has_resource(a, node))
 			add(a, AUDIT_SINGLE, "node", n->name, bit, bit);
+		a->failures[a->failures_n - 1].hosts_media |= has_resource(a, node);
 		if (n->callmanager)
 			add(a, AUDIT_SINGLE, "callmanager",
 			    audit_format(a, "%s:callmanager", n->name), bit, 0);

@@ -25,6 +25,7 @@ static void read_resource(struct audit *a, struct audit_resource *r)
 		.host = r->is->name,
 		.host_site = r->site,
 		.resource = true,
+		.unplugs = audit_json_scratch(a, json_pack("[s]", r->is->name)),
 	};
 }
 

@@ -14,7 +14,8 @@
 #include "sim/tools/audit/simulate/sites.h"
 
 #define FILM_SIZE	(1u << 20)
-#define DEVICES_BY_NAME 12 /* for more, their pools are highlighted */
+#define TAKES_MAX	(2 * AUDIT_MOMENTS_MAX + 1) /* decisions, rows and the healthy cluster */
+#define DEVICES_BY_NAME 12			    /* for more, their pools are highlighted */
 
 /* What one film shows. */
 struct take {
@@ -46,10 +47,8 @@ static int inject(struct audit_cluster *c, const struct take *t, struct sim_erro
 		c->isolated = f->wan;
 		return site ? sim_wan_set(c->host, site, true, err) : -1;
 	}
-	if (f->resource)
-		return sim_host_unplug_gateway(c->host, f->host, true, err);
-	for (const struct audit_way *way = a->ways; way < a->ways + a->ways_n; way++)
-		if (way->needs == f && sim_host_unplug_gateway(c->host, way->name, true, err) < 0)
+	AUDIT_EACH_OF (name, f->unplugs)
+		if (sim_host_unplug_gateway(c->host, json_string_value(name), true, err) < 0)
 			return -1;
 	return audit_cluster_inject(c, f, err);
 }
@@ -139,22 +138,17 @@ static const struct audit_failure *failure_of(struct audit *a, const struct audi
 }
 
 /* A finding about a route point that has no failure of its own is about that of the application. */
-static struct take take_of(struct audit *a, const struct audit_finding *k)
+static const struct audit_app *failing_app(struct audit *a, const struct audit_finding *k)
 {
-	const struct audit_failure *f = failure_of(a, k);
 	const struct audit_device *d = audit_device(a, k->subject);
 
-	return (struct take){
-		.failure = is_far_end(f) ? a->failures : f,
-		.app = !k->failures.n && d && !strcmp(k->check->name, "route-point") ? d->owner
-										     : NULL,
-	};
+	return !k->failures.n && d && !strcmp(k->check->name, "route-point") ? d->owner : NULL;
 }
 
-static const char *shown(struct audit *a, const struct audit_finding *k, const struct take *t)
+static const char *shown(struct audit *a, const struct audit_failure *f, const struct take *t)
 {
 	if (!*t->film)
-		return "The map cannot show this finding.";
+		return "The map cannot show this.";
 	if (t->app)
 		return audit_format(a, "The map shows the cluster after application %s has failed.",
 				    t->app->name);
@@ -163,9 +157,8 @@ static const char *shown(struct audit *a, const struct audit_finding *k, const s
 				    t->failure->name);
 	if (t->failure->scope != AUDIT_HEALTHY)
 		return audit_format(a, "The map shows the cluster %s.", audit_when(a, t->failure));
-	return is_far_end(failure_of(a, k))
-		       ? "The map does not draw far ends, so it shows no failure."
-		       : "The map shows the cluster without a failure.";
+	return is_far_end(f) ? "The map does not draw far ends, so it shows no failure."
+			     : "The map shows the cluster without a failure.";
 }
 
 /* Of a failure at one site, the finding's devices at other sites belong to its other failures. */
@@ -196,56 +189,73 @@ static json_t *names_of(const struct audit_cluster *c, const struct audit_findin
 
 /* ---- the whole ----------------------------------------------------------------------- */
 
-/* Findings about the same failure share a film. */
+/* Adds the take, unless one shows the same. */
+static const struct take *add_take(const struct audit *a, struct take *takes, size_t *n,
+				   const struct audit_failure *f, const struct audit_app *app)
+{
+	f = f->app || is_far_end(f) ? a->failures : f;
+	for (size_t i = 0; i < *n; i++)
+		if (takes[i].failure == f && takes[i].app == app)
+			return &takes[i];
+	takes[*n].failure = f;
+	takes[*n].app = app;
+	return &takes[(*n)++];
+}
+
+static json_t *scene(struct audit *a, const struct audit_failure *f, const struct take *t,
+		     const struct take *takes)
+{
+	return json_pack("{s:o, s:o*}", "shown", sim_json_text(shown(a, f, t)), "film",
+			 *t->film ? json_integer(t - takes) : NULL);
+}
+
 static json_t *film_findings(struct audit_cluster *c, const json_t *result, char *shared)
 {
 	struct audit *a = c->audit;
 	const json_t *decisions = json_object_get(result, "decisions");
 	const struct audit_finding *findings[AUDIT_MOMENTS_MAX];
-	struct take takes[AUDIT_MOMENTS_MAX];
-	size_t film_of[AUDIT_MOMENTS_MAX], n = 0, takes_n = 0;
-	json_t *moments = json_array(), *films = json_array();
+	const struct take *take_of_moment[AUDIT_MOMENTS_MAX], *take_of_row[AUDIT_MOMENTS_MAX + 1];
+	struct take takes[TAKES_MAX];
+	size_t n = 0, rows_n = 0, takes_n = 0;
+	json_t *moments = json_array(), *rows = json_array(), *films = json_array();
 
+	for (size_t i = 0; i < TAKES_MAX; i++)
+		takes[i] = (struct take){ c, .film = shared + i * FILM_SIZE };
 	for (; n < json_array_size(decisions) && n < AUDIT_MOMENTS_MAX; n++) {
-		struct take *t = &takes[takes_n], *same = takes;
-
 		findings[n] = first_finding(a, result, json_array_get(decisions, n));
-		*t = take_of(a, findings[n]);
-		t->cluster = c;
-		t->film = shared + takes_n * FILM_SIZE;
-		while (same->failure != t->failure || same->app != t->app)
-			same++;
-		film_of[n] = (size_t)(same - takes);
-		takes_n += same == t;
+		take_of_moment[n] = add_take(a, takes, &takes_n, failure_of(a, findings[n]),
+					     failing_app(a, findings[n]));
 	}
+	for (; rows_n < a->rows.n && rows_n <= AUDIT_MOMENTS_MAX; rows_n++)
+		take_of_row[rows_n] =
+			add_take(a, takes, &takes_n, a->rows.of[rows_n], a->rows.of[rows_n]->app);
 	record_all(a, takes, takes_n);
 	for (size_t i = 0; i < takes_n; i++)
 		json_array_append_new(films, json_string(takes[i].film));
 	for (size_t i = 0; i < n; i++) {
-		const struct take *t = &takes[film_of[i]];
+		json_t *moment = scene(a, failure_of(a, findings[i]), take_of_moment[i], takes);
 
-		json_array_append_new(
-			moments, json_pack("{s:O, s:o, s:o, s:o, s:o*}", "title",
-					   json_object_get(json_array_get(decisions, i), "title"),
-					   "summary", sim_json_text(findings[i]->summary), "shown",
-					   sim_json_text(shown(a, findings[i], t)), "names",
-					   names_of(c, findings[i], t), "film",
-					   *t->film ? json_integer((json_int_t)film_of[i]) : NULL));
+		json_object_set(moment, "title",
+				json_object_get(json_array_get(decisions, i), "title"));
+		json_object_set_new(moment, "summary", sim_json_text(findings[i]->summary));
+		json_object_set_new(moment, "names", names_of(c, findings[i], take_of_moment[i]));
+		json_array_append_new(moments, moment);
 	}
-	return json_pack("{s:o, s:o}", "moments", moments, "films", films);
+	for (size_t i = 0; i < rows_n; i++)
+		json_array_append_new(rows, scene(a, a->rows.of[i], take_of_row[i], takes));
+	return json_pack("{s:{s:o, s:o}, s:o}", "scenes", "moments", moments, "rows", rows, "films",
+			 films);
 }
 
 json_t *audit_moments(struct audit *a, const json_t *result)
 {
-	const size_t size = (size_t)AUDIT_MOMENTS_MAX * FILM_SIZE;
+	const size_t size = (size_t)TAKES_MAX * FILM_SIZE;
 	struct audit_cluster c = { 0 };
 	struct sim_error err = { .text = "there is not enough memory" };
 	struct audit_state state;
 	json_t *moments = NULL;
 	char *shared;
 
-	if (!audit_size(result, "decisions"))
-		return json_object();
 	if (a->devices_n + a->ways_n > AUDIT_MAP_DEVICES_MAX || a->apps_n > AUDIT_MAP_APPS_MAX)
 		return json_pack(
 			"{s:s}", "omitted",

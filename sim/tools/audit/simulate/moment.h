@@ -1,5 +1,5 @@
 /*
- * moment.h - films of the main findings, for the map on the audit's page.
+ * moment.h - films of the main findings and failures, for the map on the audit's page.
  *
  * The cluster that the audit measures has simplified sites, no gateways and shared application programs,
  * so it cannot be drawn. The films come from a second cluster, which repeats only these failures.
@@ -14,8 +14,9 @@
 #define AUDIT_MAP_APPS_MAX    32
 
 /*
- * Returns { "moments": [...], "films": [...] } for the first decisions of the result, or
- * { "omitted": reason }. A film is the text of sim_film_json(), with a "ready" mark before its failure.
+ * Returns { "scenes": { "moments", "rows" }, "films" } for the first decisions and the first rows of the
+ * survival table, after the healthy cluster; or { "omitted": reason }. A row has only "shown" and "film".
+ * A film is the text of sim_film_json(), with a "ready" mark before its failure.
  * A moment has the decision's "title", the "summary" of its first finding, a sentence about what is
  * "shown", the "names" to highlight, and the index of its "film", which is absent if there is none.
  */

@@ -89,7 +89,8 @@ struct audit_plan {
 	size_t dials_n;
 	struct audit_ability *abilities; /* see ability.h */
 	size_t abilities_n;
-	const char *dropped;		/* an emergency number that did not fit, or NULL */
+	json_t *table;	     /* the member `survival` of the result, begun with the abilities */
+	const char *dropped; /* an emergency number that did not fit, or NULL */
 	struct audit_finding **losses;	/* by caller and dial: a finding about that call, or NULL */
 	uint8_t *worst;			/* by device: scratch space of result_call.c */
 	uint8_t *needs;			/* by caller and dial: enum audit_need */

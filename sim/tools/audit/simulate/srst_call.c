@@ -221,7 +221,7 @@ static struct audit_finding *report(struct audit *a, const struct audit_failure 
 		audit_fix_srst(a, finding, c->site);
 	audit_mention_guess(a, finding, d);
 	if (!call->phone)
-		audit_scenario_srst_call(a, finding, f, c, d->number, call);
+		audit_scenario_dial(a, finding, f, c, d->number, call->truncated);
 	return finding;
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "common/db/db_sip.h"
+#include "sim/base/json_text.h"
 #include "sim/tools/audit/simulate/sites.h"
 #include "sim/topology/trunk_place.h"
 
@@ -94,7 +95,10 @@ static void add_failure(struct audit *a, json_t *hosts, struct audit_way *way, c
 			.scope = AUDIT_SITE,
 			.host = host,
 			.host_site = way->site,
+			.unplugs = way->trunk ? NULL : audit_json_scratch(a, json_array()),
 		};
+	if (!way->trunk)
+		json_array_append_new(f->unplugs, sim_json_text(way->name));
 }
 
 static void read_locations(struct audit *a)
