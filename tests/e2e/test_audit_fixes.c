@@ -86,13 +86,24 @@ static bool has_finding(const json_t *result, const char *kind, const char *name
 	return false;
 }
 
-/* A fix that a finding shares with its cause is as severe as that. */
+static bool includes_fix(const json_t *k, const json_t *other)
+{
+	const json_t *own = json_object_get(json_object_get(k, "fix"), "edit"),
+		     *its = json_object_get(json_object_get(other, "fix"), "edit");
+	size_t found = 0;
+
+	AUDIT_EACH (wanted, its, "commands")
+		AUDIT_EACH (command, own, "commands")
+			found += json_equal(wanted, command) != 0;
+	return found && found >= audit_size(its, "commands");
+}
+
+/* A fix that includes another is as severe as that, and so may uncover milder findings. */
 static int rank_of_fix(const json_t *result, const json_t *k)
 {
-	AUDIT_EACH (cause, result, "findings")
-		if (audit_number(cause, "number") == audit_number(k, "caused_by") &&
-		    json_equal(json_object_get(cause, "fix"), json_object_get(k, "fix")))
-			return audit_rank(audit_text(cause, "severity"));
+	AUDIT_EACH (other, result, "findings") /* the most severe is first */
+		if (includes_fix(k, other))
+			return audit_rank(audit_text(other, "severity"));
 	return audit_rank(audit_text(k, "severity"));
 }
 

@@ -25,8 +25,10 @@ struct audit_finding {
 	json_t *objects;		/* the same: what its decision names, if not the subject */
 	json_t *words, *fix;		/* of its admin commands; and those as an edit, or NULL */
 	const char *label;		/* of the fix; by default the action of the check */
-	bool doubtful;			/* the commands may not suffice, or make another finding */
-	const char *unless;		/* they are doubtful if there is a finding of this kind */
+	const struct audit_finding **first; /* those whose fixes must be a part of its own */
+	size_t first_n;
+	bool doubtful;	    /* the commands may not suffice, or make another finding */
+	const char *unless; /* they are doubtful if there is a finding of this kind */
 	/* Another, whose fix is likely to resolve this one too, or NULL. */
 	const struct audit_finding *cause;
 	bool shares_fix;    /* that fix is certain to, and is its own too */

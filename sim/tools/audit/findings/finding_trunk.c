@@ -378,13 +378,22 @@ static const char *srst_patterns(struct audit *a, struct audit_finding *k,
 static void add_gateway(struct audit *a, struct audit_finding *k, const char *name,
 			const char *pool, const struct audit_way *like, const char *patterns)
 {
+	const struct audit_finding *lacks[] = {
+		/* a backup CallManager */
+		audit_finding_of(a, "group-of-one", group_of(a, pool), NULL),
+		audit_finding_of(a, "gateway-on-one", like->name, NULL)
+	};
+
 	AUDIT_ADD(a, k, "add", "gateway", name, "H.323", "--pool", pool, "--css", like->css,
 		  "--prefix", like->prefix, "--significant-digits",
 		  audit_format(a, "%zu", like->significant_digits), "--srst-patterns", patterns);
 	audit_fix_menu(a, k, "gateway", "Add New", NULL);
 	k->unless = "inbound-calls-fail";
-	k->doubtful |= audit_finding_of(a, "group-of-one", group_of(a, pool), NULL) ||
-		       audit_finding_of(a, "gateway-on-one", like->name, NULL);
+	for (size_t i = 0; i < 2; i++)
+		if (lacks[i]) {
+			k->first = audit_grow(a, k->first, k->first_n, sizeof(void *));
+			k->first[k->first_n++] = lacks[i];
+		}
 	if (!strstr(k->advice, HARDWARE))
 		k->advice = audit_format(a, "%s " HARDWARE, k->advice);
 }
@@ -462,4 +471,5 @@ void audit_fix_srst(struct audit *a, struct audit_finding *k, const struct audit
 			audit_fix_choice(a, k, c, call, name);
 		}
 	}
+	k->doubtful |= k->first_n > 0; /* a backup server would uncover other findings */
 }

@@ -230,8 +230,35 @@ const char *audit_new_name(struct audit *a, const char *owner, size_t index, con
 	return name;
 }
 
+/* Puts the commands of the findings in k->first before its own. False if one of them has no fix. */
+static bool include_first_fixes(struct audit *a, struct audit_finding *k)
+{
+	json_t *seen = audit_json_scratch(a, json_object());
+	size_t at = 0;
+
+	for (size_t i = 0; i < k->first_n; i++)
+		if (!k->first[i]->fix)
+			return false;
+	for (size_t i = 0; i < k->first_n; i++)
+		AUDIT_EACH_OF (command, k->first[i]->commands) {
+			if (json_object_get(seen, json_string_value(command)))
+				continue;
+			json_object_set_new(seen, json_string_value(command), json_true());
+			json_array_insert(k->words, at,
+					  json_array_get(k->first[i]->words, command_index));
+			json_array_insert(k->commands, at++,
+					  json_array_get(k->first[i]->commands, command_index));
+		}
+	for (size_t i = 0; i < k->first_n; i++)
+		AUDIT_EACH_OF (place, k->first[i]->cucm)
+			audit_add_name(k->cucm, json_string_value(place));
+	return true;
+}
+
 static void offer_fix(struct audit *a, struct audit_finding *k)
 {
+	const char *also = k->first_n ? " and a backup server" : "";
+
 	if (k->shares_fix) {
 		json_array_extend(k->commands, k->cause->commands);
 		k->words = k->cause->words;
@@ -239,10 +266,11 @@ static void offer_fix(struct audit *a, struct audit_finding *k)
 	}
 	if (k->doubtful || !json_array_size(k->words) ||
 	    json_array_size(k->words) != json_array_size(k->commands) ||
-	    (k->unless && audit_finding_of(a, k->unless, NULL, NULL)))
+	    (k->unless && audit_finding_of(a, k->unless, NULL, NULL)) || !include_first_fixes(a, k))
 		return;
-	if (!k->label || strlen(k->label) > LABEL_MAX)
+	if (!k->label || strlen(k->label) + strlen(also) > LABEL_MAX)
 		k->label = audit_format(a, "%s the %s", k->check->action, k->check->noun);
+	k->label = audit_format(a, "%s%s", k->label, also);
 	k->fix = audit_json_scratch(a, json_pack("{s:o, s:{s:s, s:O}}", "label",
 						 sim_json_text(k->label), "edit", "op", "admin",
 						 "commands", k->words));
