@@ -169,11 +169,10 @@ class Player {
 				shown.replaceChildren(...now.childNodes);
 	}
 
-	// Draws the same position again, after a change that is not in the film.
-	refresh() {
+	// Writes the caption again, after a change that is not in the film.
+	retell() {
 		this.told = null;
-		this.map.redraw();
-		this.show(this.t);
+		this.drawCaption();
 	}
 
 	show(t) {

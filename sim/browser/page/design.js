@@ -129,22 +129,19 @@ function keepHandwritten() {
 		store('file/' + unusedName(design.name.replace(/\.lua$/, '').slice(0, 45) + '-original.lua'), design.text);
 }
 
-// `from` is the element beside which a question or a refusal appears. Resolves with whether the edit was made.
-function editDesign(edit, from) {
+// `from` is the element beside which a question or a refusal appears. `said` replaces the simulator's words for the edit.
+function editDesign(edit, from, said) {
 	return afterDesignWork(async () => {
 		const step = await runStep(design, edit);
 		if (step.error)
 			return showRefusal(edit, step, from);
-		if (step.text === design.text)
-			return true;
-		if (step.rewrites || step.dropped?.length) {
-			if (!await confirmRewrite(step, from))
-				return false;
+		const rewrites = step.rewrites || step.dropped?.length > 0;
+		if (step.text === design.text || rewrites && !await confirmRewrite(step, from))
+			return null;
+		if (rewrites)
 			keepHandwritten();
-		}
-		changeText(step.text, step.done, step.object);
-		await showDesign(step);
-		return true;
+		changeText(step.text, said ?? step.done, step.object);
+		return showDesign(step);
 	});
 }
 

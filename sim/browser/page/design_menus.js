@@ -96,7 +96,6 @@ function showRefusal(edit, { error, dependents, removable }, from) {
 		openMenu(anchorFor(from), edit.name + ' is in use', el('p', {}, 'These depend on it:'), el('ul', { id: 'dependents' }, dependents.map(text => el('li', {}, text))),
 			removable ? editButton('Remove it anyway', { ...edit, with_dependents: true }, { id: 'remove-anyway', class: 'button danger' }) :
 				el('p', { role: 'alert' }, capital(error)));
-	return false;
 }
 
 // Resolves with whether the user agrees.

@@ -1,5 +1,5 @@
 // The map's editor: dashed slots for additions, chips that can be moved, and the caption.
-/* global el, symbol, boxAt, classes, player, design, survival, editDesign, pickInDesign, addMenu, selectedWords */
+/* global el, symbol, boxAt, classes, player, design, editDesign, pickInDesign, addMenu, selectedWords */
 /* exported designEditor, serversOf, nameInEdits */
 const SLOT_SPARE = { apps: 62, servers: 62, gateways: 32 }, SLOT_GAP = 8, GATEWAY_SLOT_WIDTH = 82, OPEN_SITES = 3;
 // These do not depend on the devices, so that an edit moves little.
@@ -28,14 +28,12 @@ function countsWithSlots(site) {
 	};
 }
 
-// It is marked if the selected cell of the table has that edit as a fix.
 function putSlot(map, box, label, edit, look = '') {
 	const { kind, site = '', pool = '' } = edit, key = ['slot', kind, site, pool].join(' ');
-	const fixes = survival.fixes.some(fix => fix.edit.op === 'add' && fix.edit.kind === kind && fix.edit.site === site);
 	const title = `Add ${{ phones: 'phones', application: 'an application', router: 'an SRST router' }[kind] ?? 'a ' + kind}` +
 		(site || pool ? (site ? ' at ' + site : ' to pool ' + pool) : '');
 	const action = e => editDesign({ op: 'add', ...edit }, e.currentTarget);
-	const attributes = { class: classes('slot', look, fixes && 'fixes'), title, 'aria-label': title, 'data-add': kind, 'data-at': site + pool, action };
+	const attributes = { class: classes('slot', look), title, 'aria-label': title, 'data-add': kind, 'data-at': site + pool, action };
 	map.parts.put(key, box, attributes, symbol('plus'), label && el('b', {}, label));
 	map.obstacles.push(box);
 }

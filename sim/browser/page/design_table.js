@@ -1,15 +1,15 @@
 // The panel of Design: the audit's survival table (docs/reference/audit.md), what the last edit changed in it, and the findings.
-/* global $, el, symbol, button, classes, plural, listOf, player, runCommand, design, designFiles, editDesign, playFailure, openTest,
+/* global $, el, symbol, button, classes, plural, listOf, film, nodeTitle, player, runCommand, design, designFiles, editDesign, playFailure, openTest,
    designNotes, isTyping, isGateway */
 /* exported survival, forgetTable, stopCheck, checkDesign, drawSurvival, selectedWords */
-const AUTOMATIC_MAX = { devices: 500, failures: 100 }, CHOICES_MAX = 200;
+const AUTOMATIC_MAX = { devices: 500, failures: 100 }, CHOICES_MAX = 200, ROW_LABEL_MAX = 24;
 const RESULT_RANKS = { ok: 0, reduced: 1, not_checked: 2, lost: 3 }, RESULT_SYMBOLS = { ok: 'check', not_checked: 'dash', lost: 'cross' };
 const RESULT_WORDS = { ok: 'works', reduced: 'works in a reduced way', not_checked: 'not checked', lost: 'lost' };
 const FAILURE_SYMBOLS = { wan: 'cut', gateway: 'gateway', far_end: 'trunk', application: 'application', media_resource: 'media', healthy: 'clock' };
 const ABSENT_WORDS = { out: 'outside calls', emergency: 'emergency calls' };
 // `audit` is the last result, for that `text`. `before` is the one before it, and `since` says what has happened between
-// the two. `selected` is { name, key, site, fault } for a failure and an ability, and `fixes` are those of that cell.
-const survival = { audit: null, text: null, before: null, since: '', rows: [], process: null, error: '', selected: null, fixes: [] };
+// the two. `selected` is { name, key, site, fault } for a failure and an ability.
+const survival = { audit: null, text: null, before: null, since: '', rows: [], process: null, error: '', selected: null };
 
 // ---- computing ----
 
@@ -65,8 +65,11 @@ function trendsOf({ survival: table, sites }, before) {
 function labelOf(failures) {
 	const nodes = failures.filter(({ kind }) => kind === 'node'), isImplied = ({ name }) => nodes.some(node => name.startsWith(node.name + ':'));
 	const labels = failures.filter(failure => !isImplied(failure)).map(failure => failure.label);
-	return labels.length > 3 ? `${labels.slice(0, 2).join(', ')} and ${labels.length - 2} more` : listOf(labels);
+	return labels.length > 1 && labels.join().length > ROW_LABEL_MAX ? `${labels[0]} and ${labels.length - 1} more` : labels.join(', ');
 }
+
+// With the servers' names as on the map.
+const shortLabel = label => film.of.node.reduce((text, node) => text.replaceAll(node.name, nodeTitle(film, node.number)), label);
 
 // The audit's rows. Failures that have changed get rows of their own, and one that is better stays where it was shown.
 function arrangeRows(audit, before, shown) {
@@ -106,7 +109,7 @@ function drawResult(row, column) {
 
 function drawTable({ abilities }) {
 	const line = row => el('tr', {}, el('th', { scope: 'row', title: row.label }, el('div', {},
-		symbol(FAILURE_SYMBOLS[row.failures[0].kind] ?? 'server'), el('span', {}, row.label))), abilities.map((_, i) => drawResult(row, i)));
+		symbol(FAILURE_SYMBOLS[row.failures[0].kind] ?? 'server'), el('span', {}, shortLabel(row.label)))), abilities.map((_, i) => drawResult(row, i)));
 	return el('table', {}, el('thead', {}, el('tr', {}, el('th', { scope: 'col' }, 'If this fails'), abilities.map(({ label }) =>
 		el('th', { scope: 'col' }, label)))), el('tbody', {}, survival.rows.map(line)));
 }
@@ -140,7 +143,7 @@ function drawHeading(table) {
 		table.not_checked > 0 && el('small', {}, ` ${table.not_checked} not checked`)]), line(changeWords(table))];
 }
 
-const fixButton = ({ label, edit }, i) => button(label, e => editDesign(edit, e.currentTarget), { class: classes('button fix', !i && 'primary') });
+const fixButton = ({ label, edit }, i) => button(label, e => editDesign(edit, e.currentTarget, `applied the fix \u201c${label}\u201d`), { class: classes('button fix', !i && 'primary') });
 
 // The first of the fixes with the same label.
 function fixesOf(indexes = []) {
@@ -153,10 +156,10 @@ function drawSelected({ row, failure, column }) {
 	const choice = row.failures.length > 1 && el('select', { class: 'button', 'aria-label': 'Failure', 'data-focus': 'failure',
 		onchange: e => selectCell(row.failures[e.target.selectedIndex], key) },
 	row.failures.slice(0, CHOICES_MAX).map(other => el('option', { selected: other === failure }, 'If ' + other.label + ' fails')));
-	const advice = !survival.fixes.length && survival.audit.findings[findings[0]]?.advice;
+	const fixes = fixesOf(findings), advice = !fixes.length && survival.audit.findings[findings[0]]?.advice;
 	return [el('h3', {}, title ?? `\u201c${label}\u201d works if ${failure.label} fails`),
 		button(symbol('cross'), () => selectCell(null), { id: 'end-failure', class: 'button flat', 'aria-label': 'End the failure', title: 'End the failure' }),
-		el('p', {}, [text, advice].filter(part => part).join(' ')), el('div', { class: 'actions' }, survival.fixes.map(fixButton), choice,
+		el('p', {}, [text, advice].filter(part => part).join(' ')), el('div', { class: 'actions' }, fixes.map(fixButton), choice,
 			failure.fault && button([symbol('restart'), 'Play it again'], playFailure, { class: 'button flat', 'data-focus': 'again' }),
 			test && button([symbol('code'), 'Save as a test'], () => openTest(failure.label, test, survival.directory), { id: 'save-test', class: 'button flat' }))];
 }
@@ -180,7 +183,7 @@ function findSelected() {
 // The headline for the selected cell, or null.
 function selectedWords() {
 	const { failure, column } = !isStale() && findSelected() || {}, { label } = survival.audit?.survival.abilities[column] ?? {};
-	return failure && { cause: `If ${failure.label} fails,`, repair: failure.cells[column].result === 'ok',
+	return failure && { cause: `If ${shortLabel(failure.label)} fails,`, repair: failure.cells[column].result === 'ok',
 		effect: (failure.cells[column].title ?? `\u201c${label}\u201d still works`) + '.' };
 }
 
@@ -188,7 +191,6 @@ function drawSurvival() {
 	const { audit } = survival, stale = isStale(), table = audit?.survival, found = findSelected(), box = $('survival');
 	const focus = box.contains(document.activeElement) && document.activeElement.dataset.focus, scroll = $('results')?.scrollTop;
 	const absent = table?.abilities.length ? table.absent.map(kind => ABSENT_WORDS[kind]) : [];
-	survival.fixes = found && !stale ? fixesOf(found.failure.cells[found.column].findings) : [];
 	survival.selected = found && survival.selected;
 	box.classList.toggle('stale', stale);
 	box.replaceChildren(el('header', {}, drawHeading(table)), el('div', { id: 'results' }, el('div', { class: 'current', inert: stale },
@@ -198,5 +200,5 @@ function drawSurvival() {
 	$('results').scrollTop = scroll;
 	[...box.querySelectorAll('[data-focus]')].find(e => e.dataset.focus === focus)?.focus();
 	if (player.options.editor && player.film)
-		player.refresh();
+		player.retell();
 }
