@@ -74,7 +74,7 @@ PAGE_INC := $(patsubst sim/report/%,$B/gen/%.inc,$(wildcard sim/report/*.html si
             sim/report/*.js)) \
             $(patsubst sim/%,$B/gen/page/%.inc,$(filter-out sim/report/%,$(call in_sim,*.html *.css *.js \
             *.svg *.wsdl) $(wildcard $(addprefix sim/verify/bench/*.,lua java xml cfg) \
-            sim/verify/bench/windows/*.c sim/tools/design/*.lua)))
+            sim/verify/bench/windows/*.c)))
 # The pages that `rehome reference` prints.
 PAGE_INC += $(patsubst %,$B/gen/page/%.inc,$(wildcard $(patsubst %,docs/reference/%.md,topologies events codes parameters)))
 GENERATED = $(GEN_H) $(SQL_INC) $(PAGE_INC) $B/gen/sonames.h

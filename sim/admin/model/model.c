@@ -15,9 +15,27 @@
 
 const char *text_get(const struct text_object *o, const char *key)
 {
-	const int i = text_field(o->type, key);
+	const int i = o ? text_field(o->type, key) : -1;
 
 	return i < 0 ? NULL : o->values[i];
+}
+
+struct db_names text_get_list(const struct text_object *o, const char *key)
+{
+	const int i = o && o->lists ? text_field(o->type, key) : -1;
+
+	if (i < 0)
+		return (struct db_names){ NULL, 0 };
+	return o->lists[i].stored.n ? o->lists[i].stored : o->lists[i].members;
+}
+
+struct text_object *text_having(const struct text_model *m, enum text_id id, const char *key,
+				const char *value)
+{
+	TEXT_EACH (o, m, id)
+		if (text_same(text_get(o, key), value))
+			return o;
+	return NULL;
 }
 
 bool text_same(const char *a, const char *b)
@@ -169,7 +187,8 @@ static void grow(struct text_index *index)
 
 struct text_object *text_find(const struct text_model *m, enum text_id id, const char *key)
 {
-	return m->index[id].n ? slot_of(&m->index[id], hash64_text(0, key), key)->object : NULL;
+	return key && m->index[id].n ? slot_of(&m->index[id], hash64_text(0, key), key)->object
+				     : NULL;
 }
 
 static const char *first_key(const struct text_object *o)

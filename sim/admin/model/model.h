@@ -148,6 +148,7 @@ struct text_object {
 	struct text_object *line;
 	struct text_object *device, *number; /* of a line */
 	bool printed;
+	uint8_t marks;		  /* for the owner of the model */
 	bool wanted;		  /* of a database: the topology has it too */
 	struct text_object *next; /* of its type */
 	const char *values[];
@@ -211,8 +212,13 @@ bool text_has_own_column(const struct text_field *f);
 /* SQL for the rows of a part of the object whose pkid is ?1: those columns of z, and then the member. */
 void text_select_part(struct sentence *s, const char *columns, const struct text_type *type,
 		      const struct text_part *part);
-/* NULL for the default, and if the type has no such field. */
+/* NULL for the default, and if there is no such object or field. */
 const char *text_get(const struct text_object *o, const char *key);
+/* The same for a list, including the members that a topology cannot name. */
+struct db_names text_get_list(const struct text_object *o, const char *key);
+/* The first object whose field has the value, or NULL. */
+struct text_object *text_having(const struct text_model *m, enum text_id id, const char *key,
+				const char *value);
 /* A value with its default spelled out; "" if there is none. */
 const char *text_spelled(const struct text_field *f, const char *value, char buffer[16]);
 bool text_same(const char *a, const char *b);
@@ -246,8 +252,6 @@ int text_from_db(struct text_model *m, struct admin *a, struct db_error *e);
 /* Reads one object into an empty model, without hiding what a topology cannot express. */
 int text_read_object(struct text_model *m, struct admin *a, enum text_id id, const char *pkid,
 		     struct db_error *e);
-/* The same for all objects of a type. */
-int text_read_type(struct text_model *m, struct admin *a, enum text_id id, struct db_error *e);
 /* The model of a new database, whose objects every cluster has. */
 int text_from_new_db(struct text_model *m, struct db_error *e);
 /* Borrows t. A password in clear gets a value that is no hash. The lines are not linked. */

@@ -364,19 +364,6 @@ int text_from_db(struct text_model *m, struct admin *a, struct db_error *e)
 	return 0;
 }
 
-int text_read_type(struct text_model *m, struct admin *a, enum text_id id, struct db_error *e)
-{
-	if (id == TEXT_APP)
-		return text_from_db(m, a, e);
-	*m = (struct text_model){ .memory = sim_memory_new() };
-	if (id <= TEXT_POOL && !(m->topology = m->owned = sim_topology_only_sites(a->db)))
-		return db_error_set(e, DB_EIO, "The sites cannot be read.");
-	if (id != TEXT_SITE && id != TEXT_POOL)
-		return read_objects(m, a, id, NULL, e);
-	text_add_sites(m);
-	return 0;
-}
-
 int text_from_new_db(struct text_model *m, struct db_error *e)
 {
 	struct admin a;

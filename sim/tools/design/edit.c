@@ -1,138 +1,184 @@
-/* Lets edits.lua read the database, and runs the commands that it returns. */
+/* Checks the request of an edit, and runs its commands in a savepoint. */
+#include "sim/tools/design/edit.h"
+
+#include <sqlite3.h>
+#include <stdarg.h>
+
+#include "common/base/shell_text.h"
+#include "sim/admin/admin.h"
+#include "sim/base/data.h"
 #include "sim/tools/design/design.h"
 
-#include <lauxlib.h>
-#include <lualib.h>
-#include <sqlite3.h>
-#include <string.h>
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+#define STRINGS_MAX  100
 
-#include "sim/admin/admin.h"
-#include "sim/admin/model/model.h"
-#include "sim/apps/framework/kind.h"
-#include "sim/base/json_text.h"
-#include "sim/script/result.h"
-#include "sim/topology/abilities.h"
-#include "sim/topology/site.h"
-
-static const char edits[] =
-#include "page/tools/design/edits.lua.inc"
-	;
-
-static json_t *object_json(struct text_model *m, const struct text_object *o)
-{
-	const enum text_id id = text_id(o->type);
-	const char *site = text_get(o, "site"), *config = text_get(o, "config");
-	json_t *json = json_pack("{s:s, s:s, s:o}", "class", o->type->kind->name, "title",
-				 o->type->kind->title, "id", sim_json_text(o->key));
-
-	for (size_t i = 0; i < o->type->n; i++) {
-		const struct text_field *f = &o->type->fields[i];
-		const struct db_names list = text_members(o, i);
-
-		if (f->holds != TOPOLOGY_LIST)
-			json_object_set_new(json, f->key, sim_json_text(o->values[i]));
-		for (size_t k = 0; k < list.n; k++)
-			sim_json_append(json, f->key, sim_json_text(list.names[k]));
-	}
-	if (id == TEXT_NODE)
-		site = sim_site_name(m->topology, sim_site_of_node(m->topology, o->key));
-	if (id == TEXT_NODE || id == TEXT_POOL || id == TEXT_APP)
-		json_object_set_new(json, "site", sim_json_text(site ? site : SIM_MAIN_SITE));
-	if (config && !sim_app_config_is_path(config)) /* a built-in one can name devices too */
-		json_object_set_new(json, "config", sim_json_text(text_config_of(m, config)));
-	return json;
-}
-
-/* Returns to Lua the objects of an admin type, and the fields that can refer to one. */
-static int read_objects(lua_State *L)
-{
-	struct admin *a = lua_touserdata(L, lua_upvalueindex(1));
-	json_t *all = json_array(), *referrers = json_array();
-	struct db_error e = { 0 };
+struct edit_model {
 	struct text_model m;
-	enum text_id id = 0;
+	struct edit_model *older;
+};
 
-	while (strcmp(text_type(id)->kind->name, lua_tostring(L, 1)) != 0)
-		id++;
-	if (!text_read_type(&m, a, id, &e))
-		TEXT_EACH (o, &m, id)
-			json_array_append_new(all, object_json(&m, o));
-	text_free(&m);
-	for (const struct text_type *t = text_type(0); t <= text_type(TEXT_APP); t++)
-		for (const struct text_field *f = t->fields; f < t->fields + t->n; f++)
-			if (text_type(id)->referred_as >> f->reference & 1)
-				json_array_append_new(referrers,
-						      json_pack("{s:s, s:s}", "class",
-								t->kind->name, "field", f->key));
-	result_push(L, all);
-	result_push(L, referrers);
-	return e.code ? luaL_error(L, "%s", e.text) : 2;
+void *edit_refuse(struct edit *e, const char *format, ...)
+{
+	va_list ap;
+
+	va_start(ap, format);
+	if (!e->failed) {
+		sim_fail(e->err, SIM_USAGE, "the edit failed");
+		vsnprintf(e->err->text, sizeof(e->err->text), format, ap);
+	}
+	va_end(ap);
+	e->failed = true;
+	return NULL;
 }
 
-/* Pops a string, or a list of such values. */
-static json_t *pop_json(lua_State *L)
+char *edit_format(struct edit *e, const char *format, ...)
 {
-	json_t *json = lua_istable(L, -1) ? json_array() : sim_json_text(lua_tostring(L, -1));
+	va_list ap;
+	char *text;
 
-	for (lua_Integer i = 1; json_is_array(json) && i <= luaL_len(L, -1); i++) {
-		lua_rawgeti(L, -1, i);
-		json_array_append_new(json, pop_json(L));
-	}
-	lua_pop(L, 1);
-	return json;
+	va_start(ap, format);
+	text = sim_memory_alloc(e->memory, (size_t)vsnprintf(NULL, 0, format, ap) + 1);
+	va_end(ap);
+	va_start(ap, format);
+	vsprintf(text, format, ap);
+	va_end(ap);
+	return text;
 }
 
-/* Returns the commands as lines for a shell, and sets the members of the result; or returns NULL. */
-static json_t *plan(struct db *db, const json_t *edit, json_t *result, struct sim_error *err)
+void edit_admin(struct edit *e, const char *const *words, size_t n)
 {
-	lua_State *L = luaL_newstate();
-	json_t *lines = NULL;
-	struct admin a;
+	json_t *command = json_array();
+	const char *line = "";
 
-	admin_open(&a, db);
-	luaL_requiref(L, LUA_GNAME, luaopen_base, 1);
-	luaL_requiref(L, LUA_STRLIBNAME, luaopen_string, 1);
-	luaL_requiref(L, LUA_TABLIBNAME, luaopen_table, 1);
-	luaL_loadbuffer(L, edits, sizeof(edits) - 1, "=edits.lua");
-	result_push(L, json_deep_copy(edit));
-	result_push(L, sim_abilities(db));
-	lua_pushlightuserdata(L, &a);
-	lua_pushcclosure(L, read_objects, 1);
-	if (lua_pcall(L, 3, 5, 0) == LUA_OK) {
-		json_object_set_new(result, "object",
-				    json_pack("{s:O, s:s}", "kind", json_object_get(edit, "kind"),
-					      "name", lua_tostring(L, -1)));
-		lua_pop(L, 1);
-		json_object_set_new(result, "dependents", pop_json(L));
-		json_object_set_new(result, "done", pop_json(L));
-		json_object_set_new(result, "commands", pop_json(L));
-		lines = pop_json(L);
-	} else {
-		sim_fail(err, SIM_USAGE, "%s", lua_tostring(L, -1));
+	for (size_t i = 0; i < n && !e->failed; i++)
+		if (words[i] && (i + 1 == n || words[i + 1])) {
+			const size_t size = SHELL_TEXT_SIZE(words[i]);
+			char *quoted = sim_memory_alloc(e->memory, size);
+
+			line = edit_format(e, "%s %s", line, shell_text(words[i], quoted, size));
+			json_array_append_new(command, sim_json_text(words[i]));
+		}
+	sim_json_append(e->result, "commands", command);
+	e->failed = e->failed || sim_admin_line(e->admin.db, line, e->err);
+}
+
+void edit_refresh(struct edit *e)
+{
+	struct edit_model *model = sim_memory_alloc(e->memory, sizeof(*model));
+	struct db_error error = { 0 };
+
+	model->older = e->models;
+	e->models = model;
+	e->m = &model->m;
+	if (text_from_db(e->m, &e->admin, &error))
+		edit_refuse(e, "%s", error.text);
+	/* A model leaves out the site of a server that is placed by its name. */
+	for (struct text_object *o = e->m->objects[TEXT_NODE]; o && !e->failed; o = o->next)
+		text_set(e->m, o, "site",
+			 sim_site_name(e->m->topology, sim_site_of_node(e->m->topology, o->key)));
+}
+
+const char *edit_member(struct edit *e, const char *key)
+{
+	const char *text = sim_json_string(e->request, key);
+
+	if (!*text || strlen(text) >= DB_NAME)
+		return edit_refuse(e, "the edit's \"%s\" must be a text of 1 to %d bytes", key,
+				   DB_NAME - 1);
+	return text;
+}
+
+struct text_object *edit_need(struct edit *e, const char *kind, const char *name)
+{
+	for (enum text_id id = 0; id < TEXT_TYPES && name; id++) {
+		struct text_object *o = text_find(e->m, id, name);
+
+		if (o && text_same(kind, edit_kind(id)) &&
+		    (id != TEXT_POOL || edit_servers_of(e, o).n))
+			return o;
 	}
-	lua_close(L);
-	admin_close(&a);
-	return lines;
+	if (text_same(name, SIM_MAIN_SITE) && !strcmp(kind, "site"))
+		return edit_refuse(e, "the main site cannot be renamed, moved or removed");
+	return name ? edit_refuse(e, "there is no %s '%s'", kind, name) : NULL;
+}
+
+const char *edit_need_site(struct edit *e, const char *key)
+{
+	const char *name = edit_member(e, key);
+
+	return text_same(name, SIM_MAIN_SITE) || edit_need(e, "site", name) ? name : NULL;
+}
+
+struct db_names edit_strings(struct edit *e, const json_t *array, const char *what)
+{
+	struct db_names list = { 0 };
+
+	if (json_array_size(array) > STRINGS_MAX)
+		edit_refuse(e, "%s can have at most %d items", what, STRINGS_MAX);
+	for (size_t i = 0; i < json_array_size(array) && !e->failed; i++)
+		if (json_is_string(json_array_get(array, i)))
+			list = edit_with(e, list, json_string_value(json_array_get(array, i)));
+	if (!json_is_array(array) || list.n < json_array_size(array))
+		edit_refuse(e, "%s must be a list of texts", what);
+	return list;
+}
+
+static const char *run_commands(struct edit *e)
+{
+	const json_t *commands = json_object_get(e->request, "commands");
+	const size_t n = json_array_size(commands);
+
+	for (size_t i = 0; i < n && !e->failed; i++) {
+		const struct db_names words =
+			edit_strings(e, json_array_get(commands, i), "a command");
+
+		edit_admin(e, words.names, words.n);
+	}
+	return n ? edit_format(e, "ran %s", edit_counted(e, n, "command"))
+		 : edit_refuse(e, "the commands are missing");
+}
+
+static const char *run_operation(struct edit *e, const char *op)
+{
+	static const struct {
+		const char *name, *(*run)(struct edit *e);
+	} operations[] = { { "add", edit_add },
+			   { "servers", edit_servers },
+			   { "move", edit_move },
+			   { "rename", edit_rename },
+			   { "remove", edit_remove } };
+
+	if (!strcmp(op, "admin"))
+		return run_commands(e);
+	for (size_t i = 0; i < COUNT(operations); i++)
+		if (!strcmp(op, operations[i].name)) {
+			e->kind = edit_member(e, "kind");
+			edit_refresh(e);
+			return e->failed ? NULL : operations[i].run(e);
+		}
+	return edit_refuse(e, "there is no edit '%s'", op);
 }
 
 int design_edit(struct db *db, const json_t *edit, json_t *result, struct sim_error *err)
 {
-	json_t *lines = plan(db, edit, result, err);
-	int rc = lines ? 0 : -1;
+	struct edit e = { edit, .result = result, .err = err, .memory = sim_memory_new() };
+	const char *op = edit_member(&e, "op"), *done;
 
+	admin_open(&e.admin, db);
 	sqlite3_exec(db_sqlite(db), "SAVEPOINT edit", NULL, NULL, NULL);
-	for (size_t i = 0; i < json_array_size(lines) && !rc; i++)
-		rc = sim_admin_line(db, json_string_value(json_array_get(lines, i)), err);
-	if (json_array_size(json_object_get(result, "dependents")) &&
-	    (rc || !json_is_true(json_object_get(edit, "with_dependents")))) {
-		json_object_set_new(result, "removable", json_boolean(!rc));
-		rc = rc ? rc
-			: sim_fail(err, SIM_USAGE, "%s is in use", sim_json_string(edit, "name"));
-	} else {
-		json_object_del(result, "dependents");
-	}
-	sqlite3_exec(db_sqlite(db), rc ? "ROLLBACK TO edit; RELEASE edit" : "RELEASE edit", NULL,
-		     NULL, NULL);
-	json_decref(lines);
-	return rc;
+	done = op ? run_operation(&e, op) : NULL;
+	admin_close(&e.admin);
+	sqlite3_exec(db_sqlite(db), e.failed ? "ROLLBACK TO edit; RELEASE edit" : "RELEASE edit",
+		     NULL, NULL, NULL);
+	if (e.failed)
+		json_object_del(result, "commands");
+	else
+		json_object_set_new(result, "done", sim_json_text(done));
+	if (!e.failed && e.object)
+		json_object_set_new(result, "object",
+				    json_pack("{s:s, s:s}", "kind", e.kind, "name", e.object));
+	for (; e.models; e.models = e.models->older)
+		text_free(&e.models->m);
+	sim_memory_free(&e.memory);
+	return e.failed ? -1 : 0;
 }
