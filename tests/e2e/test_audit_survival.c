@@ -317,6 +317,22 @@ START_TEST(what_no_phone_can_do_is_lost_once_and_never_passes)
 }
 END_TEST
 
+START_TEST(names_that_are_not_utf8_keep_their_rows_and_columns)
+{
+	const json_t *table;
+
+	audit_topology("nodes = { 'a', 'b' }, groups = { g = { 'a', 'b' } }, pools = { p = 'g' }, "
+		       "sites = { ['w\\xff'] = { pools = { 'p' } } }, "
+		       "phones = { { 'SEP1', count = 2, dn = '1001', pool = 'p' } }, route_points "
+		       "= { { 'RP', dn = '5000', pool = 'p' } }, "
+		       "users = { ['u\\xff'] = { application = true, password = 'p', devices = { "
+		       "'RP' }, groups = { 'Standard CTI Enabled' } } }");
+	table = json_object_get(audit_json(0, "lab.lua"), "survival");
+	ck_assert_uint_eq(audit_size(table, "abilities"), 2);
+	audit_assert(table, "title", "'Survives 6 of 8 single failures'");
+}
+END_TEST
+
 START_TEST(a_cell_of_the_page_explains_itself_and_plays_its_failure)
 {
 	char page[PATH_MAX];
@@ -356,6 +372,7 @@ int main(int argc, char **argv)
 		  .loop_to = sizeof(losses) / sizeof(losses[0]) },
 		CASE(branches_fold_into_one_row_and_few_cells_have_tests),
 		CASE(what_no_phone_can_do_is_lost_once_and_never_passes),
+		CASE(names_that_are_not_utf8_keep_their_rows_and_columns),
 		CASE(a_cell_of_the_page_explains_itself_and_plays_its_failure),
 		SEEDED(the_table_of_a_random_company_agrees_with_placed_calls, seeds),
 		SEEDED(the_table_of_a_random_dial_plan_agrees_with_placed_calls, seeds / 2),

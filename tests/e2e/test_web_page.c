@@ -314,6 +314,18 @@ START_TEST(a_mistake_is_shown_at_its_line_and_the_page_stays_usable)
 }
 END_TEST
 
+/* The tests of the survival table name the database by its full path. */
+static void drop_tests(json_t *value)
+{
+	const char *key;
+	json_t *member;
+
+	json_object_del(value, "test");
+	json_object_foreach(value, key, member) drop_tests(member);
+	for (size_t i = 0; i < json_array_size(value); i++)
+		drop_tests(json_array_get(value, i));
+}
+
 /* With a maintenance plan, whose simulations are nested. */
 static void audits_as_natively(void)
 {
@@ -326,6 +338,8 @@ static void audits_as_natively(void)
 				       "[['export.db', saved['export.db']]]).result).output"),
 			   0, NULL);
 	ck_assert_uint_gt(json_array_size(json_object_get(native, "findings")), 0);
+	drop_tests(native);
+	drop_tests(found);
 	ck_assert_msg(json_equal(native, found), "the page has %.2000s", json_dumps(found, 0));
 	json_decref(native);
 	json_decref(found);

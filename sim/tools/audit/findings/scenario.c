@@ -413,7 +413,7 @@ void audit_scenario_dial(struct audit *a, struct audit_finding *finding,
 }
 
 /* An application that the source does not start gets a stand-in, which is at the main site. */
-json_t *audit_scenario_attempt(struct audit *a, const struct audit_attempt *t, const char *summary)
+json_t *audit_scenario_attempt(struct audit *a, const struct audit_attempt *t, const json_t *cell)
 {
 	const struct audit_call *usual = t->healthy;
 	const struct sim_device *phone = a->devices[t->phone].is;
@@ -421,7 +421,7 @@ json_t *audit_scenario_attempt(struct audit *a, const struct audit_attempt *t, c
 	const struct audit_app *app = to_app ? a->devices[*usual->ringing].owner : t->ability->app;
 	const bool stand_in = app && app >= a->apps + a->topology->apps_n;
 	const char *number = audit_sample(a, a->failures, t->caller, t->ability), *misled = NULL;
-	struct audit_finding test = { .summary = summary };
+	struct audit_finding test = { .summary = sim_json_string(cell, "text") };
 	json_t *text;
 	FILE *out;
 

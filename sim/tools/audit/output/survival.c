@@ -93,8 +93,6 @@ static const struct audit_site *site_of(const struct audit_failure *f)
 	return f->wan ? f->wan : f->app ? f->app->site : f->host_site;
 }
 
-/* ---- counting phones ----------------------------------------------------------------- */
-
 static const char *reason(struct audit *a, const struct audit_attempt *e)
 {
 	const char *number = audit_sample(a, e->failure, e->caller, e->ability);
@@ -196,20 +194,24 @@ static bool explains(struct audit *a, const json_t *finding, const struct audit_
 	return strstr(checks, check) != NULL;
 }
 
-/* Those that name the phone come first, and a cause comes before its consequences. */
+/* A cause comes before its consequences. Of a failure that can hit several sites, the findings that name
+ * the phone come first. */
 static json_t *findings_of(struct table *t, const struct audit_attempt *e)
 {
-	const bool own = e->failure->scope != AUDIT_HEALTHY && !e->failure->app;
+	const struct audit_failure *f = e->failure;
 	const char *phone = t->audit->devices[e->phone].is->name;
 	json_t *list = json_array();
 
 	for (int rank = 0; rank < 4; rank++)
-		AUDIT_EACH (index, t->by_failure, own ? e->failure->name : "") {
+		AUDIT_EACH (index, t->by_failure,
+			    f->scope == AUDIT_HEALTHY || f->app ? "" : f->name) {
 			const json_t *k = audit_finding_at(t->result, index);
 
-			if (json_array_size(list) < FINDINGS_MAX && explains(t->audit, k, e) &&
-			    rank == 2 * !audit_lists(json_object_get(k, "devices"), phone) +
-					    !!audit_number(k, "caused_by"))
+			if (json_array_size(list) < FINDINGS_MAX &&
+			    rank % 2 == !!audit_number(k, "caused_by") &&
+			    explains(t->audit, k, e) &&
+			    (rank < 2) == (audit_is_local(f) ||
+					   audit_lists(json_object_get(k, "devices"), phone)))
 				json_array_append_new(list, json_deep_copy(index));
 		}
 	return list;
@@ -283,16 +285,13 @@ static int add_tests(struct table *t, const json_t *cells, bool first, struct si
 	struct audit *a = t->audit;
 	json_t *cell;
 
-	for (size_t i = 0; t->tests < TESTS_MAX * (1 + first) && (cell = json_array_get(cells, i));
-	     i++) {
-		const char *summary, *path;
+	for (size_t i = 0; (cell = json_array_get(cells, i)); i++) {
+		const char *path;
 
-		if (!audit_is(cell, "result", "lost"))
+		if (!audit_is(cell, "result", "lost") || t->tests >= TESTS_MAX * (1 + first))
 			continue;
-		summary = audit_format(a, "%s. %s", audit_text(cell, "title"),
-				       audit_text(cell, "text"));
 		json_object_set_new(cell, "test",
-				    audit_scenario_attempt(a, &t->columns[i].worst, summary));
+				    audit_scenario_attempt(a, &t->columns[i].worst, cell));
 		t->tests++;
 		if (!first || !t->directory || !*audit_text(cell, "test"))
 			continue;
@@ -306,22 +305,23 @@ static int add_tests(struct table *t, const json_t *cells, bool first, struct si
 
 /* ---- failures and rows --------------------------------------------------------------- */
 
+static json_t *command(const char *verb, const char *argument, const char *value)
+{
+	return json_pack("{s:s, s:{s:o}}", "verb", verb, "args", argument, sim_json_text(value));
+}
+
 /* NULL if no single command causes it, as for a far end or an application that is not configured. */
 static json_t *fault_of(struct audit *a, const struct audit_failure *f)
 {
-	const char *const format = "{s:s, s:{s:s}}";
-	const char *target = f->app ? audit_format(a, "app:%s", f->app->name) : f->name;
-
-	if (f->wan && audit_site_number(a, f->wan))
-		return json_pack(format, "verb", "fail_wan", "args", "site", f->wan->name);
+	if (f->wan && f->wan != a->sites)
+		return command("fail_wan", "site", f->wan->name);
 	if (json_array_size(f->unplugs) == 1)
-		return json_pack(format, "verb", "unplug", "args", "phone",
-				 json_string_value(json_array_get(f->unplugs, 0)));
+		return command("unplug", "phone", json_string_value(json_array_get(f->unplugs, 0)));
+	if (f->app && f->app < a->apps + a->topology->apps_n)
+		return command("kill", "target", audit_format(a, "app:%s", f->app->name));
 	if (f->hosts_media)
-		return json_pack(format, "verb", "power_off", "args", "node", target);
-	if (f->wan || f->host || (f->app && f->app >= a->apps + a->topology->apps_n))
-		return NULL;
-	return json_pack(format, "verb", "kill", "args", "target", target);
+		return command("power_off", "node", f->name);
+	return f->scope == AUDIT_SINGLE ? command("kill", "target", f->name) : NULL;
 }
 
 /* Failures at different sites can share this word. */
@@ -374,16 +374,14 @@ static int add_failure(struct table *t, const struct audit_failure *f, struct si
 	const uint32_t nodes = f->nodes | f->callmanagers | f->ctimanagers;
 	const unsigned node = nodes ? (unsigned)__builtin_ctz(nodes) : 0;
 	const struct audit_site *site = node ? audit_node_site(a, node) : site_of(f);
-	const char *name = node ? audit_node(a, node) : strchr(f->name, ' ') + 1;
-	json_t *label = sim_json_text(audit_format(a, "%s%s",
-						   f->wan    ? site->name
-						   : f->host ? f->host
-							     : name,
-						   kind_of(f)->suffix));
+	const char *name = node ? audit_node(a, node) : f->app ? f->app->name : f->host;
+	json_t *label = sim_json_text(
+		audit_format(a, "%s%s", f->wan ? site->name : name, kind_of(f)->suffix));
 	json_t *cells = cells_of(t, f);
-	json_t *json = json_pack("{s:o, s:s, s:o, s:s?, s:o?, s:o}", "name", sim_json_text(f->name),
-				 "kind", f->kind, "label", label, "site", site ? site->name : NULL,
-				 "fault", fault_of(a, f), "cells", cells);
+	json_t *json =
+		json_pack("{s:o, s:s, s:o, s:o, s:o?, s:o}", "name", sim_json_text(f->name), "kind",
+			  f->kind, "label", label, "site", sim_json_text(site ? site->name : NULL),
+			  "fault", fault_of(a, f), "cells", cells);
 	const bool lost = audit_member(json, "cells", "result", "lost");
 	const bool doubt = audit_member(json, "cells", "result", "not_checked");
 	struct row *row = fold(t, f, kind_of(f)->family, cells);
@@ -428,8 +426,6 @@ static json_t *row_json(struct audit *a, struct row *row)
 	return json_pack("{s:s, s:o, s:o}", "label", label, "failures", row->failures, "cells",
 			 cells);
 }
-
-/* ---- the whole ----------------------------------------------------------------------- */
 
 /* Explains the symbols, and says what the table does not show. */
 static json_t *note(struct audit *a, const json_t *table)

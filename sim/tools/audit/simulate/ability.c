@@ -10,8 +10,6 @@
 #define COLUMNS_MAX    15 /* each costs a call from every caller */
 #define GOOD_COLLEAGUE 6  /* the rank of one that can be dialed, and does not forward */
 
-/* ---- whom to call -------------------------------------------------------------------- */
-
 static const char *best_number(const struct audit *a, const struct audit_caller *c,
 			       const json_t *numbers)
 {
@@ -67,8 +65,6 @@ const char *audit_sample(const struct audit *a, const struct audit_failure *f,
 	return ability->samples ? ability->samples[c - a->plan->callers] : colleague(a, f, c);
 }
 
-/* ---- the columns --------------------------------------------------------------------- */
-
 static void add_ability(struct audit *a, enum audit_ability_kind kind, const char *key,
 			const json_t *numbers, const struct audit_app *app)
 {
@@ -82,9 +78,10 @@ static void add_ability(struct audit *a, enum audit_ability_kind kind, const cha
 	for (size_t i = 0; samples && i < plan->callers_n; i++)
 		samples[i] = best_number(a, &plan->callers[i], numbers);
 	plan->abilities[plan->abilities_n++] = (struct audit_ability){ kind, key, app, samples };
+	what = app ? key : audit_format(a, "Call %s", what);
 	sim_json_append(plan->table, "abilities",
-			json_pack("{s:s, s:s, s:s}", "key", key, "kind", app ? "application" : key,
-				  "label", app ? key : audit_format(a, "Call %s", what)));
+			json_pack("{s:o, s:s, s:o}", "key", sim_json_text(key), "kind",
+				  app ? "application" : key, "label", sim_json_text(what)));
 }
 
 void audit_list_abilities(struct audit *a)
@@ -120,8 +117,6 @@ void audit_list_abilities(struct audit *a)
 		};
 	}
 }
-
-/* ---- the result of an attempt -------------------------------------------------------- */
 
 static const struct audit_call *call_in(const struct audit *a, const struct audit_state *s,
 					const struct audit_attempt *t)

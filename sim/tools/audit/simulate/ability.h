@@ -47,6 +47,6 @@ const char *audit_sample(const struct audit *a, const struct audit_failure *f,
 			 const struct audit_caller *c, const struct audit_ability *ability);
 void audit_try(struct audit *a, struct audit_attempt *t);
 /* scenario.c: a test that the attempt succeeds, as a JSON string; null if no scenario can repeat it. */
-json_t *audit_scenario_attempt(struct audit *a, const struct audit_attempt *t, const char *summary);
+json_t *audit_scenario_attempt(struct audit *a, const struct audit_attempt *t, const json_t *cell);
 
 #endif

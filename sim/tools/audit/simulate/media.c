@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "sim/base/json_text.h"
 #include "sim/tools/audit/simulate/sites.h"
 #include "sim/topology/trunk_place.h"
 
@@ -25,7 +26,7 @@ static void read_resource(struct audit *a, struct audit_resource *r)
 		.host = r->is->name,
 		.host_site = r->site,
 		.resource = true,
-		.unplugs = audit_json_scratch(a, json_pack("[s]", r->is->name)),
+		.unplugs = audit_json_scratch(a, json_pack("[o]", sim_json_text(r->is->name))),
 	};
 }
 
