@@ -94,14 +94,20 @@ static void compare(const json_t *result, const json_t *ability, const json_t *c
 	const bool app = audit_is(ability, "kind", "application");
 	const bool fails = audit_is(cell, "result", "lost") || audit_is(cell, "word", "Forwarded");
 	const char *shown = json_dumps(cell, 0);
+	const json_t *table = json_object_get(result, "survival");
+	bool doubt = false; /* the table does not know which phones could call before */
 	long long lost = 0;
 	char key[100];
 
+	AUDIT_EACH (healthy, json_object_get(table, "healthy"), "cells")
+		if (json_array_get(json_object_get(table, "abilities"), healthy_index) == ability)
+			doubt = audit_is(healthy, "result", "not_checked");
 	snprintf(key, sizeof(key), "%s%s", app ? "app:" : "", audit_text(ability, "key"));
 	AUDIT_EACH (site, result, "sites") {
 		const char *name = audit_text(site, "name");
 		const bool named = audit_lists(json_object_get(cell, "sites"), name);
-		const long long n = count_lost(before, after, key, name);
+		const long long n =
+			count_lost(doubt && named && fails ? NULL : before, after, key, name);
 
 		ck_assert_msg(fails && named
 				      ? n > 0
