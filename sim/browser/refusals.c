@@ -8,7 +8,6 @@
 #include "sdl/real.h"
 #include "sim/admin/key.h"
 #include "sim/host/host_child.h"
-#include "sim/manage/axl/map.h"
 #include "sim/media/wav.h"
 
 #define NEEDS(what, command)                                                                       \
@@ -123,15 +122,6 @@ int admin_usercert_issue(struct admin *a, struct admin_object *o, struct db_erro
 int admin_usercert_revoke(struct admin *a, struct admin_object *o, struct db_error *err)
 {
 	return admin_usercert_issue(a, o, err);
-}
-
-/* ---- AXL, whose names for columns `rehome apply` can do without ---- */
-
-const struct axl_type axl_types[AXL_TYPES_MAX];
-
-const char *axl_column_name(const struct axl_field *field)
-{
-	return field->name;
 }
 
 /* ---- compression other than gzip and zip, which bring.js refuses before the import ---- */

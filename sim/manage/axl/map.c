@@ -26,13 +26,6 @@ static void *zeroed(size_t n, size_t size)
 	return checked_calloc(n ? n : 1, size);
 }
 
-const char *axl_column_name(const struct axl_field *field)
-{
-	const char *dot = field->column ? strchr(field->column, '.') : NULL;
-
-	return dot ? dot + 1 : field->column ? field->column : "";
-}
-
 /* Consumes the SQL. Equal expressions share a column. */
 static int add_column(struct axl_source *s, char *sql)
 {

@@ -14,6 +14,7 @@
 #define SIM_MANAGE_AXL_MAP_H
 
 #include <libxml/tree.h>
+#include <string.h>
 
 #include "sim/admin/kind.h"
 
@@ -180,7 +181,12 @@ void axl_map_destroy(struct axl_map **map);
 /* By the name of its type; NULL if there is none. */
 const struct axl_object *axl_map_object(const struct axl_map *map, const char *type);
 /* The field's column without its alias; "" if it has none. */
-const char *axl_column_name(const struct axl_field *field);
+static inline const char *axl_column_name(const struct axl_field *field)
+{
+	const char *dot = field->column ? strchr(field->column, '.') : NULL;
+
+	return dot ? dot + 1 : field->column ? field->column : "";
+}
 
 /* The store functions, in member.c. */
 int axl_store_lines(struct axl_edit *edit, const struct axl_element *e, const xmlNode *parent);
