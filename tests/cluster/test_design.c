@@ -17,6 +17,7 @@
 
 #define NOTHING	     "return { nodes = { \"ccm1\" } }"
 #define RANDOM_EDITS 12
+#define FIXES	     3
 #define COUNT(list)  (sizeof(list) / sizeof((list)[0]))
 
 static char export[PATH_MAX], *company;
@@ -308,6 +309,93 @@ START_TEST(new_objects_follow_the_dial_plan_of_an_import)
 }
 END_TEST
 
+START_TEST(outside_calls_fall_back_to_the_main_site)
+{
+	start(NOTHING);
+	add("site", "main");
+	add("gateway", _i ? "main" : "Branch1");
+	add("gateway", _i ? "Branch1" : "main");
+	text_has("route_groups = { \"Local\", \"main\" }", true);
+	text_has("route_groups = { \"Local\" }", true);
+}
+END_TEST
+
+START_TEST(each_site_can_get_a_gateway)
+{
+	static const char *const sites[][3] = { { "main", "Boston", "Denver" },
+						{ "main", "East", "West" } };
+
+	start(_i ? NULL : company);
+	for (size_t i = 0; i < COUNT(sites[0]); i++)
+		add("gateway", sites[_i][i]);
+}
+END_TEST
+
+/* Applies the first fix that the audit offers, and returns whether there is one. */
+static bool apply_fix(void)
+{
+	json_t *audit, *fix = NULL;
+
+	rehome_run("audit --json --no-report --jobs 1 %s",
+		   original ? "--database design.db" : "lab.lua");
+	audit = json_loads(rehome_output, 0, NULL);
+	AUDIT_EACH (k, audit, "findings")
+		fix = fix ? fix : json_object_get(json_object_get(k, "fix"), "edit");
+	ck_assert_msg(!fix || step(json_incref(fix)), "%s", member("error"));
+	json_decref(audit);
+	return fix;
+}
+
+START_TEST(edits_work_after_the_fixes_of_an_audit)
+{
+	const char *const starts[] = { NOTHING, company, NULL };
+	const char *site = !_i ? "Branch1" : _i == 1 ? "Denver" : "West";
+	int fixes = 0;
+
+	start(starts[_i]);
+	if (!_i) {
+		add("site", "main");
+		add("gateway", "main");
+	}
+	while (fixes < FIXES && apply_fix())
+		fixes++;
+	ck_assert_int_gt(fixes, 0);
+	add("gateway", "main");
+	add("gateway", site);
+	add("site", "main");
+	add("gateway", _i ? "Branch1" : "Branch2");
+	add("router", _i ? "Branch1" : "Branch2");
+	ck_assert_msg(step(json_pack("{s:s, s:s, s:s, s:b}", "op", "remove", "kind", "site", "name",
+				     site, "with_dependents", true)),
+		      "%s", member("error"));
+	text_has(site, _i == 2); /* the import has it in descriptions */
+}
+END_TEST
+
+START_TEST(a_renamed_device_changes_only_device_names_in_a_configuration)
+{
+	start(company);
+	edit("{'op':'rename','kind':'device','name':'SEP000000001015','to':'operator'}");
+	edit("{'op':'rename','kind':'device','name':'operator','to':'desk'}");
+	text_has("\"desk\", \"SEP000000001016\"", true);
+	text_has("= \"operator\"", true);
+	refused("{'op':'rename','kind':'device','name':'desk','to':'a\\\\'}", "name");
+}
+END_TEST
+
+START_TEST(a_malformed_edit_is_refused)
+{
+	start(company);
+	refused("{}", "\"op\" must be");
+	refused("{'op':'add','kind':1}", "\"kind\" must be");
+	refused("{'op':'add','kind':'pool','site':[]}", "\"site\" must be");
+	refused("{'op':'add','kind':'phones','pool':'CTI','count':1e18}", "1 to 1000");
+	refused("{'op':'rename','kind':'pool','name':'CTI'}", "\"to\" must be");
+	refused("{'op':'servers','kind':'pool','name':'CTI','servers':[1]}", "list of texts");
+	refused("{'op':'admin','commands':['remove']}", "list of texts");
+}
+END_TEST
+
 START_TEST(only_the_pool_gets_other_servers)
 {
 	start(company);
@@ -396,6 +484,11 @@ int main(int argc, char **argv)
 		SUITE_CASE(three_sites_from_nothing_keep_their_emergency_calls),
 		SUITE_CASE(each_new_object_works_at_once),
 		SUITE_CASE(new_objects_follow_the_dial_plan_of_an_import),
+		SUITE_LOOP(outside_calls_fall_back_to_the_main_site, 0, 2),
+		SUITE_LOOP(each_site_can_get_a_gateway, 0, 2),
+		SUITE_LOOP(edits_work_after_the_fixes_of_an_audit, 0, 3),
+		SUITE_CASE(a_renamed_device_changes_only_device_names_in_a_configuration),
+		SUITE_CASE(a_malformed_edit_is_refused),
 		SUITE_CASE(only_the_pool_gets_other_servers),
 		SUITE_CASE(a_removal_names_its_dependents_and_takes_its_glue_along),
 		SUITE_CASE(an_odd_name_is_kept_or_refused),
