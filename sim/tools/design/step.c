@@ -18,6 +18,8 @@
 struct step {
 	const char *name, *original;
 	struct db *db;
+	struct admin admin; /* keeps its prepared statements from one save to the next */
+	struct text_model fresh, stored; /* of a new database, and of the last save */
 	json_t *result;
 	struct sim_error err;
 };
@@ -37,24 +39,37 @@ static int apply(struct step *s, const char *text)
 {
 	struct text_changes changes = { 0 };
 	struct db_error e = { 0 };
-	struct admin a;
 	char *lines;
 	size_t size;
 	FILE *out;
 	int rc;
 
+	admin_close(&s->admin);
 	db_close(&s->db);
 	if (db_open_scratch(&s->db, s->original, &e) || db_begin(s->db, &e))
 		return sim_fail_db(&s->err, NULL, &e);
 	out = checked_memstream(&lines, &size);
-	admin_open(&a, s->db);
-	a.reads_files = a.names_fields = true;
-	rc = text ? text_apply(&a, s->name, text, true, out, &changes, &s->err) : 0;
+	admin_open(&s->admin, s->db);
+	s->admin.reads_files = s->admin.names_fields = true;
+	rc = text ? text_apply(&s->admin, s->name, text, true, out, &changes, &s->err) : 0;
 	admin_placement_destroy(&changes.before);
-	admin_close(&a);
 	fclose(out);
 	set_lines(s->result, "changes", lines);
 	return !rc && db_commit(s->db, &e) ? sim_fail_db(&s->err, NULL, &e) : rc;
+}
+
+/* Parsing the schema takes most of a step, so the new database that is compared is also filled. */
+static int build(struct step *s, const struct sim_topology *t, const char *text)
+{
+	struct db_error e = { 0 };
+
+	if (db_memory(&s->db, &e))
+		return sim_fail_db(&s->err, NULL, &e);
+	db_seed(s->db, 1);
+	admin_open(&s->admin, s->db);
+	if (text_from_db(&s->fresh, &s->admin, &e))
+		return sim_fail_db(&s->err, NULL, &e);
+	return s->original ? apply(s, text) : sim_topology_fill(t, s->db, &s->err);
 }
 
 /* Looking for what is not saved takes longer than saving. */
@@ -64,8 +79,11 @@ static int save(struct step *s, bool with_unsaved)
 	size_t sizes[2];
 	FILE *out = checked_memstream(&text, sizes),
 	     *notes = checked_memstream(&unsaved, sizes + 1);
-	const int rc = text_save(s->db, out, with_unsaved ? notes : NULL, &s->err);
+	int rc;
 
+	text_free(&s->stored);
+	rc = text_save_model(&s->stored, &s->fresh, &s->admin, out, with_unsaved ? notes : NULL,
+			     &s->err);
 	fclose(out);
 	fclose(notes);
 	json_object_set_new(s->result, "text", sim_json_text(text));
@@ -96,15 +114,13 @@ static void drop(struct step *s, const char *field, const char *type, const char
 /* Compares the model of the given topology with that of the database, and adds what a model lacks. */
 static void find_dropped(struct step *s, const struct sim_topology *t)
 {
-	struct text_model given, stored;
-	struct admin a;
+	struct text_model given;
 
-	admin_open(&a, s->db);
 	text_from_topology(&given, t);
-	text_from_db(&stored, &a, &(struct db_error){ 0 });
+
 	for (enum text_id id = 0; id < TEXT_TYPES; id++)
 		TEXT_EACH (o, &given, id) {
-			const struct text_object *kept = text_find(&stored, id, o->key);
+			const struct text_object *kept = text_find(&s->stored, id, o->key);
 
 			for (size_t i = 0; i < o->type->n; i++)
 				if (o->values[i] &&
@@ -122,8 +138,6 @@ static void find_dropped(struct step *s, const struct sim_topology *t)
 	if (t->route_pattern_with_css)
 		drop(s, "css", "route pattern", t->route_pattern_with_css, "not kept");
 	text_free(&given);
-	text_free(&stored);
-	admin_close(&a);
 }
 
 static void find_losses(struct step *s, const struct sim_topology *t, const char *text)
@@ -170,7 +184,7 @@ json_t *design_step(const json_t *request, const char *database)
 	int rc = !has_text ? 0 : !text ? -1 : sim_topology_parse(&t, s.name, text, &s.err);
 
 	if (!rc)
-		rc = s.original ? apply(&s, text) : sim_topology_scratch(t, 1, &s.db, &s.err);
+		rc = build(&s, t, text);
 	if (!rc && !(rc = save(&s, s.original && !json_is_object(what))) && text)
 		find_losses(&s, t, text);
 	if (!rc && json_is_object(what))
@@ -179,6 +193,9 @@ json_t *design_step(const json_t *request, const char *database)
 		rc = sim_save_pages(db_sqlite(s.db), database, &s.err);
 	if (rc)
 		json_object_set_new(s.result, "error", sim_json_text(s.err.text));
+	text_free(&s.fresh);
+	text_free(&s.stored);
+	admin_close(&s.admin);
 	db_close(&s.db);
 	sim_topology_destroy(&t);
 	free(text);

@@ -61,23 +61,30 @@ static int open_copy(const struct target *t, struct db **db, struct sim_error *e
 
 /* ---- save ----------------------------------------------------------------------------------- */
 
+int text_save_model(struct text_model *m, const struct text_model *fresh, struct admin *a,
+		    FILE *out, FILE *unsaved, struct sim_error *err)
+{
+	struct db_error e = { 0 };
+
+	if (text_from_db(m, a, &e) || (unsaved && text_unsaved(m, fresh, a, unsaved, &e)))
+		return sim_fail_db(err, NULL, &e);
+	if (!m->objects[TEXT_NODE])
+		return sim_fail(err, SIM_USAGE,
+				"the database has no node, and a topology needs one; add it with "
+				"'rehome admin add node NAME'");
+	return text_print(m, fresh, out);
+}
+
 int text_save(struct db *db, FILE *out, FILE *unsaved, struct sim_error *err)
 {
 	struct text_model m = { 0 }, fresh = { 0 };
 	struct db_error e = { 0 };
 	struct admin a;
-	int rc = 0;
+	int rc;
 
 	admin_open(&a, db);
-	if (text_from_new_db(&fresh, &e) || text_from_db(&m, &a, &e) ||
-	    (unsaved && text_unsaved(&m, &fresh, &a, unsaved, &e)))
-		rc = sim_fail_db(err, NULL, &e);
-	else if (!m.objects[TEXT_NODE])
-		rc = sim_fail(err, SIM_USAGE,
-			      "the database has no node, and a topology needs one; add it with "
-			      "'rehome admin add node NAME'");
-	else
-		rc = text_print(&m, &fresh, out);
+	rc = text_from_new_db(&fresh, &e) ? sim_fail_db(err, NULL, &e)
+					  : text_save_model(&m, &fresh, &a, out, unsaved, err);
 	text_free(&m);
 	text_free(&fresh);
 	admin_close(&a);

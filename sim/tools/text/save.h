@@ -7,6 +7,9 @@
 
 /* print.c: `fresh` is from text_from_new_db. Returns whether it has written a hash. */
 bool text_print(struct text_model *m, const struct text_model *fresh, FILE *out);
+/* command.c: text_save for a caller that has the model of a new database. It leaves its own in *m. */
+int text_save_model(struct text_model *m, const struct text_model *fresh, struct admin *a,
+		    FILE *out, FILE *unsaved, struct sim_error *err);
 /* unsaved.c: writes a line for each kind of thing in the database that text_print leaves out. */
 int text_unsaved(const struct text_model *m, const struct text_model *fresh, struct admin *a,
 		 FILE *out, struct db_error *e);
