@@ -115,6 +115,20 @@ static void passes(const char *steps)
 	scenario_passes(text);
 }
 
+/* The edit of the first fix that the audit offers, or NULL. */
+static json_t *first_fix(void)
+{
+	json_t *audit, *fix = NULL;
+
+	rehome_run("audit --json --no-report --jobs 1 %s",
+		   original ? "--database design.db" : "lab.lua");
+	audit = json_loads(rehome_output, 0, NULL);
+	AUDIT_EACH (k, audit, "findings")
+		fix = fix ? fix : json_incref(json_object_get(json_object_get(k, "fix"), "edit"));
+	json_decref(audit);
+	return fix;
+}
+
 /* ---- random edits --------------------------------------------------------------------------- */
 
 #define PICK(list, n, field) ((n) ? (list)[prng_below(random, n)].field : "none")
@@ -206,6 +220,7 @@ START_TEST(a_random_edit_is_refused_or_gives_a_stable_text_that_its_commands_giv
 		struct sim_error err;
 		struct sim_topology *t;
 		json_t *before = json_incref(result), *after;
+		json_t *fix = prng_chance(&random, 1, 6) ? first_fix() : NULL;
 		bool done;
 
 		ck_assert_int_lt(tries, 10 * RANDOM_EDITS);
@@ -216,7 +231,8 @@ START_TEST(a_random_edit_is_refused_or_gives_a_stable_text_that_its_commands_giv
 					 ? rename("design.db", "before.db")
 					 : rehome_here("admin create before.db --topology lab.lua"),
 				 0);
-		made += done = step(random_edit(&random, t));
+		made += done = step(fix ? fix : random_edit(&random, t));
+		ck_assert_msg(done || !fix, "%s", member("error"));
 		ck_assert_msg(!strstr(member("error"), ".lua:"), "%s", member("error"));
 		after = json_incref(result);
 		if (done)
@@ -331,21 +347,6 @@ START_TEST(each_site_can_get_a_gateway)
 }
 END_TEST
 
-/* Applies the first fix that the audit offers, and returns whether there is one. */
-static bool apply_fix(void)
-{
-	json_t *audit, *fix = NULL;
-
-	rehome_run("audit --json --no-report --jobs 1 %s",
-		   original ? "--database design.db" : "lab.lua");
-	audit = json_loads(rehome_output, 0, NULL);
-	AUDIT_EACH (k, audit, "findings")
-		fix = fix ? fix : json_object_get(json_object_get(k, "fix"), "edit");
-	ck_assert_msg(!fix || step(json_incref(fix)), "%s", member("error"));
-	json_decref(audit);
-	return fix;
-}
-
 START_TEST(edits_work_after_the_fixes_of_an_audit)
 {
 	const char *const starts[] = { NOTHING, company, NULL };
@@ -357,8 +358,8 @@ START_TEST(edits_work_after_the_fixes_of_an_audit)
 		add("site", "main");
 		add("gateway", "main");
 	}
-	while (fixes < FIXES && apply_fix())
-		fixes++;
+	for (json_t *fix; fixes < FIXES && (fix = first_fix()); fixes++)
+		ck_assert_msg(step(fix), "%s", member("error"));
 	ck_assert_int_gt(fixes, 0);
 	add("gateway", "main");
 	add("gateway", site);
