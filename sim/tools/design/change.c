@@ -118,31 +118,36 @@ const char *edit_move(struct edit *e)
 	return edit_format(e, "moved %s to %s", edit_title(e, o), to_main ? "the main site" : site);
 }
 
-/* Renames the objects of a type that were named after a site or pool: OLD, OLD-2, OLD-gw2, OLD:srst. */
-static void rename_along(struct edit *e, enum text_id id, const char *old, const char *new)
+/* Whether an addition puts this after the name of a site or pool: "-gw2", ":srst", or a site's "-2". */
+static bool is_suffix(const char *rest, bool of_site)
 {
-	if (id != TEXT_POOL && id != TEXT_GROUP) {
-		old = edit_plain(e, old);
-		new = edit_plain(e, new);
-	}
-	TEXT_EACH (o, e->m, id) {
-		const char *rest =
-			strncasecmp(o->key, old, strlen(old)) ? "other" : o->key + strlen(old);
-		const char *number = !strncmp(rest, "-gw", 3) ? rest + 3 : rest + (*rest == '-');
-		const char *name = edit_format(e, "%s%s", new, rest);
-		const bool follows = !*rest || !strcmp(rest, SIM_ROUTER_SUFFIX) ||
-				     (*rest == '-' && !number[strspn(number, "0123456789")] &&
-				      (rest[1] == 'g' || !strcmp(e->kind, "site")));
+	const size_t n = !strncmp(rest, "-gw", 3) ? 3 : of_site && *rest == '-' ? 1 : 0;
 
-		if (follows && strcmp(o->key, TEXT_DEFAULT) != 0 && !edit_is_taken(e, id, name))
-			CHANGE(e, o, "--name", name);
-	}
+	if (n)
+		return !rest[n + strspn(rest + n, "0123456789")];
+	return !*rest || !strcmp(rest, SIM_ROUTER_SUFFIX);
+}
+
+/* Renames the objects of a type that were named after a site or pool. */
+static void rename_along(struct edit *e, enum text_id id, const struct text_object *renamed)
+{
+	const bool any_name = id == TEXT_POOL || id == TEXT_GROUP;
+	const char *old = any_name ? renamed->key : edit_plain(e, renamed->key);
+	const char *new = any_name ? e->object : edit_plain(e, e->object);
+	const size_t n = strlen(old);
+
+	TEXT_EACH (o, e->m, id)
+		if (!strncasecmp(o->key, old, n) && strcmp(o->key, TEXT_DEFAULT) != 0 &&
+		    is_suffix(o->key + n, text_id(renamed->type) == TEXT_SITE)) {
+			const char *name = edit_format(e, "%s%s", new, o->key + n);
+
+			if (!edit_is_taken(e, id, name))
+				CHANGE(e, o, "--name", name);
+		}
 }
 
 const char *edit_rename(struct edit *e)
 {
-	static const enum text_id named_after[] = { TEXT_GROUP, TEXT_ROUTE_GROUP, TEXT_GATEWAY,
-						    TEXT_POOL, TEXT_SRST };
 	const struct text_object *o;
 	enum text_id id;
 
@@ -162,7 +167,14 @@ const char *edit_rename(struct edit *e)
 	       id == TEXT_NODE ? edit_location(edit_site_of(o)) : NULL);
 	if (text_is_device(id))
 		edit_replace_device(e, o->key, (struct db_names){ &e->object, 1 });
-	for (size_t i = 0; i < (id == TEXT_SITE ? 5 : id == TEXT_POOL ? 3 : 0); i++)
-		rename_along(e, named_after[i], o->key, e->object);
+	if (id == TEXT_SITE) {
+		rename_along(e, TEXT_POOL, o);
+		rename_along(e, TEXT_SRST, o);
+	}
+	if (id == TEXT_SITE || id == TEXT_POOL) {
+		rename_along(e, TEXT_GROUP, o);
+		rename_along(e, TEXT_ROUTE_GROUP, o);
+		rename_along(e, TEXT_GATEWAY, o);
+	}
 	return edit_format(e, "renamed %s to %s", edit_title(e, o), e->object);
 }

@@ -119,10 +119,10 @@ struct db_names edit_add_devices(struct edit *e, const char *pool, enum text_id 
 			     id != TEXT_ROUTE_POINT);
 	for (int n = 0; n < count; n++)
 		names = edit_with(e, names, device_name(e, id, plus(e, first, n)));
-	ADMIN(e, "add", text_type(id)->name, names.names[0], "--pool", pool, "--dn", first,
-	      "--count", edit_format(e, "%d", count), "--partition", text_get(like, "partition"),
-	      "--css", text_get(like ? like->number : NULL, "css"), "--device-css",
-	      text_get(like ? like->device : NULL, "device_css"), "--cfur",
+	ADMIN(e, "add", text_type(id)->name, device_name(e, id, first), "--pool", pool, "--dn",
+	      first, "--count", edit_format(e, "%d", count), "--partition",
+	      text_get(like, "partition"), "--css", text_get(like ? like->number : NULL, "css"),
+	      "--device-css", text_get(like ? like->device : NULL, "device_css"), "--cfur",
 	      text_get(forwards, "cfur"), "--cfur-css", text_get(forwards, "cfur_css"));
 	return names;
 }

@@ -26,6 +26,8 @@ struct edit {
 	bool failed;
 	struct admin admin;
 	struct sim_memory *memory;
+	struct db_names growing; /* see edit_with */
+	size_t spare;
 	struct text_model *m;
 	struct edit_model *models;
 };
@@ -82,7 +84,8 @@ const char *edit_config(struct edit *e, const struct text_object *app, struct db
 void edit_replace_device(struct edit *e, const char *device, struct db_names new);
 
 /* ---- routes.c ---- */
-void edit_route_pool(struct edit *e, const char *pool, const char *site, const char *local_group);
+/* Sets what the local route groups, or only that one, stand for in a pool at the site. */
+void edit_route_pool(struct edit *e, const char *pool, const char *site, const char *only);
 const char *edit_add_gateway(struct edit *e, const char *site, const char *name, const char *pool);
 const char *edit_add_router(struct edit *e, const char *site);
 
@@ -92,7 +95,8 @@ const char *edit_servers(struct edit *e);
 const char *edit_move(struct edit *e);
 const char *edit_rename(struct edit *e);
 const char *edit_remove(struct edit *e);
+/* Keeps the servers at a site that is to be renamed, or that a pool is to leave. */
 void edit_pin_servers(struct edit *e, const char *site, const struct text_object *leaving);
-void edit_release_srst(struct edit *e, const char *srst);
+void edit_release_srst(struct edit *e, const char *srst); /* removes it if no pool has it */
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "sim/base/data.h"
 
+#define LONG_LIST 16
 #define PLAIN_MAX 36 /* leaves room for a suffix */
 
 bool edit_has(struct db_names list, const char *name)
@@ -15,14 +16,23 @@ bool edit_has(struct db_names list, const char *name)
 	return false;
 }
 
+/* Copies the list, except for the long one that grew last, which has room to spare. */
 struct db_names edit_with(struct edit *e, struct db_names list, const char *name)
 {
-	const char **names =
-		(const char **)sim_memory_alloc(e->memory, (list.n + 1) * sizeof(*names));
+	const bool in_place = e->spare && list.names == e->growing.names && list.n == e->growing.n;
+	const char **names = (const char **)list.names;
 
-	for (size_t i = 0; i < list.n; i++)
-		names[i] = list.names[i];
+	if (!in_place || !names) {
+		names = (const char **)sim_memory_alloc(e->memory,
+							(2 * list.n + 1) * sizeof(*names));
+		for (size_t i = 0; i < list.n; i++)
+			names[i] = list.names[i];
+	}
 	names[list.n] = name;
+	if (list.n >= LONG_LIST) {
+		e->spare = in_place ? e->spare - 1 : list.n;
+		e->growing = (struct db_names){ names, list.n + 1 };
+	}
 	return (struct db_names){ names, list.n + 1 };
 }
 

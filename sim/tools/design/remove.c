@@ -71,6 +71,16 @@ static void mark_parts(struct edit *e, const struct text_object *o)
 	}
 }
 
+/* Returns whether the object goes. Otherwise it clears the marks for the next pass. */
+static bool decide(struct edit *e, struct text_object *o, struct db_names devices)
+{
+	if (must_go(e, o, devices))
+		o->marks = GONE;
+	else
+		o->marks = o->marks == USED_BY_GONE ? GONE | UNUSED : 0;
+	return is_gone(o);
+}
+
 /* Returns the names of the devices that go. */
 static struct db_names mark(struct edit *e)
 {
@@ -81,13 +91,7 @@ static struct db_names mark(struct edit *e)
 		devices = EDIT_NONE;
 		for (enum text_id id = 0; id < TEXT_TYPES; id++)
 			TEXT_EACH (o, e->m, id) {
-				const uint8_t before = o->marks;
-
-				if (!is_gone(o))
-					o->marks = must_go(e, o, devices)   ? GONE
-						   : before == USED_BY_GONE ? GONE | UNUSED
-									    : 0;
-				if (o->marks & GONE & ~before)
+				if (!is_gone(o) && decide(e, o, devices))
 					quiet = -1;
 				if (is_gone(o) && text_is_device(id))
 					devices = edit_with(e, devices, o->key);
@@ -269,7 +273,6 @@ const char *edit_remove(struct edit *e)
 			else
 				detach(e, o, devices);
 	reroute(e);
-
 	if (json_object_get(e->result, "dependents") && (e->failed || !json_is_true(consent))) {
 		json_object_set_new(e->result, "removable", json_boolean(!e->failed));
 		return edit_refuse(e, "%s is in use", target->key);

@@ -78,6 +78,7 @@ static const char *srst_patterns(struct edit *e, struct db_names list, struct db
 			wanted = edit_with(e, wanted, p->values[0]);
 	for (size_t i = 0; i < wanted.n; i++) {
 		const char *p = wanted.names[i];
+		/* A dot can follow only the first digit, and brackets can hold only one range. */
 		const bool simple = !p[strspn(p, "0123456789*#X!.[]-")] && fnmatch("??*.*", p, 0) &&
 				    fnmatch("*[[]?[!-]*", p, 0) && fnmatch("*-?[!]]*", p, 0);
 
