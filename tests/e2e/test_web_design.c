@@ -131,7 +131,8 @@ START_TEST(a_cell_plays_its_failure_and_its_test_passes_after_the_fix)
 	browser_shows("design.past.length === 1 && designIsCurrent() && film.faults.length === 1");
 	says("document.querySelector('.cell[aria-pressed=true]').textContent", "Fixed");
 	download("#download-design", "my-company.lua");
-	ck_assert_int_eq(rehome_run("run --no-report %s/my-company-office-gw.lua", rehome_place), 0);
+	ck_assert_int_eq(rehome_run("run --no-report %s/my-company-office-gw.lua", rehome_place),
+			 0);
 	browser_click("#mode-write");
 	says(RESULT, "Passed");
 }
@@ -190,7 +191,8 @@ START_TEST(the_text_is_the_truth_and_its_original_is_kept)
 	browser_click("[data-add=server]");
 	browser_click("#rewrite");
 	has_done("ccm4");
-	browser_shows("stored('file/my-company-original.lua') === typed && design.past.length === 3");
+	browser_shows(
+		"stored('file/my-company-original.lua') === typed && design.past.length === 3");
 	says("designText.editor.getValue()", "\"ccm4\"");
 
 	/* A reload keeps it, and a link opens a copy. */
@@ -202,8 +204,9 @@ START_TEST(the_text_is_the_truth_and_its_original_is_kept)
 	web_page_open(strdupa(browser_ask("new URL($('link').value).hash")));
 	browser_shows("designIsCurrent() && design.text === stored('file/my-company.lua')");
 	add("server", "main", "ccm5");
-	ck_assert_str_eq(browser_ask("design.name + stored('file/my-company.lua').includes('ccm5')"),
-			 "my-company-2.luafalse");
+	ck_assert_str_eq(
+		browser_ask("design.name + stored('file/my-company.lua').includes('ccm5')"),
+		"my-company-2.luafalse");
 }
 END_TEST
 

@@ -157,9 +157,10 @@ function drawSelected({ row, failure, column }) {
 		onchange: e => selectCell(row.failures[e.target.selectedIndex], key) },
 	row.failures.slice(0, CHOICES_MAX).map(other => el('option', { selected: other === failure }, 'If ' + other.label + ' fails')));
 	const fixes = fixesOf(findings), advice = !fixes.length && survival.audit.findings[findings[0]]?.advice;
+	const unplayable = !failure.fault && failure.name && 'The map cannot show this failure.';
 	return [el('h3', {}, title ?? `\u201c${label}\u201d works if ${failure.label} fails`),
 		button(symbol('cross'), () => selectCell(null), { id: 'end-failure', class: 'button flat', 'aria-label': 'End the failure', title: 'End the failure' }),
-		el('p', {}, [text, advice].filter(part => part).join(' ')), el('div', { class: 'actions' }, fixes.map(fixButton), choice,
+		el('p', {}, [text, advice, unplayable].filter(part => part).join(' ')), el('div', { class: 'actions' }, fixes.map(fixButton), choice,
 			failure.fault && button([symbol('restart'), 'Play it again'], playFailure, { class: 'button flat', 'data-focus': 'again' }),
 			test && button([symbol('code'), 'Save as a test'], () => openTest(failure.label, test, survival.directory), { id: 'save-test', class: 'button flat' }))];
 }
@@ -196,6 +197,7 @@ function drawSurvival() {
 	box.replaceChildren(el('header', {}, drawHeading(table)), el('div', { id: 'results' }, el('div', { class: 'current', inert: stale },
 		table?.abilities.length > 0 && drawTable(table),
 		absent.length > 0 && el('p', { class: 'hint' }, `The dial plan has no ${absent.join(' or ')}. A gateway adds them.`),
+		table?.omitted?.length > 0 && el('p', { class: 'hint' }, `These applications have no column: ${listOf(table.omitted)}.`),
 		audit && drawFindings(audit).flat()), designNotes()), found ? el('footer', { class: 'current', inert: stale }, drawSelected(found)) : '');
 	$('results').scrollTop = scroll;
 	[...box.querySelectorAll('[data-focus]')].find(e => e.dataset.focus === focus)?.focus();

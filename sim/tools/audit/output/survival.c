@@ -436,6 +436,9 @@ static json_t *note(struct audit *a, const json_t *table)
 		text = audit_format(a, "%s No %s number was found.", text,
 				    strcmp(json_string_value(kind), "out") ? "emergency"
 									   : "outside");
+	if (a->apps_n || a->ways_n || a->sites_n > 1)
+		text = audit_format(a, "%s The verdict counts only servers and their services.",
+				    text);
 	if (audit_size(table, "omitted"))
 		text = audit_format(a, "%s Left out: %s.", text,
 				    audit_some_names(a, json_object_get(table, "omitted")));

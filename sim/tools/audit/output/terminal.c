@@ -172,8 +172,11 @@ static void show_state(const json_t *f)
 static void show_failures(const json_t *result, bool details)
 {
 	size_t shown = 0, pairs = 0, harmless = 0;
+	bool dialed = false; /* a number that the table does not have */
 
-	if (details) {
+	AUDIT_EACH (dial, result, "dial")
+		dialed |= !json_is_true(json_object_get(dial, "emergency"));
+	if (details || dialed) {
 		show_heading("Without a failure", "", "");
 		audit_view_failure(&view, audit_state_at(result, 0));
 	}
