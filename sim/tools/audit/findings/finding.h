@@ -27,6 +27,7 @@ struct audit_finding {
 	const char *label;		/* of the fix; by default the action of the check */
 	const struct audit_finding **first; /* those whose fixes must be a part of its own */
 	size_t first_n;
+	size_t backups_n;   /* the gateways that its fix adds */
 	bool doubtful;	    /* the commands may not suffice, or make another finding */
 	const char *unless; /* they are doubtful if there is a finding of this kind */
 	/* Another, whose fix is likely to resolve this one too, or NULL. */

@@ -273,7 +273,12 @@ static void add_member(struct audit *a, struct capacity *c, struct audit_finding
 				       : g->nodes_n < DB_GROUP_MAX ? "Add %s to the group."
 								   : "Make %s the last member.",
 				       name);
-	finding->label = inactive ? NULL : audit_format(a, "Add %s to group %s", name, g->name);
+	finding->label = inactive ? NULL
+				  : audit_format(a, "Add %s%s to group %s",
+						 node || sim_topology_node(a->topology, name)
+							 ? ""
+							 : "a new server ",
+						 name, g->name);
 	for (size_t i = 0; i < g->nodes_n && i < DB_GROUP_MAX - 1; i++)
 		members = audit_format(a, "%s%s,", members, g->nodes[i]);
 	if (!g->nodes_n && node && (second = roomiest(a, c, g, scope, 1u << node)))

@@ -142,6 +142,7 @@ static struct destination repair(struct audit *a, struct audit_finding *finding,
 		to = working_forward(a, n);
 		to = to.number ? to : suggest(a, n);
 		finding->doubtful |= !locate(a, to.number).number;
+		finding->label = audit_format(a, "Forward its calls to %s", to.number);
 		finding->advice = audit_format(
 			a,
 			"Forward it to a hunt pilot or phone that stays in service. The command "
@@ -189,7 +190,7 @@ static void fix(struct audit *a, struct audit_finding *finding, const struct aud
 		if (*to.partition)
 			set(&c, "--cfof-css", search_space(a, finding, to.partition));
 	}
-	finding->label = "Set a working forward";
+	finding->label = finding->label ? finding->label : "Set a working forward";
 	audit_fix(a, finding, c.words);
 }
 

@@ -407,10 +407,16 @@ static const char *appended(struct audit *a, const struct db_route_group *g, con
 
 void audit_fix_backup(struct audit *a, struct audit_finding *k, const struct audit_way *way)
 {
-	const char *name = audit_new_name(a, way->name, (size_t)(way - a->ways), "backup");
+	const size_t index = (size_t)(way - a->ways);
+	/* An address or an MGCP endpoint does not make a name. */
+	const char *owner = strpbrk(way->name, ".@")
+				    ? audit_format(a, "%s-gw%zu", way->site->name, index + 1)
+				    : way->name;
+	const char *name = audit_new_name(a, owner, index, "backup");
 	const struct db_route_group *g = a->topology->route_groups;
 
-	k->label = "Add a second gateway";
+	k->label = k->backups_n++ ? audit_format(a, "Add %zu backup gateways", k->backups_n)
+				  : "Add a backup gateway";
 	add_gateway(a, k, name, way->pool, way, way->srst ? srst_patterns(a, k, way) : "");
 	for (size_t n = a->topology->route_groups_n; n; n--, g++)
 		for (size_t i = 0; i < g->trunks_n; i++)

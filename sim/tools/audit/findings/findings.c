@@ -257,7 +257,7 @@ static bool include_first_fixes(struct audit *a, struct audit_finding *k)
 
 static void offer_fix(struct audit *a, struct audit_finding *k)
 {
-	const char *also = k->first_n ? " and a backup server" : "";
+	const char *also = k->first_n ? " and extend groups" : "";
 
 	if (k->shares_fix) {
 		json_array_extend(k->commands, k->cause->commands);
