@@ -249,6 +249,16 @@ static json_t *title(struct audit *a, const struct column *c)
 		audit_format(a, "%s %s call %s%s", who, fate->before, what, fate->after));
 }
 
+/* The call that shows the result, or NULL if the phone has nobody to call. */
+static json_t *call_json(struct audit *a, const struct audit_attempt *e)
+{
+	const char *number = audit_sample(a, e->failure, e->caller, e->ability);
+
+	return number ? json_pack("{s:O, s:o}", "phone", a->devices[e->phone].name, "number",
+				  sim_json_text(number))
+		      : NULL;
+}
+
 static json_t *cell_of(struct table *t, const struct audit_failure *f, struct column *c)
 {
 	static const char *const results[] = { "ok", "reduced", "not_checked", "lost" };
@@ -263,11 +273,12 @@ static json_t *cell_of(struct table *t, const struct audit_failure *f, struct co
 				 "sites", "phones", 0, "findings");
 	if (result == OK)
 		return json_pack("{s:s}", "result", "ok");
-	return json_pack("{s:s, s:o, s:o, s:o, s:O, s:I, s:o, s:o*}", "result", results[result],
-			 "word", sim_json_text(word(t->audit, c)), "title", title(t->audit, c),
-			 "text", sim_json_text(reason(t->audit, &c->worst)), "sites", c->sites,
-			 "phones", (json_int_t)c->phones, "findings", findings_of(t, &c->worst),
-			 "test", result == LOST ? json_null() : NULL);
+	return json_pack("{s:s, s:o, s:o, s:o, s:O, s:I, s:o, s:o*, s:o*}", "result",
+			 results[result], "word", sim_json_text(word(t->audit, c)), "title",
+			 title(t->audit, c), "text", sim_json_text(reason(t->audit, &c->worst)),
+			 "sites", c->sites, "phones", (json_int_t)c->phones, "findings",
+			 findings_of(t, &c->worst), "call", call_json(t->audit, &c->worst), "test",
+			 result == LOST ? json_null() : NULL);
 }
 
 static json_t *cells_of(struct table *t, const struct audit_failure *f)
