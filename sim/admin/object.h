@@ -33,6 +33,7 @@ struct admin {
 	bool keys_changed;
 	bool reads_files;  /* a value may name a file, because the caller is a local user */
 	bool names_fields; /* messages name a column as a topology does */
+	bool instructs;	   /* a list of changes is for somebody who makes them on a real cluster */
 	bool exposed;	   /* the cluster runs with --listen, and so refuses default passwords */
 	/* Optional, borrowed: a JSON object that caches the keys of pools and other shared objects, for
 	 * a caller that neither removes nor renames them. */

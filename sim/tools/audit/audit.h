@@ -456,6 +456,13 @@ void audit_show_changes(const json_t *result, const json_t *before, const json_t
 int audit_write_page(const json_t *result, const json_t *map, const char *path,
 		     struct sim_error *err);
 
+/* ---- menu.c -------------------------------------------------------------------------- */
+
+/* Where CUCM Administration has a type of `rehome admin`, and in *then what makes a change take effect;
+ * and the label of one of its columns. Each is NULL if it is not known. */
+const char *audit_menu_path(const char *kind, const char **then);
+const char *audit_menu_label(const char *kind, const char *column);
+
 /* ---- command.c ----------------------------------------------------------------------- */
 
 unsigned audit_default_jobs(void);

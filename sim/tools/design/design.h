@@ -45,7 +45,7 @@ int design_edit(struct db *db, const json_t *edit, json_t *result, struct sim_er
  *	rewrites	whether the given text has anything but layout that "text" would not keep
  *	dropped		sentences about the settings of the given text that a database does not store
  *	unsaved		sentences about what a topology cannot express
- *	changes		with an original, the lines of `rehome apply --dry-run --prune` against it
+ *	changes		with an original, a line for each change to it, and indented ones for its details
  *	error		the message, if the step failed
  */
 json_t *design_step(const json_t *request, const char *database);

@@ -30,7 +30,8 @@ static void set_lines(json_t *result, const char *key, char *text)
 	json_object_set_new(result, key, json_array());
 	for (char *rest = text, *line; (line = strsep(&rest, "\n"));)
 		if (*line)
-			sim_json_append(result, key, sim_json_text(line + strspn(line, " ")));
+			sim_json_append(result, key,
+					sim_json_text(line + (strncmp(line, "  ", 2) ? 0 : 2)));
 	free(text);
 }
 
@@ -50,7 +51,7 @@ static int apply(struct step *s, const char *text)
 		return sim_fail_db(&s->err, NULL, &e);
 	out = checked_memstream(&lines, &size);
 	admin_open(&s->admin, s->db);
-	s->admin.reads_files = s->admin.names_fields = true;
+	s->admin.reads_files = s->admin.names_fields = s->admin.instructs = true;
 	rc = text ? text_apply(&s->admin, s->name, text, true, out, &changes, &s->err) : 0;
 	admin_placement_destroy(&changes.before);
 	fclose(out);

@@ -6,6 +6,7 @@
 
 #include "common/base/checked.h"
 #include "sim/base/counted.h"
+#include "sim/tools/audit/audit.h"
 
 #define VALUE_SHOWN 60
 #define EXAMPLES    3
@@ -81,6 +82,50 @@ char *plan_details(const struct change *c)
 	}
 	fclose(out);
 	return text;
+}
+
+/* A line for each setting that is new or different, in the terms of CUCM Administration. */
+static void print_settings(FILE *out, const struct text_object *have,
+			   const struct text_object *want)
+{
+	const uint64_t differing = text_differences(have, want);
+
+	for (size_t i = 0; i < want->type->n; i++) {
+		const struct text_field *f = &want->type->fields[i];
+		const char *label =
+			f->column ? audit_menu_label(want->type->kind->name, f->column) : NULL;
+		char buffer[16];
+		const char *value = text_spelled(f, want->values[i], buffer);
+
+		if (!(differing & TEXT_BIT(i)) || f->how & (ADMIN_KEY | TEXT_SECRET) ||
+		    text_same(f->column, "name"))
+			continue;
+		label = label ? label : f->admin && f->admin->label ? f->admin->label : f->key;
+		fprintf(out, "      %s", label);
+		if (f->holds == TOPOLOGY_LIST)
+			print_list(out, " = ", f, text_members(want, i));
+		else
+			fprintf(out, " = %s",
+				*value && !strchr(value, '\n') ? value
+				: *value		       ? "see the topology"
+							       : "none");
+		fputc('\n', out);
+	}
+}
+
+static void print_instructions(FILE *out, const struct change *c)
+{
+	const char *then, *path = audit_menu_path(object_of(c)->type->kind->name, &then);
+
+	fputc('\n', out);
+	if (path)
+		fprintf(out, "    in %s\n", path);
+	if (c->want)
+		print_settings(out, c->have, c->want);
+	if (!c->have && c->want->line)
+		fprintf(out, "      first line = %s\n", c->want->line->number->key);
+	if (then && c->have && c->want)
+		fprintf(out, "    then %s\n", then);
 }
 
 static void print_name(FILE *out, const struct text_object *o)
@@ -184,7 +229,10 @@ void plan_report(struct plan *p, bool first)
 					? object_of(c + n - 1)->values[0]
 					: object_of(c + n - 1)->key,
 				n);
-		fprintf(out, "%s\n", details);
+		if (p->a->instructs)
+			print_instructions(out, c);
+		else
+			fprintf(out, "%s\n", details);
 		free(details);
 	}
 	if (first)

@@ -16,6 +16,8 @@ static const struct menu {
 } menus[] = {
 	{ "node", "System > Server", NULL },
 	{ "service", "Cisco Unified Serviceability > Tools > Service Activation", NULL },
+	{ "location", "System > Location Info > Location", NULL },
+	{ "srst", "System > SRST", NULL },
 	{ "parameter", "System > Service Parameters", NULL },
 	{ "group", "System > Cisco Unified CM Group", "reset the group's devices" },
 	{ "devicepool", "System > Device Pool", "reset the pool's devices" },
@@ -34,6 +36,9 @@ static const struct menu {
 	{ "localroutegroup", ROUTE "Local Route Group Names", NULL },
 	{ "mediaresource", "Media Resources > Conference Bridge", NULL },
 	{ "phone", "Device > Phone", "reset the phone" },
+	{ "port", "Device > Phone", "reset the port" },
+	{ "routepoint", "Device > CTI Route Point", "reset the route point" },
+	{ "poolroutegroup", "System > Device Pool: Local Route Group Settings", NULL },
 	{ "gateway", "Device > Gateway", "reset the gateway" },
 	{ "siptrunk", "Device > Trunk", "reset the trunk" },
 	{ "sipprofile", "Device > Device Settings > SIP Profile", "reset its trunks" },
@@ -79,6 +84,24 @@ static const struct field {
 	  "Forward on CTI Failure, Calling Search Space" },
 };
 
+const char *audit_menu_path(const char *kind, const char **then)
+{
+	for (const struct menu *m = menus; m < menus + COUNT(menus); m++)
+		if (!strcmp(m->kind, kind)) {
+			*then = m->then;
+			return m->path;
+		}
+	return *then = NULL;
+}
+
+const char *audit_menu_label(const char *kind, const char *column)
+{
+	for (const struct field *f = fields; f < fields + COUNT(fields); f++)
+		if ((!f->kind || !strcmp(f->kind, kind)) && !strcmp(f->column, column))
+			return f->label;
+	return NULL;
+}
+
 static const struct admin_column *column_of(const char *kind, const char *option)
 {
 	const struct admin_kind *k = admin_kind(kind);
@@ -93,9 +116,8 @@ static const char *label_of(struct audit *a, const char *kind, const char *optio
 	const struct admin_column *c = *option >= 'a' ? column_of(kind, option) : NULL;
 	const char *name = c ? c->name : option;
 
-	for (const struct field *f = fields; f < fields + COUNT(fields); f++)
-		if ((!f->kind || !strcmp(f->kind, kind)) && !strcmp(f->column, name))
-			return f->label;
+	if (audit_menu_label(kind, name))
+		return audit_menu_label(kind, name);
 	if (!strncmp(name, css, strlen(css))) /* it is in the row of its forward */
 		return audit_format(
 			a, "%s, Calling Search Space",
@@ -106,16 +128,12 @@ static const char *label_of(struct audit *a, const char *kind, const char *optio
 static void add(struct audit *a, struct audit_finding *finding, const char *kind,
 		const char *object, const char *settings, bool existing)
 {
-	struct menu menu = { .path = kind };
-	const char *text;
+	const char *then, *path = audit_menu_path(kind, &then);
+	const char *text = audit_format(a, "%s%s%s%s%s", path ? path : kind, object ? " > " : "",
+					object ? object : "", *settings ? ": " : "", settings);
 
-	for (size_t i = 0; i < COUNT(menus); i++)
-		if (!strcmp(menus[i].kind, kind))
-			menu = menus[i];
-	text = audit_format(a, "%s%s%s%s%s", menu.path, object ? " > " : "", object ? object : "",
-			    *settings ? ": " : "", settings);
-	if (menu.then && existing && *settings)
-		text = audit_format(a, "%s; then %s", text, menu.then);
+	if (then && existing && *settings)
+		text = audit_format(a, "%s; then %s", text, then);
 	if (!audit_lists(finding->cucm, text))
 		json_array_append_new(finding->cucm, sim_json_text(text));
 }
