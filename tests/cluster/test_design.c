@@ -315,7 +315,9 @@ START_TEST(new_objects_follow_the_dial_plan_of_an_import)
 	audit_assert(result, "changes", "[]");
 	ck_assert_uint_gt(audit_size(result, "unsaved"), 0);
 	add("gateway", "East");
-	ck_assert_uint_eq(audit_size(result, "changes"), 2);
+	ck_assert(audit_lists(json_object_get(result, "changes"), "add gateway East-gw"));
+	ck_assert(audit_lists(json_object_get(result, "changes"),
+			      "    Selected Devices = AALN/S0/SU1/0@east-gw.example.com,East-gw"));
 	add("site", "main");
 	add("application", "West");
 	edit("{'op':'rename','kind':'site','name':'East','to':'Boston'}");
@@ -417,6 +419,9 @@ END_TEST
 START_TEST(a_removal_names_its_dependents_and_takes_its_glue_along)
 {
 	start(company);
+	refused("{'op':'remove','kind':'device','name':'SEP000000001001'}", "in use");
+	audit_assert(result, "dependents",
+		     "['the forwards of 17 numbers, which would lead nowhere']");
 	refused("{'op':'remove','kind':'site','name':'Boston'}", "in use");
 	audit_assert(result, "dependents", "['pool Boston, with 8 phones','gateway boston-gw']");
 	audit_assert(result, "removable", "true");

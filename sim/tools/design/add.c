@@ -78,12 +78,23 @@ static const char *add_site(struct edit *e, const char *name)
 	return site;
 }
 
+/* A phone gets the calls while the application is down. */
+static void forward_to_phone(struct edit *e, const char *point, const struct text_object *line)
+{
+	const char *dn = text_get(line, "dn"), *css = text_get(line->number, "css");
+
+	css = css ? css : text_get(line->device, "device_css");
+	ADMIN(e, "change", "routepoint", point, "--cfna", dn, "--cfof", dn, "--cfna-css", css,
+	      "--cfof-css", css);
+}
+
 static const char *add_application(struct edit *e, const char *site, const char *name)
 {
 	const char *pool = pool_at(e, site),
 		   *app = name ? name : edit_unused(e, TEXT_APP, "IVR1", "IVR");
 	const char *user =
 		edit_unused(e, TEXT_APP_USER, edit_format(e, "%s-user", edit_plain(e, app)), NULL);
+	const struct text_object *phone = edit_model_line(e, pool, TEXT_PHONE);
 	const char *block = edit_free_block(e, pool, TEXT_PORT, NEW_DEVICES);
 	const char *point = edit_add_devices(e, pool, TEXT_ROUTE_POINT, 1, block).names[0];
 	const struct db_names ports = edit_add_devices(e, pool, TEXT_PORT, NEW_DEVICES, block);
@@ -93,6 +104,8 @@ static const char *add_application(struct edit *e, const char *site, const char 
 		servers = with_servers(e, EDIT_NONE, NULL, "ctimanager");
 	if (!servers.n)
 		return edit_refuse(e, "no server runs a CTIManager; add a server first");
+	if (phone)
+		forward_to_phone(e, point, phone);
 	ADMIN(e, "add", "applicationuser", user, "--password-hash", NO_PASSWORD, "--groups",
 	      "Standard CTI Enabled", "--devices", edit_join(e, edit_with(e, ports, point), ","));
 	ADMIN(e, "add", "application", app, "--kind", "ivr", "--user", user, "--site",

@@ -132,6 +132,31 @@ static void report_gone(struct edit *e, const struct text_object *target)
 	}
 }
 
+/* They stay as they are, and the audit then says how to correct them. */
+static void report_forwards(struct edit *e)
+{
+	static const char *const forwards[] = { "cfa",	    "cfb",  "cfb_int",	"cfna",
+						"cfna_int", "cfur", "cfur_int", "cfof" };
+	json_t *gone = json_object();
+	size_t n = 0;
+
+	TEXT_EACH (number, e->m, TEXT_NUMBER)
+		if (is_gone(number))
+			json_object_set_new_nocheck(gone, number->values[0], json_true());
+	TEXT_EACH (number, e->m, TEXT_NUMBER)
+		for (size_t i = 0; !is_gone(number) && i < sizeof(forwards) / sizeof(*forwards);
+		     i++)
+			if (json_object_get(gone, text_get(number, forwards[i]))) {
+				n++;
+				break;
+			}
+	json_decref(gone);
+	if (n)
+		sim_json_append(e->result, "dependents",
+				json_sprintf("the forwards of %s, which would lead nowhere",
+					     edit_counted(e, n, "number")));
+}
+
 /* The first server that stays and runs the service, which a model marks only if it is off. */
 static const char *spare_server(struct edit *e, bool cti)
 {
@@ -264,6 +289,7 @@ const char *edit_remove(struct edit *e)
 	if (!*spare_server(e, false))
 		return NULL;
 	report_gone(e, target);
+	report_forwards(e);
 	if (text_id(target->type) == TEXT_POOL)
 		edit_pin_servers(e, edit_site_of(target), target);
 	for (enum text_id id = TEXT_TYPES; id-- > 0;)
