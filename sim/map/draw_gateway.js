@@ -21,7 +21,9 @@ function drawOutsideParty(map, site, device, legs, slot) {
 
 // Makes a box as wide as the title needs, and gives it a stem. Returns { box, name }.
 function placeGateway(map, site, title, slot, stemLook) {
-	const { ruler, layout: { sea, trench } } = map, name = ruler.fit(title, slot.w - 42, TEXT.strong), { x } = middleOf(slot);
+	const { ruler, layout: { sea, trench } } = map, { x } = middleOf(slot);
+	const ownPart = title.toLowerCase().startsWith(site.name.toLowerCase().replaceAll(' ', '-') + '-') && title.slice(site.name.length + 1);
+	const name = ruler.firstOrFit([title, ownPart || title], slot.w - 42, TEXT.strong);
 	const width = Math.min(Math.max(ruler.width(name, TEXT.strong), 52) + 44, slot.w);
 	const box = boxAt(x - width / 2, slot.y, width, slot.h);
 	const below = site.main && trench ? [{ x, y: trench.y }, trench, { x: trench.x, y: sea.y }] : [{ x, y: sea.y }];

@@ -137,6 +137,7 @@ class ClusterMap {
 			Object.assign(this, { film, opened, branches: isNewCluster ? [] : this.branches, selected: null, edited: !!this.editor });
 		}
 		this.wording = new Wording(film);
+		this.box.classList.toggle('edited', this.edited);
 		if (!this.box.offsetWidth || !this.box.offsetHeight || !this.chooseSites())
 			return; // it is hidden or empty
 		const moved = this.arrange();

@@ -18,14 +18,15 @@ function closeMenu() {
 	}
 }
 
-// A menu opens under its button. For a part of the map, the panel takes the first corner that leaves the part and the
+// A menu opens beside its button. For a part of a map that only plays, the panel takes the first corner that leaves the part and the
 // caption visible. In a narrow window, the style sheet makes it a bottom sheet.
 function placeMenu() {
 	const { box, from } = popup, { offsetWidth: width, offsetHeight: height } = box, at = from.getBoundingClientRect();
 	const within = (x, size, room) => Math.max(PANEL_GAP, Math.min(x, room - size - PANEL_GAP));
-	const map = from.closest('#map')?.getBoundingClientRect(), caption = map && $('caption').getBoundingClientRect();
+	const map = from.closest('#map:not(.edited)')?.getBoundingClientRect(), caption = map && $('caption').getBoundingClientRect();
 	const corners = map ? [[map.right - width, caption.top], [map.right - width, map.top + 1], [map.left, map.top + 1]] : [];
-	const places = [...corners, [at.left, at.bottom + PANEL_GAP], [at.left, at.top - height - PANEL_GAP]]
+	const places = [...corners, [at.left, at.bottom + PANEL_GAP], [at.left, at.top - height - PANEL_GAP],
+		[at.right + PANEL_GAP, at.top], [at.left - width - PANEL_GAP, at.top]]
 		.map(([x, y]) => [within(x, width, document.documentElement.clientWidth), within(y, height, innerHeight)]);
 	const covers = (x, y, r) => r && x < r.right && x + width > r.left && y < r.bottom && y + height > r.top;
 	const [left, top] = places.find(([x, y]) => !covers(x, y, at) && !covers(x, y, caption)) ?? places[0];

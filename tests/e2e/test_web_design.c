@@ -1,5 +1,6 @@
 /* Design in the web page, used by pointing. It is skipped unless `make web` has built the page. */
 #include "tests/lib/browser.h"
+#include "tests/lib/interop.h"
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 #include "tests/lib/web_page.h"
@@ -130,6 +131,8 @@ START_TEST(a_cell_plays_its_failure_and_its_test_passes_after_the_fix)
 	browser_click("#survival footer .fix");
 	browser_shows("design.past.length === 1 && designIsCurrent() && film.faults.length === 1");
 	says("document.querySelector('.cell[aria-pressed=true]').textContent", "Fixed");
+	browser_shows("listCalls(film).some(call => call.legs.some(({ device }) => device.name === "
+		      "'office-gw-backup'))");
 	download("#download-design", "my-company.lua");
 	ck_assert_int_eq(rehome_run("run --no-report %s/my-company-office-gw.lua", rehome_place),
 			 0);
@@ -221,12 +224,13 @@ START_TEST(the_worst_finding_of_an_export_is_fixed_and_its_changes_are_listed)
 	browser_shows("design.past.length === 1 && designIsCurrent()");
 	browser_shows("survival.audit.decisions.every(({ title }) => title !== worst)");
 
-	browser_shows("sessionStorage.getItem('rehome/import').includes('gw2')");
+	browser_shows("sessionStorage.getItem('rehome/import').includes('-backup')");
 	browser_reload();
 	web_page_prepare();
 	browser_shows("!!design.original && designIsCurrent()");
 	download("#download-changes", "changes.txt");
-	ck_assert(rehome_wrote("changes.txt", "add gateway"));
+	ck_assert(rehome_wrote("changes.txt", "\n  in Device > Gateway\n    Protocol = H.323\n"));
+	ck_assert(rehome_wrote("changes.txt", "\n  then reset the group's devices\n"));
 	/* An export does not outlast its tab. */
 	ck_assert_str_eq(browser_ask("JSON.stringify(localStorage).includes('example.com')"),
 			 "false");
@@ -248,7 +252,7 @@ START_TEST(a_large_cluster_is_checked_on_request)
 }
 END_TEST
 
-/* tests/unit/test_design.c makes many more edits, without the page. */
+/* tests/cluster/test_design.c makes many more edits, without the page. */
 START_TEST(undo_and_redo_restore_the_text_of_random_edits)
 {
 	browser_ask("window.texts = [design.text], window.seed = 7, "
@@ -277,6 +281,23 @@ START_TEST(undo_and_redo_restore_the_text_of_random_edits)
 }
 END_TEST
 
+START_TEST(the_map_its_panel_and_the_table_are_accessible)
+{
+	interop_require();
+	browser_run("tests/interop/node_modules/axe-core/axe.min.js");
+	browser_run("tests/lib/page_checks.js");
+	browser_click(".cell.lost");
+	browser_shows("designIsCurrent() && film.marks.some(mark => mark.fault)");
+	browser_ask("player.goTo(Infinity)");
+	browser_click(CHIP("Office", "ccm2"));
+	browser_paint(true);
+	for (int dark = 0; dark < 2; dark++) {
+		browser_dark(dark);
+		ck_assert_str_eq(browser_ask("await accessibilityProblems('body', null)"), "");
+	}
+}
+END_TEST
+
 #define CASE(name) SUITE_CASE_WITH(name, set_up, web_page_tear_down)
 
 int main(int argc, char **argv)
@@ -290,6 +311,7 @@ int main(int argc, char **argv)
 		CASE(the_worst_finding_of_an_export_is_fixed_and_its_changes_are_listed),
 		CASE(a_large_cluster_is_checked_on_request),
 		CASE(undo_and_redo_restore_the_text_of_random_edits),
+		CASE(the_map_its_panel_and_the_table_are_accessible),
 	};
 
 	browser_share();

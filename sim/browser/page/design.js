@@ -2,7 +2,7 @@
 // sim/tools/design/design.h. An imported cluster also has its `original` database, to which the text is applied.
 /* global model, film, player, extendTimeline, say, notice, clusters, startConsole, showCluster, runCommand, mode, setMode,
    forgetLink, stored, store, keptImport, keepImport, unusedName, decodeText, FILE_NAME, LEAD_IN_MS, survival, forgetTable,
-   stopCheck, drawSurvival, checkDesign, drawDesign, showRefusal, confirmRewrite, openTemplate */
+   stopCheck, drawSurvival, checkDesign, drawDesign, showRefusal, confirmRewrite, openTemplate, changeCount */
 /* exported design, openDesign, openSavedDesign, databaseName, editDesign, typeDesign, stepHistory, enterDesign, designFiles,
    playFailure, onDesignEvent, saveDesign */
 const HISTORY_MAX = 200, FAILURE_FILM_MS = 8000;
@@ -28,18 +28,21 @@ async function runStep({ name, text, original, others = [] }, edit = null) {
 
 // ---- the map ----
 
-// Starts the cluster out of sight, with the table's selected failure. If it `plays`, the map shows that from its start.
+// Starts the cluster out of sight, with the failure and the call of the selected cell. If it `plays`, the map shows that from its start.
 async function showDesignMap(plays) {
-	const files = designFiles(), fault = survival.selected?.fault, cluster = startConsole(['--map', [...files.keys()][0]], files, { reuse: true });
-	const ask = (path, body) => cluster.ask({ path, body: JSON.stringify(body) });
+	const files = designFiles(), { fault, call } = survival.selected ?? {};
+	const cluster = startConsole(['--map', [...files.keys()][0]], files, { reuse: true });
+	const ask = async (path, body) => JSON.parse((await cluster.ask({ path, body: JSON.stringify(body) })).text ?? '{}');
 	clusters.get('next design')?.stop();
 	clusters.set('next design', cluster);
 	if ((await cluster.started).status)
 		cluster.stop();
 	await ask('/time', { time: 'settle' });
-	const refusal = fault && JSON.parse((await ask('/do', { subject: 'cluster', name: '', ...fault })).text ?? '{}').error;
+	const refusal = fault && (await ask('/do', { subject: 'cluster', name: '', ...fault })).error;
 	if (fault)
 		await ask('/time', { time: 'settle' });
+	if (fault && call && !(await ask('/do', { subject: 'phone', name: call.phone, verb: 'call', args: { number: call.number } })).status)
+		await ask('/time', { time: 'skip' });
 	if (cluster !== clusters.get('next design'))
 		return;
 	clusters.delete('next design');
@@ -173,11 +176,13 @@ function stepHistory(way) {
 // first rewritten as an edit would do it. Resolves with an error message, or with nothing.
 function openDesign({ printed, ...fields }) {
 	return afterDesignWork(async () => {
+		if (changeCount() && design.downloaded !== design.text && !confirm('You have not downloaded the changes to the imported cluster. Discard them?'))
+			return null;
 		const next = { others: new Map(), past: [], future: [], ...fields, name: FILE_NAME.test(fields.name) ? fields.name : 'unnamed.lua' };
 		const step = printed || next.original ? await runStep(next) : {};
 		if (step.error && next.text === undefined)
 			return step.error;
-		design = { originalText: step.text, ...next, text: printed || next.text === undefined ? step.text : next.text };
+		design = { ...next, earlier: design.saved && design.name, text: printed || next.text === undefined ? step.text : next.text };
 		keepImport(design.original && design);
 		store('design', design.saved ? design.name : null);
 		clusters.get('design')?.stop();

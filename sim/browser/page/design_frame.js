@@ -2,7 +2,7 @@
 /* global $, el, symbol, button, toolButton, plural, openMenu, closeMenu, say, mode, contents, loaded, runCommand, saveAs, stored, storedNames,
    forgetLink, makeEditor, openText, decodeText, bring, exampleExport, playFiles, startDragging, design, openDesign, openSavedDesign, saveDesign,
    typeDesign, stepHistory, designFiles, databaseName, enterDesign, stopCheck, drawSurvival */
-/* exported startDesign, drawDesign, designNotes, openTemplate, openTest, isTyping */
+/* exported startDesign, drawDesign, designNotes, openTemplate, openTest, isTyping, changesButton, changeCount */
 const TYPING_PAUSE_MS = 500;
 const DESIGN_TEMPLATES = {
 	nothing: () => ({ name: 'my-design.lua', text: 'return { realistic = true, nodes = { "ccm1" } }' }),
@@ -74,12 +74,18 @@ function openTest(title, text, directory) {
 	return openText(name, local, design.original ? { others: designFiles() } : { keep: true });
 }
 
-// `apply` names a new object without its settings, so the text's new lines follow.
-function changeList() {
-	const old = new Set(design.originalText.split('\n')), settings = design.step.text.split('\n').filter(line => !old.has(line));
-	return [`Changes to make on the cluster of ${databaseName()}:`, '', ...design.step.changes, '',
-		'The lines of the topology that are new or different:', '', ...settings, ''].join('\n');
+const changeCount = () => design.step?.changes?.filter(line => !line.startsWith(' ')).length ?? 0;
+
+function downloadChanges() {
+	design.downloaded = design.text;
+	saveAs('changes.txt', ['Changes to make on the real cluster. New objects have placeholder names.',
+		'A new server, gateway or SRST router is hardware that you must provide; a router needs a dial peer for each SRST pattern.',
+		'', ...design.step.changes, ''].join('\n'));
 }
+
+// Under the table's heading.
+const changesButton = () => changeCount() > 0 && !design.error && el('p', {}, button([symbol('download'), plural(changeCount(), 'change') + ' for the real cluster'],
+	downloadChanges, { id: 'get-changes' }));
 
 function menuEntry(title, note, does, id) {
 	return button([title, el('small', {}, note)], () => {
@@ -100,7 +106,7 @@ async function downloadMenu(from) {
 	openMenu(from, 'Download', el('div', { class: 'list' },
 		menuEntry('The topology', 'rehome up ' + name, () => saveAs(name, text), 'download-design'),
 		handwritten && menuEntry('Your original text', '', () => saveAs(baseOfDesign() + '-original.lua', handwritten), 'download-original'),
-		!error && [original && menuEntry('The list of changes', plural(step.changes.length, 'line'), () => saveAs('changes.txt', changeList()), 'download-changes'),
+		!error && [original && menuEntry('The list of changes', plural(changeCount(), 'change'), downloadChanges, 'download-changes'),
 			menuEntry('The database', 'rehome up ' + database, saveDatabase, 'download-database'),
 			menuEntry('The audit\u2019s full report', 'HTML', report, 'download-report'), el('h3', { class: 'eyebrow' }, 'Or use it here'),
 			menuEntry('Break it in Play', '', () => playFiles(source, designFiles()), 'play-design'), menuEntry('Write a test', '', newTest, 'write-test')]));
@@ -112,8 +118,7 @@ function newMenu(from) {
 		loaded.then(open);
 	};
 	const own = storedNames('design').filter(name => stored('file/' + name) !== null);
-	const loses = design.original && design.past.length > 0;
-	openMenu(from, 'New design', loses && el('p', { class: 'r2' }, 'The changes to this imported cluster will be lost. Download them first.'), el('div', { class: 'list' },
+	openMenu(from, 'New or open', el('div', { class: 'list' },
 		menuEntry('From nothing', 'one server', opening(() => openTemplate('nothing')), 'new-nothing'),
 		menuEntry('Three-site company', 'an example', opening(() => openTemplate('company')), 'new-company'),
 		menuEntry('Example CUCM export', '', opening(() => bring(exampleExport())), 'new-export'),
@@ -126,7 +131,9 @@ function designNotes() {
 	const { changes = [], unsaved = [] } = design.step ?? {};
 	const note = (id, title, lines) => lines.length > 0 && el('details', { id }, el('summary', {}, title), el('pre', {}, lines.join('\n')));
 	const [imported, ...about] = design.about?.trim().split('\n') ?? [];
-	return design.original ? [el('h3', { class: 'eyebrow' }, 'The imported cluster'), note('changes', 'Changes to make on the real cluster', changes),
+	return design.original ? [el('h3', { class: 'eyebrow' }, 'The imported cluster'),
+		el('p', {}, 'The table assumes that its applications run, and that the far ends of its trunks answer. The map has only those that Rehome simulates.'),
+		note('changes', 'Changes to make on the real cluster', changes),
 		note('unsaved', 'What the text cannot express', unsaved.length ? ['The database keeps these, and the table includes them.', ...unsaved] : []),
 		note('imported', imported, about)] : [];
 }
@@ -147,7 +154,7 @@ function startDesign() {
 		finishTyping();
 		stepHistory(way);
 	});
-	const tools = [el('span', { id: 'design-name' }), toolButton('new-design', 'plus', 'New', e => newMenu(e.currentTarget), 'dialog'),
+	const tools = [el('span', { id: 'design-name' }), toolButton('new-design', 'file', 'New or open', e => newMenu(e.currentTarget), 'dialog'),
 		history('undo', 'Undo', -1), history('redo', 'Redo', 1),
 		el('span', { id: 'views', role: 'group', 'aria-label': 'View' }, view('view-map', 'Map', false), view('view-text', [symbol('code'), 'Lua'], true)),
 		toolButton('download', 'download', 'Download', e => downloadMenu(e.currentTarget), 'dialog')];

@@ -58,7 +58,7 @@ function deviceForms(pool) {
 function moveButtons({ kind, name }, thing) {
 	const others = player.film.present('site').filter(site => site.name !== thing.value.site);
 	const choice = el('select', { class: 'button', 'aria-label': 'Site' }, others.map(site => el('option', { value: site.name }, siteName(site))));
-	return others.length ? [el('h3', { class: 'eyebrow' }, 'Site'), editForm(choice, 'Move there', site => ({ op: 'move', kind, name, site }))] : [];
+	return others.length ? [el('h3', { class: 'eyebrow' }, 'Move it to'), editForm(choice, 'Move', site => ({ op: 'move', kind, name, site }))] : [];
 }
 
 // Returns the { kind, name } that edits take for a thing of the map, or null.
@@ -75,11 +75,13 @@ function pickInDesign(part, from) {
 		return undefined;
 	const { kind, name } = object, fixed = kind === 'site' && !thing.value.id, hasList = kind === 'pool' || kind === 'application';
 	const nameField = el('input', { id: 'object-name', value: kind === 'router' ? '' : name, required: true, autocomplete: 'off', 'aria-label': 'Name' });
-	const title = kind === 'router' ? 'SRST router at ' + name : [name + ' ', el('small', {}, thing.kind === 'device' ? `${thing.type} ${thing.number}` : kind)];
+	const place = thing.value.site ? ' at ' + siteName({ name: thing.value.site }) : '';
+	const title = kind === 'router' ? 'SRST router at ' + name : [name + ' ', el('small', {}, thing.kind === 'device' ? `${thing.type} ${thing.number}` : kind + place)];
 	openMenu(from, title, hasList && serverList(thing), kind === 'pool' && deviceForms(thing), kind === 'site' && panelSection('Add', additions(thing)),
 		(hasList || kind === 'server') && moveButtons(object, thing),
-		!fixed && [el('h3', { class: 'eyebrow' }, 'Name'), editForm(nameField, 'Rename', to => ({ op: 'rename', ...object, to })),
-			editButton('Remove', { op: 'remove', ...object }, { id: 'remove-object', class: 'button danger' })]);
+		fixed ? el('p', { class: 'hint' }, 'The main site has all that is at no branch. It cannot be renamed or removed.') : [el('h3', { class: 'eyebrow' }, 'Name'), editForm(nameField, 'Rename', to => ({ op: 'rename', ...object, to })),
+			editButton('Remove', { op: 'remove', ...object }, { id: 'remove-object', class: 'button danger' }),
+			el('p', { class: 'hint' }, 'Its other settings are under Lua.')]);
 	if (document.activeElement.matches('input')) // it would open a phone's keyboard
 		popup.box.focus();
 	player.map.select(thing);
@@ -93,7 +95,7 @@ function showRefusal(edit, { error, dependents, removable }, from) {
 	if (!dependents?.length)
 		openMenu(anchorFor(from), 'Nothing was changed', el('p', { role: 'alert' }, capital(error)));
 	else
-		openMenu(anchorFor(from), edit.name + ' is in use', el('p', {}, 'These depend on it:'), el('ul', { id: 'dependents' }, dependents.map(text => el('li', {}, text))),
+		openMenu(anchorFor(from), edit.name + ' is in use', el('p', {}, removable ? 'These depend on it. They go with it, except as noted:' : 'These depend on it:'), el('ul', { id: 'dependents' }, dependents.map(text => el('li', {}, text))),
 			removable ? editButton('Remove it anyway', { ...edit, with_dependents: true }, { id: 'remove-anyway', class: 'button danger' }) :
 				el('p', { role: 'alert' }, capital(error)));
 }

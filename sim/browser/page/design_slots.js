@@ -80,13 +80,15 @@ function drawOwnerSlots(map, owner, { x, y, w, h }) {
 	if (last)
 		map.obstacles.push(map.parts.put('servers of ' + owner.name, boxAt(last.x + last.w + 4, last.y, last.h, last.h), attributes, symbol('plus')).box);
 	if (owner.kind === 'pool')
-		putSlot(map, boxAt(x + w - (wide ? 74 : 27), y + h - 24, wide ? 69 : 22, 19), wide && 'Phones', { kind: 'phones', pool: owner.name, count: 4 }, 'inner');
+		putSlot(map, boxAt(x + w - (wide ? 74 : 27), y + h - 21, wide ? 69 : 22, 17), wide && 'Phones', { kind: 'phones', pool: owner.name, count: 4 }, 'inner');
 }
 
 // What to do next.
 function designHint(film) {
 	if (!film.present('device').length)
 		return 'Begin with the dashed slot for a pool of phones.';
+	if (design.earlier && design.earlier !== design.name && !design.said)
+		return `Click anything to change it. ${design.earlier} is saved under \u201cNew or open\u201d.`;
 	return design.added?.kind === 'server' ? `Drag ${design.added.name} onto a pool or an application to make it a backup.` :
 		'Add with a dashed slot, drag a server onto a pool, or click anything to change it.';
 }

@@ -1,14 +1,16 @@
 // The panel of Design: the audit's survival table (docs/reference/audit.md), what the last edit changed in it, and the findings.
 /* global $, el, symbol, button, classes, plural, listOf, film, nodeTitle, player, runCommand, design, designFiles, editDesign, playFailure, openTest,
-   designNotes, isTyping, isGateway */
+   designNotes, isTyping, isGateway, changesButton */
 /* exported survival, forgetTable, stopCheck, checkDesign, drawSurvival, selectedWords */
 const AUTOMATIC_MAX = { devices: 500, failures: 100 }, CHOICES_MAX = 200, ROW_LABEL_MAX = 24;
 const RESULT_RANKS = { ok: 0, reduced: 1, not_checked: 2, lost: 3 }, RESULT_SYMBOLS = { ok: 'check', not_checked: 'dash', lost: 'cross' };
 const RESULT_WORDS = { ok: 'works', reduced: 'works in a reduced way', not_checked: 'not checked', lost: 'lost' };
 const FAILURE_SYMBOLS = { wan: 'cut', gateway: 'gateway', far_end: 'trunk', application: 'application', media_resource: 'media', healthy: 'clock' };
+const SYMBOL_LEGEND = '\u2713 works, \u25d0 reduced, \u2715 lost, \u2013 not checked. How failures are counted';
+const ROW_LEGEND = 'A server has three failures: all of it, its CallManager, and its CTIManager. What never works is only in the row \u201cNothing\u201d.';
 const ABSENT_WORDS = { out: 'outside calls', emergency: 'emergency calls' };
 // `audit` is the last result, for that `text`. `before` is the one before it, and `since` says what has happened between
-// the two. `selected` is { name, key, site, fault } for a failure and an ability.
+// the two. `selected` is { name, key, site, fault, call } for a failure and an ability.
 const survival = { audit: null, text: null, before: null, since: '', rows: [], process: null, error: '', selected: null };
 
 // ---- computing ----
@@ -48,14 +50,18 @@ async function checkDesign(requested) {
 const failuresOf = table => [{ name: '', kind: 'healthy', label: 'Nothing', ...table.healthy }, ...table.failures];
 
 // For each cell of a failure: 1 if it is better than before, -1 if it is worse, or 0. What is not checked counts as neither.
-// With the same result, the number of sites that it concerns decides, unless a site has come or gone.
+// With the same result, the number of sites that it concerns decides, unless a site has come or gone. A loss in an
+// additional row or column is worse.
 function trendsOf({ survival: table, sites }, before) {
 	const old = new Map(before ? failuresOf(before.survival).map(failure => [failure.name, failure.cells]) : []);
 	const columns = table.abilities.map(({ key }) => before?.survival.abilities.findIndex(ability => ability.key === key));
+	const grown = before && ['failures', 'abilities'].some(key => table[key].length > before.survival[key].length);
 	const extent = cell => before.sites.length === sites.length && cell.sites?.length || 0;
 	return failure => failure.cells.map((cell, i) => {
 		const was = old.get(failure.name)?.[columns[i]];
-		if (!was || [was, cell].some(({ result }) => result === 'not_checked'))
+		if (!was)
+			return grown && cell.result === 'lost' ? -1 : 0;
+		if ([was, cell].some(({ result }) => result === 'not_checked'))
 			return 0;
 		return Math.sign(RESULT_RANKS[was.result] - RESULT_RANKS[cell.result] || extent(was) - extent(cell));
 	});
@@ -92,15 +98,17 @@ function arrangeRows(audit, before, shown) {
 }
 
 function selectCell(failure, key) {
-	survival.selected = failure && { name: failure.name, key, site: failure.site, fault: failure.fault };
+	const column = survival.audit.survival.abilities.findIndex(ability => ability.key === key);
+	survival.selected = failure && { name: failure.name, key, site: failure.site, fault: failure.fault, call: failure.cells[column].call };
 	drawSurvival();
+	scrollTo(0, 0); // in a narrow window, the map is above the table
 	playFailure();
 }
 
 function drawResult(row, column) {
 	const { key, label } = survival.audit.survival.abilities[column], { result, word = '' } = row.cells[column], trend = row.trends[column];
 	const { selected } = survival, chosen = selected?.key === key && row.failures.some(({ name }) => name === selected.name);
-	const change = { 1: result === 'ok' ? 'Fixed' : 'better', '-1': 'worse' }[trend] ?? '', text = result === 'ok' ? change : word;
+	const change = { 1: result === 'ok' ? 'Fixed' : 'better', '-1': 'worse' }[trend] ?? '', text = result === 'ok' ? change : word === 'main' ? 'Main site' : word;
 	const spoken = [`If ${row.label} fails`, label, RESULT_WORDS[result], word, change].filter(part => part).join(', ');
 	return el('td', {}, button([RESULT_SYMBOLS[result] ? symbol(RESULT_SYMBOLS[result]) : el('i'), el('span', {}, text)],
 		() => selectCell(!chosen && row.failures[0], key), { class: classes('cell', result, change.toLowerCase()), title: spoken,
@@ -110,8 +118,10 @@ function drawResult(row, column) {
 function drawTable({ abilities }) {
 	const line = row => el('tr', {}, el('th', { scope: 'row', title: row.label }, el('div', {},
 		symbol(FAILURE_SYMBOLS[row.failures[0].kind] ?? 'server'), el('span', {}, shortLabel(row.label)))), abilities.map((_, i) => drawResult(row, i)));
-	return el('table', {}, el('thead', {}, el('tr', {}, el('th', { scope: 'col' }, 'If this fails'), abilities.map(({ label }) =>
+	const table = el('table', {}, el('thead', {}, el('tr', {}, el('th', { scope: 'col' }, 'If this fails'), abilities.map(({ label }) =>
 		el('th', { scope: 'col' }, label)))), el('tbody', {}, survival.rows.map(line)));
+	table.style.setProperty('--columns', abilities.length);
+	return table;
 }
 
 // ---- around the table ----
@@ -143,13 +153,19 @@ function drawHeading(table) {
 		table.not_checked > 0 && el('small', {}, ` ${table.not_checked} not checked`)]), line(changeWords(table))];
 }
 
-const fixButton = ({ label, edit }, i) => button(label, e => editDesign(edit, e.currentTarget, `applied the fix \u201c${label}\u201d`), { class: classes('button fix', !i && 'primary') });
-
-// The first of the fixes with the same label.
-function fixesOf(indexes = []) {
-	const fixes = indexes.flatMap(i => survival.audit.findings[i].fix ?? []);
-	return fixes.filter((fix, i) => fixes.findIndex(other => other.label === fix.label) === i).slice(0, 3);
+// Returns { label, edit, places } for the findings that have a fix. With `together`, several become one.
+function fixesOf(indexes, together) {
+	const unique = lists => [...new Map(lists.flat().map(item => [JSON.stringify(item), item])).values()];
+	const findings = indexes.map(i => survival.audit.findings[i]).filter(finding => finding.fix);
+	const fixes = unique(findings.map(({ fix, cucm }) => [{ ...fix, places: cucm }]));
+	if (!together || fixes.length < 2)
+		return fixes.slice(0, 3);
+	const commands = unique(fixes.map(fix => fix.edit.commands)), places = unique(fixes.map(fix => fix.places));
+	return [{ label: `${fixes[0].label}, and ${fixes.length - 1} more`, edit: { op: 'admin', commands }, places }];
 }
+
+const fixButton = ({ label, edit, places }, i) => button(label, e => editDesign(edit, e.currentTarget, `applied the fix \u201c${label}\u201d`),
+	{ class: classes('button fix', !i && 'primary'), title: places.join('\n') });
 
 function drawSelected({ row, failure, column }) {
 	const { label, key } = survival.audit.survival.abilities[column], { title, text, test, findings = [] } = failure.cells[column];
@@ -167,9 +183,14 @@ function drawSelected({ row, failure, column }) {
 
 // The worst is open.
 function drawFindings({ decisions, findings, not_checked: unchecked }) {
-	const decision = ({ title, severity, emergency, findings: own }, i) => el('details', { open: !i, class: 'finding' },
-		el('summary', {}, el('b', { class: severity }, emergency ? 'emergency calls' : severity), ' ' + title), el('p', {}, findings[own[0]].summary, ' ', findings[own[0]].advice),
-		el('div', { class: 'actions' }, fixesOf(own).map(fixButton)));
+	const decision = ({ title, severity, emergency, findings: own }, i) => {
+		const [first] = own.map(index => findings[index]), places = [...new Set(own.flatMap(index => findings[index].cucm))];
+		const commands = fixesOf(own).length ? [] : first.commands.map(command => el('li', {}, el('code', {}, command)));
+		return el('details', { open: !i, class: 'finding' },
+			el('summary', {}, el('b', { class: severity }, severity + (emergency ? ', emergency calls' : '')), ' ' + title),
+			el('div', { class: 'actions' }, fixesOf(own, true).map(fixButton)), el('p', {}, first.summary, ' ', first.advice),
+			places.length > 0 && el('details', {}, el('summary', {}, 'What to change'), el('ul', {}, places.map(place => el('li', {}, place)), commands)));
+	};
 	const limit = ({ what, names, reason }) => el('li', {}, `${what}${names.length ? ` (${listOf(names.slice(0, 3))}${names.length > 3 ? ', and more' : ''})` : ''}: ${reason}`);
 	return [el('h3', { class: 'eyebrow' }, decisions.length ? 'Findings, the worst first' : 'No findings'), decisions.map(decision),
 		unchecked.length > 0 && el('details', {}, el('summary', {}, 'What the audit did not check'), el('ul', {}, unchecked.map(limit)))];
@@ -194,8 +215,8 @@ function drawSurvival() {
 	const absent = table?.abilities.length ? table.absent.map(kind => ABSENT_WORDS[kind]) : [];
 	survival.selected = found && survival.selected;
 	box.classList.toggle('stale', stale);
-	box.replaceChildren(el('header', {}, drawHeading(table)), el('div', { id: 'results' }, el('div', { class: 'current', inert: stale },
-		table?.abilities.length > 0 && drawTable(table),
+	box.replaceChildren(el('header', {}, drawHeading(table), changesButton()), el('div', { id: 'results' }, el('div', { class: 'current', inert: stale },
+		table?.abilities.length > 0 && [drawTable(table), el('details', { class: 'hint' }, el('summary', {}, SYMBOL_LEGEND), ROW_LEGEND)],
 		absent.length > 0 && el('p', { class: 'hint' }, `The dial plan has no ${absent.join(' or ')}. A gateway adds them.`),
 		table?.omitted?.length > 0 && el('p', { class: 'hint' }, `These applications have no column: ${listOf(table.omitted)}.`),
 		audit && drawFindings(audit).flat()), designNotes()), found ? el('footer', { class: 'current', inert: stale }, drawSelected(found)) : '');

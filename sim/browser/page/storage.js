@@ -39,14 +39,14 @@ function storedNames(folder) {
 
 // An imported cluster survives a reload, but not the closing of its tab. It takes a design, or nothing to forget it.
 async function keepImport(imported) {
-	const turn = keepImport.turn = {}, { name, text, about, handwritten, originalText } = imported || {};
+	const turn = keepImport.turn = {}, { name, text, about, handwritten } = imported || {};
 	const packed = imported && await (imported.packing = imported.packing || transform(imported.original, new CompressionStream('gzip')).then(toBase64));
 	try {
 		if (turn !== keepImport.turn)
 			return;
 		sessionStorage.removeItem(PREFIX + 'import');
 		if (imported)
-			sessionStorage.setItem(PREFIX + 'import', JSON.stringify({ name, text, about, handwritten, originalText, packed }));
+			sessionStorage.setItem(PREFIX + 'import', JSON.stringify({ name, text, about, handwritten, packed }));
 	} catch (e) {
 		if (imported?.past.length)
 			say('This browser cannot keep the imported cluster over a reload. Download your changes before you leave.');
