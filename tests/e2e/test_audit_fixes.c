@@ -350,11 +350,11 @@ START_TEST(the_backup_of_an_only_server_is_a_new_one)
 	audit_topology("nodes = { 'a' }, groups = { g = { 'a' } }, pools = { p = 'g' }, "
 		       "phones = { { 'SEP1', dn = '1001' } }");
 	k = audit_element(audit_json(1, "lab.lua"), "findings", "kind", "group-of-one");
-	audit_assert(
-		k, "fix",
-		"{'label':'Add ccm2 to group g','edit':{'op':'admin','commands':[['add','node',"
-		"'ccm2'],['change','node','ccm2','--callmanager','t'],"
-		"['change','group','g','--nodes','a,ccm2']]}}");
+	audit_assert(k, "fix",
+		     "{'label':'Add a new server ccm2 to group "
+		     "g','edit':{'op':'admin','commands':[['add','node',"
+		     "'ccm2'],['change','node','ccm2','--callmanager','t'],"
+		     "['change','group','g','--nodes','a,ccm2']]}}");
 }
 END_TEST
 

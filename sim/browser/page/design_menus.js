@@ -40,7 +40,7 @@ function serverList(owner) {
 	const row = (name, i) => {
 		const others = servers.filter(other => other !== name), earlier = [...others.slice(0, i - 1), name, ...others.slice(i - 1)];
 		return el('li', {}, el('b', {}, name), el('small', {}, i ? 'backup' : 'primary'),
-			i > 0 && ordering('Move up', earlier, { class: 'button flat', 'aria-label': `Move ${name} up` }),
+			i > 0 && ordering('Move up', earlier, { class: 'button flat', 'aria-label': `Move up ${name}` }),
 			others.length > 0 && ordering(symbol('cross'), others, { class: 'button flat', 'aria-label': `Take ${name} off the list` }));
 	};
 	const unused = film.present('node').filter(node => !servers.includes(node.name) && film.program(node.number, role)?.value);

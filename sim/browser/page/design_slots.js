@@ -33,7 +33,7 @@ function putSlot(map, box, label, edit, look = '') {
 	const title = `Add ${{ phones: 'phones', application: 'an application', router: 'an SRST router' }[kind] ?? 'a ' + kind}` +
 		(site || pool ? (site ? ' at ' + site : ' to pool ' + pool) : '');
 	const action = e => editDesign({ op: 'add', ...edit }, e.currentTarget);
-	const attributes = { class: classes('slot', look), title, 'aria-label': title, 'data-add': kind, 'data-at': site + pool, action };
+	const attributes = { class: classes('slot', look), title, 'aria-label': label ? `${label}: ${title}` : title, 'data-add': kind, 'data-at': site + pool, action };
 	map.parts.put(key, box, attributes, symbol('plus'), label && el('b', {}, label));
 	map.obstacles.push(box);
 }
@@ -112,8 +112,8 @@ const designEditor = {
 	// The attributes of a chip.
 	chip(owner, { node }) {
 		const server = owner.value && player.film.node(node)?.name;
-		return { part: owner, 'data-member': server ?? '', 'aria-label': `${server ?? 'SRST'} in the list of ${nameInEdits(owner)}`,
-			title: server ? 'Drag it, or press the arrow keys, to change the order' : 'The SRST router comes last' };
+		const how = server ? 'Drag it, or press the arrow keys, to change the order.' : 'It comes last.';
+		return { part: owner, 'data-member': server ?? '', title: `${server ?? 'The SRST router'} in the list of ${nameInEdits(owner)}. ${how}` };
 	},
 
 	pick: (part, element) => pickInDesign(part, element),

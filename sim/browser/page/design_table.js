@@ -109,7 +109,7 @@ function drawResult(row, column) {
 	const { key, label } = survival.audit.survival.abilities[column], { result, word = '' } = row.cells[column], trend = row.trends[column];
 	const { selected } = survival, chosen = selected?.key === key && row.failures.some(({ name }) => name === selected.name);
 	const change = { 1: result === 'ok' ? 'Fixed' : 'better', '-1': 'worse' }[trend] ?? '', text = result === 'ok' ? change : word === 'main' ? 'Main site' : word;
-	const spoken = [`If ${row.label} fails`, label, RESULT_WORDS[result], word, change].filter(part => part).join(', ');
+	const spoken = [`If ${row.label} fails`, label, RESULT_WORDS[result], text, text !== change && change].filter(part => part).join(', ');
 	return el('td', {}, button([RESULT_SYMBOLS[result] ? symbol(RESULT_SYMBOLS[result]) : el('i'), el('span', {}, text)],
 		() => selectCell(!chosen && row.failures[0], key), { class: classes('cell', result, change.toLowerCase()), title: spoken,
 			'aria-label': spoken, 'aria-pressed': String(chosen), 'data-focus': row.failures[0].name + ' ' + key }));
