@@ -7,7 +7,8 @@ const siteName = site => site.name === 'main' ? 'Main site' : capital(site.name)
 // The part for the panel that lists what a slot only counts.
 function restPart(map, title, items) {
 	const noteOf = thing => map.wording.lines(thing).slice(1).join(', ');
-	const entryOf = ({ thing }) => ({ label: thing.name, note: noteOf(thing), onclick: () => map.editor?.pick(thing, popup.from) ?? map.open(thing) });
+	const choose = thing => thing.kind === 'device' && map.editor?.pick(thing, popup.from) || map.open(thing);
+	const entryOf = ({ thing }) => ({ label: thing.name, note: noteOf(thing), onclick: () => choose(thing) });
 	return { kind: 'list', title, items: items.map(entryOf) };
 }
 

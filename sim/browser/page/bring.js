@@ -41,6 +41,22 @@ function begin() {
 	return ++bringing.turn;
 }
 
+// Only the simulator can tell a topology from a scenario. Resolves with an error message, or with nothing.
+async function openLua(name, files, turn) {
+	$('bringing').replaceChildren(el('p', { role: 'status' }, 'Starting the cluster\u2026 ', button('Stop', () => clusters.get('next').stop('You stopped it.'))));
+	const cluster = await openCluster('next', name, files), text = decodeText(files.get(name));
+	if (turn !== bringing.turn)
+		return null;
+	$('bringing').replaceChildren();
+	if (cluster.stopped)
+		return cluster.error;
+	cluster.stop();
+	if (!cluster.isScenario)
+		return openDesign({ name, text, others: new Map([...files].filter(([other]) => other !== name)) });
+	openText(name, text, { others: files });
+	return null;
+}
+
 // `brought` maps names to bytes or text.
 async function bring(brought, skipInvalid) {
 	const turn = begin(), names = [...brought.keys()];
@@ -49,21 +65,10 @@ async function bring(brought, skipInvalid) {
 	const name = own || (names.length === 1 && /^\w[\w-]{0,40}/.exec(names[0])?.[0] || 'cluster') + '.db';
 	const { files, about } = own ? { files: brought } : await importExport(brought, name, skipInvalid) || {};
 	if (!files)
-		return;
-	$('bringing').replaceChildren(el('p', { role: 'status' }, 'Starting the cluster\u2026 ', button('Stop', () => clusters.get('next').stop('You stopped it.'))));
-	const cluster = await openCluster('next', name, files);
-	if (turn !== bringing.turn)
-		return;
-	$('bringing').replaceChildren();
-	if (cluster.stopped)
-		return failure(cluster.error);
-	cluster.stop();
-	if (cluster.isScenario)
-		return openText(name, decodeText(files.get(name)), { others: files });
-	const others = new Map([...files].filter(([other]) => other !== name)), data = files.get(name);
-	const error = await openDesign(begins(data, 'SQLite format 3') ? { name: name.replace(/(\.\w*)?$/, '.lua'), original: data, about } :
-		{ name, text: decodeText(data), others });
-	return error && failure(error);
+		return null;
+	const data = files.get(name), isDatabase = /\.db$/i.test(name) || begins(data, 'SQLite format 3');
+	const error = isDatabase ? await openDesign({ name: name.replace(/(\.\w*)?$/, '.lua'), original: data, about }) : await openLua(name, files, turn);
+	return error && turn === bringing.turn && failure(error.replaceAll('original.db', name));
 }
 
 // ---- reading what was dropped or chosen ----

@@ -1,11 +1,11 @@
 // Design: a topology's text, its history, and the cluster that the map shows for it. The simulator makes every edit; see
 // sim/tools/design/design.h. An imported cluster also has its `original` database, to which the text is applied.
-/* global model, film, player, extendTimeline, say, notice, clusters, startConsole, showCluster, runCommand, mode, setMode,
+/* global $, el, button, model, film, player, extendTimeline, say, notice, clusters, startConsole, showCluster, runCommand, mode, setMode,
    forgetLink, stored, store, keptImport, keepImport, unusedName, decodeText, FILE_NAME, LEAD_IN_MS, survival, forgetTable,
    stopCheck, drawSurvival, checkDesign, drawDesign, showRefusal, confirmRewrite, openTemplate, changeCount */
 /* exported design, openDesign, openSavedDesign, databaseName, editDesign, typeDesign, stepHistory, enterDesign, designFiles,
    playFailure, onDesignEvent, saveDesign */
-const HISTORY_MAX = 200, FAILURE_FILM_MS = 8000;
+const HISTORY_MAX = { changes: 200, characters: 5e7 }, FAILURE_FILM_MS = 8000;
 // `others` are the files that came with it. `said` is the last change, as a phrase that follows "you", and `added` its
 // new object. `past` and `future` have { text, said }. `step` is the result of runStep() for the text,
 // and `error` says why the text has none.
@@ -22,7 +22,12 @@ const designFiles = () => new Map([design.original ? [databaseName(), design.ste
 async function runStep({ name, text, original, others = [] }, edit = null) {
 	const request = JSON.stringify({ text: name, original: original ? 'original.db' : null, edit });
 	const files = [...others, ['request.json', request], [name, text], ['original.db', original]].filter(([, data]) => data != null);
-	const { output, error, files: written } = await runCommand(['--design'], files, null, { reuse: true }).result;
+	const process = runCommand(['--design'], files, null, { reuse: true });
+	const progress = el('p', { class: 'working delayed', role: 'status' }, edit ? 'Making the edit\u2026 ' : 'Reading the cluster\u2026 ',
+		button('Stop', () => process.stop('You stopped it.')));
+	$('workspace').before(progress);
+	const { output, error, files: written } = await process.result;
+	progress.remove();
 	return output.startsWith('{') ? { ...JSON.parse(output), database: written?.get('design.db') } : { error };
 }
 
@@ -120,7 +125,8 @@ async function showDesign(known) {
 }
 
 function changeText(text, said, added) {
-	design.past = [...design.past.slice(1 - HISTORY_MAX), { text: design.text, said }];
+	const kept = Math.min(HISTORY_MAX.changes, Math.ceil(HISTORY_MAX.characters / text.length));
+	design.past = [...design.past, { text: design.text, said }].slice(-kept);
 	Object.assign(design, { text, said, added, future: [] });
 	saveDesign();
 }

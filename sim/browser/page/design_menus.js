@@ -1,6 +1,6 @@
 // The panels of Design: what can be changed about each part of the map, and the questions that an edit raises.
 /* global $, el, symbol, button, capital, player, openMenu, closeMenu, popup, isGateway, siteName, design, editDesign, serversOf,
-   nameInEdits, orderServers */
+   nameInEdits, hasRouter, orderServers */
 /* exported pickInDesign, addMenu, showRefusal, confirmRewrite */
 const SITE_ADDITIONS = { server: 'Server', pool: 'Pool of phones', application: 'Application', gateway: 'Gateway', router: 'SRST router' };
 
@@ -23,9 +23,9 @@ function editForm(input, label, editOf) {
 }
 
 function additions(site) {
-	const hasRouter = player.film.present('program').some(program => program.role === 'router' && program.value.site === site.name);
-	const kinds = Object.keys(SITE_ADDITIONS).filter(kind => kind !== 'router' || site.value.id && !hasRouter);
-	return kinds.map(kind => editButton([symbol('plus'), SITE_ADDITIONS[kind]], { op: 'add', kind, site: site.name }));
+	const routed = hasRouter(player.film, site), kinds = Object.keys(SITE_ADDITIONS).filter(kind => kind !== 'router' || site.value.id && !routed);
+	return [...kinds.map(kind => editButton([symbol('plus'), SITE_ADDITIONS[kind]], { op: 'add', kind, site: site.name })),
+		routed && editButton([symbol('dash'), 'Remove its SRST router'], { op: 'remove', kind: 'router', name: site.name })];
 }
 
 const addMenu = (site, from) => openMenu(from, 'Add at ' + siteName(site), el('div', { class: 'actions' }, additions(site)));

@@ -1,6 +1,6 @@
 // The map's editor: dashed slots for additions, chips that can be moved, and the caption.
 /* global el, symbol, boxAt, classes, player, design, editDesign, pickInDesign, addMenu, selectedWords */
-/* exported designEditor, serversOf, nameInEdits */
+/* exported designEditor, serversOf, nameInEdits, hasRouter */
 const SLOT_SPARE = { apps: 62, servers: 62, gateways: 32 }, SLOT_GAP = 8, GATEWAY_SLOT_WIDTH = 82, OPEN_SITES = 3;
 // These do not depend on the devices, so that an edit moves little.
 const POOL_WIDTHS = { main: 210, branch: 270 }, MAIN_SITE_WIDTH = 480;
@@ -13,6 +13,9 @@ function serversOf(film, owner) {
 	const { group } = owner.kind === 'pool' ? owner.value : film.named.provider.get(owner.name).last;
 	return group.filter(node => node).map(node => film.nodeName(node));
 }
+
+// Many sites share one router program, which the map draws at the main site, so only the pools can tell.
+const hasRouter = (film, site) => film.present('pool').some(({ value }) => value.site === site.name && value.router);
 
 // An empty row gets a whole box for its slot. Any other gets a small one at its end.
 function countsWithSlots(site) {
@@ -58,7 +61,7 @@ function drawGatewaySlot(map, site, { frame, gateways: [first] }) {
 }
 
 function drawSiteSlots(map, site, boxes) {
-	const at = kind => ({ kind, site: site.name }), { title } = boxes, routerBox = !site.main && boxes.servers[site.servers.length];
+	const at = kind => ({ kind, site: site.name }), { title } = boxes, routerBox = !site.main && !hasRouter(map.film, site) && boxes.servers[site.servers.length];
 	const more = { class: 'slot plain', 'aria-label': 'Add at ' + site.name, 'aria-haspopup': 'dialog', 'data-more': site.name };
 	map.parts.drawn.get('frame ' + site.name).thing = site.thing;
 	map.parts.put('more ' + site.name, boxAt(title.x + title.w - 20, title.y, 24, 24), { ...more, action: e => addMenu(site.thing, e.currentTarget) }, symbol('plus'));

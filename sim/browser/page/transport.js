@@ -102,7 +102,7 @@ function tick() {
 }
 
 function startTransport() {
-	$('workspace').before(el('p', { id: 'working', role: 'status', hidden: true }, 'Simulating\u2026 ',
+	$('workspace').before(el('p', { id: 'working', class: 'working', role: 'status', hidden: true }, 'Simulating\u2026 ',
 		button('Stop', () => shown.stop('You stopped the simulation.'))));
 	setInterval(tick, TICK_MS);
 }
