@@ -178,25 +178,30 @@ function stepHistory(way) {
 
 // ---- opening ----
 
+function replaceDesign(next, step) {
+	design = { ...next, earlier: design.saved && design.name };
+	keepImport(design.original && design);
+	store('design', design.saved ? design.name : null);
+	clusters.get('design')?.stop();
+	clusters.delete('design');
+	forgetTable();
+	setMode('design');
+	showCluster('design');
+	return showDesign(step);
+}
+
+const mayDiscard = () => !changeCount() || design.downloaded === design.text ||
+	confirm('You have not downloaded the changes to the imported cluster. Discard them?');
+
 // `fields` has a `name`, and a `text` or an `original` or both. `about` is what an import printed. With `printed`, the text is
 // first rewritten as an edit would do it. Resolves with an error message, or with nothing.
 function openDesign({ printed, ...fields }) {
 	return afterDesignWork(async () => {
-		if (changeCount() && design.downloaded !== design.text && !confirm('You have not downloaded the changes to the imported cluster. Discard them?'))
-			return null;
 		const next = { others: new Map(), past: [], future: [], ...fields, name: FILE_NAME.test(fields.name) ? fields.name : 'unnamed.lua' };
-		const step = printed || next.original ? await runStep(next) : {};
-		if (step.error && next.text === undefined)
+		const step = printed || next.original ? await runStep(next) : {}, generated = printed || next.text === undefined;
+		if (step.error && generated)
 			return step.error;
-		design = { ...next, earlier: design.saved && design.name, text: printed || next.text === undefined ? step.text : next.text };
-		keepImport(design.original && design);
-		store('design', design.saved ? design.name : null);
-		clusters.get('design')?.stop();
-		clusters.delete('design');
-		forgetTable();
-		setMode('design');
-		showCluster('design');
-		return showDesign(step);
+		return mayDiscard() && replaceDesign({ ...next, text: generated ? step.text : next.text }, step);
 	});
 }
 
