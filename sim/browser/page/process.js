@@ -47,7 +47,7 @@ const loaded = (async () => {
 	return { engine, module, url: URL.createObjectURL(new Blob([contents.worker], { type: 'text/javascript' })) };
 })();
 
-const IDLE_WORKERS_MAX = 3;
+const IDLE_WORKERS_MAX = 3, IDLE_MEMORY_MAX = 2 ** 28; // an idle Worker may not free its last process's memory
 const idleWorkers = [];
 
 class Process {
@@ -111,7 +111,8 @@ class Process {
 			return;
 		const { worker } = this;
 		Object.assign(this, { error: why || this.error, stopped: true });
-		if (worker && this.reuse && !why && !this.waiting.size && idleWorkers.length < IDLE_WORKERS_MAX) {
+		const reusable = this.reuse && !why && !this.waiting.size && this.memory < IDLE_MEMORY_MAX;
+		if (reusable && idleWorkers.length < IDLE_WORKERS_MAX) {
 			worker.onmessage = ({ data }) => data.ended && idleWorkers.push(worker);
 			worker.postMessage({ end: true });
 		} else {
