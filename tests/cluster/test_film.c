@@ -363,7 +363,7 @@ START_TEST(devices_and_pools_are_added_changed_renamed_and_removed)
 	up(false);
 	administer("add group other ccm3,ccm1");
 	administer("add devicepool new other");
-	ck_assert_str_eq(now("pool", "new"), ""); /* it has no devices */
+	HAS("pool", "new", "'group':[3,1]"); /* although it has no devices */
 	administer("add phone SEPN --pool new --dn 1009");
 	HAS("pool", "new", "'group':[3,1]");
 	HAS("phone", "SEPN", "'1009'");

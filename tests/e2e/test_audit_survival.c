@@ -93,7 +93,7 @@ static void compare(const json_t *result, const json_t *ability, const json_t *c
 {
 	const bool app = audit_is(ability, "kind", "application");
 	const bool fails = audit_is(cell, "result", "lost") || audit_is(cell, "word", "Forwarded");
-	const char *shown = json_dumps(cell, 0);
+	char *shown = json_dumps(cell, 0);
 	const json_t *table = json_object_get(result, "survival");
 	bool doubt = false; /* the table does not know which phones could call before */
 	long long lost = 0;
@@ -127,6 +127,7 @@ static void compare(const json_t *result, const json_t *ability, const json_t *c
 				     : lost == audit_number(cell, "phones")),
 		      "%s, %s: %lld phones lose it, but the cell is %.400s", where, key, lost,
 		      shown);
+	free(shown);
 }
 
 /* Returns the number of cells that it has compared. Applications that only the audit runs are left out. */
