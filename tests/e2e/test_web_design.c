@@ -224,13 +224,24 @@ START_TEST(the_worst_finding_of_an_export_is_fixed_and_its_changes_are_listed)
 	browser_shows("design.past.length === 1 && designIsCurrent()");
 	browser_shows("survival.audit.decisions.every(({ title }) => title !== worst)");
 
-	browser_shows("sessionStorage.getItem('rehome/import').includes('-backup')");
+	browser_ask("editDesign({ op: 'rename', kind: 'pool', name: 'DP-East', to: 'NY' }), 0");
+	has_done("NY");
+
+	browser_shows("sessionStorage.getItem('rehome/import').includes('to NY')");
 	browser_reload();
 	web_page_prepare();
 	browser_shows("!!design.original && designIsCurrent()");
 	download("#download-changes", "changes.txt");
 	ck_assert(rehome_wrote("changes.txt", "\n  in Device > Gateway\n    Protocol = H.323\n"));
 	ck_assert(rehome_wrote("changes.txt", "\n  then reset the group's devices\n"));
+	ck_assert(rehome_wrote("changes.txt", "\nrename devicepool DP-East to NY\n"));
+	ck_assert(!rehome_wrote("changes.txt", "remove"));
+
+	/* A mistake in the text hides the changes, which must not be dropped without a question. */
+	type_text("'x' + design.text");
+	says(TABLE, "The text has a mistake");
+	browser_ask("window.confirm = () => false, await openTemplate('nothing')");
+	ck_assert_str_eq(browser_ask("!!design.original"), "true");
 	/* An export does not outlast its tab. */
 	ck_assert_str_eq(browser_ask("JSON.stringify(localStorage).includes('example.com')"),
 			 "false");

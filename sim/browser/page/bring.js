@@ -7,6 +7,9 @@ const bringing = { process: null, turn: 0 };
 const exampleExport = () => new Map(Object.entries(contents.files).filter(([path]) => path.startsWith(EXAMPLE_EXPORT))
 	.map(([path, text]) => [path.slice(EXAMPLE_EXPORT.length), text]));
 const begins = (data, signature) => typeof data !== 'string' && [...signature].every((c, i) => data[i] === c.charCodeAt(0));
+// The nearest name that a file of the user's can have.
+const plainName = name => (name.replace(/^.*\/|\.\w*$/g, '').normalize('NFKD').replace(/\p{M}/gu, '').match(/\w[\w.-]*/g)?.join('-') ?? 'unnamed')
+	.slice(0, 55) + '.lua';
 const failure = (text, ...more) => $('bringing').append(el('pre', { class: 'r1', role: 'alert' }, text), ...more);
 
 // Runs a command, with its progress and a way to stop it. Resolves with null if another one has replaced it.
@@ -66,8 +69,9 @@ async function bring(brought, skipInvalid) {
 	const { files, about } = own ? { files: brought } : await importExport(brought, name, skipInvalid) || {};
 	if (!files)
 		return null;
-	const data = files.get(name), isDatabase = /\.db$/i.test(name) || begins(data, 'SQLite format 3');
-	const error = isDatabase ? await openDesign({ name: name.replace(/(\.\w*)?$/, '.lua'), original: data, about }) : await openLua(name, files, turn);
+	const data = files.get(name), plain = plainName(name), isDatabase = /\.db$/i.test(name) || begins(data, 'SQLite format 3');
+	const error = isDatabase ? await openDesign({ name: plain, original: data, about }) :
+		await openLua(plain, new Map([...files].map(([other, bytes]) => [other === name ? plain : other, bytes])), turn);
 	return error && turn === bringing.turn && failure(error.replaceAll('original.db', name));
 }
 

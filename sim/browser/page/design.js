@@ -7,7 +7,7 @@
    playFailure, onDesignEvent, saveDesign */
 const HISTORY_MAX = { changes: 200, characters: 5e7 }, FAILURE_FILM_MS = 8000;
 // `others` are the files that came with it. `said` is the last change, as a phrase that follows "you", and `added` its
-// new object. `past` and `future` have { text, said }. `step` is the result of runStep() for the text,
+// new object. `past` and `future` have versions with their `said`. `step` is the result of runStep() for the text,
 // and `error` says why the text has none.
 let design = { name: '' };
 let designWork = Promise.resolve(); // changes are made one after the other
@@ -46,7 +46,7 @@ async function showDesignMap(plays) {
 	const refusal = fault && (await ask('/do', { subject: 'cluster', name: '', ...fault })).error;
 	if (fault)
 		await ask('/time', { time: 'settle' });
-	if (fault && call && !(await ask('/do', { subject: 'phone', name: call.phone, verb: 'call', args: { number: call.number } })).status)
+	if (fault && !refusal && call && !(await ask('/do', { subject: 'phone', name: call.phone, verb: 'call', args: { number: call.number } })).status)
 		await ask('/time', { time: 'skip' });
 	if (cluster !== clusters.get('next design'))
 		return;
@@ -124,10 +124,13 @@ async function showDesign(known) {
 	return drawDesign();
 }
 
-function changeText(text, said, added) {
+// What undo restores.
+const versionOf = ({ text, original, renames }) => ({ text, original, renames });
+
+function changeText(text, said, more) {
 	const kept = Math.min(HISTORY_MAX.changes, Math.ceil(HISTORY_MAX.characters / text.length));
-	design.past = [...design.past, { text: design.text, said }].slice(-kept);
-	Object.assign(design, { text, said, added, future: [] });
+	design.past = [...design.past, { ...versionOf(design), said }].slice(-kept);
+	Object.assign(design, { text, said, added: null, future: [], ...more });
 	saveDesign();
 }
 
@@ -136,6 +139,14 @@ function keepHandwritten() {
 	design.handwritten = design.text;
 	if (!design.original)
 		store('file/' + unusedName(design.name.replace(/\.lua$/, '').slice(0, 45) + '-original.lua'), design.text);
+}
+
+// A comparison with the original would show a removal and an addition, so the original gets the new name too. Resolves with
+// { original, renames }, or with null if it does not have that object.
+async function renameInOriginal(edit) {
+	const { error, database, commands } = await runStep({ name: design.name, original: design.original }, edit);
+	const lines = commands?.filter(words => words.includes('--name')).map(words => `rename ${words[1]} ${words[2]} to ${words[words.indexOf('--name') + 1]}`);
+	return error || !lines.length ? null : { original: database, renames: [...design.renames, ...lines] };
 }
 
 // `from` is the element beside which a question or a refusal appears. `said` replaces the simulator's words for the edit.
@@ -149,8 +160,9 @@ function editDesign(edit, from, said) {
 			return null;
 		if (rewrites)
 			keepHandwritten();
-		changeText(step.text, said ?? step.done, step.object);
-		return showDesign(step);
+		const renamed = design.original && edit.op === 'rename' && await renameInOriginal(edit);
+		changeText(step.text, said ?? step.done, { added: step.object, ...renamed });
+		return showDesign(renamed ? null : step);
 	});
 }
 
@@ -169,8 +181,8 @@ function stepHistory(way) {
 		const [from, to] = way < 0 ? [design.past, design.future] : [design.future, design.past], entry = from.pop();
 		if (!entry)
 			return null;
-		to.push({ text: design.text, said: entry.said });
-		Object.assign(design, { text: entry.text, said: way < 0 ? `undid a change (${entry.said})` : entry.said, added: null });
+		to.push({ ...versionOf(design), said: entry.said });
+		Object.assign(design, { ...entry, said: way < 0 ? `undid a change (${entry.said})` : entry.said, added: null });
 		saveDesign();
 		return showDesign();
 	});
@@ -190,14 +202,14 @@ function replaceDesign(next, step) {
 	return showDesign(step);
 }
 
-const mayDiscard = () => !changeCount() || design.downloaded === design.text ||
+const mayDiscard = () => !design.original || !changeCount() && !design.error || design.downloaded === design.text ||
 	confirm('You have not downloaded the changes to the imported cluster. Discard them?');
 
 // `fields` has a `name`, and a `text` or an `original` or both. `about` is what an import printed. With `printed`, the text is
 // first rewritten as an edit would do it. Resolves with an error message, or with nothing.
 function openDesign({ printed, ...fields }) {
 	return afterDesignWork(async () => {
-		const next = { others: new Map(), past: [], future: [], ...fields, name: FILE_NAME.test(fields.name) ? fields.name : 'unnamed.lua' };
+		const next = { others: new Map(), renames: [], past: [], future: [], ...fields, name: FILE_NAME.test(fields.name) ? fields.name : 'unnamed.lua' };
 		const step = printed || next.original ? await runStep(next) : {}, generated = printed || next.text === undefined;
 		if (step.error && generated)
 			return step.error;

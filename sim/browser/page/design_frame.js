@@ -74,13 +74,14 @@ function openTest(title, text, directory) {
 	return openText(name, local, design.original ? { others: designFiles() } : { keep: true });
 }
 
-const changeCount = () => design.step?.changes?.filter(line => !line.startsWith(' ')).length ?? 0;
+const changeLines = () => design.step?.changes ? [...design.renames, ...design.step.changes] : [];
+const changeCount = () => changeLines().filter(line => !line.startsWith(' ')).length;
 
 function downloadChanges() {
 	design.downloaded = design.text;
 	saveAs('changes.txt', ['Changes to make on the real cluster. New objects have placeholder names.',
 		'A new server, gateway or SRST router is hardware that you must provide; a router needs a dial peer for each SRST pattern.',
-		'', ...design.step.changes, ''].join('\n'));
+		'', ...changeLines(), ''].join('\n'));
 }
 
 // Under the table's heading.
@@ -128,12 +129,12 @@ function newMenu(from) {
 
 // For an imported cluster, under the findings.
 function designNotes() {
-	const { changes = [], unsaved = [] } = design.step ?? {};
+	const { unsaved = [] } = design.step ?? {};
 	const note = (id, title, lines) => lines.length > 0 && el('details', { id }, el('summary', {}, title), el('pre', {}, lines.join('\n')));
 	const [imported, ...about] = design.about?.trim().split('\n') ?? [];
 	return design.original ? [el('h3', { class: 'eyebrow' }, 'The imported cluster'),
 		el('p', {}, 'The table assumes that its applications run, and that the far ends of its trunks answer. The map has only those that Rehome simulates.'),
-		note('changes', 'Changes to make on the real cluster', changes),
+		note('changes', 'Changes to make on the real cluster', changeLines()),
 		note('unsaved', 'What the text cannot express', unsaved.length ? ['The database keeps these, and the table includes them.', ...unsaved] : []),
 		note('imported', imported, about)] : [];
 }

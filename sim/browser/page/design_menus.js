@@ -68,20 +68,29 @@ function objectOf(thing) {
 	return kind && thing.type !== 'media resource' ? { kind, name: kind === 'router' ? thing.value.site : nameInEdits(thing) } : null;
 }
 
+function nameAndRemoval(object, thing) {
+	const hint = text => el('p', { class: 'hint' }, text);
+	const field = el('input', { id: 'object-name', value: object.name, required: true, autocomplete: 'off', 'aria-label': 'Name' });
+	const removal = editButton('Remove', { op: 'remove', ...object }, { id: 'remove-object', class: 'button danger' });
+	if (object.kind === 'site' && !thing.value.id)
+		return hint('The main site has all that is at no branch. It cannot be renamed or removed.');
+	if (object.kind === 'router')
+		return [hint('It has the name of its site.'), removal];
+	return [el('h3', { class: 'eyebrow' }, 'Name'), editForm(field, 'Rename', to => ({ op: 'rename', ...object, to })), removal,
+		hint('Its other settings are under Lua.')];
+}
+
 // Opens the panel for a part. Returns true, or undefined if Design has none for it.
 function pickInDesign(part, from) {
 	const thing = ['callmanager', 'ctimanager'].includes(part.role) ? player.film.node(part.node) : part, object = thing.value && objectOf(thing);
 	if (!object)
 		return undefined;
-	const { kind, name } = object, fixed = kind === 'site' && !thing.value.id, hasList = kind === 'pool' || kind === 'application';
-	const nameField = el('input', { id: 'object-name', value: kind === 'router' ? '' : name, required: true, autocomplete: 'off', 'aria-label': 'Name' });
+	const { kind, name } = object, hasList = kind === 'pool' || kind === 'application';
 	const place = thing.value.site ? ' at ' + siteName({ name: thing.value.site }) : '';
-	const title = kind === 'router' ? 'SRST router at ' + name : [name + ' ', el('small', {}, thing.kind === 'device' ? `${thing.type} ${thing.number}` : kind + place)];
-	openMenu(from, title, hasList && serverList(thing), kind === 'pool' && deviceForms(thing), kind === 'site' && panelSection('Add', additions(thing)),
-		(hasList || kind === 'server') && moveButtons(object, thing),
-		fixed ? el('p', { class: 'hint' }, 'The main site has all that is at no branch. It cannot be renamed or removed.') : [el('h3', { class: 'eyebrow' }, 'Name'), editForm(nameField, 'Rename', to => ({ op: 'rename', ...object, to })),
-			editButton('Remove', { op: 'remove', ...object }, { id: 'remove-object', class: 'button danger' }),
-			el('p', { class: 'hint' }, 'Its other settings are under Lua.')]);
+	const note = thing.kind === 'device' ? `${thing.type} ${thing.number}` : kind + place;
+	openMenu(from, kind === 'router' ? 'SRST router' + place : [name + ' ', el('small', {}, note)],
+		hasList && serverList(thing), kind === 'pool' && deviceForms(thing), kind === 'site' && panelSection('Add', additions(thing)),
+		(hasList || kind === 'server') && moveButtons(object, thing), nameAndRemoval(object, thing));
 	if (document.activeElement.matches('input')) // it would open a phone's keyboard
 		popup.box.focus();
 	player.map.select(thing);

@@ -2,7 +2,7 @@
 /* global $, el, symbol, button, classes, plural, listOf, film, nodeTitle, player, runCommand, design, designFiles, editDesign, playFailure, openTest,
    designNotes, isTyping, isGateway, changesButton */
 /* exported survival, forgetTable, stopCheck, checkDesign, drawSurvival, selectedWords */
-const AUTOMATIC_MAX = { devices: 500, failures: 100 }, CHOICES_MAX = 200, ROW_LABEL_MAX = 24;
+const AUTOMATIC_MAX = { devices: 500, failures: 100 }, CHOICES_MAX = 200, ROW_LABEL_MAX = 24, NEW_LOSS = -2;
 const RESULT_RANKS = { ok: 0, reduced: 1, not_checked: 2, lost: 3 }, RESULT_SYMBOLS = { ok: 'check', not_checked: 'dash', lost: 'cross' };
 const RESULT_WORDS = { ok: 'works', reduced: 'works in a reduced way', not_checked: 'not checked', lost: 'lost' };
 const FAILURE_SYMBOLS = { wan: 'cut', gateway: 'gateway', far_end: 'trunk', application: 'application', media_resource: 'media', healthy: 'clock' };
@@ -51,7 +51,7 @@ const failuresOf = table => [{ name: '', kind: 'healthy', label: 'Nothing', ...t
 
 // For each cell of a failure: 1 if it is better than before, -1 if it is worse, or 0. What is not checked counts as neither.
 // With the same result, the number of sites that it concerns decides, unless a site has come or gone. A loss in an
-// additional row or column is worse.
+// additional row or column is a NEW_LOSS.
 function trendsOf({ survival: table, sites }, before) {
 	const old = new Map(before ? failuresOf(before.survival).map(failure => [failure.name, failure.cells]) : []);
 	const columns = table.abilities.map(({ key }) => before?.survival.abilities.findIndex(ability => ability.key === key));
@@ -60,7 +60,7 @@ function trendsOf({ survival: table, sites }, before) {
 	return failure => failure.cells.map((cell, i) => {
 		const was = old.get(failure.name)?.[columns[i]];
 		if (!was)
-			return grown && cell.result === 'lost' ? -1 : 0;
+			return grown && cell.result === 'lost' ? NEW_LOSS : 0;
 		if ([was, cell].some(({ result }) => result === 'not_checked'))
 			return 0;
 		return Math.sign(RESULT_RANKS[was.result] - RESULT_RANKS[cell.result] || extent(was) - extent(cell));
@@ -108,7 +108,7 @@ function selectCell(failure, key) {
 function drawResult(row, column) {
 	const { key, label } = survival.audit.survival.abilities[column], { result, word = '' } = row.cells[column], trend = row.trends[column];
 	const { selected } = survival, chosen = selected?.key === key && row.failures.some(({ name }) => name === selected.name);
-	const change = { 1: result === 'ok' ? 'Fixed' : 'better', '-1': 'worse' }[trend] ?? '', text = result === 'ok' ? change : word === 'main' ? 'Main site' : word;
+	const change = { 1: result === 'ok' ? 'Fixed' : 'better', '-1': 'worse', [NEW_LOSS]: 'new' }[trend] ?? '', text = result === 'ok' ? change : word === 'main' ? 'Main site' : word;
 	const spoken = [`If ${row.label} fails`, label, RESULT_WORDS[result], text, text !== change && change].filter(part => part).join(', ');
 	return el('td', {}, button([RESULT_SYMBOLS[result] ? symbol(RESULT_SYMBOLS[result]) : el('i'), el('span', {}, text)],
 		() => selectCell(!chosen && row.failures[0], key), { class: classes('cell', result, change.toLowerCase()), title: spoken,
@@ -126,12 +126,14 @@ function drawTable({ abilities }) {
 
 // ---- around the table ----
 
-function changeWords(table) {
+function changeWords() {
 	const trends = survival.rows.flatMap(row => row.trends), count = way => trends.filter(trend => trend === way).length;
-	const parts = [count(1) > 0 && el('b', { class: 'r0' }, plural(count(1), 'cell') + ' better'), count(-1) > 0 && el('b', { class: 'r1' }, plural(count(-1), 'cell') + ' worse')];
+	const parts = [[1, 'r0', plural(count(1), 'cell') + ' better'], [-1, 'r1', plural(count(-1), 'cell') + ' worse'],
+		[NEW_LOSS, 'r1', plural(count(NEW_LOSS), 'new red cell')]].filter(([way]) => count(way));
 	if (!survival.before)
-		return table.failures.length && table.abilities.length ? ['Click a cell to play that failure.'] : [];
-	return count(1) + count(-1) ? [parts[0], count(1) > 0 && count(-1) > 0 && ' and ', parts[1], ` since ${survival.since}.`] : [`No cell is better or worse since ${survival.since}.`];
+		return ['Click a cell to play that failure.'];
+	return parts.length ? [...parts.flatMap(([, look, text], i) => [i ? ', ' : '', el('b', { class: look }, text)]), ` since ${survival.since}.`] :
+		[`No cell is better or worse since ${survival.since}.`];
 }
 
 function drawHeading(table) {
@@ -150,7 +152,7 @@ function drawHeading(table) {
 	if (!table.abilities.length)
 		return [heading('Nothing to check yet'), line('The table is about phones, and the design has none.')];
 	return [heading([`Survives ${table.survived} of ${plural(table.failures.length, 'single failure')}`,
-		table.not_checked > 0 && el('small', {}, ` ${table.not_checked} not checked`)]), line(changeWords(table))];
+		table.not_checked > 0 && el('small', {}, ` ${table.not_checked} not checked`)]), line(changeWords())];
 }
 
 // Returns { label, edit, places } for the findings that have a fix. With `together`, several become one.

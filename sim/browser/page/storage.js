@@ -37,16 +37,20 @@ function storedNames(folder) {
 	return [...new Set(keys)].filter(key => key.startsWith(folder + '/') && stored(key) !== null).map(key => key.slice(folder.length + 1)).sort();
 }
 
+const packedOriginals = new WeakMap();
+
 // An imported cluster survives a reload, but not the closing of its tab. It takes a design, or nothing to forget it.
 async function keepImport(imported) {
-	const turn = keepImport.turn = {}, { name, text, about, handwritten } = imported || {};
-	const packed = imported && await (imported.packing = imported.packing || transform(imported.original, new CompressionStream('gzip')).then(toBase64));
+	const turn = keepImport.turn = {}, { name, text, about, handwritten, renames, original } = imported || {};
+	if (original && !packedOriginals.has(original))
+		packedOriginals.set(original, transform(original, new CompressionStream('gzip')).then(toBase64));
+	const packed = await packedOriginals.get(original);
 	try {
 		if (turn !== keepImport.turn)
 			return;
 		sessionStorage.removeItem(PREFIX + 'import');
 		if (imported)
-			sessionStorage.setItem(PREFIX + 'import', JSON.stringify({ name, text, about, handwritten, packed }));
+			sessionStorage.setItem(PREFIX + 'import', JSON.stringify({ name, text, about, handwritten, renames, packed }));
 	} catch (e) {
 		if (imported?.past.length)
 			say('This browser cannot keep the imported cluster over a reload. Download your changes before you leave.');

@@ -64,6 +64,8 @@ static const struct field {
 	{ NULL, "members", "Selected Groups" },
 	{ NULL, "name", "Name" },
 	{ NULL, "fkcallmanagergroup", "Cisco Unified Communications Manager Group" },
+	{ NULL, "fkdevicepool", "Device Pool" },
+	{ NULL, "fklocation", "Location" },
 	{ NULL, "fksrst", "SRST Reference" },
 	{ NULL, "fkcallingsearchspace", "Calling Search Space" },
 	{ NULL, "fkcallingsearchspace_translation", "Calling Search Space" },
