@@ -382,8 +382,9 @@ START_TEST(devices_and_pools_are_added_changed_renamed_and_removed)
 	administer("change phone SEPM --pool far");
 	does("reset", "SEPM", NULL);
 	verbs_advance(30);
-	GONE("pool", "newer");
 	HAS("phone", "SEPM", "'at':2");
+	administer("remove devicepool newer");
+	GONE("pool", "newer");
 	administer("remove line SEPM 1");
 	administer("remove phone SEPM");
 	GONE("phone", "SEPM");
