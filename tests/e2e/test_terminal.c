@@ -159,8 +159,8 @@ START_TEST(an_audit_and_its_scenario_say_what_to_do_next)
 	fits_here("import \"$top\"/docs/examples/three-sites --database a.db", 0);
 	ck_assert(rehome_said("Warnings:") && !rehome_said("UNCHANGED"));
 	fits_here("audit a.db", 1);
-	rehome_tells((const char *[]){ "then by severity", "change group CMG-West \\\n",
-				       "main (21 phones)", NULL });
+	rehome_tells((const char *[]){ "Survives 14 of 23", "East WAN, West WAN",
+				       "then by severity", "change group CMG-West \\\n", NULL });
 	fits_here("run rehome-report/audit/finding-1.lua", 1);
 	rehome_tells((const char *[]){ "is fixed: Group CMG-West", "DEVICE_OUT_OF_SERVICE", NULL });
 	ck_assert(!rehome_said("SEP00005E005327"));
