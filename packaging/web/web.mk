@@ -70,7 +70,7 @@ $W/console.json: sim/browser/generate/main.c $(GENERATED) $(wildcard sim/tools/c
 	@mv $@.new $@
 
 WEB_FILES := docs/internals/clauses.md $(patsubst %,docs/reference/%.md,scenarios topologies verbs) \
-             $(wildcard $(patsubst %,sim/%/*,lessons topologies applications browser/clusters browser/disasters)) \
+             $(wildcard $(patsubst %,sim/%/*,lessons topologies applications browser/clusters browser/disasters browser/exercises)) \
              $(patsubst %,sim/scenarios/%.lua,first-test failover basic-call power-failure frozen-callmanager outages/g4-mgcp-fallback) \
              $(wildcard docs/examples/three-sites/*)
 $W/index.html: packaging/web/assemble $W/engine.js $W/console.json $(wildcard sim/browser/*.js sim/browser/page/*) \

@@ -100,16 +100,19 @@ int browser_map(const char *topology, struct sim_error *err)
 	return stage_unscored(&console.now.stage, topology, console.now.news, err);
 }
 
-/* A row for each lesson, for the teacher. */
-static void answer_scores(unsigned id, const char *student)
+/* A row for each lesson and exercise, for the teacher. The body is { student, exercises }. */
+static void answer_scores(unsigned id, const char *body)
 {
 	static const char *const headings[] = { "name", "lesson", "title", "points", "of" };
 	struct sim_error unread;
 	json_t *all = lesson_list(lesson_progress(), &unread);
+	json_t *request = json_loads(body, 0, NULL);
+	const char *student = sim_json_string(request, "student");
 	char *text = NULL;
 	size_t size;
 	FILE *f = checked_memstream(&text, &size);
 
+	json_array_extend(all, json_object_get(request, "exercises"));
 	csv_write(f, headings, 5);
 	for (size_t i = 0; i < json_array_size(all); i++) {
 		const json_t *one = json_array_get(all, i), *best = json_object_get(one, "points");
@@ -127,6 +130,7 @@ static void answer_scores(unsigned id, const char *student)
 	browser_answer(id, text);
 	free(text);
 	json_decref(all);
+	json_decref(request);
 }
 
 void browser_request(unsigned id, const char *path, const char *body)

@@ -2,17 +2,18 @@
 // sim/tools/design/design.h. An imported cluster also has its `original` database, to which the text is applied.
 /* global $, el, button, model, film, player, extendTimeline, say, notice, clusters, startConsole, showCluster, runCommand, mode, setMode,
    forgetLink, stored, store, keptImport, keepImport, unusedName, decodeText, FILE_NAME, LEAD_IN_MS, survival, forgetTable,
-   stopCheck, drawSurvival, checkDesign, drawDesign, showRefusal, confirmRewrite, openTemplate, changeCount */
+   stopCheck, drawSurvival, checkDesign, drawDesign, showRefusal, confirmRewrite, openTemplate, changeCount, exerciseEntries */
 /* exported design, openDesign, openSavedDesign, databaseName, editDesign, typeDesign, stepHistory, enterDesign, designFiles,
-   playFailure, onDesignEvent, saveDesign */
+   playFailure, onDesignEvent, saveDesign, isImported */
 const HISTORY_MAX = { changes: 200, characters: 5e7 }, FAILURE_FILM_MS = 8000;
 // `others` are the files that came with it. `said` is the last change, as a phrase that follows "you", and `added` its
 // new object. `past` and `future` have versions with their `said`. `step` is the result of runStep() for the text,
-// and `error` says why the text has none.
+// which is `stepText`, and `error` says why the text has none. An `exercise` is one of exercise.js.
 let design = { name: '' };
 let designWork = Promise.resolve(); // changes are made one after the other
 
 const afterDesignWork = work => designWork = designWork.then(work).catch(e => say(e.message));
+const isImported = () => !!design.original && !design.exercise;
 const databaseName = () => design.name.replace(/\.lua$/, '.db');
 
 // The first file is the cluster.
@@ -98,6 +99,8 @@ function reportMistake(error) {
 
 // An example or a link becomes a file of the user's with the first change.
 function saveDesign() {
+	if (design.exercise)
+		return store('exercise/' + design.exercise.name, design.text);
 	if (design.original)
 		return keepImport(design);
 	if (!design.saved) {
@@ -116,7 +119,7 @@ async function showDesign(known) {
 	design.error = '';
 	drawSurvival();
 	const step = known ?? (design.original ? await runStep(design) : {});
-	Object.assign(design, { step });
+	Object.assign(design, { step, stepText: design.text });
 	if (step.error)
 		return reportMistake(step.error);
 	checkDesign();
@@ -160,17 +163,17 @@ function editDesign(edit, from, said) {
 			return null;
 		if (rewrites)
 			keepHandwritten();
-		const renamed = design.original && edit.op === 'rename' && await renameInOriginal(edit);
+		const renamed = isImported() && edit.op === 'rename' && await renameInOriginal(edit);
 		changeText(step.text, said ?? step.done, { added: step.object, ...renamed });
 		return showDesign(renamed ? null : step);
 	});
 }
 
-function typeDesign(text) {
+function typeDesign(text, said = 'edited the text') {
 	return afterDesignWork(() => {
 		if (text === design.text)
 			return design.error ? drawSurvival() : checkDesign();
-		changeText(text, 'edited the text');
+		changeText(text, said);
 		return showDesign();
 	});
 }
@@ -192,7 +195,8 @@ function stepHistory(way) {
 
 function replaceDesign(next, step) {
 	design = { ...next, earlier: design.saved && design.name };
-	keepImport(design.original && design);
+	keepImport(isImported() && design);
+	store('exercise', design.exercise?.name ?? null);
 	store('design', design.saved ? design.name : null);
 	clusters.get('design')?.stop();
 	clusters.delete('design');
@@ -202,7 +206,7 @@ function replaceDesign(next, step) {
 	return showDesign(step);
 }
 
-const mayDiscard = () => !design.original || !changeCount() && !design.error || design.downloaded === design.text ||
+const mayDiscard = () => !isImported() || !changeCount() && !design.error || design.downloaded === design.text ||
 	confirm('You have not downloaded the changes to the imported cluster. Discard them?');
 
 // `fields` has a `name`, and a `text` or an `original` or both. `about` is what an import printed. With `printed`, the text is
@@ -228,5 +232,8 @@ async function enterDesign() {
 		return design.saved && text !== null && typeDesign(text);
 	if (imported)
 		return openDesign(imported);
+	const exercise = exerciseEntries().find(({ name }) => name === stored('exercise'));
+	if (exercise)
+		return exercise.start();
 	return text === null ? openTemplate('company') : openSavedDesign(last);
 }

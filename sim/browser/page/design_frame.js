@@ -1,8 +1,8 @@
 // The toolbar of Design, its text, and its files.
 /* global $, el, symbol, button, toolButton, plural, openMenu, closeMenu, say, mode, contents, loaded, runCommand, saveAs, stored, storedNames,
    forgetLink, makeEditor, openText, decodeText, bring, exampleExport, playFiles, startDragging, design, openDesign, openSavedDesign, saveDesign,
-   typeDesign, stepHistory, designFiles, databaseName, enterDesign, stopCheck, drawSurvival */
-/* exported startDesign, drawDesign, designNotes, openTemplate, openTest, isTyping, changesButton, changeCount */
+   typeDesign, stepHistory, designFiles, databaseName, enterDesign, stopCheck, drawSurvival, isImported, hidesAnswers */
+/* exported startDesign, drawDesign, designNotes, openTemplate, openTest, isTyping, changesButton, changeCount, finishTyping */
 const TYPING_PAUSE_MS = 500;
 const DESIGN_TEMPLATES = {
 	nothing: () => ({ name: 'my-design.lua', text: 'return { realistic = true, nodes = { "ccm1" } }' }),
@@ -74,7 +74,7 @@ function openTest(title, text, directory) {
 	return openText(name, local, design.original ? { others: designFiles() } : { keep: true });
 }
 
-const changeLines = () => design.step?.changes ? [...design.renames, ...design.step.changes] : [];
+const changeLines = () => isImported() && design.step?.changes ? [...design.renames, ...design.step.changes] : [];
 const changeCount = () => changeLines().filter(line => !line.startsWith(' ')).length;
 
 function downloadChanges() {
@@ -107,9 +107,9 @@ async function downloadMenu(from) {
 	openMenu(from, 'Download', el('div', { class: 'list' },
 		menuEntry('The topology', 'rehome up ' + name, () => saveAs(name, text), 'download-design'),
 		handwritten && menuEntry('Your original text', '', () => saveAs(baseOfDesign() + '-original.lua', handwritten), 'download-original'),
-		!error && [original && menuEntry('The list of changes', plural(changeCount(), 'change'), downloadChanges, 'download-changes'),
+		!error && [isImported() && menuEntry('The list of changes', plural(changeCount(), 'change'), downloadChanges, 'download-changes'),
 			menuEntry('The database', 'rehome up ' + database, saveDatabase, 'download-database'),
-			menuEntry('The audit\u2019s full report', 'HTML', report, 'download-report'), el('h3', { class: 'eyebrow' }, 'Or use it here'),
+			!hidesAnswers() && menuEntry('The audit\u2019s full report', 'HTML', report, 'download-report'), el('h3', { class: 'eyebrow' }, 'Or use it here'),
 			menuEntry('Break it in Play', '', () => playFiles(source, designFiles()), 'play-design'), menuEntry('Write a test', '', newTest, 'write-test')]));
 }
 
@@ -132,7 +132,7 @@ function designNotes() {
 	const { unsaved = [] } = design.step ?? {};
 	const note = (id, title, lines) => lines.length > 0 && el('details', { id }, el('summary', {}, title), el('pre', {}, lines.join('\n')));
 	const [imported, ...about] = design.about?.trim().split('\n') ?? [];
-	return design.original ? [el('h3', { class: 'eyebrow' }, 'The imported cluster'),
+	return isImported() ? [el('h3', { class: 'eyebrow' }, 'The imported cluster'),
 		el('p', {}, 'The table assumes that its applications run, and that the far ends of its trunks answer. The map has only those that Rehome simulates.'),
 		note('changes', 'Changes to make on the real cluster', changeLines()),
 		note('unsaved', 'What the text cannot express', unsaved.length ? ['The database keeps these, and the table includes them.', ...unsaved] : []),

@@ -1,7 +1,7 @@
 // The panel of Design: the audit's survival table (docs/reference/audit.md), what the last edit changed in it, and the findings.
 /* global $, el, symbol, button, classes, plural, listOf, film, nodeTitle, player, runCommand, design, designFiles, editDesign, playFailure, openTest,
-   designNotes, isTyping, isGateway, changesButton */
-/* exported survival, forgetTable, stopCheck, checkDesign, drawSurvival, selectedWords */
+   designNotes, isTyping, isGateway, changesButton, drawExercise, hidesAnswers */
+/* exported survival, forgetTable, stopCheck, checkDesign, drawSurvival, selectedWords, isStale, failuresOf */
 const AUTOMATIC_MAX = { devices: 500, failures: 100 }, CHOICES_MAX = 200, ROW_LABEL_MAX = 24, NEW_LOSS = -2;
 const RESULT_RANKS = { ok: 0, reduced: 1, not_checked: 2, lost: 3 }, RESULT_SYMBOLS = { ok: 'check', not_checked: 'dash', lost: 'cross' };
 const RESULT_WORDS = { ok: 'works', reduced: 'works in a reduced way', not_checked: 'not checked', lost: 'lost' };
@@ -174,7 +174,7 @@ function drawSelected({ row, failure, column }) {
 	const choice = row.failures.length > 1 && el('select', { class: 'button', 'aria-label': 'Failure', 'data-focus': 'failure',
 		onchange: e => selectCell(row.failures[e.target.selectedIndex], key) },
 	row.failures.slice(0, CHOICES_MAX).map(other => el('option', { selected: other === failure }, 'If ' + other.label + ' fails')));
-	const fixes = fixesOf(findings), advice = !fixes.length && survival.audit.findings[findings[0]]?.advice;
+	const told = hidesAnswers() ? [] : findings, fixes = fixesOf(told), advice = !fixes.length && survival.audit.findings[told[0]]?.advice;
 	const unplayable = !failure.fault && failure.name && 'The map cannot show this failure.';
 	return [el('h3', {}, title ?? `\u201c${label}\u201d works if ${failure.label} fails`),
 		button(symbol('cross'), () => selectCell(null), { id: 'end-failure', class: 'button flat', 'aria-label': 'End the failure', title: 'End the failure' }),
@@ -217,11 +217,11 @@ function drawSurvival() {
 	const absent = table?.abilities.length ? table.absent.map(kind => ABSENT_WORDS[kind]) : [];
 	survival.selected = found && survival.selected;
 	box.classList.toggle('stale', stale);
-	box.replaceChildren(el('header', {}, drawHeading(table), changesButton()), el('div', { id: 'results' }, el('div', { class: 'current', inert: stale },
+	box.replaceChildren(design.exercise ? drawExercise() : '', el('header', {}, drawHeading(table), changesButton()), el('div', { id: 'results' }, el('div', { class: 'current', inert: stale },
 		table?.abilities.length > 0 && [drawTable(table), el('details', { class: 'hint' }, el('summary', {}, SYMBOL_LEGEND), ROW_LEGEND)],
-		absent.length > 0 && el('p', { class: 'hint' }, `The dial plan has no ${absent.join(' or ')}. A gateway adds them.`),
+		absent.length > 0 && !design.exercise && el('p', { class: 'hint' }, `The dial plan has no ${absent.join(' or ')}. A gateway adds them.`),
 		table?.omitted?.length > 0 && el('p', { class: 'hint' }, `These applications have no column: ${listOf(table.omitted)}.`),
-		audit && drawFindings(audit).flat()), designNotes()), found ? el('footer', { class: 'current', inert: stale }, drawSelected(found)) : '');
+		audit && !hidesAnswers() && drawFindings(audit).flat()), designNotes()), found ? el('footer', { class: 'current', inert: stale }, drawSelected(found)) : '');
 	$('results').scrollTop = scroll;
 	[...box.querySelectorAll('[data-focus]')].find(e => e.dataset.focus === focus)?.focus();
 	if (player.options.editor && player.film)

@@ -1,6 +1,6 @@
 // What stays in the browser: the user's files and scores. Each has its own key, so two tabs overwrite nothing of each other.
 /* global say, transform, fromBase64, toBase64 */
-/* exported stored, store, storedNames, savedScores, saveScore, keepImport, keptImport */
+/* exported stored, store, storedNames, savedScores, bestScore, saveScore, keepImport, keptImport */
 const PREFIX = 'rehome/';
 const unsaved = new Map(); // what the browser has refused lasts until the page is closed
 

@@ -1,6 +1,6 @@
 // The console's transport in the web page; see http.js of the console. Each mode has its own cluster, and only the one
 // that is shown advances.
-/* global $, el, button, handlers, live, notice, closeMenu, Process, savedScores, onClusterEvent */
+/* global $, el, button, handlers, live, notice, closeMenu, Process, savedScores, onClusterEvent, exerciseEntries */
 /* exported post, get, download, saveAs, startConsole, openCluster, showCluster, clusters, startTransport */
 const TICK_MS = 40, SLOW_MS = 1000, PATIENCE_MS = 60000;
 const QUIET_TICKS = 25, QUIET_STRIDE = 4; // a quiet cluster gets only every fourth tick
@@ -24,7 +24,7 @@ function saveAs(name, data) {
 }
 
 async function download(path, name, body = '') {
-	const { text } = await ask(path, body);
+	const { text } = await ask(path, path === 'grades' ? JSON.stringify({ student: body, exercises: exerciseEntries() }) : body);
 	if (text)
 		saveAs(name, text);
 }
