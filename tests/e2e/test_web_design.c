@@ -309,6 +309,115 @@ START_TEST(the_map_its_panel_and_the_table_are_accessible)
 }
 END_TEST
 
+#define EXERCISE	"$('exercise').textContent"
+#define ADD(kind, site) "{ op: 'add', kind: '" kind "', site: '" site "' },"
+#define MOVE(kind, name, site)                                                                     \
+	"{ op: 'move', kind: '" kind "', name: '" name "', site: '" site "' },"
+#define REMOVE(kind, name)                                                                         \
+	"{ op: 'remove', kind: '" kind "', name: '" name "', with_dependents: true },"
+#define SERVERS(kind, name, list)                                                                  \
+	"{ op: 'servers', kind: '" kind "', name: '" name "', servers: '" list "'.split(',') },"
+#define REPLACE(old, new) "[`" old "`, `" new "`],"
+#define TWO_GATEWAYS	  ADD("gateway", "Denver") ADD("gateway", "Denver")
+#define TWO_CTIMANAGERS	  SERVERS("application", "Call-center", "ccm1,ccm2")
+#define NOT_KEPT	  "Not solved. Keep the sites"
+
+static void start_exercise(int index)
+{
+	browser_askf("await exerciseEntries()[%d].start(), 0", index);
+	browser_shows("designIsCurrent()");
+	says(EXERCISE, "0 of 4 changes");
+	browser_shows("!$('exercise').querySelector('.r0') && !document.querySelector('.finding')");
+}
+
+/* Starts over, makes edits on the map or in the text, and expects those words in the verdict. */
+static void attempt(const char *edits, const char *verdict)
+{
+	browser_askf(
+		"await typeDesign(design.startText); for (const edit of [%s]) await (edit.op ? "
+		"editDesign(edit) : typeDesign(design.text.replace(...edit))); 0",
+		edits);
+	browser_shows("!isStale()");
+	says(EXERCISE, verdict);
+}
+
+START_TEST(an_exercise_accepts_any_design_that_meets_its_goals_within_the_budget)
+{
+	start_exercise(0);
+	attempt(MOVE("pool", "Denver", "main"), NOT_KEPT);
+	attempt(REMOVE("site", "Denver"), NOT_KEPT);
+	attempt(REPLACE("dn = \"3001\"", "lines = false"), NOT_KEPT);
+	attempt(REPLACE("\"911\"", "\"912\""), NOT_KEPT);
+	attempt(TWO_GATEWAYS TWO_GATEWAYS ADD("router", "Denver"), "over the budget by 1 change");
+	ck_assert_str_eq(browser_ask("exerciseEntries()[0].points"), "200");
+	attempt(TWO_GATEWAYS ADD("router", "Denver"), "Solved");
+	attempt(MOVE("server", "ccm2", "Denver") TWO_GATEWAYS, "Solved");
+
+	start_exercise(1);
+	attempt(REMOVE("application", "Call-center"), NOT_KEPT);
+	/* The table has no loss, but the ports have one server. */
+	attempt(TWO_CTIMANAGERS SERVERS("pool", "Agents", "ccm2,ccm1")
+			REPLACE("60, pool = \"CTI\"", "60, pool = \"Office\""),
+		"server failsnot met");
+	attempt(TWO_CTIMANAGERS SERVERS("pool", "Agents", "ccm2,ccm1")
+			SERVERS("pool", "CTI", "ccm1,ccm2"),
+		"Solved");
+	attempt(TWO_CTIMANAGERS REPLACE("CTI = \"CTI\"", "CTI = \"Office\"")
+			REPLACE("pool = \"Agents\"", "pool = \"Office\""),
+		"Solved");
+
+	start_exercise(2);
+	attempt(REMOVE("gateway", "Boston-gw"), "gateway failsnot met");
+	attempt(SERVERS("pool", "PSTN", "ccm2,ccm1") SERVERS("pool", "Denver", "ccm3,ccm1")
+			ADD("gateway", "Boston"),
+		"Solved");
+	attempt(ADD("gateway", "main") ADD("router", "Denver")
+			REPLACE("{ \"Boston-gw\" }", "{ \"Boston-gw\", \"Boston-gw2\" }"),
+		"Solved");
+}
+END_TEST
+
+START_TEST(an_exercise_survives_a_reload_and_is_in_the_scores)
+{
+	add("server", "main", "ccm4");
+	start_exercise(0);
+	add("router", "Denver", "SRST");
+	add("gateway", "Denver", "Denver-gw");
+	browser_click(".cell.lost");
+	browser_shows("!!$('end-failure') && !document.querySelector('.fix')");
+
+	browser_reload();
+	web_page_prepare();
+	browser_shows("designIsCurrent()");
+	says(EXERCISE, "2 of 4 changes");
+	browser_click("#mode-learn"); /* its console starts before the exercise is solved */
+	browser_shows("!!clusters.get('learn')?.ready");
+	browser_click("#mode-design");
+	browser_shows("designIsCurrent()");
+	add("gateway", "Denver", "Denver-gw2");
+	says(EXERCISE, "Solved, for 300 points");
+	browser_click("#exercise-again");
+	says(EXERCISE, "0 of 4 changes");
+	browser_click("#undo");
+	browser_click("#exercise-next");
+	says(EXERCISE, "2 of 3");
+
+	browser_click("#mode-learn");
+	browser_click("#student-name");
+	browser_type("A");
+	browser_press("Enter");
+	says("saved['rehome-scores.csv']",
+	     "\nA,design-branch,Keep emergency calls at a branch,300,300\n"
+	     "A,design-call-center,Keep a call center open,,300\nA,design-inherited,");
+
+	browser_click("#mode-design");
+	browser_click("#new-design");
+	browser_click("#menu .list > :last-child");
+	browser_shows("designIsCurrent() && film.named.node.has('ccm4') && !$('exercise') && "
+		      "!stored('exercise')");
+}
+END_TEST
+
 #define CASE(name) SUITE_CASE_WITH(name, set_up, web_page_tear_down)
 
 int main(int argc, char **argv)
@@ -323,6 +432,8 @@ int main(int argc, char **argv)
 		CASE(a_large_cluster_is_checked_on_request),
 		CASE(undo_and_redo_restore_the_text_of_random_edits),
 		CASE(the_map_its_panel_and_the_table_are_accessible),
+		CASE(an_exercise_accepts_any_design_that_meets_its_goals_within_the_budget),
+		CASE(an_exercise_survives_a_reload_and_is_in_the_scores),
 	};
 
 	browser_share();
