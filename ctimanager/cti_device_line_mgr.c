@@ -521,9 +521,7 @@ static int on_db_device(struct sdl_process *self, const struct sdl_signal *sig)
 			ctim_device_tell_login(self, o, res);
 			return admit_opener(self, o, res->device);
 		}
-		ctim_device_refuse_open(self, o, error,
-					error == CTIERR_DEVICE_RESTRICTED ? res->missing_group
-									  : NULL);
+		ctim_device_refuse_open(self, o, error, ctim_device_refusal(error, res));
 	}
 	return d->openers ? sdl_state(self) : ctim_device_retire(self);
 }

@@ -57,6 +57,13 @@ uint32_t ctim_device_admits(const CtiHandlerDeviceOpen *open, const DeviceConfig
 	}
 }
 
+const char *ctim_device_refusal(uint32_t error, const CtiDbDeviceRes *res)
+{
+	if (error == CTIERR_OPERATION_NOT_ALLOWED)
+		return "TAPI can use only CTI ports with exactly one line";
+	return error == CTIERR_DEVICE_RESTRICTED ? res->missing_group : NULL;
+}
+
 bool ctim_device_error_is_media(uint32_t result)
 {
 	switch (result) {

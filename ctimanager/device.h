@@ -189,6 +189,8 @@ bool ctim_device_is_phone(const struct device *d);
 /* May this opener open that device? 0 or a CTIERR code. USR-01, USR-06, GRP-04, DEV-02, PRT-04. */
 uint32_t ctim_device_admits(const CtiHandlerDeviceOpen *open, const DeviceConfig *config,
 			    bool controlled, bool lacks_group);
+/* Why it has returned that code, if that says more than the code's own text. Otherwise NULL. */
+const char *ctim_device_refusal(uint32_t error, const CtiDbDeviceRes *res);
 /* Whether a missing user group restricts a phone (GRP-10). */
 bool ctim_strict_phone_rights(struct sdl_process *self);
 /* Is it about one application's media, and not about the device? */

@@ -523,8 +523,14 @@ int ctim_handler_on_db_device(struct sdl_process *self, const struct sdl_signal 
 		return READY;
 	answer.seq = r->seq;
 	ctim_provider_remove_pending(&h->provider, r);
-	if (error)
-		return ctim_handler_refuse(self, answer.seq, error);
+	if (error) {
+		const char *why = ctim_device_refusal(error, res);
+
+		answer.result = error;
+		answer.text = (char *)(uintptr_t)(why ? why : cti_error_text(error));
+		sdl_send(self, h->app, SIG_Response, &answer);
+		return sdl_state(self);
+	}
 	answer.info = &info;
 	answer.n_info = 1;
 	sdl_send(self, h->app, SIG_Response, &answer);
