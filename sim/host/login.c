@@ -236,6 +236,8 @@ const struct sim_login_result *sim_login(struct sim_host *host, const struct sim
 	}
 	HASH_REPLACE_STR(host->logins, phone, result, old);
 	free(old);
+	if (result->code)
+		sim_fault_log(host, FAULT_LOGIN_FAILED, .a = result->phone, .b = result->user);
 	sim_login_describe(host, result, text, sizeof(text));
 	sim_host_note(host, FAULT_LOGIN, "%s", text);
 	if (!result->code)

@@ -4,6 +4,9 @@ lesson {
 	chapter = "CallManager failures",
 	clause = "CMF-01",
 	text = "What an application sees when the CallManager of its device fails.",
+	recap = [[When a CallManager fails, its ports move to the next member of their group. The application
+		sees each line and port go out of service and come back. Its session is not affected, and it has
+		nothing to reopen.]],
 }
 
 local c = cluster [[ return {
@@ -15,7 +18,7 @@ local c = cluster [[ return {
 		groups = { "Standard CTI Enabled" } } },
 } ]]
 
-step("The cast", [[The application menu is a voice menu. It connects to the CTIManager on ccm3 and
+step("The cast", [[The application menu plays announcements to callers. It connects to the CTIManager on ccm3 and
 	opens port 6001, a phone that exists only in software. That connection is its session (provider).
 
 	The port registers with the first CallManager of its group: ccm1, then ccm2.]])
@@ -23,11 +26,12 @@ local menu = c:app("menu", { ctimanagers = { "ccm3" } })
 menu:open "CTIP_6001"
 expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
 settle "5s"
+callout("6001", "Registered with ccm1. Its application is connected to ccm3.")
 
 step("The CallManager crashes", [[The CallManager on ccm1 is about to crash.
 
-	A port has a line, which is its number (directory number). The application is told when either
-	goes out of service or returns.]])
+	A port has a line, which is its number (directory number). A line can be in service only while its port is.
+	The application is told of each change.]])
 local where = ask("Where will port 6001 be registered afterwards?", { "ccm1", "ccm2", "ccm3", "nowhere" })
 local provider = ask("What happens to the application's session with its CTIManager?",
 	{ "it goes out of service and comes back", "it stays in service", "it is closed" })
@@ -50,6 +54,7 @@ reveal(provider, "it stays in service", [[The session is with the CTIManager on 
 reveal(told, { "the line is out of service", "the port is out of service", "the port is back", "the line is back" },
 	"A line goes out of service before its device, and returns after it.",
 	{ on = "menu", shows = { "line 6001 out", "port 6001 out", "port 6001 in", "line 6001 in" } })
+callout("6001", "Failed over to ccm2. The session on ccm3 was never lost.")
 
 step("Calls work again", [[Phone 1001 has also moved to ccm2. It calls 6001, and the application
 	answers.
@@ -62,3 +67,4 @@ advance "1s"
 menu:answer "CTIP_6001"
 expect(c:phone "1001", "MediaStreamStarted", within "5s")
 settle "5s"
+callout("6001", "Calls work again. Nobody had to reopen the port.")

@@ -4,6 +4,8 @@ lesson {
 	chapter = "CallManager failures",
 	clause = "CMF-08",
 	text = "When devices return to a CallManager that has recovered.",
+	recap = [[An idle device returns as soon as an earlier member of its group works again. A busy one
+		waits until its call has ended. The application can tell such a move from a failure by its reason.]],
 }
 
 local c = cluster [[ return {
@@ -34,11 +36,13 @@ expect(menu, "NewCall", { device = "CTIP_6001" }, within "3s")
 menu:answer "CTIP_6001"
 expect(caller, "MediaStreamStarted", within "3s")
 settle "5s"
+callout("6001", "Both ports are on the backup. 6001 has a call, and 6002 is idle.")
 
 step("The primary returns", [[The CallManager on ccm1, the first member of the group, is about to start
 	again.
 
-	A port is briefly out of service whenever it moves, and the application is given a reason.]])
+	A port is briefly out of service whenever it moves, and a call cannot move with it. The application is
+	given a reason.]])
 local home = ask("Which port returns to ccm1 immediately?",
 	{ "both", "6001 only", "6002 only", "neither: a port stays where it is" })
 local cause = ask("Which reason is given when a port moves back?",
@@ -55,6 +59,7 @@ reveal(home, "6002 only", [[An idle port returns as soon as an earlier member of
 reveal(cause, "it is moving to a preferred CallManager",
 	"The reason lets the application tell a planned move from a failure.",
 	{ on = "menu", shows = "moves to a preferred CallManager" })
+callout("6002", "Idle, so it has returned to ccm1. 6001 stays on ccm2 with its call.")
 
 step("The busy port", [[Port 6001 is still on ccm2, with its call. The caller talks for a few more
 	seconds, and then hangs up.]])
@@ -72,3 +77,4 @@ settle "10s"
 reveal(busy, "when its call has ended", [[Rehoming never interrupts a call, and there is no time limit.
 	A device that always has a call keeps working on the backup.]],
 	{ on = "menu", shows = { "call at 6001 ended", "port 6001 in service on ccm1" } })
+callout("6001", "Its call has ended. Only now does it return to ccm1.")

@@ -4,6 +4,8 @@ lesson {
 	chapter = "CallManager failures",
 	clause = "CMF-05",
 	text = "What happens to a device that has no CallManager left.",
+	recap = [[A device can use only the members of its group, however many other nodes are running. Without
+		any, it stays open but out of service. It returns by itself as soon as one member works.]],
 }
 
 local c = cluster [[ return {
@@ -36,8 +38,10 @@ expect(menu, "DeviceOutOfService", { device = "CTIP_6001" }, within "10s", from(
 never(menu, "DeviceInService", within "3s", from(m), clause "CMF-05")
 reveal(where, "nowhere", [[A device can register only with a member of its own group. ccm3 is running,
 	but it is not a member.]], { on = "6001", shows = "no service" })
+callout("6001", "No CallManager left. ccm3 is running, but it is not in the group.")
 
-step("The backup returns", "The CallManager on ccm2 is about to start again.")
+step("The backup returns", [[The CallManager on ccm2 is about to start again. The application has been told
+	that 6001 is out of service, and nothing else.]])
 local closed = ask("Does the application have to open 6001 again?",
 	{ "yes: it was closed", "no: it stays open and returns to service automatically" })
 c:start "ccm2:callmanager"
@@ -46,6 +50,7 @@ never(menu, "DeviceClosed", within "1s", from(m), clause "CMF-10")
 reveal(closed, "no: it stays open and returns to service automatically", [[CTIManager waits for a member
 	of the group, however long that takes. It closes a device only if running CallManagers reject it.]],
 	{ on = "menu", shows = "port 6001 in service on ccm2" })
+callout("6001", "Back in service by itself. The application did not reopen it.")
 
 step("The reason", [[The CallManager on ccm2 is about to crash again, while ccm1 is still down.
 
@@ -60,3 +65,4 @@ settle "5s"
 reveal(cause, "no CallManager is available", [[This reason tells the application that no failover is
 	under way, and that the outage will last until somebody repairs a node.]],
 	{ on = "menu", shows = "no CallManager is available" })
+callout("6001", "Out of service again. The reason given is that no CallManager is available.")

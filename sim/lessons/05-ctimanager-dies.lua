@@ -4,6 +4,9 @@ lesson {
 	chapter = "CTIManager and application failures",
 	clause = "CTF-01",
 	text = "What an application loses, and gets back, when its CTIManager fails.",
+	recap = [[When its CTIManager fails, an application loses sight of its calls, devices and session. It
+		reconnects to its backup and reopens them. The calls go on meanwhile, because the CallManager has
+		them.]],
 }
 
 local c = cluster [[ return {
@@ -34,7 +37,11 @@ menu:answer "CTIP_6001"
 expect(caller, "MediaStreamStarted", within "5s")
 settle "5s"
 
-step("The CTIManager crashes", "The CTIManager on ccm1 is about to crash. The CallManager on the same node keeps running.")
+step("The CTIManager crashes", [[The CTIManager on ccm1 is about to crash. The CallManager on the same node,
+	which has the port and its call, keeps running.
+
+	A call depends on its port, and a port on the session. What depends on something else is reported lost
+	first.]])
 local told = ask_order("In which order is the application told?",
 	{ "the session is out of service", "the call is no longer visible", "the port is out of service", "the session is back" })
 local where = ask("Where is 6001 registered afterwards?", { "ccm1", "ccm2", "nowhere" })
@@ -60,6 +67,7 @@ reveal(where, "ccm1", "Its CallManager has not failed. Only the CTIManager that 
 reveal(call, "it continues, and is reported to the application as an existing call", [[CallManager keeps
 	the devices of a failed CTIManager for a limited time, so their calls survive while the
 	application reopens them.]], { on = "menu", shows = "existing call at 6001" })
+callout("6001", "The call never stopped. The application has it again, through ccm2.")
 
 step("In control again", [[The application now works through ccm2. To show that it controls the call
 	again, it puts the caller on hold.]])

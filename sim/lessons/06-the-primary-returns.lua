@@ -4,6 +4,8 @@ lesson {
 	chapter = "CTIManager and application failures",
 	clause = "CTF-05",
 	text = "Whether an application returns to a CTIManager that has recovered.",
+	recap = [[An application changes its CTIManager only when it must. Unlike a phone, it stays on the
+		backup after the primary has recovered. It returns when the backup fails, or when it restarts.]],
 }
 
 local c = cluster [[ return {
@@ -28,7 +30,9 @@ c:kill "ccm1:ctimanager"
 expect(menu, "ProviderInService", { node = "ccm2" }, within "10s")
 settle "5s"
 
-step("The primary returns", "The CTIManager on ccm1 is about to start again. The application has no calls.")
+step("The primary returns", [[The CTIManager on ccm1 is about to start again. The application has no calls.
+
+	Every CTIManager serves it equally well, and each move takes all of its devices out of service for a moment.]])
 local back = ask("What does the application do?",
 	{ "it goes back immediately", "it goes back when it has no calls", "it stays where it is" })
 local m = mark()
@@ -36,6 +40,7 @@ c:start "ccm1:ctimanager"
 never(menu, "ProviderOutOfService", within "10s", from(m), clause "CTF-05")
 reveal(back, "it stays where it is", [[Unlike devices, applications do not return to their primary,
 	because each move interrupts their view of every call.]], { on = "menu", shows = "moves only if it loses ccm2" })
+callout("menu", "It stays on ccm2. An application does not return when its primary is back.")
 
 step("The backup crashes", "Now the CTIManager on ccm2, the last one in the application's list, is about to crash.")
 local second = ask("What does the application do now?",
@@ -46,3 +51,4 @@ expect(menu, "ProviderInService", { node = "ccm1" }, within "10s", from(m), clau
 settle "5s"
 reveal(second, "it goes to ccm1", [[An application returns to its primary CTIManager when the backup fails,
 	or when the application restarts.]], { on = "menu", shows = "ccm1: active" })
+callout("menu", "Back on ccm1. It moved only because ccm2 failed.")

@@ -4,6 +4,8 @@ lesson {
 	chapter = "CTIManager and application failures",
 	clause = "APF-03",
 	text = "Where calls go when the application that should answer them is gone.",
+	recap = [[Forward on failure rescues the calls that are waiting when an application fails. Calls that
+		arrive later use forward on no answer. A route point therefore needs both.]],
 }
 
 local c = cluster [[ return {
@@ -25,6 +27,7 @@ local menu = c:app("menu", { ctimanagers = { "ccm1" } })
 menu:open "CTIRP_5000"
 expect(menu, "LineInService", { device = "CTIRP_5000" }, within "5s")
 settle "5s"
+callout("5000", "It has two fallbacks. 1007 is for no answer, and 1008 for a failure.")
 
 step("A call waits", "Phone 1001 calls 5000. The application lets the call ring while it decides where to send it.")
 caller:call "5000"
@@ -42,8 +45,10 @@ settle "5s"
 reveal(first, "1008, the failure number", [[Forward on failure rescues the calls that were waiting at the
 	route point, still unanswered, when the application failed.]],
 	{ on = "1008", shows = "rings from 1001 forwarded from 5000" })
+callout("1008", "Forward on failure. The call that was waiting at 5000 rings here.")
 
-step("A new call", "The application is still down. Now phone 1002 calls 5000.")
+step("A new call", [[The application is still down, so nobody has 5000 open, and nobody could answer there.
+	Now phone 1002 calls 5000.]])
 local second = ask("Where does the call from 1002 go?",
 	{ "1007, the no-answer number", "1008, the failure number", "the caller hears a busy tone" })
 later:call "5000"
@@ -52,3 +57,4 @@ settle "5s"
 reveal(second, "1007, the no-answer number", [[Forward on no answer applies to calls that arrive while no
 	application has the route point open. They are forwarded immediately, so a route point needs both
 	numbers.]], { on = "1007", shows = "rings from 1002 forwarded from 5000" })
+callout("1007", "Forward on no answer. A new call to 5000 rings here instead.")

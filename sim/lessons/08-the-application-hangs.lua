@@ -4,6 +4,8 @@ lesson {
 	chapter = "CTIManager and application failures",
 	clause = "APF-02",
 	text = "How the cluster notices an application that has stopped responding.",
+	recap = [[A crash closes the application's connection, and is noticed at once. A hang is noticed only
+		after two heartbeat intervals of silence. Callers wait for that long.]],
 }
 
 local c = cluster [[ return {
@@ -17,10 +19,11 @@ local c = cluster [[ return {
 local caller, on_failure = c:phone "1001", c:phone "1008"
 local RINGS = { state = "RingIn" }
 
-step("The cast", [[The application menu opens route point 5000, a number whose calls it distributes. If
-	it fails, waiting calls go to its failure number (CFOF), 1008.
+step("The cast", [[The application menu opens route point 5000, a number whose calls it distributes. If it
+	fails, waiting calls go to its failure number (CFOF), 1008.
 
-	It is set to send its CTIManager a heartbeat every 5 s: a message that says it is alive.]])
+	It is set to send its CTIManager a heartbeat every 5 s: a message that says it is alive. CTIManager
+	tolerates one missed heartbeat, but not two.]])
 local menu = c:app("menu", { ctimanagers = { "ccm1" }, heartbeat = "5s" })
 menu:open "CTIRP_5000"
 expect(menu, "LineInService", { device = "CTIRP_5000" }, within "5s")
@@ -47,6 +50,7 @@ reveal(early, "nothing", "One missed heartbeat does not count as a failure.", { 
 reveal(when, "after about 10 s", [[After two heartbeat intervals without a message, CTIManager declares the
 	application failed, closes its session (provider) and raises an alarm.]],
 	{ on = "caption", shows = { "s later", "sent the call to 1008" } })
+callout("1008", "It rings after about 10 s. The hang was noticed only after two missed heartbeats.")
 
 step("A second try", [[The caller hangs up. The application wakes up, connects again and reopens the
 	route point. Then 1001 calls 5000 once more.]])
@@ -69,3 +73,4 @@ settle "5s"
 reveal(how, "immediately", [[The connection of a crashed program closes, which is noticed within
 	milliseconds. Only a hang has to be detected by a timeout.]],
 	{ on = "caption", shows = { "ms later", "sent the call to 1008" } })
+callout("1008", "It rings at once. A crash closes the connection, so no timeout is needed.")

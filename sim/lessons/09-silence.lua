@@ -4,6 +4,8 @@ lesson {
 	chapter = "CallManager failures",
 	clause = "CMF-12",
 	text = "What happens when a CallManager stops responding, and later wakes up.",
+	recap = [[A hung CallManager closes nothing, so only missed heartbeats reveal it. Requests that were
+		waiting for it get an error. If it wakes up, it discards them, and its devices return.]],
 }
 
 local c = cluster [[ return {
@@ -28,7 +30,7 @@ settle "5s"
 step("The CallManager hangs", [[The CallManager on ccm1 is about to freeze, with its connections
 	still open.
 
-	At that moment, the application requests a call from 6001 to 2001.
+	At that moment, the application asks its CTIManager for a call from 6001 to 2001. CTIManager leaves no request open.
 
 	This simulator is set to one heartbeat per second, and to give up after three missed ones.]])
 local when = ask("With these settings, when does the CTIManager on ccm3 declare that CallManager failed?",
@@ -48,9 +50,11 @@ reveal(when, "after about 3 s", [[Only a timeout can detect a hang. The 3 s are 
 reveal(request, "an error, when the link times out",
 	"Every request gets a response: either its result, or an error when the link is lost.",
 	{ on = "menu", shows = "call refused" })
+callout("6001", "Moved to ccm2 after 3 s of silence. Its call request got an error.")
 
 step("The CallManager wakes up", [[The CallManager on ccm1 is about to resume where it stopped. It still
-	believes that it has port 6001, and the request for the call is still in its queue.]])
+	believes that it has port 6001, and the request for the call is still in its queue. It arrived over a link
+	that has since been given up.]])
 local woken = ask("What does it do with the request?", { "it makes the call", "it discards the request" })
 local home = ask("Where is 6001 registered afterwards?", { "ccm1", "ccm2", "both" })
 m = mark()
@@ -61,3 +65,4 @@ reveal(woken, "it discards the request", [[Messages from a link that has timed o
 	ccm1 would place a call that has already been reported as failed.]], { on = "2001", shows = "on ccm2" })
 reveal(home, "ccm1", [[Once a new link is up, the idle port returns to ccm1. Both nodes briefly hold a
 	registration, and the earlier member of the group wins.]], { on = "6001", shows = "on ccm1" })
+callout("2001", "It does not ring. ccm1 woke up and discarded the old request.")

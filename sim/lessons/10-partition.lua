@@ -4,6 +4,8 @@ lesson {
 	chapter = "Network and power failures",
 	clause = "CMF-17",
 	text = "What happens when two working nodes cannot reach each other.",
+	recap = [[A node cannot tell a cut network from a failed peer. Both sides keep serving, so a device can
+		be registered twice. After the repair, the earlier member of its group wins.]],
 }
 
 local c = cluster [[ return {
@@ -44,6 +46,7 @@ reveal(sees, "ccm2", "ccm2 cannot distinguish an unreachable node from a failed 
 reveal(two, "ccm1", [[Its CTIManager can still reach the CallManager on ccm1. The port is now registered
 	twice (split brain): the cluster prefers staying available to staying consistent.]],
 	{ on = "near", shows = "sees 6001 on ccm1" })
+callout("6001", "Registered twice. Each side believes that the other has failed.")
 
 step("The network heals", "The network is about to be repaired. Each node will learn that the other also has port 6001.")
 local healed = ask("Where is the port registered afterwards?", { "ccm1", "ccm2", "each side keeps its own registration" })
@@ -53,3 +56,4 @@ expect(far, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, within "
 settle "10s"
 reveal(healed, "ccm1", [[The registration on the earlier member of the group wins. The other is removed
 	once it has no calls.]], { on = "6001", shows = "on ccm1" })
+callout("6001", "One registration again. ccm1 wins, because it is first in the group.")

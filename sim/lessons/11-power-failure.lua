@@ -4,6 +4,9 @@ lesson {
 	chapter = "CTIManager and application failures",
 	clause = "CTF-08",
 	text = "What an application sees when it loses its CTIManager and its CallManager together.",
+	recap = [[When a whole node fails, an application sees only the failure of its CTIManager. It needs a
+		new session before it can get its devices back. Afterwards the devices return to the node, and the
+		application does not.]],
 }
 
 local c = cluster [[ return {
@@ -25,7 +28,8 @@ settle "5s"
 
 step("Both programs crash", [[The CallManager and the CTIManager on ccm1 are about to crash together.
 
-	Whenever a device goes out of service, the application is given a reason.]])
+	An application learns about CallManagers only from its CTIManager, and reaches its devices only through a
+	session.]])
 local cause = ask("Which reason is given for the route point?",
 	{ "its CallManager failed", "the CTIManager failed", "both, one after the other" })
 local told = ask_order("In which order is the application told?",
@@ -46,8 +50,10 @@ reveal(told, { "the route point is out of service", "the session is out of servi
 	[[The application first needs a session with the backup CTIManager. Only then can it reopen the route
 	point, which registers with ccm2.]],
 	{ on = "menu", shows = { "route point 5000 out", "session out", "session in", "route point 5000 in" } })
+callout("menu", "It sees only its CTIManager fail. The route point is lost first, and is back last.")
 
-step("The node returns", "The application and the route point are both on ccm2. The two programs on ccm1 are about to start again.")
+step("The node returns", [[The application and the route point are both on ccm2. The two programs on ccm1
+	are about to start again.]])
 local returns = ask("What returns to ccm1?",
 	{ "the application and the route point", "the route point only", "the application only", "nothing" })
 m = mark()
@@ -56,3 +62,4 @@ expect(menu, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, within
 never(menu, "ProviderOutOfService", within "3s", from(m), clause "CTF-05")
 reveal(returns, "the route point only", [[Devices return to the earliest working member of their group.
 	Applications stay with their current CTIManager.]], { on = "5000", shows = "on ccm1" })
+callout("5000", "The route point returns to ccm1. The application stays on ccm2.")

@@ -4,6 +4,9 @@ lesson {
 	chapter = "Network and power failures",
 	clause = "WAN-05",
 	text = "What still works at a branch office that is cut off from its CallManagers.",
+	recap = [[Without the WAN, a branch's phones register with its SRST router and can call each other. For
+		the cluster and its applications they are unregistered. They return after the link has been stable for
+		two minutes.]],
 }
 
 local c = cluster([[ return {
@@ -23,10 +26,11 @@ local operator, caller = c:phone "1001", c:phone "1002"
 local desk, colleague = c:phone "2001", c:phone "2002"
 local DESK, ROUTER = { device = "SEP000000002001" }, { node = "branch:srst" }
 
-step("The cast", [[Phones 2001 and 2002 are at a branch. They reach the CallManagers at headquarters
-	over a long-distance link, the WAN. The application monitor watches 2001.
+step("The cast", [[Phones 2001 and 2002 are at a branch. They reach the CallManagers at headquarters over a
+	long-distance link, the WAN. The application monitor watches 2001.
 
-	The branch's router has a fallback service: Survivable Remote Site Telephony (SRST).]])
+	The branch's router can stand in for a CallManager: Survivable Remote Site Telephony (SRST). It has no
+	CTIManager, and no link to the cluster's nodes.]])
 local monitor = c:app("monitor", { ctimanagers = { "ccm1", "ccm2" } })
 monitor:open(DESK.device)
 expect(monitor, "LineInService", DESK, within "5s")
@@ -60,6 +64,7 @@ reveal(outside, "at 1001", [[The cluster does not know about the router. For it,
 	{ on = "1001", shows = "rings from 1002 forwarded from 2001" })
 reveal(seen_as, "out of service", [[Applications cannot connect to the router. The phone works for its
 	user, but no application can see or control it.]], { on = "monitor", shows = "sees 2001 out of service" })
+callout("2001", "The router connects calls within the branch. A call from headquarters is forwarded to 1001.")
 
 step("Two separate phone systems", [[Both calls are answered, and later they end.
 
@@ -75,7 +80,8 @@ expect(desk, "StationCallState", { state = "OnHook" }, within "3s")
 settle "5s"
 
 step("The WAN returns", [[The link is about to be repaired. The branch's phones are idle, and still
-	registered with the router. Their timers have Cisco's default values.]])
+	registered with the router. They check for ccm1 once a minute, and trust a link only after it has been
+	stable for 120 s.]])
 local back = ask("When does 2001 return to ccm1?", { "at once", "after two to three minutes", "when it is reset" })
 m = mark()
 c:restore_wan "branch"
@@ -87,3 +93,4 @@ settle "10s"
 reveal(back, "after two to three minutes", [[The phone finds ccm1 within a minute, and waits until
 	the link has been stable for two minutes (Connection Monitor Duration), so that an unreliable link
 	cannot move it back and forth.]], { on = "2001", shows = "on ccm1 after 2 min" })
+callout("2001", "Back on ccm1. It waited until the link had been stable for two minutes.")

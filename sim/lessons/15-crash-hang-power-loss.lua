@@ -4,6 +4,9 @@ lesson {
 	chapter = "Network and power failures",
 	clause = "PWR-02",
 	text = "Why the same outage lasts a second or a minute and a half, depending on how a node fails.",
+	recap = [[The kind of failure decides how long an outage lasts. A crash is noticed at once, a power
+		loss when a packet goes unacknowledged, and a hang only after several missed checks. Test all
+		three.]],
 }
 
 local c = cluster([[ return {
@@ -54,6 +57,7 @@ timed("crash: application", sales.app, CONNECTED, "ccm1", 0, 3, "CTF-08")
 settle "5s"
 reveal(crash, TIMES[1], [[The operating system closes the connections of a dead program, so its peers know
 	at once. A test that only kills programs sees this best case.]], { on = "caption", shows = { "ms later", "1002 fails over to ccm1" } })
+callout("1002", "Moved within a second. A crash closes its connections, so everybody knows at once.")
 
 step("A hang and a power loss", [[The programs on ccm3 are about to hang, while its operating system keeps
 	running. The node ccm4 loses power.
@@ -81,6 +85,7 @@ reveal(apps, "those of the hung node and the node without power", [[Both faults 
 	application: two intervals of silence. It took ]] .. app_time .. [[. Until then, its session (provider)
 	appears to work, but requests get no response.]],
 	{ on = "billing", shows = { "after", "session in service on ccm1" } })
+callout("1003", "The hang took " .. hang_time .. " to notice. The power loss took " .. loss_time .. ", and the crash less than 1 s.")
 
 step("The power returns", [[The node ccm4 is about to be switched on again.
 
@@ -93,3 +98,4 @@ local back_time = timed("power on: phone", billing.phone, REGISTERED, "ccm4", 30
 settle "5s"
 reveal(back, TIMES[4], "It took " .. back_time .. [[. Power alone is not enough: the phone stays on its backup until
 	CallManager has started, and finds it at its next check.]], { on = "1004", shows = "on ccm4 after" })
+callout("1004", "Back on ccm4 after " .. back_time .. ". The node had to boot and start its CallManager.")

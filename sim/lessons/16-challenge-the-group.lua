@@ -4,6 +4,8 @@ lesson {
 	chapter = "Challenges",
 	clause = "PHN-02",
 	text = "Repair a CallManager group, so that the phones survive two different outages.",
+	recap = [[A phone can fail over only to a member of its group that is running and that it can reach.
+		Choose backups that do not share one cause of failure, such as a link or a room.]],
 }
 
 local c = cluster([[ return {
@@ -39,6 +41,7 @@ step("A weak configuration", [[This office has two nodes of its own, and two at 
 local m = mark()
 c:kill "ccm1:callmanager"
 never(caller, "StationRegisterAck", within "10s", from(m), clause "PHN-02")
+callout("1001", "No service. Three nodes are running, but none of them is in the group.")
 
 step("Your repair", [[ccm1 starts again. Add up to two backups to the group; the phones restart to learn
 	them. They must then survive two tests:

@@ -4,6 +4,8 @@ lesson {
 	chapter = "Challenges",
 	clause = "CTF-01",
 	text = "Repair the configuration of an application, so that its callers always reach somebody.",
+	recap = [[An application needs a CTIManager that it can reach in each failure. Its callers need a
+		fallback that exists without the application, both for waiting calls and for new ones.]],
 }
 
 local c = cluster([[ return {
@@ -51,9 +53,11 @@ step("The cast", [[Customers, such as 1001, call route point 5000. The applicati
 	The application knows only one CTIManager, on ccm1.]])
 open_devices()
 
-step("A weak configuration", "The CTIManager on ccm1 crashes. Two others are running, but the next call to 5000 reaches nobody.")
+step("A weak configuration", [[The CTIManager on ccm1 crashes. Two others are running, but the next call to
+	5000 reaches nobody.]])
 c:kill "ccm1:ctimanager"
 assert(not call_reaches_application())
+callout("hotline", "Offline. Two CTIManagers are running, but it knows only the one on ccm1.")
 
 step("Your repair", [[Calls must reach the application when ccm1 or ccm2 loses its CTIManager, even
 	while the remote site is unreachable.

@@ -4,6 +4,8 @@ lesson {
 	chapter = "Challenges",
 	clause = "WAN-05",
 	text = "Repair the configuration of a branch office, so that it survives the loss of its WAN link.",
+	recap = [[A failed WAN link divides the phones into two worlds. Each side needs its own call control,
+		and each forward needs a target on the caller's side.]],
 }
 
 local c = cluster([[ return {
@@ -34,6 +36,7 @@ step("A weak configuration", [[Phones 2001 and 2002 are at a branch, and use the
 local m = mark()
 c:fail_wan "branch"
 never(desk, "StationRegisterAck", from(m), within "100s", clause "WAN-05")
+callout("2001", "No service. The only CallManager in its group is beyond the failed link.")
 
 step("Your repair", [[The link is repaired, and you can change two settings.
 

@@ -4,14 +4,23 @@ lesson {
 	chapter = "Basics",
 	clause = "RTP-05",
 	text = "How applications watch and control calls at phones, route points and ports.",
+	recap = [[JTAPI and TAPI are two interfaces to the same CTIManager. A route point holds many calls for
+		an application to distribute, a port lets it talk to a caller, and a phone keeps its own audio. For
+		TAPI, a port must have exactly one line.]],
 }
 
 local c = cluster [[ return {
 	nodes = { "ccm1", "ccm2" },
-	groups = { office = { "ccm1", "ccm2" } }, pools = { office = "office" },
-	phones = { { "SEP000000000001", count = 3, dn = "1001" } },
-	route_points = { { "CTIRP_5000", dn = "5000" } },
-	ports = { { "CTIP_6001", dn = "6001" }, { "CTIP_6002", lines = { { dn = "6002" }, { dn = "6003" } } } },
+	groups = { office = { "ccm1", "ccm2" } }, pools = { callers = "office", ports = "office", staff = "office" },
+	phones = {
+		{ "SEP000000000001", count = 2, dn = "1001", pool = "callers" },
+		{ "SEP000000000003", dn = "1003", pool = "staff" },
+	},
+	route_points = { { "CTIRP_5000", dn = "5000", pool = "ports" } },
+	ports = {
+		{ "CTIP_6001", dn = "6001", pool = "ports" },
+		{ "CTIP_6002", lines = { { dn = "6002" }, { dn = "6003" } }, pool = "ports" },
+	},
 	users = {
 		menu = { application = true, password = "menu", groups = { "Standard CTI Enabled" },
 			devices = { "CTIRP_5000", "CTIP_6001", "CTIP_6002" } },
@@ -22,10 +31,10 @@ local c = cluster [[ return {
 local first, second, agent = c:phone "1001", c:phone "1002", c:phone "1003"
 local AGENT = "SEP000000000003"
 
-step("Three abbreviations", [[Computer telephony integration (CTI) lets programs watch and control calls.
+step("Two interfaces", [[A CTI application is written for one of two programming interfaces (APIs).
 
-	The application menu uses the Java Telephony Application Programming Interface (JTAPI). The application
-	desk uses the Telephony Application Programming Interface (TAPI) of Windows. Both connect to a CTIManager.]])
+	The application menu uses the Java Telephony API (JTAPI). The application
+	desk uses the Telephony API (TAPI) of Windows. Both connect to a CTIManager.]])
 local menu = c:app("menu", { kind = "JTAPI", ctimanagers = { "ccm1" } })
 local desk = c:app("desk", { kind = "TAPI", ctimanagers = { "ccm2" } })
 menu:open "CTIRP_5000"
@@ -34,8 +43,9 @@ desk:open(AGENT)
 expect(menu, "LineInService", times(2), within "5s")
 expect(desk, "LineInService", { device = AGENT }, within "5s", clause "MGR-11")
 settle "5s"
+callout("desk", "Two interfaces, one service. JTAPI and TAPI both connect to a CTIManager.")
 
-step("A route point", [[menu has opened route point 5000, a device that exists only in software. Phones 1001
+step("A route point", [[menu has opened route point 5000, which has no handset that a call could occupy. Phones 1001
 	and 1002 are about to call it together. menu accepts every call that it is offered, but answers none.]])
 local q = ask("What happens to the two calls?",
 	{ "one rings, and the other gets a busy tone", "both fail, because 5000 is not a phone", "both ring at 5000" })
@@ -47,6 +57,7 @@ end
 settle "5s"
 reveal(q, "both ring at 5000", "A route point holds many calls at once, while its application decides where each should go.",
 	{ on = "5000", shows = "rings from 1001 rings from 1002" })
+callout("5000", "Two calls ring here at once. A route point is never busy.")
 
 step("A port", [[menu has also opened port 6001, a software phone for one conversation. To play a greeting, it
 	sends the call from 1001 there (a redirect), and answers it.]])
@@ -60,10 +71,14 @@ expect(menu, "CallClosed", { device = "CTIRP_5000", calling = "1001" }, within "
 never(menu, "CallClosed", { calling = "1002" }, within "2s", from(m))
 reveal(q, "only the call from 1002", [[A redirected call leaves the route point. One public number can thus
 	feed many ports and phones.]], { on = "5000", shows = "rings from 1002" })
+callout("6001", "Redirected from 5000. The application answers here, while the other call waits.")
 
-step("A phone", [[menu redirects the other call to an agent's phone, 1003. The application desk has that phone
-	open, so it learns who is calling. It answers the call on the agent's behalf.]])
+step("A phone", [[The first caller hangs up. menu redirects the other call to an agent's phone, 1003. The
+	application desk has that phone open, so it learns who is calling. It answers the call on the agent's
+	behalf.]])
 q = ask("Where does the audio from 1002 go?", { "to the application desk", "to phone 1003", "to route point 5000" })
+first:hangup()
+settle "5s"
 menu:redirect("CTIRP_5000", "1003")
 expect(desk, "NewCall", { device = AGENT, calling = "1002" }, within "5s", clause "RTP-05")
 advance "1s"
@@ -73,13 +88,19 @@ expect(second, "MediaStreamStarted", within "5s")
 settle "5s"
 reveal(q, "to phone 1003", [[An application only controls a phone, and the audio stays with the handset. At a port,
 	the application itself sends and receives the audio.]], { on = "1003", shows = "talks to 1002" })
+callout("1003", "desk has answered this phone. The audio goes to the handset, not to the application.")
 
-step("JTAPI or TAPI", [[Port 6002 has two lines, 6002 and 6003. Both applications have permission to use it.
-	First desk (TAPI) tries to open it, and then menu (JTAPI).]])
+step("JTAPI or TAPI", [[JTAPI treats a port and its lines (numbers) as separate things. For TAPI, a port is
+	the same thing as its line.
+
+	Port 6002 has two lines. Both applications have permission to use it, and try to open it.]])
 q = ask("Which application can open 6002?", { "both", "only desk", "neither", "only menu" })
-expect_refused(function() desk:open "CTIP_6002" end, clause "PRT-04")
+second:hangup()
+settle "5s"
+expect_refused(function() desk:open "CTIP_6002" end, "exactly one line", clause "PRT-04")
 menu:open "CTIP_6002"
 expect(menu, "LineInService", { device = "CTIP_6002" }, times(2), within "5s", clause "PRT-01")
 settle "5s"
 reveal(q, "only menu", "Both interfaces control phones, ports and route points, but a port for TAPI must have exactly one line.",
-	{ on = "desk", shows = "opening port 6002 refused" })
+	{ on = "desk", shows = "opening port 6002 refused: TAPI can use only CTI ports with exactly one line" })
+callout("desk", "Refused: port 6002 has two lines. TAPI needs exactly one, so only the JTAPI application has opened it.")

@@ -4,6 +4,9 @@ lesson {
 	chapter = "Basics",
 	clause = "MED-03",
 	text = "How an application tells the cluster where to send the audio of its calls.",
+	recap = [[With static media, an application gives one address when it opens a port, and has that port
+		to itself. With dynamic media, it gives an address for each call. Shared ports and route points need
+		dynamic media.]],
 }
 
 local c = cluster [[ return {
@@ -45,11 +48,14 @@ expect(menu, "DeviceCallOpenLogicalChannel", { device = "CTIP_6002" }, within "5
 never(second, "MediaStreamStarted", within "2s", from(m), clause "MED-03")
 reveal(q, "only the call at 6001", [[CallManager already knows the static address. For the dynamic port, it has asked
 	menu for an address, and is still waiting.]], { on = "6002", shows = "hears nothing" })
+callout("6002", "No audio yet. This dynamic port has not given an address; the static 6001 has.")
 
-step("The address arrives", "menu replies with an address for the call at 6002, and the audio starts. Without a reply, the call would fail.")
+step("The address arrives", [[menu replies with an address for the call at 6002, and the audio starts.
+	Without a reply, the call would fail.]])
 menu:setrtp "CTIP_6002"
 expect(second, "MediaStreamStarted", within "5s", clause "MED-03")
 settle "5s"
+callout("6002", "The address has arrived. Now both calls have audio.")
 
 step("A second application", [[The callers hang up. A second application, spare, wants to share the work. It tries to
 	open both ports just as menu did: 6001 static, and 6002 dynamic with the same audio formats (capabilities).]])
@@ -65,6 +71,7 @@ settle "5s"
 reveal(q, "only 6002", [[A static port has one address, so only one application can terminate its media. Applications
 	with the same capabilities can share a dynamic port.]],
 	{ on = "spare", shows = { "opening port 6001 refused", "port 6002 in service" } })
+callout("6002", "Both applications share this dynamic port. The static 6001 was refused to the second.")
 
 step("A route point", [[menu now wants to talk to both callers at once, at route point 5000. It tries to open 5000
 	with static media, and with dynamic media if that is refused.]])
@@ -80,3 +87,4 @@ end
 settle "5s"
 reveal(q, "dynamic", "A route point has many calls at once. To keep their audio apart, each call needs its own address.",
 	{ on = "5000", shows = "dynamic media" })
+callout("5000", "Two calls, two addresses. A route point can have only dynamic media.")

@@ -4,6 +4,9 @@ lesson {
 	chapter = "Basics",
 	clause = "USR-01",
 	text = "Who may connect to a CTIManager, and which devices an application may open.",
+	recap = [[An application's user needs the group Standard CTI Enabled to log in. It can open its
+		Controlled Devices or, as a super provider, any device. The limits on open devices raise an alarm, but
+		refuse nothing.]],
 }
 
 local c = cluster [[ return {
@@ -18,9 +21,11 @@ local monitor
 
 step("A user", [[An application logs in as a person (end user) or with its own account (application user).
 
-	Each user has a list of devices (Controlled Devices), and can belong to user groups. The user monitor has phone 1001
-	in its list, and no groups.]])
+	Each right of a user comes from a user group, even the use of CTI as such. A list, the Controlled Devices,
+	says which devices are the user's.]])
+board { user = "monitor" }
 settle "5s"
+callout("1001", "The only device in the user's list. The user is in no group yet.")
 
 step("Logging in", "The application monitor is about to log in to the CTIManager on ccm1, with the correct password.")
 local q = ask("Does it get a session (provider)?",
@@ -31,6 +36,7 @@ never(monitor, "ProviderInService", within "1s")
 reveal(q, "no, the login is refused", [[The user of every application must be in the group Standard CTI Enabled. Other groups
 	add rights, such as monitoring parked calls, changing the calling number or receiving encryption keys.]],
 	{ on = "monitor", shows = "login refused" })
+callout("monitor", "Login refused. Its user is not in Standard CTI Enabled.")
 
 step("Controlled Devices", [[An administrator adds the user to Standard CTI Enabled. The application logs in again,
 	and tries to open phones 1001 and 1002.]])
@@ -45,6 +51,7 @@ expect_refused(function() monitor:open(SECOND) end, "ACCESS_TO_DEVICE_DENIED", c
 settle "5s"
 reveal(q, "only 1001", "The group only allows the login. The Controlled Devices decide what the application can open.",
 	{ on = "monitor", shows = { "phone 1001 in service", "opening phone 1002 refused" } })
+callout("1002", "Refused. It is not among the user's Controlled Devices.")
 
 step("A super provider", [[The user also joins Standard CTI Allow Control of All Devices, which makes the application a
 	super provider. Its Controlled Devices still list only 1001. It asks for 1002 again.]])
@@ -60,11 +67,13 @@ never(monitor, "DeviceClosed", within "1s", from(m))
 reveal(q, "1002 opens, and 1001 stays open", [[A super provider can take any controllable device, whatever its list says.
 	Its user should therefore also be in Standard CTI Secure Connection, which requires encryption.]],
 	{ on = "monitor", shows = "sees 1001 on ccm1, 1002 on ccm1" })
+callout("1002", "Open, although it is not in the list. The new group allows any device.")
 
-step("The limits", [[By default, one application may open 2,000 devices (Maximum Devices Per Provider), and all
-	applications on one CTIManager 800 (Maximum Devices Per Node).
+step("The limits", [[By default, one application may open 2,000 devices (Maximum Devices Per Provider), and
+	all applications on one CTIManager 800 (Maximum Devices Per Node).
 
-	Here, the first limit is set to 2. The application asks for a third phone, 1003.]])
+	These limits are for capacity planning, not for access control. Here, the first is set to 2. The
+	application asks for a third phone, 1003.]])
 q = ask("What happens to the request for 1003?", { "it is refused", "1003 opens in place of 1001",
 	"the session is closed", "1003 opens, and all three stay in service" })
 m = mark()
@@ -75,6 +84,7 @@ expect(c, "MaxDevicesPerProviderExceeded", within "5s", from(m), clause "MGR-07"
 never(monitor, "DeviceClosed", within "1s", from(m), clause "MGR-09")
 reveal(q, "1003 opens, and all three stay in service", [[Exceeding either limit raises an alarm for the administrator,
 	but the extra devices work.]], { on = "monitor", shows = "3 devices open" })
+callout("1003", "It opens, although that exceeds the limit. The administrator only gets an alarm.")
 
 step("Within the limit", [[The application releases 1002, and is within its limit again. By opening and releasing
 	devices in batches, a super provider can work through a cluster of any size.]])

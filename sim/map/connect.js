@@ -1,7 +1,7 @@
 // Decides which wires the map has. A wire has a `look`, and `starts` and `goals` (see route.js) or a finished `way`. It may have:
 // stop: where it ends unanswered; tears: a failed WAN link cuts it; beats: it has heartbeats; arrows: { start, goal };
-// label: the sign of a fault; above: it lies over the boxes; through, stays: the pools that it enters, and if it stays in one.
-/* global middleOf, classes, viewOf, obstacle, ownGroup, faultIs, callWires, controlWires, HORIZONTAL, VERTICAL */
+// label: the sign of a fault; note: its name; above: it lies over the boxes; through, stays: the pools that it enters, and if it stays in one.
+/* global middleOf, classes, viewOf, obstacle, ownGroup, faultIs, callWires, controlWires, loginWires, HORIZONTAL, VERTICAL */
 /* exported connectParts, endAt, edgeEnds, sideEnds */
 const WIRES_MAX = { members: 28, links: 4, calls: 10, selected: 4 }, PORT_PITCH = 14, END_DISTANCE = 3, NEIGHBOR_GAP = 30;
 const WIRE_RANKS = { belief: 0, use: 2, gateway: 3, gone: 4, standby: 4 }; // a low rank chooses its way first
@@ -105,5 +105,6 @@ function connectParts(map) {
 		...linkWires(map),
 		...drawnCalls.slice(0, 4 * WIRES_MAX.calls).flatMap(call => callWires(map, call)).slice(0, WIRES_MAX.calls),
 		...controlWires(map, WIRES_MAX.selected),
+		...loginWires(map),
 	];
 }

@@ -1,6 +1,6 @@
-// The wires that end at devices: those of calls, and those of a selected application. See connect.js for what a wire is.
-/* global middleOf, classes, viewOf, wanFault, callLook, endAt, edgeEnds, sideEnds */
-/* exported callWires, controlWires */
+// The wires that end at devices: those of calls, of an application, and of a login. See connect.js for what a wire is.
+/* global middleOf, classes, viewOf, wanFault, obstacle, callLook, isTold, endAt, edgeEnds, sideEnds */
+/* exported callWires, controlWires, loginWires */
 const isCaller = leg => !!leg.caller || leg.state === 'PROCEEDING' || leg.state === 'RINGBACK';
 const insidesOf = (map, devices) => [...new Set(devices.flatMap(device => map.anchors.get(device)?.inside || []))];
 
@@ -55,13 +55,31 @@ function callWires(map, call) {
 	return [...ends.map(end => deviceWire(map, device, end.device, styleOf(end))), ...path].flat();
 }
 
-// From a selected application to the devices that it has `open`, or to their pools if they are several.
-function controlWires(map, most) {
-	const { box: from, open = [] } = map.anchors.get(map.selected) || {};
+// From an application to the devices that it has `open`, or to their pools if they are several.
+function wiresOfApplication(map, app, open) {
 	const targets = new Set(open.map(({ device }) => open.length > 2 || !map.anchors.has(device) ? device.pool : device));
 	const poolEnds = ({ box }) => [...sideEnds(box), ...[box.x + 12, box.x + box.w - 12].map(x => endAt(x, box.y, 'top'))];
-	return [...targets].filter(target => map.anchors.has(target)).slice(0, most).map(target => {
+	return [...targets].filter(target => map.anchors.has(target)).map(target => {
 		const anchor = map.anchors.get(target), goals = target.kind === 'pool' ? poolEnds(anchor) : deviceEnds(anchor);
-		return { look: 'control', starts: sideEnds(from), goals, through: insidesOf(map, [target]), above: true };
+		return { look: 'control', starts: sideEnds(map.anchors.get(app).box), goals, through: insidesOf(map, [target]), above: true };
+	});
+}
+
+// For the selected application. One that a lesson is about has them to the devices that it names, unless calls need the room.
+function controlWires(map, most) {
+	const { subjects, named } = map.focus;
+	const isWanted = (app, device) => app === map.selected || subjects.has(app) && named.includes(device) && !map.wording.calls.length;
+	return [...map.anchors].flatMap(([app, { open = [] }]) => wiresOfApplication(map, app, open.filter(({ device }) => isWanted(app, device)))).slice(0, most);
+}
+
+// From a phone to the nodes in its login URLs, if it is selected or its login is the latest news.
+function loginWires(map) {
+	const { film } = map, mark = film.lastMark(film.time, isTold), news = film.named.device.get(mark?.phone);
+	const phone = film.named.login.has(map.selected?.name) ? map.selected : news, from = anchorOf(map, phone);
+	return (from && film.named.login.get(phone.name)?.value || []).flatMap(number => {
+		const to = map.anchors.get(film.node(number)), silent = obstacle(viewOf(film), phone.pool.value.site, film.program(number));
+		const stop = phone === news && mark.failed && silent && 'end';
+		return to ? { look: classes('login', stop && 'failed'), starts: deviceEnds(from), goals: edgeEnds(to.box, 'bottom', middleOf(from.box).x),
+			through: insidesOf(map, [phone]), above: true, arrows: { goal: !stop }, stop, note: 'login URL' } : [];
 	});
 }

@@ -1,5 +1,5 @@
 // Draws the devices of a pool, in one block for each state, with the calls that stay inside a block.
-/* global el, symbol, boxAt, classes, placeOf, callsOf, failureOf, deviceSize */
+/* global el, symbol, boxAt, classes, placeOf, callsOf, failureOf, loginOf, deviceSize */
 /* exported putDevice, drawBlocks, cellsOf, callLook, lookOfPlace */
 const DEVICE_SYMBOLS = { port: 'port', 'route point': 'route', 'media resource': 'media' };
 const CALL_SYMBOLS = { talk: 'media', preserved: 'media', ring: 'ring', held: 'pause', silent: 'muted' };
@@ -56,6 +56,8 @@ function deviceBadge(film, device, place, { call, paired }) {
 		return badge('muted', 'failed');
 	if (!paired && ['OFFERING', 'ACCEPTED', 'ONHOLD'].includes(leg?.state))
 		return badge(leg.state === 'ONHOLD' ? 'pause' : 'ring', 'waits');
+	if (loginOf(film, device).failure)
+		return badge('person', 'failed');
 	return place.look === 'in' && device.value.seen.some(seen => !seen.at) && badge('application', 'failed');
 }
 

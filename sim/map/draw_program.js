@@ -116,9 +116,10 @@ function applicationState(film, app, { members, at, open }) {
 function drawApplication(map, app, box) {
 	const { film, ruler } = map, sessions = sessionsOf(film, app), { look, word } = applicationState(film, app, sessions);
 	const name = ruler.fit(programLabel(app), box.w - 52, TEXT.name), room = box.w - 58 - ruler.width(name, TEXT.name);
-	const inline = ruler.first([word || 'application'], room, TEXT.strong);
+	const api = film.present('program').some(({ value }) => value.api && value.api !== 'JTAPI') && app.value.api; // JTAPI is the default
+	const inline = ruler.first(word ? [word] : api ? [api + ' application', api] : ['application'], room, TEXT.strong);
 	const below = word && !inline && ruler.fit(word, box.w - 52, TEXT.smallStrong);
-	const looks = classes('application', look, word && 'troubled', below && 'two-lines');
+	const looks = classes('application', look, word && 'troubled', below && 'two-lines', api && 'api');
 	const icon = look !== 'strained' && stateMark(look) || symbol('application');
 	map.putThing(app, box, { class: looks, ...programAttributes(app) },
 		icon, el('span', {}, el('b', {}, name), el('small', {}, inline || below)));

@@ -12,6 +12,8 @@ const THING_FIELDS = {
 	link: ['peer'],
 	provider: [],
 	device: ['number', 'pool'],
+	user: [],
+	login: [],
 	calls: [],
 	story: [],
 	event: [],
@@ -65,7 +67,7 @@ class Film {
 			thing.pool = this.things[thing.pool];
 			thing.pool.devices.push(thing);
 			thing.wanted = false;
-			thing.users = []; // the marks of its logins and logouts
+			thing.users = []; // the marks of its logins and logouts, also of failed ones
 		} else if (kind === 'pool') {
 			thing.devices = [];
 			thing.counts = new Map(); // of its devices at each node, at the film's end
@@ -107,6 +109,9 @@ class Film {
 			this.marks.push({ t, ...value });
 			if (value?.on === 'user')
 				this.named.device.get(value.target)?.users.push(this.marks.at(-1));
+			// The note of a login has only words. The mark before it has the facts.
+			if (value?.fault === 'login' && this.marks.at(-2)?.on === 'user')
+				Object.assign(this.marks.at(-1), { phone: this.marks.at(-2).target, failed: this.marks.at(-2).fault === 'login_failed' });
 			this.writer.mark(this.marks.at(-1));
 		} else {
 			this.writer.notice(t, thing, thing.last, value, cause);

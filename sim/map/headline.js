@@ -1,6 +1,6 @@
 // The caption's words for the incidents of situation.js.
 /* global plural, listOf, deviceLabel, serverTitle, programTitle, placeOf, faultSentences, asSentences, scoreOf, unreachedSites,
-   isPhone, thingsIn */
+   isPhone, thingsIn, toneOf */
 /* exported abilityWords, siteWords, subjectOf, shortServer, verbFor, faultLabel, headlineOf */
 
 // By importance. Each gets verb(singular, plural) and the name of the group's server.
@@ -45,6 +45,9 @@ function subjectOf(film, things) {
 function causeText(film, marks, lasts) {
 	const text = shortTitles(listOf(faultSentences(film, marks)))
 		.replace(/ lost its WAN link$/, '\u2019s WAN link failed').replace(/killed and .* started$/, 'restarted');
+	const phone = film.named.device.get(marks.find(mark => mark.phone)?.phone);
+	if (phone)
+		return text.replaceAll(phone.name, () => 'phone ' + deviceLabel(phone));
 	return lasts ? text.replace('was frozen', 'hangs').replace('were frozen', 'hang') : text;
 }
 
@@ -145,7 +148,7 @@ function earlierWords(lead, older, told, losses) {
 	return [now, earlier && (told[0]?.cause ? label : '') + earlier].filter(text => text).join(' ');
 }
 
-// Returns { cause, repair, effect, more, named }. `more` is the smaller line, and `named` has the devices that are told by
+// Returns { cause, repair, note, effect, more, named }. `more` is the smaller line, and `named` has the devices that are told by
 // name. `change` is the result of caption() for the newest change, which is the headline if nothing is wrong.
 function headlineOf(film, [lead, ...others], change) {
 	if (!lead?.marks.length)
@@ -161,6 +164,7 @@ function headlineOf(film, [lead, ...others], change) {
 	return {
 		cause: asSentences([cause]).replace(/\.$/, sequel ? ',' : '.'),
 		repair: lead.repair,
+		note: toneOf(lead.marks) === 'note',
 		effect: asSentences([sequel, ...ownLoss]),
 		more: earlierWords(lead, older, told.slice(1), losses) || untoldChange || HINT,
 		named: told.flatMap(words => words.named),

@@ -1,7 +1,7 @@
 // The map: sites with their scoreboards, applications, servers, device pools and gateways. Boxes stay where they are.
 // Wires change, and devices slide to the block of their state.
 /* global HEARTBEAT, beatPulses, el, boxAt, keyOf, Parts, TextRuler, Wording, Wires, castOf, layoutMap, tileSlots, wantedPoolWidth, drawSites,
-   connectParts, partsNamed, markWords, drawCallouts, waitOf */
+   Focus, connectParts, partsNamed, markWords, drawCallouts, waitOf */
 /* exported ClusterMap */
 const OPEN_BRANCHES = 2, KEPT_IN_VIEW_MAX = 4, NODE_HUES = 8, MAP_MARGIN = 3, SCROLL_BAR_WIDTH = 10;
 
@@ -21,7 +21,7 @@ class ClusterMap {
 	constructor(box, onPick, options = {}) {
 		const layer = el('div');
 		Object.assign(this, { box, options, parts: new Parts(layer, onPick), ruler: new TextRuler(box), wires: new Wires() });
-		Object.assign(this, { callouts: el('div'), highlights: [], mentioned: [], selected: null, rings: [] });
+		Object.assign(this, { callouts: el('div'), highlights: [], mentioned: [], selected: null, rings: [], focus: new Focus(this) });
 		this.inner = el('div', { class: 'map-inner' }, layer, ...this.wires.layers, this.callouts);
 		this.sheet = el('div', { class: 'map-sheet' }, this.inner);
 		box.classList.add('map');
@@ -73,7 +73,7 @@ class ClusterMap {
 	// All that a callout may use, in the coordinates of the layout.
 	room() {
 		const { scale, width, height } = this.layout, w = Math.max(this.box.clientWidth / scale - 2 * MAP_MARGIN, width);
-		return boxAt((width - w) / 2, 0, w, Math.max(height, this.box.clientHeight / scale - 2 * MAP_MARGIN));
+		return this.focus.view ?? boxAt((width - w) / 2, 0, w, Math.max(height, this.box.clientHeight / scale - 2 * MAP_MARGIN));
 	}
 
 	// ---- for the player ----
@@ -147,6 +147,7 @@ class ClusterMap {
 		drawSites(this);
 		this.editor?.draw(this);
 		this.wires.draw(this, connectParts(this));
+		this.focus.draw();
 		this.parts.end();
 		this.tick();
 		this.drawHighlights();
@@ -157,7 +158,7 @@ class ClusterMap {
 	scrollToFailure() {
 		const failed = this.sites.filter(site => site.failed).map(site => site.name), { box, layout } = this;
 		const index = this.sites.findLastIndex(site => site.failed && !this.failedSites?.includes(site.name));
-		if (index >= 0)
+		if (index >= 0 && !this.focus.view)
 			box.scrollTop = index && (layout.sea?.y + layout.sea?.h || layout.height) * layout.scale + 2 * MAP_MARGIN - box.clientHeight;
 		this.failedSites = failed;
 	}
@@ -167,7 +168,7 @@ class ClusterMap {
 	chooseSites() {
 		const { film } = this;
 		const siteOf = thing => thing.kind === 'site' ? thing : film.named.site.get((thing.pool || thing).value?.site);
-		const asked = [...this.highlights.flatMap(({ on }) => partsNamed(film, on)), ...this.opened.filter(thing => thing.value)];
+		const asked = [...this.highlights.flatMap(({ on }) => partsNamed(film, on)), ...[...this.opened, ...this.focus.named].filter(thing => thing.value)];
 		const [main, ...others] = castOf(film, new Set([...asked, ...asked.map(thing => thing.pool)]), !!this.editor);
 		if (!main)
 			return false;
@@ -222,9 +223,10 @@ class ClusterMap {
 	}
 
 	drawHighlights() {
-		if (!this.layout || !this.highlights.length && this.calloutText === '')
+		const { callout } = this.focus;
+		if (!this.layout || !this.highlights.length && !callout && this.calloutText === '')
 			return;
-		const found = this.highlights.map(highlight => this.find(highlight, this.captionLines || [])).filter(result => result);
+		const found = [...this.highlights.map(highlight => this.find(highlight, this.captionLines || [])), callout].filter(result => result);
 		const text = found.map(({ part, lines }) => JSON.stringify([part?.name, lines])).join('');
 		const wordless = this.highlights.flatMap(({ on, shows }) => shows === undefined ? partsNamed(this.film, on) : []);
 		const outlined = new Set([...wordless, ...found.flatMap(({ part }) => part || [])].map(keyOf));

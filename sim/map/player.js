@@ -1,6 +1,6 @@
 // Plays a film on the map, with its caption, controls and timeline. It dwells on each beat long enough for its caption to be
 // read, and shortens long waits.
-/* global el, symbol, setText, setAttributes, lastAtMost, openMenu, closeMenu, popup, ClusterMap, Track, scaleOf, alongScale, explainPart,
+/* global el, classes, symbol, setText, setAttributes, lastAtMost, openMenu, closeMenu, popup, ClusterMap, Track, scaleOf, alongScale, explainPart,
    listPart, caption, situationOf, headlineOf, nextOf, nextWords, clockOf, timelineButton,
    presentButton, showHelp, listenToKeys */
 /* exported Player */
@@ -122,6 +122,14 @@ class Player {
 
 	// ---- highlights ----
 
+	// While there is an aside, it is the caption's smaller line, and the timeline does not tell what comes next.
+	setAside(aside) {
+		if (aside !== this.aside && this.film) {
+			this.aside = aside;
+			this.retell();
+		}
+	}
+
 	// Takes names of parts, or highlights (see highlight.js).
 	highlight(list) {
 		const highlights = list.map(item => typeof item === 'string' ? { on: item } : { on: item.on, shows: item.shows });
@@ -218,15 +226,15 @@ class Player {
 		if (film !== told?.film || moment !== told.moment || film.time >= told.next.from) {
 			const change = this.change = this.newestChange(), situation = situationOf(film, change.marks);
 			const headline = headlineOf(film, situation, change), before = this.caption.textContent;
-			const { cause, effect, more, repair, named } = this.options.editor?.headline(headline) ?? headline;
+			const { cause, effect, more, repair, note, named } = this.options.editor?.headline(headline) ?? headline;
 			this.told = { film, moment, next: nextOf(film, situation) };
-			[cause && cause + ' ', effect + ' ', more].forEach((text, k) => setText(this.caption.children[k], text));
-			setAttributes(this.caption.firstChild, { class: repair ? 'cause repair' : 'cause' });
+			[cause && cause + ' ', effect + ' ', this.aside || more].forEach((text, k) => setText(this.caption.children[k], text));
+			setAttributes(this.caption.firstChild, { class: classes('cause', repair && 'repair', note && 'note') });
 			this.map.mention(named);
 			if (this.caption.textContent !== before)
 				this.fitCaption();
 		}
-		setText(this.awaited, nextWords(film, this.told.next));
+		setText(this.awaited, this.aside ? '' : nextWords(film, this.told.next));
 	}
 
 	// A long caption gets smaller, so that the map keeps its size.

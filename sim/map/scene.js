@@ -1,8 +1,17 @@
 // What the map shows at the film's position: where each device and application is, what works, and what is awaited.
 /* global serverTitle, nodeTitle, programTitle, programLabel, listOf, plural, countdown */
-/* exported faultIs, viewOf, wanFault, directoryDown, lacksDirectory, obstacle, programWord, placeOf, ownGroup, poolSummary, waitOf, waitWords, sessionsOf, nodePairs */
+/* exported toneOf, loginOf, faultIs, viewOf, wanFault, directoryDown, lacksDirectory, obstacle, programWord, placeOf, ownGroup, poolSummary, waitOf, waitWords, sessionsOf, nodePairs */
 const FAULT_BITS = { kills: 1, suspends: 4, divides: 32, configures: 128, internal: 1024 }; // see sim/host/fault/fault.h
 const faultIs = (row, target, property) => row.on === target && (row.properties & FAULT_BITS[property]) > 0;
+
+// How the marks of one beat look. A note, such as a configuration change, is neither a fault nor a repair.
+const toneOf = marks => marks.some(mark => mark.role === 'begins' || mark.failed) ? 'fault' : marks.some(mark => mark.role === 'ends') ? 'repair' : 'note';
+
+// Who is logged in at a phone, and the mark of its last request if that has failed.
+function loginOf(film, phone) {
+	const marks = phone.users.filter(mark => mark.t <= film.time), isFailure = mark => mark?.fault === 'login_failed';
+	return { user: marks.findLast(mark => !isFailure(mark))?.peer, failure: isFailure(marks.at(-1)) && marks.at(-1) };
+}
 
 // A view reads things by `key`: 'value' at the film's position, or 'last'.
 const viewOf = film => ({ film, key: 'value', faults: film.faults });

@@ -1,5 +1,5 @@
 // The line of the timeline, with a dot for each change and a badge for each fault. It shortens long waits, and stretches nothing.
-/* global el, symbol, lastAtMost, faultIs, faultLabel */
+/* global el, symbol, lastAtMost, faultIs, faultLabel, toneOf */
 /* exported Track, scaleOf, alongScale */
 const WAIT_MS = 1500, WAIT_MAX_MS = 4500;
 const TRACK = { margin: 10, dot: 8, gap: 12 }; // pixels
@@ -63,8 +63,8 @@ class Track {
 	marks() {
 		const { film, from, to, failure } = this.shown, marks = new Map();
 		for (const beat of film.beats.filter(({ end }) => end >= from && end <= to)) {
-			const x = this.pixel(beat.end), look = !beat.fault ? 'change' : beat.marks.some(mark => mark.role === 'begins') ? 'fault' : 'repair';
-			const icon = { repair: 'check', fault: beat.marks.some(mark => faultIs(mark, 'program', 'suspends')) ? 'frozen' : 'bolt' }[look];
+			const x = this.pixel(beat.end), look = beat.fault ? toneOf(beat.marks) : 'change';
+			const icon = { note: 'dash', repair: 'check', fault: beat.marks.some(mark => faultIs(mark, 'program', 'suspends')) ? 'frozen' : 'bolt' }[look];
 			marks.set(beat.fault + ' ' + Math.round(x / TRACK.dot), { x, look, icon, label: () => faultLabel(film, beat) });
 		}
 		const failed = failure === null ? [] : [{ x: this.pixel(failure), look: 'failure', icon: 'cross', label: () => 'check failed' }];

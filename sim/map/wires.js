@@ -1,6 +1,6 @@
 // Draws the wires of connect.js, with their heartbeats. The rhythm is symbolic: the film has no heartbeats.
 /* global nodeTitle, el, svg, symbol, boxAt, sharedArea, classes, WireRouter, wirePath, splitWay, runsOf, runLength, TEXT */
-/* exported HEARTBEAT, beatPulses, Wires */
+/* exported HEARTBEAT, isWithin, runBox, beatPulses, Wires */
 const PULSE = { shape: 'M0 9h2l3.5-8l5.5 15l3-7h4', size: 18, margin: 19, runMin: 46 }, PULSE_DOT = { size: 7, margin: 3 };
 const STOP_DISTANCE = 7; // from a server that does not answer
 const HEARTBEAT = { everyMs: 3000, movesMs: 1300, steps: 32 };
@@ -84,16 +84,16 @@ class Wires {
 		this.all = wires.map((wire, i) => ({ way: this.ways[i], ...wire }));
 	}
 
-	// Words beside the point at which a wire stops, if there is a free place for them.
-	drawStopNote(map, { x, y }, index) {
-		const text = 'no answer', w = map.ruler.width(text, TEXT.smallStrong);
+	// Words beside a point of a wire, if there is a free place for them.
+	drawNote(map, { x, y }, index, text, look) {
+		const w = map.ruler.width(text, TEXT.smallStrong);
 		const runs = this.all.flatMap(({ way }) => runsOf(way || [])).map(run => runBox(...run));
 		const taken = [...map.obstacles, ...runs, ...this.notes];
 		const isFree = place => place.x >= 0 && place.x + w <= map.layout.width && !taken.some(other => sharedArea(place, other));
 		const bothSides = ([gap, dy]) => [gap, -w - gap].map(dx => boxAt(x + dx, y + dy, w, 14));
 		const box = [[9, -2], [9, -12], [26, -24], [26, -17], [26, 3], [26, 9]].flatMap(bothSides).find(isFree);
 		if (box) {
-			map.parts.put('wire note ' + index, box, { class: 'label unaware' }, el('b', { class: 'small' }, text));
+			map.parts.put('wire note ' + index, box, { class: 'label ' + look }, el('b', { class: 'small' }, text));
 			this.notes.push(box);
 		}
 	}
@@ -113,8 +113,10 @@ class Wires {
 	drawWire(map, wire, index) {
 		const { way, look, arrows = {} } = wire, [near, far] = divideWire(map, wire) || [way];
 		const stop = far && wire.stop && near.at(-1), path = (d, ...names) => svg('path', { d, class: classes(...names) });
-		if (stop && this.stops.every(other => Math.hypot(other.x - stop.x, other.y - stop.y) > NOTE_DISTANCE))
-			this.drawStopNote(map, stop, index);
+		if (wire.note)
+			this.drawNote(map, near.at(-1), index, wire.note + (stop ? ': no answer' : ''), stop ? 'out' : 'closed');
+		else if (stop && this.stops.every(other => Math.hypot(other.x - stop.x, other.y - stop.y) > NOTE_DISTANCE))
+			this.drawNote(map, stop, index, 'no answer', 'unaware');
 		if (stop)
 			this.stops.push(stop);
 		if (wire.beats)
@@ -136,8 +138,11 @@ class Wires {
 		this.route(map, wires.filter(wire => !wire.crack));
 		this.notes = map.parts.boxesOf('.wan, .tag, .crack');
 		this.stops = [];
-		for (const [index, wire] of this.all.filter(({ way }) => way).entries())
-			(wire.above ? above : below).push(...this.drawWire(map, wire, index));
+		for (const [index, wire] of this.all.filter(({ way }) => way).entries()) {
+			const known = map.parts.drawn.size, paths = this.drawWire(map, wire, index);
+			wire.elements = [...paths, ...[...map.parts.drawn.values()].slice(known)];
+			(wire.above ? above : below).push(...paths);
+		}
 		[below, above].forEach((paths, i) => this.layers[i].replaceChildren(...paths.sort(lostFirst)));
 	}
 }

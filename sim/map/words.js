@@ -2,7 +2,7 @@
 // these words with `shows`, so a change here can break a released lesson.
 /* global plural, numeral, abridged, countdown, duration, deviceLabel, shortLabels, nodeTitle, serverTitle, programLabel, viewOf,
    faultIs, wanFault, directoryDown, lacksDirectory, programWord, placeOf, ownGroup, poolSummary, waitOf, waitWords, sessionsOf,
-   nodePairs, callsOf, callWords, callNotes, listCalls, arrivalOf, eventsOf, eventWords, isTold */
+   nodePairs, callsOf, callWords, callNotes, listCalls, arrivalOf, eventsOf, eventWords, isTold, loginOf */
 /* exported Wording, memberName, typeName */
 const NAMED_DEVICES_MAX = 120, DESCRIBED_DEVICES_MAX = 36, DESCRIBED_EVENTS_MAX = 8;
 const LISTED_MAX = 2; // more calls, peers or open devices are only counted
@@ -42,13 +42,14 @@ class Wording {
 		const { film } = this, short = label => this.short(device, label);
 		const place = placeOf(film, device), legs = callsOf(film, device);
 		const own = ownGroup(device), arrival = place.look === 'in' && arrivalOf(film, device);
-		const user = device.users.filter(mark => mark.t <= film.time).at(-1)?.peer;
+		const { user, failure } = loginOf(film, device);
 		const { media } = device.value, isDynamic = other => other.type === 'port' && other.value.media === 'dynamic';
 		return [
 			typeName(device.type) + ' ' + short(deviceLabel(device)),
 			place.word + (arrival ? ' after ' + duration(arrival) : ''),
 			place.note,
 			user && 'user ' + user,
+			failure?.peer && 'login failed for ' + failure.peer,
 			own && 'own group: ' + own.map(node => nodeTitle(film, node)).join(', '),
 			media && this.few.some(isDynamic) && media + ' media',
 			...legs.length > LISTED_MAX ? [plural(legs.length, 'call')] : legs.map(leg => callWords(leg, short)),

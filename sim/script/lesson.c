@@ -10,7 +10,8 @@
 #include "sim/script/engine.h"
 #include "sim/state/film.h"
 
-#define QUESTION "rehome.question"
+#define QUESTION	"rehome.question"
+#define BOARD_ITEMS_MAX 12
 
 struct question {
 	struct sim_question is;
@@ -29,32 +30,6 @@ struct explanation {
 static const char *field(lua_State *L, const char *name, const char *absent)
 {
 	return lua_getfield(L, 1, name) == LUA_TNIL ? absent : lua_tostring(L, -1);
-}
-
-/* lesson { title = "...", text = "...", clause = "CMF-01", chapter = "..." } */
-static int do_lesson(lua_State *L)
-{
-	struct engine *e = engine_of(L);
-	const struct sim_lesson_taker *t = e->run->options.lesson;
-	struct sim_lesson lesson;
-
-	luaL_checktype(L, 1, LUA_TTABLE);
-	lesson.title = field(L, "title", NULL);
-	lesson.text = field(L, "text", NULL);
-	lesson.clause = field(L, "clause", "");
-	lesson.chapter = field(L, "chapter", "");
-	if (!lesson.title || !lesson.text || !lesson.clause)
-		engine_raise(L, SIM_USAGE,
-			     "write lesson { title = \"...\", text = \"...\" }, and optionally "
-			     "clause = \"CMF-01\" and chapter = \"...\"");
-	/* Earlier releases ignored this key, whatever its type. */
-	if (!lesson.chapter)
-		lesson.chapter = "";
-	e->run->checks = e->run->is_lesson = true;
-	engine_gate(e);
-	if (t)
-		t->begin(t->arg, &lesson, e->mode == ENGINE_CHECK);
-	return 0;
 }
 
 /* Turns each run of whitespace into one space or, if it has a blank line, into "\n\n". To free(). */
@@ -78,6 +53,37 @@ static char *reflow(const char *text)
 	}
 	*end = '\0';
 	return all;
+}
+
+/* lesson { title = "...", text = "...", clause = "CMF-01", chapter = "..." } */
+static int do_lesson(lua_State *L)
+{
+	struct engine *e = engine_of(L);
+	const struct sim_lesson_taker *t = e->run->options.lesson;
+	struct sim_lesson lesson;
+	char *recap;
+
+	luaL_checktype(L, 1, LUA_TTABLE);
+	lesson.title = field(L, "title", NULL);
+	lesson.text = field(L, "text", NULL);
+	lesson.clause = field(L, "clause", "");
+	lesson.chapter = field(L, "chapter", "");
+	lesson.recap = field(L, "recap", "");
+	if (!lesson.title || !lesson.text || !lesson.clause)
+		engine_raise(L, SIM_USAGE,
+			     "write lesson { title = \"...\", text = \"...\" }, and optionally "
+			     "clause = \"CMF-01\" and chapter = \"...\"");
+	/* Earlier releases ignored these keys, whatever their types. */
+	if (!lesson.chapter)
+		lesson.chapter = "";
+	recap = reflow(lesson.recap ? lesson.recap : "");
+	lesson.recap = lua_pushstring(L, recap);
+	free(recap);
+	e->run->checks = e->run->is_lesson = true;
+	engine_gate(e);
+	if (t)
+		t->begin(t->arg, &lesson, e->mode == ENGINE_CHECK);
+	return 0;
 }
 
 /* step(title, text) */
@@ -106,6 +112,88 @@ static int do_step(lua_State *L)
 	if (!run->options.quiet)
 		sim_wrap("\nStep %zu of %zu: %s\n%s\n", run->steps_n, run->steps_total, step->title,
 			 step->text);
+	return 0;
+}
+
+/* callout(on, text) */
+static int do_callout(lua_State *L)
+{
+	const struct engine *e = engine_of(L);
+	const char *on = luaL_checkstring(L, 1);
+	char *text = reflow(luaL_checkstring(L, 2));
+
+	if (e->mode != ENGINE_CHECK)
+		sim_film_mark(e->host, json_pack("{s:o, s:o}", "callout", sim_json_text(text), "on",
+						 sim_json_text(on)));
+	free(text);
+	return 0;
+}
+
+static size_t count_keys(lua_State *L, int table)
+{
+	size_t n = 0;
+
+	for (lua_pushnil(L); lua_next(L, table); lua_pop(L, 1))
+		n++;
+	return n;
+}
+
+/* Leaves the texts of an item of the board on the stack. Returns its `state`, or NULL. */
+static const char *read_item(lua_State *L, lua_Integer i, const char **text)
+{
+	static const char *const states[] = { "done", "open", "failed", NULL };
+	const int item = lua_gettop(L) + 1;
+
+	if (lua_geti(L, 1, i) != LUA_TTABLE || lua_geti(L, item, 1) != LUA_TSTRING)
+		return NULL;
+	*text = lua_tostring(L, -1);
+	if (count_keys(L, item) == 1)
+		return "";
+	lua_getfield(L, item, "state");
+	for (const char *const *state = states; *state && lua_isstring(L, -1); state++)
+		if (!strcmp(*state, lua_tostring(L, -1)))
+			return *state;
+	return NULL;
+}
+
+/* board { user = "..." }, or board { title = "...", { "text", state = "done" }, ... } */
+static int do_board(lua_State *L)
+{
+	const struct engine *e = engine_of(L);
+	const char *texts[BOARD_ITEMS_MAX], *states[BOARD_ITEMS_MAX], *title, *user;
+	size_t n;
+	json_t *items;
+
+	luaL_checktype(L, 1, LUA_TTABLE);
+	n = lua_rawlen(L, 1);
+	title = engine_option_text(L, 1, "title");
+	user = engine_option_text(L, 1, "user");
+	if (n > BOARD_ITEMS_MAX || !title != !n || (user && title) ||
+	    count_keys(L, 1) != n + (title || user))
+		engine_raise(L, SIM_USAGE,
+			     "a board has either a user, or a title and 1 to %d items",
+			     BOARD_ITEMS_MAX);
+	luaL_checkstack(L, 3 * BOARD_ITEMS_MAX + 2, "a board");
+	for (size_t i = 0; i < n; i++)
+		if (!(states[i] = read_item(L, (lua_Integer)i + 1, &texts[i])))
+			engine_raise(L, SIM_USAGE,
+				     "write item %zu of the board as { \"text\" }, optionally with "
+				     "state = \"done\", \"open\" or \"failed\"",
+				     i + 1);
+	if (e->mode == ENGINE_CHECK)
+		return 0;
+	items = json_array();
+	if (title && !e->run->options.quiet)
+		sim_wrap("\n%s\n", title);
+	for (size_t i = 0; i < n; i++) {
+		json_array_append_new(items, json_pack("{s:o, s:s}", "text", sim_json_text(texts[i]),
+						       "state", states[i]));
+		if (!e->run->options.quiet)
+			sim_wrap("  %-6s  %s\n", states[i], texts[i]);
+	}
+	sim_film_mark(e->host, json_pack("{s:{s:o*, s:o*, s:o}}", "board", "title",
+					 title ? sim_json_text(title) : NULL, "user",
+					 user ? sim_json_text(user) : NULL, "items", items));
 	return 0;
 }
 
@@ -325,6 +413,8 @@ void lesson_open(struct engine *e)
 	lua_register(e->L, "ask_order", do_ask_order);
 	lua_register(e->L, "reveal", do_reveal);
 	lua_register(e->L, "step", do_step);
+	lua_register(e->L, "callout", do_callout);
+	lua_register(e->L, "board", do_board);
 	lua_register(e->L, "choose", do_choose);
 	lua_register(e->L, "goal", do_goal);
 }

@@ -29,7 +29,7 @@ struct sim_command;
 #define SIM_CHOICES_MAX 12
 struct sim_lesson {
 	const char *title, *text;
-	const char *clause, *chapter; /* "" if it has none */
+	const char *clause, *chapter, *recap; /* "" if it has none */
 };
 enum sim_question_kind {
 	SIM_PREDICTION, /* ask, ask_order */

@@ -91,6 +91,9 @@ static void record_program(struct sim_film *f, const struct state_program *p)
 	const struct sim_topology *t = f->host->options.topology;
 	const bool app = p->node >= SIM_NODE_APP_FIRST;
 	const char *colon = strchr(p->name, ':');
+	const struct sim_app *own = p->is ? sim_host_app_of(f->host, p->is) : NULL;
+	/* Another program chooses its interface itself. */
+	const char *api = own && !own->command && !own->remote ? sim_app_interface(own) : NULL;
 	struct film_thing *thing;
 
 	if (!p->is || (app && !p->since_ns && p->state == SIM_DOWN))
@@ -104,7 +107,7 @@ static void record_program(struct sim_film *f, const struct state_program *p)
 				    (p->is->deactivated && !p->since_ns)
 			    ? NULL
 			    : json_pack(
-				      "{s:o, s:o, s:s, s:s*, s:o*, s:o*, s:s*, s:s*, s:o*}",
+				      "{s:o, s:o, s:s, s:s*, s:o*, s:o*, s:s*, s:s*, s:o*, s:s*}",
 				      "title", sim_json_text(colon ? colon + 1 : p->name), "site",
 				      sim_json_text(
 					      sim_site_name(t, sim_wan_site_of(f->host, p->node))),
@@ -116,7 +119,8 @@ static void record_program(struct sim_film *f, const struct state_program *p)
 				      sim_host_app_kind(f->host, p->is), "device",
 				      sim_host_app_device(f->host, p->is), "stop",
 				      p->fault ? fault_json(&(struct sim_fault){ .kind = p->fault })
-					       : NULL))) {
+					       : NULL,
+				      "api", api))) {
 		film_blame(f, effects_cause_of_program(f->effects, p));
 		if (p->app == SDL_APP_CALLMANAGER)
 			film_touch_all(f);

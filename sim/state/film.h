@@ -22,11 +22,13 @@
  *	["node", name, number]                {site}
  *	["pool", name]                        {site, group, router}
  *	["program", name, node, role]         {title, site, state, fault, booting, yellow, kind, device,
- *	                                       stop}
+ *	                                       stop, api}
  *	["link", program, peer]               {up}
  *	["provider", program]                 {at, listed, group}
  *	[kind of device, name, number, pool]  {phase, at, listed, seen, group, move, away, twice,
  *	                                       controller, media, timeout, drops}
+ *	["user", name]                        {groups, devices, limit}, in a small cluster
+ *	["login", phone]                      the nodes of its login URLs, in a small cluster
  *	["calls", device]                     [[gci, state, line, party]]
  *	["story", device]                     {legs: [{gci, caller, line, path, parked, deaf, alone,
  *	                                       peer}],

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/db/db_login.h"
 #include "common/db/db_sip.h"
 #include "sim/base/json_text.h"
 #include "sim/host/host_private.h"
@@ -135,12 +136,65 @@ static void cast_empty_pools(struct sim_film *f, const struct sim_topology *t)
 	}
 }
 
+static int add_name(void *names, const char *name)
+{
+	return json_array_append_new(names, sim_json_text(name));
+}
+
+static void cast_user(struct sim_film *f, const char *name)
+{
+	json_t *groups, *devices;
+	struct param_set params;
+	struct db_user user;
+
+	if (db_user_by_id(f->host->options.db, name, &user, NULL))
+		return;
+	groups = json_array();
+	for (unsigned bit = 1; db_group_name(bit); bit <<= 1)
+		if (user.groups & bit)
+			add_name(groups, db_group_name(bit));
+	db_each_controlled(f->host->options.db, name, add_name, devices = json_array(), NULL);
+	sim_host_params(f->host, 1, &params);
+	film_set_json(f, cast(f, FILM_USER, name, json_pack("[s, o]", "user", sim_json_text(name))),
+		      json_pack("{s:o, s:o, s:I}", "groups", groups, "devices", devices, "limit",
+				(json_int_t)param_value(&params, PARAM_MAX_DEVICES_PER_PROVIDER)));
+}
+
+static void cast_login(struct sim_film *f, const char *phone)
+{
+	uint8_t nodes[DB_NODES_MAX];
+	const int n = db_login_nodes(f->host->options.db, phone, nodes, NULL);
+	json_t *all;
+
+	if (n <= 0)
+		return;
+	all = json_array();
+	for (int i = 0; i < n; i++)
+		json_array_append_new(all, json_integer(nodes[i]));
+	film_set_json(f,
+		      cast(f, FILM_LOGIN, phone, json_pack("[s, o]", "login", sim_json_text(phone))),
+		      all);
+}
+
+/* Each takes queries, so a large cluster has none of them. */
+static void cast_users(struct sim_film *f, const struct sim_topology *t)
+{
+	if (!f->host->options.db || f->devices_n > FILM_SMALL_MAX)
+		return;
+	for (size_t i = 0; t->users_n <= FILM_SMALL_MAX && i < t->users_n; i++)
+		cast_user(f, t->users[i].name);
+	for (size_t i = 0; t->login_services_n && i < t->devices_n; i++)
+		cast_login(f, t->devices[i].name);
+}
+
 /* A program gets a new name when its node does. */
 static bool is_gone(struct sim_film *f, const struct film_thing *thing)
 {
 	if (thing->kind == FILM_PROGRAM)
 		return !sim_host_program(f->host, FILM_NAME(thing));
-	return (thing->kind <= FILM_POOL || thing->kind == FILM_DEVICE) && !thing->cast;
+	return (thing->kind <= FILM_POOL ||
+		(thing->kind >= FILM_DEVICE && thing->kind <= FILM_LOGIN)) &&
+	       !thing->cast;
 }
 
 /* NULL if the site has none. */
@@ -191,6 +245,7 @@ static void cast_configuration(struct sim_film *f)
 	}
 	cast_devices(f, t);
 	cast_empty_pools(f, t);
+	cast_users(f, t);
 	for (size_t i = 0; i < f->things_n; i++)
 		if (is_gone(f, f->things[i]))
 			film_set(f, f->things[i], NULL, 0);

@@ -15,6 +15,8 @@ enum film_kind {
 	FILM_LINK,
 	FILM_PROVIDER,
 	FILM_DEVICE,
+	FILM_USER,
+	FILM_LOGIN,
 	FILM_FAULT,
 	FILM_MARK,
 	FILM_CALLS, /* this and the following are details, which are dropped first */

@@ -1,20 +1,18 @@
 // The frame around the console: the front page and the modes. Play, Learn, Design and Test have a cluster each.
-/* global $, el, symbol, button, toolButton, addModes, model, story, telling, goToStep, start, choose, say, notice, startLesson, openMenu,
+/* global $, el, symbol, button, toolButton, addModes, model, story, course, storedPlace, start, choose, say, notice, startLesson, openMenu,
    contents, loaded, clusters, openCluster, showCluster, startTransport, download, stored, store, saveScore, startWrite, enterWrite, openText,
    onWrittenStory, startBring, readLink, showLink, frontPage, startPlay, restartPlay, playFiles, onPlayedStory, player, startDesign,
-   enterDesign, openDesign, onDesignEvent, designEditor */
+   enterDesign, openDesign, onDesignEvent, designEditor, playLesson, exerciseEntries */
 /* exported mode, onClusterEvent, forgetLink */
 const MODES = [['play', 'Play'], ['learn', 'Learn'], ['design', 'Design'], ['bring', 'Audit'], ['write', 'Test']]; // the names are stored
 const NEEDS_A_MACHINE = [['Real processes, which you can kill yourself', 'rehome up'], ['Testing your own application', 'rehome drill'],
 	['Scenarios that start other programs', 'rehome run --host=real --allow-spawn'], ['Real SIP phones, with sound', 'rehome up sip-lab'],
 	['AXL, RisPort70 and the administration pages', 'rehome up --management'], ['Further options of the audit', 'rehome audit']];
-let mode = '', lessonStep = 0; // where the open lesson was left for another mode
+let mode = '';
 
 function setMode(name) {
 	if (mode === name)
 		return;
-	if (mode === 'learn' && story)
-		lessonStep = telling.at;
 	document.body.dataset.mode = mode = name;
 	player.options.editor = name === 'design' ? designEditor : null;
 	choose('');
@@ -27,12 +25,14 @@ async function startLearn() {
 	const cluster = await openCluster('learn', 'one.lua', [['one.lua', contents.files['/sim/browser/clusters/one-server.lua']]]);
 	if (cluster?.stopped)
 		notice(cluster.error);
+	else if (cluster && storedPlace() && mode === 'learn')
+		await startLesson(storedPlace().lesson, true);
 }
 
 async function enter(name) {
 	const again = mode === name, running = clusters.has(name) && !clusters.get(name).stopped;
 	setMode(name);
-	if (name === 'learn' && (again || !lessonStep))
+	if (name === 'learn' && (again || !storedPlace()))
 		choose('lessons');
 	if (!contents && (await loaded, mode !== name))
 		return;
@@ -62,15 +62,8 @@ function onClusterEvent(name) {
 		onPlayedStory();
 	if (mode === 'design')
 		onDesignEvent();
-	if (mode !== 'learn')
-		return;
-	if (name === 'snapshot' && !story)
+	if (mode === 'learn' && name === 'snapshot' && !story && !storedPlace())
 		choose('lessons');
-	if (telling.begun && lessonStep) {
-		telling.seen = telling.steps[lessonStep - 1]?.to ?? telling.seen;
-		goToStep(lessonStep);
-		lessonStep = 0;
-	}
 }
 
 // ---- links ----
@@ -89,9 +82,10 @@ async function followLink(fragment) {
 			return openDesign({ name, text, others: new Map([...files].slice(1)) });
 		return name === 'actions.lua' ? playFiles(name, files, { title: 'Shared replay', moment: t }) : openText(name, text, { others: files, moment: t });
 	}
+	const reloaded = !mode && lesson && storedPlace() && performance.getEntriesByType('navigation')[0]?.type === 'reload';
 	if (lesson || !mode)
 		await enter(lesson ? 'learn' : 'front');
-	return lesson ? startLesson(lesson) : say(error);
+	return reloaded || (lesson ? startLesson(lesson) : say(error));
 }
 
 // ---- the frame ----
@@ -118,6 +112,7 @@ function scoreForm() {
 function startFrame() {
 	document.body.classList.add('page', 'empty');
 	addModes(MODES, go);
+	Object.assign(course, { extras: exerciseEntries, play: playLesson });
 	$('brand').append(button([...$('brand').childNodes], () => go('front'), { id: 'home', class: '', title: 'Front page' }));
 	$('cluster').after(el('span', { id: 'offline' }, symbol('lock'), 'Runs offline. Nothing leaves your computer.'));
 	$('inspect').before(toolButton('restart', 'restart', 'Start over', restartPlay),

@@ -1,7 +1,7 @@
 // Play: a cluster to break. It begins as one of CLUSTERS, with a disaster of the front page, or with the replay of a link.
 /* global $, el, symbol, button, act, notice, say, model, film, player, story, telling, handlers, leaveSteps, moveTime, contents, loaded, mode,
-   setMode, forgetLink, clusters, openCluster, runCommand, exampleExport, openText, DISASTERS */
-/* exported playing, playFiles, playDisaster, restartPlay, onPlayedStory, startPlay, LEAD_IN_MS */
+   setMode, forgetLink, clusters, openCluster, runCommand, exampleExport, openText, storePlace, DISASTERS */
+/* exported playing, playLesson, playFiles, playDisaster, restartPlay, onPlayedStory, startPlay, LEAD_IN_MS */
 const LEAD_IN_MS = 1500; // of the healthy cluster, before a disaster
 const DISASTER_MAX_MS = 35000;
 const START_SKIPS_MAX = 20;
@@ -64,11 +64,30 @@ async function placeCalls(cluster, { calls = [], awaited }) {
 		Object.assign(cluster, { begins: model.now });
 }
 
+function showTitle(title) {
+	const titles = new Set([...CLUSTERS.map(choice => choice.title), title]);
+	$('clusters').replaceChildren(...[...titles].map(text => el('option', { selected: text === title }, text)));
+}
+
+// Takes the cluster of a finished lesson to Play, as it is.
+function playLesson() {
+	if (mode !== 'learn')
+		return false;
+	clusters.get('play')?.stop();
+	clusters.set('play', clusters.get('learn')).delete('learn');
+	playing = { files: new Map(), options: { moment: Infinity } };
+	showTitle(story.title);
+	storePlace(null);
+	forgetLink();
+	setMode('play');
+	drawEnding();
+	return true;
+}
+
 // Options: a `title`, and `calls` to place as in CLUSTERS, a `disaster`, or the `moment` at which a replay opens.
 async function playFiles(name, files, options = {}) {
-	const { title = name } = options, titles = new Set([...CLUSTERS.map(choice => choice.title), title]);
 	playing = { name, files: new Map([[name, files.get(name)], ...files]), options, ended: false };
-	$('clusters').replaceChildren(...[...titles].map(text => el('option', { selected: text === title }, text)));
+	showTitle(options.title ?? name);
 	setMode('play');
 	drawEnding();
 	const cluster = await openCluster('play', name, files);

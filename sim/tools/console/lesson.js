@@ -7,20 +7,55 @@ async function tell(path, body) {
 	return !answer.status;
 }
 
-async function startLesson(name) {
+// The web page replaces these. extras() are entries after the lessons, each with start(). play() returns true if it has taken
+// the lesson's cluster to another mode.
+const course = { extras: () => [], play: () => false };
+
+// The place in the open lesson, which survives a reload: the step `at`, whether it is `shown`, and the answers `given` by question.
+const PLACE_KEY = 'rehome/lesson';
+
+function storedPlace() {
+	try {
+		return JSON.parse(sessionStorage.getItem(PLACE_KEY));
+	} catch (e) {
+		return null;
+	}
+}
+
+function storePlace(place) {
+	try {
+		sessionStorage.setItem(PLACE_KEY, JSON.stringify(place));
+	} catch (e) {
+		// A reload then begins the lesson again.
+	}
+}
+
+const keptPlace = () => story.lesson && storedPlace()?.lesson === story.lesson ? storedPlace() : { lesson: story.lesson, given: {} };
+const keepPlace = fields => story.lesson && storePlace({ ...keptPlace(), ...fields });
+
+// Without an answer, it skips the question.
+async function giveAnswer(question, answer) {
+	const { lesson, given } = keptPlace();
+	if (await tell('answer', { question, answer, skip: !answer }) && lesson === story?.lesson)
+		keepPlace({ given: { ...given, [question]: answer ? [answer] : [] } });
+}
+
+// Without a name, it leaves the lesson. With `resumes`, the lesson goes on at its kept place.
+async function startLesson(name, resumes) {
+	if (!resumes)
+		storePlace(null);
 	document.activeElement.blur(); // the first step takes the focus only if nothing else has it
-	if (await tell('lesson', { name }))
+	if (await tell('lesson', { name }) && name)
 		choose('');
 }
 
 function leaveLessons() {
 	choose('');
 	if (story && !$('story-leave').hidden)
-		tell('lesson', {});
+		startLesson();
 }
 
 const isSolved = l => l.done && (!l.challenge || l.points === l.max);
-const lessonNumber = name => /^\d/.test(name || '') ? String(parseInt(name, 10)) : '';
 
 async function drawLessons() {
 	const pane = $('pane-lessons'), answer = await get('lessons');
@@ -28,9 +63,9 @@ async function drawLessons() {
 		pane.replaceChildren(el('p', { class: 'hint' }, answer.error));
 		return;
 	}
-	const { lessons } = answer, next = lessons.find(l => !l.done), sum = key => lessons.reduce((n, l) => n + (l[key] || 0), 0);
-	const item = l => el('li', {}, el('button', { type: 'button', 'data-lesson': l.name,
-		class: l === next ? 'next' : isSolved(l) && 'done', onclick: () => startLesson(l.name) }, el('b', {}, lessonNumber(l.name)), el('span', {}, l.title),
+	const lessons = [...answer.lessons, ...course.extras()], next = lessons.find(l => !l.done), sum = key => lessons.reduce((n, l) => n + (l[key] || 0), 0);
+	const item = (l, place) => el('li', {}, el('button', { type: 'button', 'data-lesson': l.name, title: l.name,
+		class: l === next ? 'next' : isSolved(l) && 'done', onclick: l.start ?? (() => startLesson(l.name)) }, el('b', {}, place), el('span', {}, l.title),
 	el('small', {}, l.done ? `${isSolved(l) ? '\u2713 ' : ''}${l.points} of ${l.max}` : (l === next ? 'next, ' : '') + l.max + ' points')));
 	const chapters = [];
 	for (const l of lessons) {
@@ -42,7 +77,7 @@ async function drawLessons() {
 		el('p', { class: 'hint' }, 'A lesson asks you to predict a failure, and then shows it on its own simulated cluster. ' +
 		`Done: ${lessons.filter(l => l.done).length} of ${lessons.length}, with ${sum('points')} of ${sum('max')} points.`),
 	el('div', { class: 'lessons' }, chapters.map((all, i) => el('div', {},
-		(i > 0 || !!all[0].chapter) && el('h2', { class: 'eyebrow' }, all[0].chapter || 'Other lessons'), el('ol', {}, all.map(item))))));
+		(i > 0 || !!all[0].chapter) && el('h2', { class: 'eyebrow' }, all[0].chapter || 'Other lessons'), el('ol', {}, all.map((l, k) => item(l, `${i + 1}.${k + 1}`)))))));
 }
 
 let displayed = {}; // the latest question and its order, which must survive a redraw
@@ -60,10 +95,10 @@ function displayOrder(q) {
 function choiceForm(q, question) {
 	const all = displayOrder(q), choice = (n, onclick) => el('button', { type: 'button', 'data-choice': n, onclick }, q.choices[n - 1]);
 	if (!q.order)
-		return el('div', { class: 'choices' }, all.map(n => choice(n, () => tell('answer', { question, answer: String(n) }))));
+		return el('div', { class: 'choices' }, all.map(n => choice(n, () => giveAnswer(question, String(n)))));
 	// All are put in order by pressing one after another.
 	const order = [];
-	const done = el('button', { type: 'button', class: 'button primary', disabled: true, onclick: () => tell('answer', { question, answer: order.join(' ') }) }, 'Submit');
+	const done = el('button', { type: 'button', class: 'button primary', disabled: true, onclick: () => giveAnswer(question, order.join(' ')) }, 'Submit');
 	const buttons = all.map(n => choice(n, () => { order.push(n); show(); }));
 	const again = el('button', { type: 'button', class: 'button flat', onclick: () => { order.length = 0; show(); } }, 'Reset');
 	function show() {

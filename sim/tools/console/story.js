@@ -1,13 +1,13 @@
 // Plays a lesson or a scenario step by step. The simulation runs ahead to the next question, and the page plays the film
 // that it leaves, so going back changes nothing on the server.
 /* global film, model, player, ladder, OUTSIDE, el, $, post, say, tell, choose, changed, draw, moveTime, extendTimeline, setText, setChildren,
-   fillElement, faultLabel, capital, choiceForm, answerCard, startLesson, lessonNumber */
-/* exported story, storyPlays, onStory, forgetStory, refreshStory, storyMoved, stepStory, leaveSteps, startStory */
+   fillElement, faultLabel, capital, choiceForm, answerCard, startLesson, course, linkNames, stageStep, startStaging, keptPlace, keepPlace, giveAnswer */
+/* exported story, pendingAsk, isShown, storyPlays, onStory, forgetStory, refreshStory, storyMoved, stepStory, leaveSteps, startStory */
 const BEFORE_MARK = 0.0005; // marks are at least a microsecond apart from what came before them
 const READING_MS = 1200, WORD_MS = 200;
 
 let story = null; // as the server tells it
-// The step that is shown; steps.length for the result. `wanted`: the student has asked to see its change.
+// The step that is shown; steps.length for the result. `wanted`: the student has asked to see its change. `pointed`: and that answer.
 const telling = { steps: [], at: 0, wanted: false, played: -1, seen: -1, left: false, auto: false, begun: false };
 
 const storyPlays = () => !!story && !telling.left;
@@ -59,7 +59,11 @@ const changes = (from, to) => film.beats.some(beat => beat.end > from && beat.en
 // It goes to the moment at which the map shows the answer.
 function answerLink(step, n) {
 	const mark = isShown(step) && step.answers.find(answer => answer.reveal === n);
-	const see = () => player.goToHighlight(mark, step.from, step.to) || say(`In this step, '${mark.on}' never shows '${mark.shows.join(', ')}'.`);
+	const see = () => {
+		telling.pointed = mark;
+		if (!player.goToHighlight(mark, step.from, step.to))
+			say(`In this step, '${mark.on}' never shows '${mark.shows.join(', ')}'.`);
+	};
 	return mark && el('button', { type: 'button', class: 'see', onclick: see }, 'See it on the map');
 }
 
@@ -77,14 +81,16 @@ function stepContents(step) {
 
 function resultContents() {
 	const way = (text, onclick, primary) => el('button', { type: 'button', class: primary ? 'button primary' : 'button', onclick }, text);
+	const next = story.next ? { ...story.next, start: () => startLesson(story.next.name) } : story.lesson && course.extras()[0];
 	const again = story.challenge && story.lesson && story.points < story.max;
 	if (story.verdict)
 		return [el('h3', {}, 'The scenario did not finish'), el('p', { class: 'bad' }, story.error)];
 	return [el('h3', {}, !story.max ? 'The scenario passed' : again ? 'The cluster did not survive every test' : 'Done'),
 		story.max > 0 && !skipped() && el('p', { class: 'score' }, `${story.points} of ${story.max} points`),
+		story.recap && el('div', { class: 'recap' }, el('b', { class: 'eyebrow' }, 'Recap'), el('p', {}, story.recap)),
 		el('div', { class: 'ways' }, again && way('Try again', () => startLesson(story.lesson), true),
-			story.next && way(`Next lesson: ${story.next.title}`, () => startLesson(story.next.name), !again),
-			story.max > 0 && way('All lessons', () => choose('lessons')), !telling.left && way('Try this cluster yourself', () => leaveSteps())),
+			next && way(`Next ${story.next ? 'lesson' : 'exercise'}: ${next.title}`, next.start, !again),
+			!telling.left && way('Try this cluster yourself', () => course.play() || leaveSteps()), story.max > 0 && way('All lessons', () => choose('lessons'))),
 		telling.left && el('p', { class: 'hint' }, 'Click anything on the map to break or repair it.')];
 }
 
@@ -94,7 +100,7 @@ function drawStory() {
 	const points = steps.filter(isShown).flatMap(s => s.reveals).reduce((sum, n) => sum + (story.answers[n]?.points || 0), 0);
 	const key = [at, shown, ask?.n, story.answers.length, step?.said.length, step?.fault?.t, done, telling.left].join();
 	const next = $('story-next'), focused = $('story').contains(document.activeElement) || document.activeElement === document.body;
-	setText($('story-title'), (lessonNumber(story.lesson) && `Lesson ${lessonNumber(story.lesson)}: `) + (story.title || story.name));
+	setText($('story-title'), story.title || story.name);
 	$('story-place').replaceChildren(el('span', {}, done ? 'Result' : `Step ${at + 1}` + (total ? ' of ' + total : '')),
 		story.max && !skipped() ? el('span', {}, `${points} of ${story.max} points`) : '');
 	setChildren($('story-progress'), Array.from({ length: total > 30 ? 0 : total }, (_, i) => el('i', { class: i <= at && 'done' })));
@@ -106,11 +112,14 @@ function drawStory() {
 		telling.wanted ? 'Skip to its end' : 'Show it');
 	if (waited && document.activeElement === document.body) // a disabled button loses the focus
 		next.focus({ preventScroll: true });
-	player.highlight(shown && !telling.left ? step.answers : []);
 	if (key === telling.key)
-		return;
+		return stageStep();
 	telling.key = key;
 	flow.replaceChildren(...(step ? stepContents(step) : done ? resultContents() : []).filter(e => e));
+	linkNames(flow);
+	stageStep();
+	if (telling.begun)
+		keepPlace({ at, shown });
 	const last = flow.querySelector('.question') || flow.querySelector('.answer:is(.good, .bad)');
 	flow.scrollTop = last ? last.offsetTop - 4 : 0;
 	if (focused || telling.answering)
@@ -128,17 +137,25 @@ function runAhead() {
 	});
 }
 
+// A lesson goes on where this tab has left it, or else with the last step that has an answer. A cluster that has started anew
+// gets the answers again.
+function resumeStory(steps) {
+	const place = keptPlace(), question = story.answers.length + 1;
+	if (story.asks && place.given[question])
+		return telling.resent !== question && giveAnswer(telling.resent = question, ...place.given[question]);
+	const answered = Math.max(steps.findLastIndex(s => s.asks.some(ask => isAnswered(ask.n))), 0);
+	const at = Math.min(place.at ?? answered, steps.length - !story.over);
+	Object.assign(telling, { begun: true, auto: !story.max, seen: (place.shown ? steps[at]?.to : steps[at]?.from) ?? steps[at - 1]?.to ?? -1 });
+	return goToStep(at);
+}
+
 // Plays the step as far as it is known: to its end, or to a question.
 function refreshStory() {
 	if (!story || !model.ready || !film.things.length)
 		return;
 	const steps = telling.steps = findSteps();
-	if (!telling.begun && (story.asks || story.over || steps[0]?.to !== undefined && !story.max)) {
-		// After a reload, a lesson goes on with the last step that has an answer.
-		const at = Math.max(steps.findLastIndex(s => s.asks.some(ask => isAnswered(ask.n))), 0);
-		Object.assign(telling, { begun: true, auto: !story.max, seen: steps[at]?.from ?? -1 });
-		return goToStep(at);
-	}
+	if (!telling.begun && (story.asks || story.over || steps[0]?.to !== undefined && !story.max))
+		return resumeStory(steps);
 	const step = steps[telling.at], ask = pendingAsk(step), limit = step?.to ?? ask?.t;
 	if (!story.over && !story.asks && (!telling.begun || !model.paused || limit === undefined))
 		runAhead();
@@ -161,7 +178,7 @@ function refreshStory() {
 
 function goToStep(at) {
 	clearTimeout(telling.timer);
-	Object.assign(telling, { at, played: -1, left: false, timer: 0, wanted: !at && !telling.steps[0]?.fault || telling.steps[at]?.to <= telling.seen });
+	Object.assign(telling, { at, played: -1, left: false, pointed: null, timer: 0, wanted: !at && !telling.steps[0]?.fault || telling.steps[at]?.to <= telling.seen });
 	refreshStory();
 	if (telling.auto && !telling.wanted)
 		telling.timer = setTimeout(onNext, READING_MS + WORD_MS * (telling.steps[at]?.said.join(' ').split(' ').length || 0));
@@ -170,7 +187,7 @@ function goToStep(at) {
 function storyMoved() {
 	const step = storyPlays() && telling.begun && telling.steps[telling.at];
 	if (!step || !telling.wanted || !(player.t >= step.to) || player.rate)
-		return;
+		return stageStep();
 	telling.seen = Math.max(telling.seen, step.to);
 	if (telling.auto && !telling.timer)
 		telling.timer = setTimeout(onNext, READING_MS);
@@ -202,7 +219,7 @@ function stepStory(way) {
 	if (way < 0)
 		goToStep(Math.max(telling.at - 1, 0));
 	else if (pendingAsk(telling.steps[telling.at]))
-		tell('answer', { question: story.answers.length + 1, skip: true });
+		giveAnswer(story.answers.length + 1);
 	else if (flow.scrollTop + flow.clientHeight < flow.scrollHeight - 4)
 		flow.scrollTop += 0.8 * flow.clientHeight;
 	else if (!$('story-next').disabled)
@@ -237,14 +254,14 @@ function onStory(s) {
 
 function forgetStory() {
 	clearTimeout(telling.timer);
-	Object.assign(telling, { steps: [], at: 0, wanted: false, played: -1, seen: -1, left: false, begun: false, key: '' });
+	Object.assign(telling, { steps: [], at: 0, wanted: false, played: -1, seen: -1, left: false, begun: false, key: '', resent: 0, whole: false });
 	story = null;
 	ladder.lanes = ladder.lanes.filter(p => p !== OUTSIDE); // the next cluster may have no outside peers
 	$('story').hidden = true;
 	$('story-flow').replaceChildren();
 	player.rate = 0;
 	player.live = true;
-	player.highlight([]);
+	stageStep();
 	draw();
 }
 
@@ -253,9 +270,10 @@ function startStory() {
 		telling.auto = false;
 		clearTimeout(telling.timer);
 	};
+	startStaging();
 	$('story-next').addEventListener('click', onNext);
 	$('story-back').addEventListener('click', () => goToStep(telling.at - 1));
-	$('story-leave').addEventListener('click', () => tell('lesson', {}));
+	$('story-leave').addEventListener('click', () => startLesson());
 	for (const id of ['story-back', 'player'])
 		$(id).addEventListener('click', manual, true);
 	// The second click of a double-click, or a key that is held down, would answer the next question.

@@ -48,7 +48,7 @@ struct student {
 	const struct lesson_seat *seat; /* NULL: the lesson is only looked at */
 	void *arg;			/* of the seat */
 	bool solutions;			/* were requested, so there are no hints */
-	char *title, *clause, *text;
+	char *title, *clause, *text, *recap;
 	struct lesson_answer answers[LESSON_QUESTIONS_MAX];
 	size_t n;
 };

@@ -5,6 +5,7 @@
 
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
+#include "sim/base/wrap.h"
 #include "sim/tools/lesson/lesson.h"
 
 void lesson_show(const struct student *s)
@@ -17,6 +18,8 @@ void lesson_show(const struct student *s)
 		only_goals = only_goals && s->answers[i].kind != SIM_PREDICTION;
 		hinted = hinted || s->answers[i].hint;
 	}
+	if (s->recap && *s->recap)
+		sim_wrap("\nRecap\n%s\n", s->recap);
 	printf("\n%zu of %u %s, %u of %u points\n", right, lesson_maximum(s) / 100,
 	       only_goals ? "goals met" : "correct", lesson_points(s), lesson_maximum(s));
 	if (hinted)

@@ -138,6 +138,8 @@ static void begin(void *arg, const struct sim_lesson *lesson, bool check)
 	free(s->title);
 	free(s->clause);
 	free(s->text);
+	free(s->recap);
+	s->recap = checked_strdup(lesson->recap);
 	s->title = checked_strdup(lesson->title);
 	s->clause = checked_strdup(lesson->clause);
 	s->text = checked_strdup(lesson->text);
@@ -288,6 +290,7 @@ void lesson_forget(struct student *s)
 	free(s->title);
 	free(s->clause);
 	free(s->text);
-	s->title = s->clause = s->text = NULL;
+	free(s->recap);
+	s->title = s->clause = s->text = s->recap = NULL;
 	s->n = 0;
 }
