@@ -24,6 +24,7 @@ local menu = c:app("menu", { ctimanagers = { "ccm3" } })
 menu:open "CTIP_6001"
 expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
 settle "5s"
+callout("6001", "Its group has two members. ccm3 is not one of them.")
 
 step("The primary crashes", "The CallManager on ccm1 crashes, and the port fails over to its backup, ccm2.")
 c:kill "ccm1:callmanager"

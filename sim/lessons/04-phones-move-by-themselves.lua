@@ -24,6 +24,7 @@ local monitor = c:app("monitor", { ctimanagers = { "ccm3" } })
 monitor:open "SEP000000000001"
 expect(monitor, "LineInService", { device = "SEP000000000001", node = "ccm1" }, within "5s")
 settle "5s"
+callout("1001", "Three phones on ccm1. The application watches this one.")
 
 step("A call", "Phone 1001 calls 1002, which answers. Phone 1003 stays idle.")
 anna:call "1002"

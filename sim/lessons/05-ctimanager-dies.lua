@@ -27,6 +27,7 @@ local menu = c:app("menu", { ctimanagers = { "ccm1", "ccm2" } })
 menu:open "CTIP_6001"
 expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
 settle "5s"
+callout("menu", "Its session is on ccm1. The CTIManager on ccm2 is its backup.")
 
 step("A call", "Phone 1001 calls 6001, and the application answers.")
 caller:call "6001"

@@ -24,6 +24,7 @@ local menu = c:app("menu", { ctimanagers = { "ccm1", "ccm2" } })
 menu:open "CTIP_6001"
 expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
 settle "5s"
+callout("menu", "Its primary CTIManager is on ccm1. The backup is on ccm2.")
 
 step("The primary crashes", "The CTIManager on ccm1 crashes, and the application fails over to ccm2.")
 c:kill "ccm1:ctimanager"

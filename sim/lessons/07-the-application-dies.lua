@@ -35,6 +35,7 @@ expect(menu, "NewCall", { device = "CTIRP_5000" }, within "5s")
 menu:accept "CTIRP_5000"
 expect(caller, "StationCallState", { state = "RingOut" }, within "5s")
 settle "5s"
+callout("5000", "The call waits here. The application has not answered it.")
 
 step("The application crashes", "The application is about to crash while the call is still ringing.")
 local first = ask("Where does the call from 1001 go?",

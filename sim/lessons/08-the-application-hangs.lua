@@ -28,6 +28,7 @@ local menu = c:app("menu", { ctimanagers = { "ccm1" }, heartbeat = "5s" })
 menu:open "CTIRP_5000"
 expect(menu, "LineInService", { device = "CTIRP_5000" }, within "5s")
 settle "5s"
+callout("menu", "It sends a heartbeat every 5 s. That tells its CTIManager that it is alive.")
 
 step("A call waits", "Phone 1001 calls 5000. The application lets the call ring while it decides where to send it.")
 caller:call "5000"
@@ -35,6 +36,7 @@ expect(menu, "NewCall", { device = "CTIRP_5000" }, within "5s")
 menu:accept "CTIRP_5000"
 expect(caller, "StationCallState", { state = "RingOut" }, within "5s")
 advance(scaled "500ms")
+callout("5000", "The call waits here. The application has not answered it.")
 
 step("The application hangs", "The application is about to freeze. Its connection stays open, but it sends nothing more.")
 local early = ask("What happens in the first 5 s?", { "nothing", "the call goes to 1008", "its session is closed" })
@@ -64,6 +66,7 @@ expect(menu, "NewCall", { device = "CTIRP_5000" }, within "5s")
 menu:accept "CTIRP_5000"
 expect(caller, "StationCallState", { state = "RingOut" }, within "5s")
 settle "5s"
+callout("5000", "A call waits again. The application is back.")
 
 step("The application crashes", "This time the application does not freeze. It is about to crash.")
 local how = ask("When does 1008 ring this time?", { "immediately", "after 5 s", "after about 10 s" })

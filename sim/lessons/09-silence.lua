@@ -26,6 +26,7 @@ local menu = c:app("menu", { ctimanagers = { "ccm3" } })
 menu:open "CTIP_6001"
 expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
 settle "5s"
+callout("6001", "Registered with ccm1. Its application is connected to ccm3.")
 
 step("The CallManager hangs", [[The CallManager on ccm1 is about to freeze, with its connections
 	still open.

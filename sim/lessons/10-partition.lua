@@ -31,6 +31,7 @@ expect(near, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5
 far:open("CTIP_6001", { media = "none" })
 expect(far, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
 settle "5s"
+callout("6001", "One port, on ccm1. Two applications have it open, each through another node.")
 
 step("The network is cut", [[The network between the two nodes is about to be cut. This is a partition:
 	all programs keep running, but their connections (SDL links) carry nothing between the nodes.]])

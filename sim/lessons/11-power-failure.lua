@@ -25,6 +25,7 @@ local menu = c:app("menu", { ctimanagers = { "ccm1", "ccm2" } })
 menu:open "CTIRP_5000"
 expect(menu, "LineInService", { device = "CTIRP_5000", node = "ccm1" }, within "5s")
 settle "5s"
+callout("ccm1", "Both depend on this node. It has the application's session and the route point.")
 
 step("Both programs crash", [[The CallManager and the CTIManager on ccm1 are about to crash together.
 

@@ -23,6 +23,7 @@ step("The cast", [[Phones 2001 and 2002 come from another vendor and use SIP, th
 local a = c:outside("2001", { tone = 600, transport = "tcp" })
 local b = c:outside("2002", { tone = 900, transport = "tcp", respond = "answer" })
 settle "5s"
+callout("2001", "Registered with ccm1. Each phone also has a standby registration with ccm2.")
 
 step("A call", [[2001 calls 2002, and ccm1 sets up the call. In place of speech, each phone plays a steady
 	tone to the other.]])

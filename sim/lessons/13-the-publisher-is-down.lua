@@ -26,6 +26,7 @@ step("The cast", [[One node, the publisher pub, holds the configuration database
 
 	Phones 1001 and 1002 are registered with sub1, and 2001 with sub2.]])
 settle "5s"
+callout("pub", "The publisher holds the configuration. It serves no phone here.")
 
 step("The publisher loses power", "The publisher is about to lose power. A few seconds later, 2001 calls 1001.")
 local call = ask("What happens to the call?", { "1001 rings", "the call fails, because the number cannot be looked up" })

@@ -35,6 +35,7 @@ local monitor = c:app("monitor", { ctimanagers = { "ccm1", "ccm2" } })
 monitor:open(DESK.device)
 expect(monitor, "LineInService", DESK, within "5s")
 settle "5s"
+callout("2001", "At the branch. Its CallManager is at the other end of the WAN.")
 
 step("The WAN fails", [[The WAN link is about to fail. Nothing tells the phones; they find out when
 	their regular keepalive messages get no answer.
@@ -78,6 +79,7 @@ colleague:hangup()
 caller:hangup()
 expect(desk, "StationCallState", { state = "OnHook" }, within "3s")
 settle "5s"
+callout("2001", "Two separate phone systems. Each side connects only its own calls.")
 
 step("The WAN returns", [[The link is about to be repaired. The branch's phones are idle, and still
 	registered with the router. They check for ccm1 once a minute, and trust a link only after it has been

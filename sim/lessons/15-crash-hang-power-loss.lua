@@ -47,6 +47,7 @@ step("The cast", [[The nodes ccm2, ccm3 and ccm4 each serve one phone and one ap
 	As in a real system, phones and applications check on their node every 30 s (keepalive, heartbeat).]])
 local sales, support, billing = clients("sales", 2), clients("support", 3), clients("billing", 4)
 settle "5s"
+callout("ccm1", "Everybody's backup. Each of the other nodes will fail in a different way.")
 
 step("A crash", "Both programs on ccm2 are about to crash. The machine and its operating system keep running.")
 local crash = ask("When does phone 1002 register with ccm1?", TIMES)

@@ -83,6 +83,7 @@ end
 c:restore_wan "remote"
 c:start "ccm1:callmanager"
 wait_for_ccm1(m)
+callout("1001", "Back on ccm1. The next test can begin.")
 
 step("Test 2: a power failure", "The office's server room, with ccm1 and ccm2, loses power. Then 1001 tries to call 1002.")
 m = mark()

@@ -52,6 +52,7 @@ step("The cast", [[Customers, such as 1001, call route point 5000. The applicati
 
 	The application knows only one CTIManager, on ccm1.]])
 open_devices()
+callout("hotline", "It knows only one CTIManager. That is the one on ccm1.")
 
 step("A weak configuration", [[The CTIManager on ccm1 crashes. Two others are running, but the next call to
 	5000 reaches nobody.]])

@@ -27,6 +27,7 @@ step("Two customers call", [[A gateway connects the cluster to the public teleph
 	Both use ccm1 first. The agents' phones are on ccm2.]])
 local first, second = c:talk(mgcp, "1001"), c:talk(h323, "1002")
 settle "5s"
+callout("mgcp", "Two outside calls. One comes through each gateway.")
 
 step("The node loses power", [[ccm1 is about to lose power. Audio flows directly between each gateway and
 	its phone.

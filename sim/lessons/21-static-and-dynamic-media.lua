@@ -35,6 +35,7 @@ menu:open("CTIP_6001", STATIC)
 menu:open("CTIP_6002", DYNAMIC)
 expect(menu, "LineInService", times(2), within "5s")
 settle "5s"
+callout("6001", "Static: one address for all calls. 6002 is dynamic, with an address for each call.")
 
 step("Two calls", "1001 is about to call 6001, and 1002 to call 6002. menu answers both calls, and then does nothing more.")
 local q = ask("Which call has audio?", { "both", "only the call at 6001", "only the call at 6002", "neither" })

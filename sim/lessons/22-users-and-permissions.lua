@@ -91,3 +91,4 @@ step("Within the limit", [[The application releases 1002, and is within its limi
 monitor:deacquire(SECOND)
 expect(monitor, "jtapi.CiscoTermRemovedEv", { terminal = SECOND }, within "5s", clause "SUP-02")
 settle "5s"
+callout("1002", "Released. Two devices are open, which is within the limit.")

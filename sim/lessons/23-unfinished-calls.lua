@@ -29,6 +29,7 @@ local menu = c:app("menu", { ctimanagers = { "ccm3" } })
 menu:open "CTIRP_5000"
 expect(menu, "LineInService", { device = "CTIRP_5000", node = "ccm1" }, within "5s")
 settle "5s"
+callout("5000", "It offers each call to the application. Unanswered calls go to 1003.")
 
 step("The accept timer", [[Every offer starts a timer (CTI New Call Accept Timer), which is set to 4 s here.
 	It runs until the application reacts.
@@ -75,6 +76,7 @@ advance "1s"
 operator:transfer "1002"
 expect(second, "StationCallState", RINGS, within "5s")
 settle "5s"
+callout("1001", "On hold. 1003 is transferring this call to 1002, which rings.")
 
 step("A crash during the transfer", [[The CallManager on ccm2 is about to crash before the transfer is
 	complete. No audio flows to 1001 while it is on hold.]])

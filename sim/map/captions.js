@@ -1,7 +1,7 @@
 // Captions: what a beat means, in words for somebody who is new to CUCM. The cause comes before the effect.
 /* global lastAtMost, plural, listOf, capital, ROLE_NAMES, deviceLabel, devicesTitle, nodeTitle, serverTitle, programTitle, duration,
    faultIs, causeOfBeat, eventWords */
-/* exported caption, newsOf, faultSentences, asSentences */
+/* exported caption, newsOf, targetsOf, faultSentences, asSentences */
 const DETECTIONS = ['failsOver', 'twice', 'leaves', 'preserved', 'unlisted', 'disconnects', 'switches', 'givenUp', 'linkLost'];
 const STARTUP_EVENTS = ['ready', 'registers', 'connects', 'routes'];
 const AT_ONCE_MS = 500;
@@ -223,14 +223,19 @@ function outageSentences(film, beat, marks, events) {
 // Names keep their case.
 const asSentences = texts => texts.filter(text => text).map(text => (/^(a(?= c| node)|the|no|pool|phone|port|route|trunk|gateway|media|audio|each|calls) /.test(text) ? capital(text) : text).replace(/\.?$/, '.')).join(' ');
 
+// The things that the mark of a fault names.
+function targetsOf(film, { phone, target, peer }) {
+	const { program, node, device } = film.named, site = name => name && film.of.site.find(other => other.last?.id === name);
+	return [phone ?? target, peer].flatMap(name => program.get(name) || node.get(name) || device.get(name) || site(name) || []);
+}
+
 // The most important sentence of a beat, as { part, text }, or null.
 function newsOf(film, beat) {
-	const { program, node, device } = film.named, [mark] = beat.marks, [event] = toldEvents(film, beat), name = mark?.phone ?? mark?.target;
-	const [subject] = event?.subjects ?? [], site = film.of.site.find(other => other.last?.id && other.last.id === name);
+	const partOf = ({ subjects: [first], app }) => first.kind ? first : film.program(app, 'application') ?? film.named.device.get(first.device) ?? first.pool;
+	const event = toldEvents(film, beat).find(partOf), [part] = beat.marks.flatMap(mark => targetsOf(film, mark));
 	if (event)
-		return { part: subject.kind ? subject : film.program(event.app, 'application') ?? device.get(subject.device) ?? subject.pool,
-			text: asSentences([effectSentence(film, event, beat.end)]) };
-	return mark ? { part: program.get(name) ?? node.get(name) ?? device.get(name) ?? site, text: asSentences(faultSentences(film, beat.marks).slice(0, 1)) } : null;
+		return { part: partOf(event), text: asSentences([effectSentence(film, event, beat.end)]) };
+	return part ? { part, text: asSentences(faultSentences(film, beat.marks).slice(0, 1)) } : null;
 }
 
 // Returns { marks, news, cause, delay, effect }. The cluster's start is not `news`. A cause before `from` is left out.

@@ -74,11 +74,12 @@ function controlWires(map, most) {
 
 // From a phone to the nodes in its login URLs, if it is selected or its login is the latest news.
 function loginWires(map) {
-	const { film } = map, mark = film.lastMark(film.time, isTold), news = film.named.device.get(mark?.phone);
+	const { film } = map, news = film.named.device.get(film.lastMark(film.time, isTold)?.phone);
 	const phone = film.named.login.has(map.selected?.name) ? map.selected : news, from = anchorOf(map, phone);
 	return (from && film.named.login.get(phone.name)?.value || []).flatMap(number => {
-		const to = map.anchors.get(film.node(number)), silent = obstacle(viewOf(film), phone.pool.value.site, film.program(number));
-		const stop = phone === news && mark.failed && silent && 'end';
+		// The login service needs only the node, not its CallManager.
+		const to = map.anchors.get(film.node(number)), server = film.program(number), { stop: stopped, booting } = server?.value ?? {};
+		const stop = (stopped?.on === 'node' || booting || obstacle(viewOf(film), phone.pool.value.site, server, 'phones') === 'unreachable') && 'end';
 		return to ? { look: classes('login', stop && 'failed'), starts: deviceEnds(from), goals: edgeEnds(to.box, 'bottom', middleOf(from.box).x),
 			through: insidesOf(map, [phone]), above: true, arrows: { goal: !stop }, stop, note: 'login URL' } : [];
 	});

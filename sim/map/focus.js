@@ -1,7 +1,7 @@
 // Directs the eye on the map: zooms to some subjects, dims the rest, and adds small labels.
 /* global el, boxAt, middleOf, isWithin, keyOf, between */
 /* exported Focus */
-const ZOOM = { least: 0.66, most: 1.5, margin: 16, calloutRoom: 110 }, SUBJECT_RIM = 12, PIN_HEIGHT = 15;
+const ZOOM = { least: 0.6, most: 1.5, margin: 16 }, CALLOUT_ROOM = { beside: 110, below: 46, narrowWidth: 500 }, SUBJECT_RIM = 12, PIN_HEIGHT = 15;
 const NEVER_DIM = '.site, .sea, .banner, .pipe.down, .wan.down, .crack, .link-sign';
 
 const grown = ({ x, y, w, h }, rim) => boxAt(x - rim, y - rim, w + 2 * rim, h + 2 * rim);
@@ -55,12 +55,13 @@ class Focus {
 	zoom(areas) {
 		const { box, sheet, layout } = this.map, width = box.clientWidth - this.inset, height = box.clientHeight;
 		const wanted = areas.length ? boxAround(areas) : this.inset && boxAt(0, 0, layout.width, layout.height);
-		const fit = Math.min(width / (wanted.w + (width > 500 ? ZOOM.calloutRoom : 0)), (height - ZOOM.margin) / wanted.h);
+		const [beside, below] = width > CALLOUT_ROOM.narrowWidth ? [CALLOUT_ROOM.beside, 0] : [0, CALLOUT_ROOM.below];
+		const fit = Math.min(width / (wanted.w + beside), (height - ZOOM.margin - below) / wanted.h);
 		const scale = Math.min(fit, Math.max(ZOOM.most, layout.scale)), zooms = scale >= ZOOM.least;
 		// As little as possible of the view lies outside the map.
 		const start = (at, size, room, whole) => room > whole ? at + (size - room) / 2 : between(-4, at + (size - room) / 2, whole + 4 - room);
 		const [w, h] = [width / scale, height / scale];
-		this.view = zooms ? boxAt(start(wanted.x, wanted.w, w, layout.width), start(wanted.y, wanted.h, h, layout.height), w, h) : null;
+		this.view = zooms ? boxAt(start(wanted.x, wanted.w, w, layout.width), start(wanted.y, wanted.h, h - below / scale, layout.height), w, h) : null;
 		this.enlargement = zooms ? scale : 1;
 		box.classList.toggle('zoomed', zooms);
 		box.style.setProperty('--enlargement', this.enlargement);
@@ -69,13 +70,14 @@ class Focus {
 		this.view = zooms ? grown(this.view, -8 / scale) : null;
 	}
 
-	// Those of one part stand in a row on its top edge.
+	// Those of one part stand in a row on its top edge, joined by their look.
 	drawPins() {
 		for (const part of new Set(this.pins.map(pin => pin.part))) {
 			const box = this.map.parts.drawn.get(keyOf(part))?.box, pins = this.pins.filter(pin => pin.part === part);
+			const pill = look => el('b', { class: look }, pins.filter(pin => pin.look === look).map(pin => pin.text).join());
 			const place = box && (box.w > 60 ? boxAt(box.x + box.w - 36, box.y - 7, 36, PIN_HEIGHT) : boxAt(box.x, box.y - PIN_HEIGHT + 2, box.w, PIN_HEIGHT));
 			if (box)
-				this.map.parts.put('pin ' + keyOf(part), place, { class: 'pin', 'aria-hidden': true }, pins.map(({ text, look }) => el('b', { class: look }, text)));
+				this.map.parts.put('pin ' + keyOf(part), place, { class: 'pin', 'aria-hidden': true }, [...new Set(pins.map(pin => pin.look))].map(pill));
 		}
 	}
 

@@ -2,7 +2,7 @@
 // optionally words of its description (see words.js), or a list of words that it has in that order. A callout displays them.
 /* global el, boxAt, middleOf, sharedArea, between, sumOf, classes, keyOf, nodeTitle, programLabel, runsOf, runBox */
 /* exported partsNamed, markWords, ownCallout, drawCallouts */
-const CALLOUT_WIDTHS = [290, 200, 150], CALLOUT_GAPS = [12, 36, 70, 120], TAIL_INSET = 12;
+const CALLOUT_WIDTHS = [340, 270, 200, 150], CALLOUT_GAPS = [12, 36, 70, 120], TAIL_INSET = 12;
 // For each pixel that a callout hides, and for each of its `tail` and `height`.
 const COVER_COSTS = { pool: 0.1, other: 1, detail: 6, wire: 10, essential: 50, tail: 9, height: 15 }, DIM_COST = 0.25;
 
@@ -40,7 +40,7 @@ function markWords(lines, shows) {
 
 // A callout with a text of its own, whose first sentence stands out. `look` is 'good', 'bad' or nothing.
 function ownCallout(part, text, look) {
-	const [, first, rest] = /^(.*?(?:[.?!](?= )|$)) ?(.*)/s.exec(text);
+	const [, first, rest] = /^(.*?(?:[.?!](?= )|$)) ?(.*)/s.exec(text.replace(/(?<=\d) (?=m?s\b)/g, '\u00a0'));
 	return { part, look, own: true, lines: [{ text: first, marks: [[0, first.length]] }, { text: rest, marks: [] }].filter(line => line.text) };
 }
 
@@ -75,7 +75,7 @@ function calloutPlace(anchor, w, h, room, covered) {
 	return cheapest(xs.flatMap(x => ys.map(y => {
 		const box = place(x, y), { from, to, length } = tailOf(box, anchor), n = Math.floor(length / 8);
 		const tail = Array.from({ length: n }, (_, i) => boxAt(from.x + (to.x - from.x) * i / n - 4, from.y + (to.y - from.y) * i / n - 4, 8, 8));
-		return { box, cost: hidden(box, all) + sumOf(tail, piece => hidden(piece, covered)) + length * COVER_COSTS.tail + h * COVER_COSTS.height };
+		return { box, cost: hidden(box, all) + 2 * sumOf(tail, piece => hidden(piece, covered)) + length * COVER_COSTS.tail + h * COVER_COSTS.height };
 	})));
 }
 

@@ -122,7 +122,7 @@ class Player {
 
 	// ---- highlights ----
 
-	// While there is an aside, it is the caption's smaller line, and the timeline does not tell what comes next.
+	// While there is an aside, it is the caption's smaller line.
 	setAside(aside) {
 		if (aside !== this.aside && this.film) {
 			this.aside = aside;
@@ -234,7 +234,7 @@ class Player {
 			if (this.caption.textContent !== before)
 				this.fitCaption();
 		}
-		setText(this.awaited, this.aside ? '' : nextWords(film, this.told.next));
+		setText(this.awaited, nextWords(film, this.told.next));
 	}
 
 	// A long caption gets smaller, so that the map keeps its size.

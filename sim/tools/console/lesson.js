@@ -93,7 +93,7 @@ function displayOrder(q) {
 }
 
 function choiceForm(q, question) {
-	const all = displayOrder(q), choice = (n, onclick) => el('button', { type: 'button', 'data-choice': n, onclick }, q.choices[n - 1]);
+	const all = displayOrder(q), choice = (n, onclick) => el('button', { type: 'button', 'data-choice': n, onclick }, el('span', {}, q.choices[n - 1]));
 	if (!q.order)
 		return el('div', { class: 'choices' }, all.map(n => choice(n, () => giveAnswer(question, String(n)))));
 	// All are put in order by pressing one after another.

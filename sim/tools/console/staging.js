@@ -1,9 +1,9 @@
 // What the map shows for the step of a lesson: its subjects, one callout, and a board. Nothing here looks beyond the end of the
 // player's timeline, which is the next question while one is open.
 /* global $, el, film, player, story, telling, pendingAsk, isShown, storyPlays, mentionsIn, kindsIn, linkNames, colorNames, partsNamed, ownCallout,
-   newsOf, listCalls, sessionsOf, loginOf, abridged, eventBoard, userBoard, listBoard */
+   newsOf, targetsOf, listCalls, sessionsOf, loginOf, abridged, eventBoard, userBoard, listBoard */
 /* exported stageStep, startStaging */
-const BOARD_BESIDE_MIN = 760, BOARD_GAP = 12, PIN_NAME_MAX = 10;
+const BOARD_BESIDE_MIN = 760, BOARD_GAP = 12, BOARD_EVENTS_MIN = 3, PIN_NAME_MAX = 10;
 
 const beatsOf = (step, until) => film.beats.filter(beat => beat.end > step.from && beat.end <= until);
 const marksOf = (step, key, until) => film.marks.filter(mark => key in mark && mark.t > step.from && mark.t <= until);
@@ -13,20 +13,23 @@ function textOf(step) {
 	return [step.title, ...step.said, ...answered, ...open].join('\n');
 }
 
-function thingsOfBeat(beat) {
-	const { program, node, device } = film.named, named = name => program.get(name) ?? node.get(name) ?? device.get(name);
-	return [...beat.marks.flatMap(mark => [named(mark.phone ?? mark.target), named(mark.peer), film.of.site.find(site => site.last?.id && site.last.id === mark.target)]),
-		...beat.events.flatMap(event => [...event.subjects.filter(subject => subject.kind), film.program(event.node), film.program(event.app, 'application')])];
+const thingsOfBeat = ({ marks, events }) => [...marks.flatMap(mark => targetsOf(film, mark)),
+	...events.flatMap(event => [...event.subjects.filter(subject => subject.kind), film.program(event.node), film.program(event.app, 'application')])];
+
+// A device or an application brings along its server, and a site all of its servers.
+function servingParts(thing) {
+	if (thing.kind === 'site')
+		return film.present('program').filter(({ role, value }) => role !== 'application' && value.site === thing.name);
+	return thing.kind === 'device' ? film.program(thing.value.at) : thing.role === 'application' && film.node(sessionsOf(film, thing).at);
 }
 
-// What the text names, what the step changes, and what has failed. Each brings along its server and the other ends of its calls.
+// What the text names, what the step changes, and what has failed, with the other ends of their calls.
 function subjectsOf(step, text, named) {
 	const marks = [...marksOf(step, 'callout', player.to), ...marksOf(step, 'reveal', player.to)].filter(mark => mark.on);
 	const failed = film.present('program').filter(({ value }) => value.state !== 'ready' && value.fault);
 	const things = [...named, ...kindsIn(text, named), ...marks.flatMap(({ on }) => partsNamed(film, on)), ...beatsOf(step, player.to).flatMap(thingsOfBeat)];
-	const serverOf = thing => thing.kind === 'device' ? film.program(thing.value.at) : thing.role === 'application' && film.node(sessionsOf(film, thing).at);
 	const partners = listCalls(film).map(call => call.legs.map(leg => leg.device)).filter(ends => ends.some(end => things.includes(end))).flat();
-	const present = [...things, ...partners].filter(thing => thing?.value), all = present.length ? [...present, ...present.map(serverOf), ...failed] : [];
+	const present = [...things, ...partners].filter(thing => thing?.value), all = present.length ? [...present, ...present.flatMap(servingParts), ...failed] : [];
 	return [...new Set(all.filter(thing => thing).map(thing => thing.kind === 'program' && thing.role !== 'router' && film.node(thing.node) || thing))];
 }
 
@@ -36,7 +39,8 @@ function boardOf(step) {
 	if (board?.user || board?.title)
 		return board.user ? userBoard(board.user) : listBoard(board);
 	const apps = step.answers.filter(({ shows }) => shows.length > 1).flatMap(({ on }) => partsNamed(film, on)).filter(part => part.role === 'application');
-	return apps.length && !pendingAsk(step) && player.t > step.asks.at(-1)?.t ? { ...eventBoard(apps[0]), app: apps[0] } : null;
+	const events = apps.length > 0 && !pendingAsk(step) && player.t > step.asks.at(-1)?.t && eventBoard(apps[0]);
+	return events?.pins?.length >= BOARD_EVENTS_MIN ? { ...events, app: apps[0] } : null;
 }
 
 // The first that there is of: the answer that the student has asked to see, the lesson's own callout, an answer, the newest change,
@@ -50,7 +54,7 @@ function calloutFor(step, named, board) {
 		return { highlight };
 	if (own)
 		return { callout: ownCallout(partsNamed(film, own.on)[0], own.callout) };
-	const news = !pendingAsk(step) && beatsOf(step, player.t).map(beat => newsOf(film, beat)).findLast(found => found?.part);
+	const news = !pendingAsk(step) && beatsOf(step, player.t).map(beat => newsOf(film, beat)).findLast(found => found);
 	if (goal)
 		return { callout: ownCallout(news?.part, `${goal.points ? '\u2713 Goal met' : '\u2717 Goal not met'}. ${news?.text ?? ''}`, goal.points ? 'good' : 'bad') };
 	const first = !news && shown && !board && named.find(part => part.value), words = first && player.map.wording.lines(first).slice(0, 3);
@@ -90,8 +94,10 @@ function stageStep() {
 		return;
 	telling.staged = key;
 	const text = step ? textOf(step) : '', named = [...new Set(mentionsIn(text).map(({ part }) => part))], board = step ? boardOf(step) : null;
-	const { highlight, callout } = step ? calloutFor(step, named, board) : {}, subjects = step ? subjectsOf(step, text, named) : [];
+	const { highlight, callout } = step ? calloutFor(step, named, board) : {}, pinned = board?.pins.map(pin => pin.part) ?? [];
+	const subjects = step ? subjectsOf(step, text, [...named, ...pinned]) : [];
 	const pins = [...namePins(text, subjects), ...board?.pins ?? []];
+	player.box.classList.toggle('staged', !!step);
 	$('whole-map').hidden = !subjects.length;
 	$('whole-map').setAttribute('aria-pressed', !!telling.whole);
 	player.map.focus.set({ subjects: telling.whole ? [] : subjects, named, pins, callout, inset: drawBoard(board) });

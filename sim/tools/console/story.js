@@ -121,7 +121,9 @@ function drawStory() {
 	if (telling.begun)
 		keepPlace({ at, shown });
 	const last = flow.querySelector('.question') || flow.querySelector('.answer:is(.good, .bad)');
-	flow.scrollTop = last ? last.offsetTop - 4 : 0;
+	// The sheet of a narrow window has room for the text or for its first question, and the text comes first.
+	const unread = ask && ask === step.asks[0] && $('story').offsetTop > $('player').offsetTop + $('player').offsetHeight / 2;
+	flow.scrollTop = last && !unread ? last.offsetTop - 4 : 0;
 	if (focused || telling.answering)
 		(flow.querySelector('button:not(.see)') || next).focus({ preventScroll: true });
 	telling.answering = !!ask || telling.answering && next.disabled;
