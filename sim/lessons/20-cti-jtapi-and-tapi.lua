@@ -57,7 +57,7 @@ end
 settle "5s"
 reveal(q, "both ring at 5000", "A route point holds many calls at once, while its application decides where each should go.",
 	{ on = "5000", shows = "rings from 1001 rings from 1002" })
-callout("5000", "Two calls ring here at once. A route point is never busy.")
+callout("5000", "Two calls ring here at once. A route point can hold many.")
 
 step("A port", [[menu has also opened port 6001, a software phone for one conversation. To play a greeting, it
 	sends the call from 1001 there (a redirect), and answers it.]])

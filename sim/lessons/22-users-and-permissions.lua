@@ -38,11 +38,11 @@ reveal(q, "no, the login is refused", [[The user of every application must be in
 	{ on = "monitor", shows = "login refused" })
 callout("monitor", "Login refused. Its user is not in Standard CTI Enabled.")
 
-step("Controlled Devices", [[An administrator adds the user to Standard CTI Enabled. The application logs in again,
+step("Controlled Devices", [[An administrator has added the user to Standard CTI Enabled. The application logs in again,
 	and tries to open phones 1001 and 1002.]])
-q = ask("Which phones can it open?", { "only 1001", "both", "neither" })
 c:join_group("monitor", "Standard CTI Enabled")
 advance "1s"
+q = ask("Which phones can it open?", { "only 1001", "both", "neither" })
 monitor:provider_open()
 expect(monitor, "ProviderInService", within "5s", clause "GRP-01")
 monitor:open(FIRST)

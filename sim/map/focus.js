@@ -23,6 +23,8 @@ class Focus {
 		if (signature !== this.signature) {
 			Object.assign(this, { signature, subjects: new Set(subjects), named, pins, callout, inset });
 			this.map.redraw();
+			if (!this.view && subjects.length) // the map has to be scrolled
+				this.map.parts.drawn.get(keyOf(callout?.part ?? subjects[0]))?.scrollIntoView({ block: 'nearest' });
 		}
 	}
 
