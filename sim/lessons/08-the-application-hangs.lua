@@ -19,11 +19,11 @@ local c = cluster [[ return {
 local caller, on_failure = c:phone "1001", c:phone "1008"
 local RINGS = { state = "RingIn" }
 
-step("The cast", [[The application menu opens route point 5000, a number whose calls it distributes. If it
-	fails, waiting calls go to its failure number (CFOF), 1008.
+step("The cast", [[The application menu opens route point 5000. If it fails, waiting calls go to its failure
+	number (CFOF), 1008.
 
-	It is set to send its CTIManager a heartbeat every 5 s: a message that says it is alive. CTIManager
-	tolerates one missed heartbeat, but not two.]])
+	Every 5 s, it tells its CTIManager that it is alive (a heartbeat). CTIManager tolerates one missed
+	heartbeat, but not two.]])
 local menu = c:app("menu", { ctimanagers = { "ccm1" }, heartbeat = "5s" })
 menu:open "CTIRP_5000"
 expect(menu, "LineInService", { device = "CTIRP_5000" }, within "5s")

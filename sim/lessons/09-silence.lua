@@ -31,9 +31,9 @@ callout("6001", "Registered with ccm1. Its application is connected to ccm3.")
 step("The CallManager hangs", [[The CallManager on ccm1 is about to freeze, with its connections
 	still open.
 
-	At that moment, the application asks its CTIManager for a call from 6001 to 2001. CTIManager leaves no request open.
+	Just then, the application requests a call from 6001 to 2001. CTIManager answers every request.
 
-	This simulator is set to one heartbeat per second, and to give up after three missed ones.]])
+	This simulator sends one heartbeat per second, and gives up after three missed ones.]])
 local when = ask("With these settings, when does the CTIManager on ccm3 declare that CallManager failed?",
 	{ "immediately", "after about 3 s", "after 30 s", "never" })
 local request = ask("What response does the application get to its request?",

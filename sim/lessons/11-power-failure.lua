@@ -51,7 +51,7 @@ reveal(told, { "the route point is out of service", "the session is out of servi
 	[[The application first needs a session with the backup CTIManager. Only then can it reopen the route
 	point, which registers with ccm2.]],
 	{ on = "menu", shows = { "route point 5000 out", "session out", "session in", "route point 5000 in" } })
-callout("menu", "It sees only its CTIManager fail. The route point is lost first, and is back last.")
+callout("menu", "It sees only its CTIManager fail. The route point is lost before the session, and returns after it.")
 
 step("The node returns", [[The application and the route point are both on ccm2. The two programs on ccm1
 	are about to start again.]])

@@ -26,11 +26,11 @@ local operator, caller = c:phone "1001", c:phone "1002"
 local desk, colleague = c:phone "2001", c:phone "2002"
 local DESK, ROUTER = { device = "SEP000000002001" }, { node = "branch:srst" }
 
-step("The cast", [[Phones 2001 and 2002 are at a branch. They reach the CallManagers at headquarters over a
-	long-distance link, the WAN. The application monitor watches 2001.
+step("The cast", [[Branch phones 2001 and 2002 reach their CallManagers over a long-distance link, the WAN. The
+	application monitor watches 2001.
 
 	The branch's router can stand in for a CallManager: Survivable Remote Site Telephony (SRST). It has no
-	CTIManager, and no link to the cluster's nodes.]])
+	CTIManager, and no link to the cluster.]])
 local monitor = c:app("monitor", { ctimanagers = { "ccm1", "ccm2" } })
 monitor:open(DESK.device)
 expect(monitor, "LineInService", DESK, within "5s")

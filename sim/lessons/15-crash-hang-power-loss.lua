@@ -86,7 +86,7 @@ reveal(apps, "those of the hung node and the node without power", [[Both faults 
 	application: two intervals of silence. It took ]] .. app_time .. [[. Until then, its session (provider)
 	appears to work, but requests get no response.]],
 	{ on = "billing", shows = { "after", "session in service on ccm1" } })
-callout("1003", "The hang took " .. hang_time .. " to notice. The power loss took " .. loss_time .. ", and the crash less than 1 s.")
+callout("1003", "A hang took " .. hang_time .. " to notice. A power loss took " .. loss_time .. " for 1004, and a crash under 1 s for 1002.")
 
 step("The power returns", [[The node ccm4 is about to be switched on again.
 

@@ -49,7 +49,7 @@ expect(menu, "DeviceCallOpenLogicalChannel", { device = "CTIP_6002" }, within "5
 never(second, "MediaStreamStarted", within "2s", from(m), clause "MED-03")
 reveal(q, "only the call at 6001", [[CallManager already knows the static address. For the dynamic port, it has asked
 	menu for an address, and is still waiting.]], { on = "6002", shows = "hears nothing" })
-callout("6002", "No audio yet. This dynamic port has not given an address; the static 6001 has.")
+callout("6002", "No audio yet: this dynamic port has not given an address. The static port 6001 has audio.")
 
 step("The address arrives", [[menu replies with an address for the call at 6002, and the audio starts.
 	Without a reply, the call would fail.]])

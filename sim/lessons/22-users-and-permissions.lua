@@ -72,8 +72,8 @@ callout("1002", "Open, although it is not in the list. The new group allows any 
 step("The limits", [[By default, one application may open 2,000 devices (Maximum Devices Per Provider), and
 	all applications on one CTIManager 800 (Maximum Devices Per Node).
 
-	These limits are for capacity planning, not for access control. Here, the first is set to 2. The
-	application asks for a third phone, 1003.]])
+	These limits serve capacity planning, not access control. Here, the first is 2. The application asks for
+	a third phone, 1003.]])
 q = ask("What happens to the request for 1003?", { "it is refused", "1003 opens in place of 1001",
 	"the session is closed", "1003 opens, and all three stay in service" })
 m = mark()

@@ -36,13 +36,12 @@ function eventBoard(app) {
 	};
 }
 
-// On the map, each device that the user's application has opened or was refused gets a pin.
+// On the map, each device that the user's application has opened gets a pin.
 function userBoard(name) {
 	const { groups, devices, limit } = film.named.user.get(name)?.value ?? {}, app = film.present('program').find(other => programLabel(other) === name);
 	if (!groups)
 		return { title: 'User ' + name, contents: el('p', {}, 'The map does not have this user.'), pins: [] };
 	const open = app ? sessionsOf(film, app).open.map(seen => seen.device) : [], label = device => device.type + ' ' + deviceLabel(device);
-	const refused = (app ? eventsOf(film, app, BOARD_EVENTS_MAX) : []).flatMap(({ event }) => event.event === 'Response' && film.named.device.get(event.device) || []);
 	const section = (title, items) => [el('h4', {}, title), el('ul', {}, items.length ? items : boardItem('failed', 'none'))];
 	const controlled = devices.slice(0, BOARD_DEVICES_MAX).flatMap(device => film.named.device.get(device) ?? []), more = devices.length - controlled.length;
 	const slots = Math.min(Math.max(limit, open.length), 2 * BOARD_DEVICES_MAX);
@@ -53,7 +52,7 @@ function userBoard(name) {
 			el('h4', {}, 'Open now'), el('p', { class: classes('meter', open.length > limit && 'over') },
 				limit <= slots && Array.from({ length: slots }, (_, i) => el('i', { class: classes(i < open.length && 'used', i >= limit && 'extra') })),
 				`${plural(open.length, 'device')}, ${open.length > limit ? 'over the' : 'with a'} limit of ${limit.toLocaleString('en')}`)].flat(),
-		pins: [...open.map(part => ({ part, text: 'open', look: 'good' })), ...refused.filter(part => !open.includes(part)).map(part => ({ part, text: 'refused', look: 'bad' }))],
+		pins: open.map(part => ({ part, text: 'open', look: 'good' })),
 	};
 }
 

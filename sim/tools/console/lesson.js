@@ -34,7 +34,7 @@ const keptPlace = () => story.lesson && storedPlace()?.lesson === story.lesson ?
 const keepPlace = fields => story.lesson && storePlace({ ...keptPlace(), ...fields });
 
 // Without an answer, it skips the question.
-async function giveAnswer(question, answer) {
+async function sendAnswer(question, answer) {
 	const { lesson, given } = keptPlace();
 	if (await tell('answer', { question, answer, skip: !answer }) && lesson === story?.lesson)
 		keepPlace({ given: { ...given, [question]: answer ? [answer] : [] } });
@@ -95,10 +95,10 @@ function displayOrder(q) {
 function choiceForm(q, question) {
 	const all = displayOrder(q), choice = (n, onclick) => el('button', { type: 'button', 'data-choice': n, onclick }, el('span', {}, q.choices[n - 1]));
 	if (!q.order)
-		return el('div', { class: 'choices' }, all.map(n => choice(n, () => giveAnswer(question, String(n)))));
+		return el('div', { class: 'choices' }, all.map(n => choice(n, () => sendAnswer(question, String(n)))));
 	// All are put in order by pressing one after another.
 	const order = [];
-	const done = el('button', { type: 'button', class: 'button primary', disabled: true, onclick: () => giveAnswer(question, order.join(' ')) }, 'Submit');
+	const done = el('button', { type: 'button', class: 'button primary', disabled: true, onclick: () => sendAnswer(question, order.join(' ')) }, 'Submit');
 	const buttons = all.map(n => choice(n, () => { order.push(n); show(); }));
 	const again = el('button', { type: 'button', class: 'button flat', onclick: () => { order.length = 0; show(); } }, 'Reset');
 	function show() {

@@ -1,7 +1,7 @@
 // What the map shows for the step of a lesson: its subjects, one callout, and a board. Nothing here looks beyond the end of the
 // player's timeline, which is the next question while one is open.
 /* global $, el, film, player, story, telling, pendingAsk, isShown, storyPlays, mentionsIn, kindsIn, linkNames, colorNames, partsNamed, ownCallout,
-   newsOf, targetsOf, listCalls, sessionsOf, loginOf, abridged, eventBoard, userBoard, listBoard */
+   newsOf, targetsOf, listCalls, sessionsOf, eventsOf, programLabel, loginOf, abridged, eventBoard, userBoard, listBoard */
 /* exported stageStep, startStaging */
 const BOARD_BESIDE_MIN = 760, BOARD_GAP = 12, BOARD_EVENTS_MIN = 3, PIN_NAME_MAX = 10;
 
@@ -27,7 +27,8 @@ function servingParts(thing) {
 function subjectsOf(step, text, named) {
 	const marks = [...marksOf(step, 'callout', player.to), ...marksOf(step, 'reveal', player.to)].filter(mark => mark.on);
 	const failed = film.present('program').filter(({ value }) => value.state !== 'ready' && value.fault);
-	const things = [...named, ...kindsIn(text, named), ...marks.flatMap(({ on }) => partsNamed(film, on)), ...beatsOf(step, player.to).flatMap(thingsOfBeat)];
+	const pointedAt = ({ on, callout = '' }) => [...partsNamed(film, on), ...mentionsIn(callout).map(({ part }) => part)];
+	const things = [...named, ...kindsIn(text, named), ...marks.flatMap(pointedAt), ...beatsOf(step, player.to).flatMap(thingsOfBeat)];
 	const partners = listCalls(film).map(call => call.legs.map(leg => leg.device)).filter(ends => ends.some(end => things.includes(end))).flat();
 	const present = [...things, ...partners].filter(thing => thing?.value), all = present.length ? [...present, ...present.flatMap(servingParts), ...failed] : [];
 	return [...new Set(all.filter(thing => thing).map(thing => thing.kind === 'program' && thing.role !== 'router' && film.node(thing.node) || thing))];
@@ -86,6 +87,13 @@ function namePins(text, subjects) {
 	return [...[...new Set(byName.map(({ part }) => part))].map(part => ({ part, text: abridged(part.name, PIN_NAME_MAX) })), ...logins];
 }
 
+// A device shows which application it was refused to in this step, unless that application has it open now.
+const refusalPins = subjects => subjects.filter(part => part.role === 'application').flatMap(app => {
+	const refused = eventsOf(film, app, Infinity).flatMap(({ event }) => event.event === 'Response' && film.named.device.get(event.device) || []);
+	const isOpen = part => sessionsOf(film, app).open.some(seen => seen.device === part);
+	return [...new Set(refused)].filter(part => !isOpen(part)).map(part => ({ part, text: '\u2717 ' + abridged(programLabel(app), PIN_NAME_MAX), look: 'bad' }));
+});
+
 // Call it whenever the step, its state or the film's position may have changed.
 function stageStep() {
 	const step = storyPlays() && story.max > 0 && telling.begun && player.film === film && telling.steps[telling.at];
@@ -96,7 +104,7 @@ function stageStep() {
 	const text = step ? textOf(step) : '', named = [...new Set(mentionsIn(text).map(({ part }) => part))], board = step ? boardOf(step) : null;
 	const { highlight, callout } = step ? calloutFor(step, named, board) : {}, pinned = board?.pins.map(pin => pin.part) ?? [];
 	const subjects = step ? subjectsOf(step, text, [...named, ...pinned]) : [];
-	const pins = [...namePins(text, subjects), ...board?.pins ?? []];
+	const pins = [...namePins(text, subjects), ...refusalPins(subjects), ...board?.pins ?? []];
 	player.box.classList.toggle('staged', !!step);
 	$('whole-map').hidden = !subjects.length;
 	$('whole-map').setAttribute('aria-pressed', !!telling.whole);

@@ -1,7 +1,7 @@
 // Plays a lesson or a scenario step by step. The simulation runs ahead to the next question, and the page plays the film
 // that it leaves, so going back changes nothing on the server.
 /* global film, model, player, ladder, OUTSIDE, el, $, post, say, tell, choose, changed, draw, moveTime, extendTimeline, setText, setChildren,
-   fillElement, faultLabel, capital, choiceForm, answerCard, startLesson, course, linkNames, stageStep, startStaging, keptPlace, keepPlace, giveAnswer */
+   fillElement, faultLabel, capital, choiceForm, answerCard, startLesson, course, linkNames, stageStep, startStaging, keptPlace, keepPlace, sendAnswer */
 /* exported story, pendingAsk, isShown, storyPlays, onStory, forgetStory, refreshStory, storyMoved, stepStory, leaveSteps, startStory */
 const BEFORE_MARK = 0.0005; // marks are at least a microsecond apart from what came before them
 const READING_MS = 1200, WORD_MS = 200;
@@ -144,7 +144,7 @@ function runAhead() {
 function resumeStory(steps) {
 	const place = keptPlace(), question = story.answers.length + 1;
 	if (story.asks && place.given[question])
-		return telling.resent !== question && giveAnswer(telling.resent = question, ...place.given[question]);
+		return telling.resent !== question && sendAnswer(telling.resent = question, ...place.given[question]);
 	const answered = Math.max(steps.findLastIndex(s => s.asks.some(ask => isAnswered(ask.n))), 0);
 	const at = Math.min(place.at ?? answered, steps.length - !story.over);
 	Object.assign(telling, { begun: true, auto: !story.max, seen: (place.shown ? steps[at]?.to : steps[at]?.from) ?? steps[at - 1]?.to ?? -1 });
@@ -221,7 +221,7 @@ function stepStory(way) {
 	if (way < 0)
 		goToStep(Math.max(telling.at - 1, 0));
 	else if (pendingAsk(telling.steps[telling.at]))
-		giveAnswer(story.answers.length + 1);
+		sendAnswer(story.answers.length + 1);
 	else if (flow.scrollTop + flow.clientHeight < flow.scrollHeight - 4)
 		flow.scrollTop += 0.8 * flow.clientHeight;
 	else if (!$('story-next').disabled)
