@@ -112,7 +112,7 @@ function scoreForm() {
 function startFrame() {
 	document.body.classList.add('page', 'empty');
 	addModes(MODES, go);
-	Object.assign(course, { extras: exerciseEntries, play: playLesson });
+	Object.assign(course, { extras: exerciseEntries, play: playLesson, isOpen: () => mode === 'learn' });
 	$('brand').append(button([...$('brand').childNodes], () => go('front'), { id: 'home', class: '', title: 'Front page' }));
 	$('cluster').after(el('span', { id: 'offline' }, symbol('lock'), 'Runs offline. Nothing leaves your computer.'));
 	$('inspect').before(toolButton('restart', 'restart', 'Start over', restartPlay),

@@ -8,8 +8,8 @@ async function tell(path, body) {
 }
 
 // The web page replaces these. extras() are entries after the lessons, each with start(). play() returns true if it has taken
-// the lesson's cluster to another mode.
-const course = { extras: () => [], play: () => false };
+// the lesson's cluster to another mode, where isOpen() is false.
+const course = { extras: () => [], play: () => false, isOpen: () => true };
 
 // The place in the open lesson, which survives a reload: the step `at`, whether it is `shown`, and the answers `given` by question.
 const PLACE_KEY = 'rehome/lesson';
@@ -30,8 +30,8 @@ function storePlace(place) {
 	}
 }
 
-const keptPlace = () => story.lesson && storedPlace()?.lesson === story.lesson ? storedPlace() : { lesson: story.lesson, given: {} };
-const keepPlace = fields => story.lesson && storePlace({ ...keptPlace(), ...fields });
+const keptPlace = () => story.lesson && course.isOpen() && storedPlace()?.lesson === story.lesson ? storedPlace() : { lesson: story.lesson, given: {} };
+const keepPlace = fields => story.lesson && course.isOpen() && storePlace({ ...keptPlace(), ...fields });
 
 // Without an answer, it skips the question.
 async function sendAnswer(question, answer) {
