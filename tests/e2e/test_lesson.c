@@ -182,7 +182,7 @@ START_TEST(no_word_is_broken_at_the_edge_of_a_terminal)
 	answer("2\nit stays in service\n4 2 3 1\n");
 	snprintf(report, sizeof(report), "%s/r", rehome_place);
 	terminal_start(&t, argv);
-	terminal_shows(&t, "to the CTIManager on ccm3 and\r\nopens port 6001");
+	terminal_shows(&t, "It connects to the\r\nCTIManager on ccm3");
 	terminal_shows(&t, "menu: LineOutOfService CTIP_6001\r\n                           cause=");
 	terminal_shows(&t, "3 of 3 correct");
 	while (read(t.fd, t.shown, sizeof(t.shown)) > 0)
@@ -328,6 +328,12 @@ static const struct {
 	{ "goal('x', true, '', { on = '1001' })\n", "'on' and 'shows' must be used together" },
 	{ "goal('x', true, '', { on = 1001, shows = 'x' })\n", "on is a number, not a string" },
 	{ "reveal(ask('x', { 'a', 'b' }), 'a', '', { hint = 'x' })\n", "'hint'" },
+	{ "callout('1001')\n", "mine.lua:1: bad argument #2 to 'callout'" },
+	{ "board { title = 'x' }\n", "either a user, or a title and 1 to 12 items" },
+	{ "board { user = 'a', title = 'x', { 'y' } }\n", "either a user, or a title" },
+	{ "board { usr = 'a' }\n", "either a user, or a title" },
+	{ "board { title = 'x', { 'y' }, 'z' }\n", "write item 2 of the board as" },
+	{ "board { title = 'x', { 'y', state = 'ok' } }\n", "write item 1 of the board as" },
 };
 
 START_TEST(a_teachers_slip_is_told_with_its_line)
@@ -356,9 +362,23 @@ START_TEST(steps_are_reflowed_and_a_scenario_can_have_its_own_step)
 	rehome_says("\nStep 1 of 2: One\na b\n\nc\n\nStep 2 of 2: Two\nd\n");
 	rehome_write("own.lua", "cluster 'three-nodes'\n"
 				"function step(n) return n + 1 end goal, choose = step(1), 3\n"
+				"board, callout = {}, nil\n"
 				"step = goal + choose say('own ' .. step)\n");
 	ck_assert_int_eq(rehome_run("run own.lua"), 0);
 	rehome_says("own 5\n");
+}
+END_TEST
+
+START_TEST(a_terminal_has_the_lists_and_the_recap)
+{
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	rehome_write("list.lua", "lesson { title = 'T', text = 'Text', recap = 'One.\\n\\tTwo.' }\n"
+				 "cluster 'three-nodes'\n"
+				 "board { title = 'List', { 'a', state = 'open' }, { 'b' } }\n"
+				 "goal('Goal', true, 'Why')\n");
+	ck_assert_int_eq(rehome_typed("", "lesson list.lua"), 0);
+	rehome_tells((const char *[]){ "\nList\n  open    a\n          b\n", "Why",
+				       "\nRecap\nOne. Two.\n", "100 of 100 points", NULL });
 }
 END_TEST
 
@@ -507,6 +527,7 @@ int main(int argc, char **argv)
 		CASE(who_knows_a_part_is_told_the_rest_and_gets_a_part_of_the_points),
 		CASE(a_class_is_one_csv_file_and_a_student_one_json_file),
 		CASE(steps_are_reflowed_and_a_scenario_can_have_its_own_step),
+		CASE(a_terminal_has_the_lists_and_the_recap),
 		CASE(an_explanation_can_point_at_the_map),
 		CASE(a_missed_goal_costs_points_but_fails_only_the_reference_solution),
 		CASE(a_missed_goal_shows_its_hint_until_the_solution_is_requested),

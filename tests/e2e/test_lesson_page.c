@@ -97,6 +97,16 @@ static void check_layout(const char *lesson, const char *at, bool whole)
 		browser_askf("problems.push('%s: ' + bad)", name);
 }
 
+/* A step that has been shown has one callout or a board, and its callouts name parts of the map. */
+static void check_callout(const char *lesson)
+{
+	browser_askf("(selectAll('.callout').length > 1 || !document.querySelector('.callout, #board') || "
+		     "film.marks.some(mark => mark.callout && mark.t > telling.steps[telling.at].from && "
+		     "mark.t <= player.t && !partsNamed(film, mark.on).length)) && "
+		     "problems.push(`%s: step ${telling.at + 1} needs one callout`)",
+		     lesson);
+}
+
 /* Each question names what the map shows as its answer. Its link must lead to those words, highlighted. */
 static void check_answers(const char *lesson)
 {
@@ -124,6 +134,8 @@ static void take(const char *lesson, bool whole)
 		at = stage();
 		if (!is(at, "begins") && !is(at, "plays"))
 			check_layout(lesson, at, whole);
+		if (is(at, "shown"))
+			check_callout(lesson);
 		if (whole && is(at, "shown"))
 			check_answers(lesson);
 		browser_ask(is(at, "question") ? "pick('')"
@@ -181,6 +193,103 @@ START_TEST(no_labels_overlap_at_the_width_of_a_tablet)
 }
 END_TEST
 
+/* ---- what the map shows of a step ---- */
+
+#define TEXTS(selector) "selectAll('" selector "').map(e => e.textContent).join('|')"
+#define PIN(device)	"player.map.parts.drawn.get('pin ' + keyOf(film.named.device.get('" device "')))?.textContent"
+
+/* Goes on to the end of that step, with the first choice for each question. */
+static void show_step(int number)
+{
+	const char *at;
+
+	while (at = stage(), !is(at, "shown") || *browser_askf("telling.at + 1 < %d", number) == 't')
+		browser_ask(is(at, "question") ? "pick('')"
+			    : is(at, "plays")  ? "player.goTo(player.to)"
+					       : "$('story-next').click()");
+}
+
+START_TEST(a_teachers_step_gets_a_zoom_linked_names_and_a_callout)
+{
+	rehome_write("mine.lua", "local c = cluster 'three-nodes'\n"
+				 "step('One', 'Phone 1001 is not <b>10011.') advance '5s'\n"
+				 "step('Two', 'The CallManager of 1001 is about to crash.')\n"
+				 "local q = ask('Where does it go?', { 'on', 'nowhere' })\n"
+				 "c:kill 'ccm1:callmanager' advance '10s' reveal(q, 'on', '')\n");
+	begin("mine.lua");
+	show_step(1);
+	browser_shows(TEXTS("#story .name") " === '1001' && " FLOW ".includes('<b>10011')");
+	browser_shows(TEXTS(".callout") ".includes('on ccm1')");
+	browser_ask("window.color = e => getComputedStyle(e).getPropertyValue('--c'), "
+		    "window.drawn = name => player.map.parts.drawn.get(keyOf(partsNamed(film, name)[0])), "
+		    "window.dimmed = () => ['1001', '1002', 'ccm1:callmanager', 'ccm2:callmanager']"
+		    ".filter(name => drawn(name).matches('.dim')).join(), "
+		    "window.first = color(document.querySelector('#story .name'))");
+	browser_shows("!!first && first === color(drawn('1001')) && $('map').matches('.zoomed')");
+	browser_shows("dimmed() === '1002,ccm2:callmanager'");
+	browser_click("#whole-map");
+	browser_shows("!dimmed() && !$('map').matches('.zoomed')");
+	browser_click("#whole-map");
+	browser_click("#story .name");
+	browser_shows("drawn('1001').matches('.selected')");
+	browser_press("Escape");
+
+	/* The simulation has run ahead, but nothing points at the backup before the answer. */
+	ck_assert_str_eq(skip_to_decision(), "question");
+	browser_shows("dimmed().includes('ccm2') && !document.querySelector('.callout')");
+	show_step(2);
+	browser_shows("!dimmed().includes('ccm2') && " TEXTS(".callout") ".includes('ccm2')");
+	browser_shows("color(document.querySelector('#story .name')) === color(drawn('1001')) && "
+		      "color(drawn('1001')) !== first");
+}
+END_TEST
+
+START_TEST(a_board_has_the_order_of_events_a_users_rights_or_a_list)
+{
+	begin("11");
+	ck_assert_str_eq(skip_to_decision(), "question");
+	browser_shows("!$('board')");
+	show_step(2);
+	browser_shows("/route point 5000 out.*session out.*session in.*route point 5000 in/.test(" TEXTS(
+		"#board li") ")");
+
+	begin("22");
+	show_step(2);
+	browser_shows(TEXTS("#board .failed span") " === 'none'");
+	show_step(3);
+	browser_shows(TEXTS("#board .done > span") " === 'Standard CTI Enabledmay log in|phone 1001'");
+	browser_shows(PIN("SEP000000000001") " === 'open' && " PIN(
+		"SEP000000000002") " === '\u2717 monitor'");
+	show_step(5);
+	browser_shows(TEXTS("#board .over") " === '3 devices, over the limit of 2'");
+	browser_shows(PIN("SEP000000000002") " === 'open'");
+
+	begin("24");
+	show_step(5);
+	browser_shows(TEXTS("#board .failed span") " === '6. Put the user in its groups'");
+	browser_shows("!!document.querySelector('.callout.bad')");
+}
+END_TEST
+
+START_TEST(the_map_shows_an_api_a_refusal_and_the_path_of_a_login)
+{
+	begin("20");
+	show_step(1);
+	browser_shows("selectAll('.application').map(e => e.textContent.match(/J?TAPI/) + "
+		      "e.querySelector('b').textContent).sort().join() === 'JTAPImenu,TAPIdesk'");
+	show_step(5);
+	browser_shows(PIN("CTIP_6002") " === '\u2717 desk'");
+
+	begin("25");
+	show_step(2);
+	browser_shows("!!document.querySelector('.wires .login.failed') && " TEXTS(
+		".pin .bad") " === '\u2717 bob' && !document.querySelector('#caption .repair')");
+	show_step(3);
+	browser_shows("!!document.querySelector('.wires .login:not(.failed)') && " TEXTS(
+		".pin b") " === 'bob'");
+}
+END_TEST
+
 /* ---- one lesson ---- */
 
 /* Presses Enter on the button that has the focus. */
@@ -207,7 +316,7 @@ START_TEST(a_lesson_is_taken_by_keyboard_and_each_answer_follows_its_change)
 	stop_the_player();
 	console_page_tab_to("#mode-learn");
 	browser_press("Enter");
-	browser_shows("document.querySelector('.lessons .next b').textContent === '0'");
+	browser_shows("document.querySelector('.lessons .next b').textContent === '1.1'");
 	console_page_tab_to("[data-lesson^='01']");
 	browser_press("Enter");
 	browser_shows("$('story-place').textContent === 'Step 1 of 30 of 300 points' && !tab");
@@ -250,7 +359,7 @@ START_TEST(a_lesson_is_taken_by_keyboard_and_each_answer_follows_its_change)
 
 	browser_shows(TEXT(".score") " === '133 of 300 points'");
 	press("Next lesson: The primary CallManager returns");
-	browser_shows("$('story-title').textContent.startsWith('Lesson 2:')");
+	browser_shows("$('story-title').textContent === 'The primary CallManager returns'");
 	browser_click("#tab-lessons");
 	browser_shows(TEXT("[data-lesson^=\"01\"].done small") " === '\u2713 133 of 300'");
 	ck_assert_str_eq(browser_ask("document.querySelectorAll('.lessons .done').length"), "1");
@@ -325,9 +434,8 @@ START_TEST(a_challenge_is_failed_and_then_passed)
 		      ".startsWith('The cluster did not survive every test100 of 200 points')");
 	browser_click("#story-back");
 	browser_shows(FLOW ".includes('Goal not met')");
-	/* A reload goes on from the last choice, and skips no test. */
 	browser_reload();
-	browser_shows(FLOW ".startsWith('Your repair')");
+	browser_shows(FLOW ".includes('Goal not met')");
 	add_functions();
 	skip_to_decision();
 	expect_another_lesson();
@@ -452,6 +560,9 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(each_step_of_each_lesson_fits_a_laptop_screen_and_shows_its_answers),
 		CASE(no_labels_overlap_at_the_width_of_a_tablet),
+		CASE(a_teachers_step_gets_a_zoom_linked_names_and_a_callout),
+		CASE(a_board_has_the_order_of_events_a_users_rights_or_a_list),
+		CASE(the_map_shows_an_api_a_refusal_and_the_path_of_a_login),
 		CASE(a_lesson_is_taken_by_keyboard_and_each_answer_follows_its_change),
 		CASE(predictions_are_shuffled_once_and_answered_by_the_lessons_numbers),
 		CASE(a_double_click_answers_one_question_and_a_reload_keeps_the_step),

@@ -115,8 +115,18 @@ static bool read_question(struct student *s, const struct sim_question *q,
 static void read_explanation(struct student *s, const struct lesson_answer *a)
 {
 	check_text(a->why, WHY_WORDS_MAX);
+	/* In the step of the question, or in the next one. */
 	if (a->kind == SIM_PREDICTION)
-		ck_assert_uint_eq(asked_in[a - s->answers], run.steps_n);
+		ck_assert_uint_le(run.steps_n, asked_in[a - s->answers] + 1);
+}
+
+static size_t count_sentences(const char *text)
+{
+	size_t n = 0;
+
+	for (; (text = strchr(text, '.')); text++)
+		n += !text[1] || text[1] == ' ';
+	return n;
 }
 
 START_TEST(a_lesson_is_a_short_story_in_plain_words)
@@ -127,6 +137,8 @@ START_TEST(a_lesson_is_a_short_story_in_plain_words)
 	     &(struct lesson_seat){ .hear = read_question, .revealed = read_explanation });
 	check_text(student.title, 8);
 	check_text(student.text, STEP_WORDS_MAX);
+	check_text(student.recap, STEP_WORDS_MAX);
+	ck_assert(count_sentences(student.recap) == 2 || count_sentences(student.recap) == 3);
 	for (size_t i = 0; i < student.n; i++) {
 		check_text(student.answers[i].question, 20);
 		ck_assert(student.answers[i].right || student.answers[i].kind == SIM_SETTING);

@@ -22,6 +22,7 @@
 #define AUDIT                                                                                      \
 	"audit export.db --json --no-report --maintenance hq-sub1.example.com,hq-sub2.example.com"
 #define EXPORT "docs/examples/three-sites"
+#define EXERCISES 3
 
 #define open_page	    web_page_open
 #define set_up		    web_page_set_up
@@ -184,13 +185,13 @@ START_TEST(every_lesson_gives_the_native_score_which_is_kept)
 		rehome_says(score);
 	}
 	open_page("#lesson=03-no-member-left");
-	says("$('story-title').textContent", "Lesson 3");
+	says("$('story-title').textContent", "Every CallManager in the group fails");
 	browser_ask("await until(() => telling.steps.length > 1), goToStep(1)");
 	enter_play();
 	browser_click("#mode-learn");
 	browser_shows("telling.begun && telling.at === 1");
 	browser_click("#story-leave");
-	snprintf(score, sizeof(score), "Done: %zu of %zu", all.gl_pathc, all.gl_pathc);
+	snprintf(score, sizeof(score), "Done: %zu of %zu", all.gl_pathc, all.gl_pathc + EXERCISES);
 	says("$('pane-lessons').textContent", score);
 	browser_click("#student-name");
 	browser_type("=A, b");
@@ -198,6 +199,32 @@ START_TEST(every_lesson_gives_the_native_score_which_is_kept)
 	says("saved['rehome-scores.csv']",
 	     "\"'=A, b\",04-phones-move-by-themselves,Phones fail over on their own,200,");
 	globfree(&all);
+}
+END_TEST
+
+START_TEST(a_lesson_survives_a_reload_and_leads_into_play)
+{
+	open_page("#lesson=07-the-application-dies");
+	browser_ask("await until(() => telling.steps.length > 1), goToStep(1)");
+	browser_shows("telling.at === 1");
+	browser_ask("await until(() => ($('story-next').click(), document.querySelector('.question')))");
+	browser_click("[data-choice='2']");
+	browser_shows("story.answers.length === 1 && !!storedPlace().given[1]");
+	browser_ask("sessionStorage.expected = [telling.at, story.answers[0].given]");
+	browser_reload();
+	web_page_prepare();
+	browser_shows("telling.begun && [telling.at, story.answers[0].given].join() === "
+		      "sessionStorage.expected");
+	browser_click("#story-leave");
+
+	browser_ask("await takeLesson('07-the-application-dies'), window.ended = player.t");
+	browser_click_button("Try this cluster yourself");
+	browser_shows("mode === 'play' && telling.left && player.t >= ended && "
+		      "film.of.program.find(p => p.role === 'application').value.state === 'down'");
+	browser_ask("await act('kill', { target: 'ccm1' })");
+	browser_shows("film.named.program.get('ccm1:callmanager').value.state === 'down'");
+	browser_click("#mode-learn");
+	says("$('pane-lessons').textContent", "Done: 1 of");
 }
 END_TEST
 
@@ -569,6 +596,7 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(each_cluster_of_play_starts_with_its_calls, set_up, tear_down),
 		SUITE_CASE_WITH(every_lesson_gives_the_native_score_which_is_kept, set_up,
 				tear_down),
+		SUITE_CASE_WITH(a_lesson_survives_a_reload_and_leads_into_play, set_up, tear_down),
 		SUITE_CASE_WITH(a_written_test_survives_a_reload_and_runs_natively, set_up,
 				tear_down),
 		SUITE_CASE_WITH(a_mistake_is_shown_at_its_line_and_the_page_stays_usable, set_up,

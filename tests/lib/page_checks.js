@@ -107,9 +107,13 @@ async function layoutProblems(whole) {
 	await new Promise(requestAnimationFrame);
 	const page = document.documentElement, map = document.getElementById('map'), boxes = textBoxes(document.getElementById('player'));
 	// A text with an ellipsis has two boxes.
-	// A callout covers what is behind it.
-	const layerOf = box => box[5].parentElement.closest('.callout, .banner');
+	// A callout covers what is behind it, and so does the board.
+	const layerOf = box => box[5].parentElement.closest('.callout, .banner, #board');
 	const overlap = (a, b) => a[5] !== b[5] && layerOf(a) === layerOf(b) && Math.min(a[3], b[3]) - Math.max(a[1], b[1]) > 1 && Math.min(a[4], b[4]) - Math.max(a[2], b[2]) > 1;
+	const isCut = e => {
+		const r = e.getBoundingClientRect(), view = map.getBoundingClientRect();
+		return r.left < view.left || r.right > view.right || r.top < view.top || r.bottom > view.bottom;
+	};
 	const uncovered = e => {
 		const r = e.getBoundingClientRect();
 		return [r.top + 3, r.bottom - 3].every(y => e.contains(document.elementFromPoint(r.left + r.width / 2, y)));
@@ -117,7 +121,8 @@ async function layoutProblems(whole) {
 	return [
 		boxes.length < 8 && 'the map has no text',
 		(page.scrollWidth > innerWidth || whole && page.scrollHeight > innerHeight) && 'the page scrolls',
-		(map.scrollWidth > map.clientWidth || whole && map.scrollHeight > map.clientHeight) && 'the map scrolls',
+		!map.matches('.zoomed') && (map.scrollWidth > map.clientWidth || whole && map.scrollHeight > map.clientHeight) && 'the map scrolls',
+		...selectAll('.zoomed :is(.callout, .pin, :is([data-device], [data-program]):not(.dim))').filter(isCut).map(e => `the zoom cuts off "${e.title || e.textContent}"`),
 		...boxes.flatMap((a, i) => boxes.slice(0, i).filter(b => overlap(a, b)).map(b => `"${a[0]}" overlaps "${b[0]}"`)),
 		...selectAll(whole ? '.question :is(p, button), #story-back, .ways button, #slider' : ':not(*)').filter(e => !uncovered(e))
 			.map(e => `"${e.textContent}" is cut off`),
