@@ -213,7 +213,7 @@ START_TEST(a_teachers_step_gets_a_zoom_linked_names_and_a_callout)
 {
 	rehome_write("mine.lua", "local c = cluster 'three-nodes'\n"
 				 "step('One', 'Phone 1001 is not <b>10011.') advance '5s'\n"
-				 "step('Two', 'The CallManager of 1001 is about to crash.')\n"
+				 "step('Two', 'Phone 1001 is about to be disconnected.')\n"
 				 "local q = ask('Where does it go?', { 'on', 'nowhere' })\n"
 				 "c:kill 'ccm1:callmanager' advance '10s' reveal(q, 'on', '')\n");
 	begin("mine.lua");

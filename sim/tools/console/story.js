@@ -1,6 +1,6 @@
 // Plays a lesson or a scenario step by step. The simulation runs ahead to the next question, and the page plays the film
 // that it leaves, so going back changes nothing on the server.
-/* global film, model, player, ladder, OUTSIDE, el, $, post, say, tell, choose, changed, draw, moveTime, extendTimeline, setText, setChildren,
+/* global film, model, player, ladder, OUTSIDE, el, $, post, say, choose, changed, draw, moveTime, extendTimeline, setText, setChildren,
    fillElement, faultLabel, capital, choiceForm, answerCard, startLesson, course, linkNames, stageStep, startStaging, keptPlace, keepPlace, sendAnswer */
 /* exported story, pendingAsk, isShown, storyPlays, onStory, forgetStory, refreshStory, storyMoved, stepStory, leaveSteps, startStory */
 const BEFORE_MARK = 0.0005; // marks are at least a microsecond apart from what came before them
