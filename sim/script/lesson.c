@@ -186,8 +186,9 @@ static int do_board(lua_State *L)
 	if (title && !e->run->options.quiet)
 		sim_wrap("\n%s\n", title);
 	for (size_t i = 0; i < n; i++) {
-		json_array_append_new(items, json_pack("{s:o, s:s}", "text", sim_json_text(texts[i]),
-						       "state", states[i]));
+		json_array_append_new(items,
+				      json_pack("{s:o, s:s}", "text", sim_json_text(texts[i]),
+						"state", states[i]));
 		if (!e->run->options.quiet)
 			sim_wrap("  %-6s  %s\n", states[i], texts[i]);
 	}

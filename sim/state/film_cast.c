@@ -171,9 +171,9 @@ static void cast_login(struct sim_film *f, const char *phone)
 	all = json_array();
 	for (int i = 0; i < n; i++)
 		json_array_append_new(all, json_integer(nodes[i]));
-	film_set_json(f,
-		      cast(f, FILM_LOGIN, phone, json_pack("[s, o]", "login", sim_json_text(phone))),
-		      all);
+	film_set_json(
+		f, cast(f, FILM_LOGIN, phone, json_pack("[s, o]", "login", sim_json_text(phone))),
+		all);
 }
 
 /* Each takes queries, so a large cluster has none of them. */

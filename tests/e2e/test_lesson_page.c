@@ -100,8 +100,10 @@ static void check_layout(const char *lesson, const char *at, bool whole)
 /* A step that has been shown has one callout or a board, and its callouts name parts of the map. */
 static void check_callout(const char *lesson)
 {
-	browser_askf("(selectAll('.callout').length > 1 || !document.querySelector('.callout, #board') || "
-		     "film.marks.some(mark => mark.callout && mark.t > telling.steps[telling.at].from && "
+	browser_askf("(selectAll('.callout').length > 1 || !document.querySelector('.callout, "
+		     "#board') || "
+		     "film.marks.some(mark => mark.callout && mark.t > "
+		     "telling.steps[telling.at].from && "
 		     "mark.t <= player.t && !partsNamed(film, mark.on).length)) && "
 		     "problems.push(`%s: step ${telling.at + 1} needs one callout`)",
 		     lesson);
@@ -196,14 +198,17 @@ END_TEST
 /* ---- what the map shows of a step ---- */
 
 #define TEXTS(selector) "selectAll('" selector "').map(e => e.textContent).join('|')"
-#define PIN(device)	"player.map.parts.drawn.get('pin ' + keyOf(film.named.device.get('" device "')))?.textContent"
+#define PIN(device)                                                                                \
+	"player.map.parts.drawn.get('pin ' + keyOf(film.named.device.get('" device                 \
+	"')))?.textContent"
 
 /* Goes on to the end of that step, with the first choice for each question. */
 static void show_step(int number)
 {
 	const char *at;
 
-	while (at = stage(), !is(at, "shown") || *browser_askf("telling.at + 1 < %d", number) == 't')
+	while (at = stage(),
+	       !is(at, "shown") || *browser_askf("telling.at + 1 < %d", number) == 't')
 		browser_ask(is(at, "question") ? "pick('')"
 			    : is(at, "plays")  ? "player.goTo(player.to)"
 					       : "$('story-next').click()");
@@ -221,7 +226,8 @@ START_TEST(a_teachers_step_gets_a_zoom_linked_names_and_a_callout)
 	browser_shows(TEXTS("#story .name") " === '1001' && " FLOW ".includes('<b>10011')");
 	browser_shows(TEXTS(".callout") ".includes('on ccm1')");
 	browser_ask("window.color = e => getComputedStyle(e).getPropertyValue('--c'), "
-		    "window.drawn = name => player.map.parts.drawn.get(keyOf(partsNamed(film, name)[0])), "
+		    "window.drawn = name => player.map.parts.drawn.get(keyOf(partsNamed(film, "
+		    "name)[0])), "
 		    "window.dimmed = () => ['1001', '1002', 'ccm1:callmanager', 'ccm2:callmanager']"
 		    ".filter(name => drawn(name).matches('.dim')).join(), "
 		    "window.first = color(document.querySelector('#story .name'))");
@@ -250,14 +256,16 @@ START_TEST(a_board_has_the_order_of_events_a_users_rights_or_a_list)
 	ck_assert_str_eq(skip_to_decision(), "question");
 	browser_shows("!$('board')");
 	show_step(2);
-	browser_shows("/route point 5000 out.*session out.*session in.*route point 5000 in/.test(" TEXTS(
-		"#board li") ")");
+	browser_shows(
+		"/route point 5000 out.*session out.*session in.*route point 5000 in/.test(" TEXTS(
+			"#board li") ")");
 
 	begin("22");
 	show_step(2);
 	browser_shows(TEXTS("#board .failed span") " === 'none'");
 	show_step(3);
-	browser_shows(TEXTS("#board .done > span") " === 'Standard CTI Enabledmay log in|phone 1001'");
+	browser_shows(
+		TEXTS("#board .done > span") " === 'Standard CTI Enabledmay log in|phone 1001'");
 	browser_shows(PIN("SEP000000000001") " === 'open' && " PIN(
 		"SEP000000000002") " === '\u2717 monitor'");
 	show_step(5);

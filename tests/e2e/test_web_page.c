@@ -21,7 +21,7 @@
 #define MOVED	 "film.named.device.get('SEP000000001005').value.at === 3"
 #define AUDIT                                                                                      \
 	"audit export.db --json --no-report --maintenance hq-sub1.example.com,hq-sub2.example.com"
-#define EXPORT "docs/examples/three-sites"
+#define EXPORT	  "docs/examples/three-sites"
 #define EXERCISES 3
 
 #define open_page	    web_page_open
@@ -207,7 +207,8 @@ START_TEST(a_lesson_survives_a_reload_and_leads_into_play)
 	open_page("#lesson=07-the-application-dies");
 	browser_ask("await until(() => telling.steps.length > 1), goToStep(1)");
 	browser_shows("telling.at === 1");
-	browser_ask("await until(() => ($('story-next').click(), document.querySelector('.question')))");
+	browser_ask("await until(() => ($('story-next').click(), "
+		    "document.querySelector('.question')))");
 	browser_click("[data-choice='2']");
 	browser_shows("story.answers.length === 1 && !!storedPlace().given[1]");
 	browser_ask("sessionStorage.expected = [telling.at, story.answers[0].given]");

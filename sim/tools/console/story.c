@@ -279,7 +279,8 @@ char *story_tell(struct story *s, int64_t now_ns, bool all)
 					    "max", (int)run->questions_total * 100, "challenge",
 					    run->challenge));
 	if (over)
-		json_object_update_new(o, json_pack("{s:o, s:o, s:o, s:o, s:b, s:O?}", "recap", sim_json_text(student->recap), "warnings",
+		json_object_update_new(o, json_pack("{s:o, s:o, s:o, s:o, s:b, s:O?}", "recap",
+						    sim_json_text(student->recap), "warnings",
 						    sim_run_warnings(run), "refusals",
 						    sim_run_refusals(run), "unstruck",
 						    sim_json_text(run->unstruck), "asserts",
