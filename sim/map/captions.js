@@ -100,7 +100,7 @@ function callIdAt(film, device, t) {
 // In the order of a caption. Each gets the event's words: `who` for its subjects, verb() to agree with them, and
 // the titles of `node`, `from` and `app`.
 const SENTENCES = {
-	changeRefused: e => 'a change is refused: ' + e.subjects.at(-1).refused,
+	changeRefused: e => 'a change is refused: ' + e.subjects.at(-1).refused.replace(/^\w+: /, ''), // without the command's name
 	ready: e => `${e.who} ${e.verb('is', 'are')} running`,
 	exits: e => `${e.who} ${e.verb('has', 'have')} ended`,
 	throttles: e => `${e.who} ${e.verb('refuse')} new calls (Code Yellow)`,
@@ -133,7 +133,7 @@ const SENTENCES = {
 	busy: e => `${e.who} ${e.verb('get')} a busy tone`,
 	fails: e => `the call from ${e.who} cannot be connected`,
 	deaf: e => `no audio reaches ${e.who}`,
-	hears: e => `audio reaches ${e.who} again`,
+	hears: e => `audio now reaches ${e.who}`,
 	seenOut: e => `${e.app} sees ${e.who} go out of service`,
 	seenIn: e => `${e.app} sees ${e.who} back in service on ${e.node}`,
 	kept: e => `${e.node} keeps ${e.who} registered in case the application returns`,

@@ -50,7 +50,7 @@ function cellsOf(map, devices, numbered) {
 // A small sign for what its block does not tell, or false.
 function deviceBadge(film, device, place, { call, paired }) {
 	const [leg] = callsOf(film, device), badge = (name, look) => el('em', { class: look }, symbol(name));
-	if (leg ? ['BUSY', 'REORDER', 'DISCONNECTED'].includes(leg.state) : failureOf(film, device)?.outcome === 'dropped')
+	if (leg ? ['BUSY', 'REORDER', 'DISCONNECTED'].includes(leg.state) : failureOf(film, device))
 		return badge('cross', 'failed');
 	if (leg?.deaf && call.look !== 'held' && !(paired && isSilent(call)))
 		return badge('muted', 'failed');

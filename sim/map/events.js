@@ -29,7 +29,7 @@ const EVENT_WORDS = {
 	ProviderDeviceConfigurationChanged: (event, is) => `${is.device} ${DEVICE_CHANGES[event.change]}`,
 	DeviceInService: (event, is) => `${is.device} in service on ${is.server}`,
 	DeviceOutOfService: (event, is) => `${is.device} out of service` + (OUTAGE_CAUSES[event.cause] ? ': ' + OUTAGE_CAUSES[event.cause] : ''),
-	DeviceClosed: (event, is) => `${is.device} closed` + (event.text ? ': ' + event.text : ''),
+	DeviceClosed: (event, is) => `${is.device} closed` + (event.error === 'ACCESS_TO_DEVICE_DENIED' ? ': the application no longer controls it' : event.text ? ': ' + event.text : ''),
 	LineInService: event => `line ${event.dn} in service`,
 	LineOutOfService: event => `line ${event.dn} out of service`,
 	NewCall: event => `new call at ${event.dn}${callerOf(event)}`,

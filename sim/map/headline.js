@@ -8,16 +8,18 @@ const STATE_WORDS = {
 	out: verb => verb('has', 'have') + ' no service',
 	unaware: verb => verb('looks', 'look') + ' fine but cannot call',
 	offline: verb => verb('is', 'are') + ' offline',
+	dropped: verb => 'lost ' + verb('its call', 'their calls'),
 	twice: verb => verb('is', 'are') + ' registered twice',
 	back: (verb, server) => verb('is', 'are') + ' back on ' + server,
 	moved: (verb, server) => 'moved to ' + server,
+	detours: (verb, server) => verb('falls', 'fall') + ` back to ${server} on each call`,
 	stays: (verb, server) => verb('is', 'are') + ' still on ' + server,
 	preserved: verb => verb('is', 'are') + ' still talking',
 	deserted: verb => verb('has', 'have') + ' no application',
 	closed: verb => verb('is', 'are') + ' closed',
 	waiting: verb => verb('has', 'have') + ' not noticed',
 };
-const STATES_BY_IMPORTANCE = Object.keys(STATE_WORDS), SERVED_STATES = ['back', 'moved', 'stays'];
+const STATES_BY_IMPORTANCE = Object.keys(STATE_WORDS), SERVED_STATES = ['back', 'moved', 'detours', 'stays'];
 const CLAUSES_MAX = 4, EARLIER_MAX = 2, HINT = 'Click anything to see why.';
 
 const verbFor = count => (one, more) => count === 1 ? one : more;
@@ -159,7 +161,7 @@ function headlineOf(film, [lead, ...others], change) {
 	// Beside other incidents, a loss may be theirs.
 	const ownLoss = alone || !effect ? losses.splice(0, 1).map(text => alone ? text : 'Now ' + text) : [];
 	const harmless = alone && lead.lasts && lead.marks[0].on !== 'phone';
-	const sequel = effect || (harmless ? 'but every phone stays registered' : '');
+	const sequel = effect || (harmless ? `but every ${film.present('device').some(isPhone) ? 'phone' : 'device'} stays registered` : '');
 	const untoldChange = !(change.cause && effect) && change.effect;
 	return {
 		cause: asSentences([cause]).replace(/\.$/, sequel ? ',' : '.'),

@@ -29,8 +29,14 @@ function deviceState(film, lasting, device) {
 	if (device.value.phase === 'kept')
 		return { thing: device, state: 'deserted', cause: causeOf(device, 'phase') };
 	if (look === 'in')
-		return { thing: device, state: away ? 'moved' : 'back', cause: causeOf(device, 'at'), node };
+		return { thing: device, state: !away ? 'back' : device.value.move === 'per call' ? 'detours' : 'moved', cause: causeOf(device, 'at'), node };
 	return { thing: device, state: look, cause: causeOf(device, look === 'twice' ? 'twice' : 'at'), node };
+}
+
+// A phone can also have lost its last call.
+function droppedState(film, device) {
+	const story = film.named.story.get(device.name);
+	return isPhone(device) && story?.value?.failure?.outcome === 'dropped' ? { thing: device, state: 'dropped', cause: causeOf(story, 'failure') } : [];
 }
 
 function sessionState(film, lasting, provider) {
@@ -68,7 +74,7 @@ class Incidents {
 		if (!this.byCause.has(cause))
 			this.byCause.set(cause, this.of(!this.known(marks[0])?.lasts && repairMark(this.film, marks) || marks[0]));
 		const { groups, repair } = this.byCause.get(cause);
-		const told = repair && state === 'moved' && marks[0].role === 'begins' ? 'stays' : state;
+		const told = state === 'moved' && (!marks.length || repair && marks[0].role === 'begins') ? 'stays' : state;
 		const key = [told, node || 0, isPhone(thing) || thing.kind].join();
 		if (!groups.has(key))
 			groups.set(key, { state: told, node, things: [] });
@@ -89,6 +95,9 @@ function situationOf(film, newest) {
 	// An unplugged phone is the fault itself, and a port that was never opened is no news.
 	for (const found of states)
 		if (found.state !== 'back' && found.state !== 'off' && (found.cause || found.state !== 'closed'))
+			incidents.blame(found);
+	for (const found of film.present('device').flatMap(device => droppedState(film, device)))
+		if (incidents.known(film.causes.get(found.cause)?.[0])?.lasts)
 			incidents.blame(found);
 	// To be at its primary is worth telling only after a repair.
 	for (const found of states)

@@ -294,7 +294,22 @@ START_TEST(the_map_shows_an_api_a_refusal_and_the_path_of_a_login)
 		".pin .bad") " === '\u2717 bob' && !document.querySelector('#caption .repair')");
 	show_step(3);
 	browser_shows("!!document.querySelector('.wires .login:not(.failed)') && " TEXTS(
-		".pin b") " === 'bob'");
+		".pin b") " === 'alice|bob'");
+}
+END_TEST
+
+START_TEST(a_lost_call_is_in_the_headline_and_marked_on_its_phone)
+{
+	begin("19");
+	show_step(2);
+	browser_shows("$('caption').innerText.includes('so phone 1002 lost its call')");
+	show_step(4);
+	browser_shows("!$('caption').innerText.includes('lost its call')");
+
+	begin("23");
+	show_step(3);
+	browser_shows(
+		"selectAll('.device:has(.failed)').map(e => e.thing.number).join() === '1001'");
 }
 END_TEST
 
@@ -571,6 +586,7 @@ int main(int argc, char **argv)
 		CASE(a_teachers_step_gets_a_zoom_linked_names_and_a_callout),
 		CASE(a_board_has_the_order_of_events_a_users_rights_or_a_list),
 		CASE(the_map_shows_an_api_a_refusal_and_the_path_of_a_login),
+		CASE(a_lost_call_is_in_the_headline_and_marked_on_its_phone),
 		CASE(a_lesson_is_taken_by_keyboard_and_each_answer_follows_its_change),
 		CASE(predictions_are_shuffled_once_and_answered_by_the_lessons_numbers),
 		CASE(a_double_click_answers_one_question_and_a_reload_keeps_the_step),
