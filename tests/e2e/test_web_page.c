@@ -224,6 +224,14 @@ START_TEST(a_lesson_survives_a_reload_and_leads_into_play)
 		      "film.of.program.find(p => p.role === 'application').value.state === 'down'");
 	browser_ask("await act('kill', { target: 'ccm1' })");
 	browser_shows("film.named.program.get('ccm1:callmanager').value.state === 'down'");
+
+	/* "Start over" returns to the lesson's result, without that fault. */
+	browser_click("#restart");
+	browser_shows("mode === 'learn' && story?.over && story.answers.length === 2 && "
+		      "$('story-place').textContent.startsWith('Result')");
+	browser_click_button("Try this cluster yourself");
+	browser_shows("mode === 'play' && "
+		      "film.named.program.get('ccm1:callmanager').value.state === 'ready'");
 	browser_click("#mode-learn");
 	says("$('pane-lessons').textContent", "Done: 1 of");
 }

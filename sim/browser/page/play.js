@@ -1,6 +1,6 @@
 // Play: a cluster to break. It begins as one of CLUSTERS, with a disaster of the front page, or with the replay of a link.
 /* global $, el, symbol, button, act, notice, say, model, film, player, story, telling, handlers, leaveSteps, moveTime, contents, loaded, mode,
-   setMode, forgetLink, clusters, openCluster, runCommand, exampleExport, openText, storePlace, DISASTERS */
+   setMode, forgetLink, clusters, openCluster, runCommand, exampleExport, openText, storePlace, keptPlace, go, DISASTERS */
 /* exported playing, playLesson, playFiles, playDisaster, restartPlay, onPlayedStory, startPlay, LEAD_IN_MS */
 const LEAD_IN_MS = 1500; // of the healthy cluster, before a disaster
 const DISASTER_MAX_MS = 35000;
@@ -41,7 +41,9 @@ async function playDisaster(disaster) {
 }
 
 function restartPlay() {
-	const { name, files, options } = playing;
+	const { name, files, options, place } = playing;
+	if (place)
+		return replayLesson(place);
 	return name && !options.disaster ? playFiles(name, files, options) : playCluster(CLUSTERS[0]);
 }
 
@@ -75,13 +77,21 @@ function playLesson() {
 		return false;
 	clusters.get('play')?.stop();
 	clusters.set('play', clusters.get('learn')).delete('learn');
-	playing = { files: new Map(), options: { moment: Infinity } };
+	playing = { files: new Map(), options: { moment: Infinity }, place: keptPlace() };
 	showTitle(story.title);
 	storePlace(null);
 	forgetLink();
 	setMode('play');
 	drawEnding();
 	return true;
+}
+
+// Runs the lesson again with the same answers. Its result leads back into Play.
+function replayLesson(place) {
+	clusters.get('learn')?.stop();
+	clusters.delete('learn');
+	storePlace(place);
+	return go('learn');
 }
 
 // Options: a `title`, and `calls` to place as in CLUSTERS, a `disaster`, or the `moment` at which a replay opens.
