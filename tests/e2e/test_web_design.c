@@ -326,7 +326,7 @@ static void start_exercise(int index)
 {
 	browser_askf("await exerciseEntries()[%d].start(), 0", index);
 	browser_shows("designIsCurrent()");
-	says(EXERCISE, "0 of 4 changes");
+	says(EXERCISE, "0 of at most 4 changes");
 	browser_shows("!$('exercise').querySelector('.r0') && !document.querySelector('.finding')");
 }
 
@@ -371,9 +371,7 @@ START_TEST(an_exercise_accepts_any_design_that_meets_its_goals_within_the_budget
 	attempt(SERVERS("pool", "PSTN", "ccm2,ccm1") SERVERS("pool", "Denver", "ccm3,ccm1")
 			ADD("gateway", "Boston"),
 		"Solved");
-	attempt(ADD("gateway", "main") ADD("router", "Denver")
-			REPLACE("{ \"Boston-gw\" }", "{ \"Boston-gw\", \"Boston-gw2\" }"),
-		"Solved");
+	attempt(ADD("gateway", "main") ADD("router", "Denver") ADD("gateway", "Boston"), "Solved");
 }
 END_TEST
 
@@ -389,7 +387,7 @@ START_TEST(an_exercise_survives_a_reload_and_is_in_the_scores)
 	browser_reload();
 	web_page_prepare();
 	browser_shows("designIsCurrent()");
-	says(EXERCISE, "2 of 4 changes");
+	says(EXERCISE, "2 of at most 4 changes");
 	browser_click("#mode-learn"); /* its console starts before the exercise is solved */
 	browser_shows("!!clusters.get('learn')?.ready");
 	browser_click("#mode-design");
@@ -397,7 +395,7 @@ START_TEST(an_exercise_survives_a_reload_and_is_in_the_scores)
 	add("gateway", "Denver", "Denver-gw2");
 	says(EXERCISE, "Solved, for 300 points");
 	browser_click("#exercise-again");
-	says(EXERCISE, "0 of 4 changes");
+	says(EXERCISE, "0 of at most 4 changes");
 	browser_click("#undo");
 	browser_click("#exercise-next");
 	says(EXERCISE, "2 of 3");

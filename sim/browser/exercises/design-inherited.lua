@@ -1,4 +1,4 @@
--- The pool of the main site's gateways has one server, Denver does not use its own, and Boston's second gateway is in no route group.
+-- The pool of the main site's gateways has one server, Denver does not use its own, and Boston has one gateway.
 local function gateway(name, pool) return { name, protocol = "MGCP", pool = pool, answer = true, srst_patterns = { "911", "9.1[2-9]XXXXXXXXX" } } end
 local function route(pool, group) return { pool, local_group = "Local", route_group = group } end
 return {
@@ -6,7 +6,7 @@ return {
 	groups = { Office = { "ccm1", "ccm2" }, PSTN = { "ccm2" }, Boston = { "ccm2", "ccm1" }, Denver = { "ccm1", "ccm2" } },
 	pools = { Office = "Office", PSTN = "PSTN", Boston = "Boston", Denver = "Denver" },
 	sites = { Boston = { pools = { { "Boston", srst = true } } }, Denver = { nodes = { "ccm3" }, pools = { "Denver" } } },
-	gateways = { gateway("main-gw", "PSTN"), gateway("main-gw2", "PSTN"), gateway("Boston-gw", "Boston"), gateway("Boston-gw2", "Boston"),
+	gateways = { gateway("main-gw", "PSTN"), gateway("main-gw2", "PSTN"), gateway("Boston-gw", "Boston"),
 		gateway("Denver-gw", "Denver"), gateway("Denver-gw2", "Denver") },
 	route_groups = { { "main", gateways = { "main-gw", "main-gw2" } }, { "Boston", gateways = { "Boston-gw" } },
 		{ "Denver", gateways = { "Denver-gw", "Denver-gw2" } } },

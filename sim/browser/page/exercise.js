@@ -28,9 +28,9 @@ const EXERCISES = [{
 	goals: [{ text: 'Nothing is lost if any server fails', failures: SERVER_FAILURES, reduced: true },
 		{ text: 'Nothing is lost if any WAN link fails', failures: ['wan'], reduced: true },
 		{ text: 'Nothing is lost if any gateway fails', failures: ['gateway', 'far_end'], reduced: true }],
-	hint: 'Play each red cell, and ask why the backup stays idle. Gateways register through a pool, as phones do. A gateway that you add joins its site\u2019s route group.',
-	recap: 'The main site\u2019s gateways had one CallManager, Denver\u2019s pool did not list Denver\u2019s server, and Boston\u2019s spare gateway was in no route group. ' +
-		'Spare equipment is a backup only if the configuration uses it.',
+	hint: 'Play each red cell, and ask why the backup stays idle. Gateways register through a pool, as phones do. Compare the sites with each other.',
+	recap: 'The main site\u2019s gateways had one CallManager, Denver\u2019s pool did not list Denver\u2019s server, and Boston had one gateway. ' +
+		'A spare server is a backup only if a pool lists it.',
 }];
 // One action on the map can change several objects. If a change matches the first pattern, those that match the second are free.
 const FREE_CHANGES = [[/^(add|remove) gateway/, /^(\w+ (local )?route group|add route (list|pattern))/], [/^add site/, /^add device pool/],
@@ -101,7 +101,7 @@ function drawExercise() {
 		el('div', { class: 'buttons' },
 			button('Start over', () => Promise.resolve(finishTyping()).then(() => typeDesign(startText, 'started over')), { id: 'exercise-again', class: 'button flat', 'data-focus': 'over' }),
 			solved && button(next ? 'Next exercise' : 'All lessons', () => next ? openExercise(next) : go('learn'), { id: 'exercise-next', class: 'button primary', 'data-focus': 'next' })),
-		folded('counted', `${cost} of ${exercise.budget} changes`,
+		folded('counted', `${cost} of at most ${exercise.budget} changes`,
 			cost ? el('ol', {}, counted.map(change => el('li', {}, change.split('\n')[0]))) : el('p', {}, 'Each addition, move or changed list of servers is one change.')),
 		!solved && folded('exercise-hint', 'Hint', el('p', {}, exercise.hint)));
 }
