@@ -24,16 +24,16 @@ expect(ben, "StationRegisterAck", { node = "ccm1" }, within "5s")
 settle "5s"
 
 step("Nodes and phones", [[Cisco Unified Communications Manager (CUCM) is an office telephone system.
-	Its servers, called nodes, are linked into one cluster. The map shows three, with the phones below them.
+	Its servers, called nodes, are linked into one cluster.
 
-	Each node runs a CallManager, the program that sets up calls.]])
+	Each node runs a CallManager, the program that sets up calls. One node, the publisher, also holds the configuration.]])
 callout("ccm1", "A node. Its CallManager sets up calls.")
 
 step("Registration", [[A phone must register (sign in) with a CallManager, and then has that node's
 	color on the map.
 
-	Phones belong to a pool (device pool). It shows their group (CallManager group): the CallManagers to
-	try, in order.]])
+	Phones belong to a pool (device pool), here pool office. The numbered labels on its box are their group
+	(CallManager group): the CallManagers to try, in order.]])
 local q = ask("Phone 1001 is unplugged and plugged in again. Where does it register?", NODES)
 c:unplug "SEP000000000001"
 advance "3s"
@@ -60,8 +60,8 @@ callout("1002", "ccm1 has set up this call. The audio flows directly between the
 step("Applications", [[Computer telephony integration (CTI) lets a program, an application, watch and
 	control calls.
 
-	An application connects to a CTIManager, the second program on each node. Through it, the application opens
-	the cluster's devices.]])
+	It connects to a CTIManager, the second program on each node, and there opens (subscribes to) the
+	devices that it needs. This application is named menu.]])
 q = ask("The application menu connects to the CTIManager on ccm3. Can it open phone 1001?",
 	{ "yes", "no, because 1001 is registered with ccm1" })
 local menu = c:app("menu", { ctimanagers = { "ccm3" } })
@@ -109,7 +109,7 @@ callout("1002", "Failover. The phones have lost ccm1, and moved to the next node
 step("Rehoming", [[The CallManager on ccm1 is about to start again. Moving to an earlier member of the group
 	is called rehoming.
 
-	A phone always wants the earliest member that works, and keeps checking the ones that do not.]])
+	Nobody visits the phones after a repair. Each one regularly checks the other members of its group.]])
 q = ask("What does the idle phone 1002 do?",
 	{ "it stays with ccm2", "it rehomes when its user restarts it", "it rehomes by itself" })
 local m = mark()
@@ -118,5 +118,5 @@ for _, phone in ipairs { anna, ben, cleo } do
 	expect(phone, "StationRegisterAck", { node = "ccm1" }, within "60s", from(m), clause "CMF-15")
 end
 settle "10s"
-reveal(q, "it rehomes by itself", [[The cluster returns to its normal state without help.]], { on = "1002", shows = "on ccm1" })
+reveal(q, "it rehomes by itself", [[A phone always takes the earliest member that works, so the cluster returns to normal without help.]], { on = "1002", shows = "on ccm1" })
 callout("1002", "Rehoming. ccm1 is back, and the phones have returned by themselves.")

@@ -24,7 +24,7 @@ local menu = c:app("menu", { ctimanagers = { "ccm3" } })
 menu:open "CTIP_6001"
 expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
 settle "5s"
-callout("6001", "Its group has two members. ccm3 is not one of them.")
+callout("6001", "Registered with ccm1. Its backup is ccm2.")
 
 step("The primary crashes", "The CallManager on ccm1 crashes, and the port fails over to its backup, ccm2.")
 c:kill "ccm1:callmanager"
@@ -55,7 +55,7 @@ callout("6001", "Back in service by itself. The application did not reopen it.")
 
 step("The reason", [[The CallManager on ccm2 is about to crash again, while ccm1 is still down.
 
-	Whenever a device goes out of service, the application is given a reason.]])
+	The application is given a reason for each outage, and a new one when CTIManager has tried the whole group.]])
 local cause = ask("What is the last reason that the application is given?",
 	{ "its CallManager failed", "no CallManager is available", "the device failed" })
 m = mark()

@@ -38,11 +38,10 @@ menu:answer "CTIP_6001"
 expect(caller, "MediaStreamStarted", within "5s")
 settle "5s"
 
-step("The CTIManager crashes", [[The CTIManager on ccm1 is about to crash. The CallManager on the same node,
-	which has the port and its call, keeps running.
+step("The CTIManager crashes", [[The CTIManager on ccm1 is about to crash. That node's CallManager,
+	which has the port and its call, keeps running and waits a while for the application.
 
-	A call depends on its port, and a port on the session. What depends on something else is reported lost
-	first.]])
+	An application sees calls through ports, and ports through its session. It is told of losses from the inside out.]])
 local told = ask_order("In which order is the application told?",
 	{ "the session is out of service", "the call is no longer visible", "the port is out of service", "the session is back" })
 local where = ask("Where is 6001 registered afterwards?", { "ccm1", "ccm2", "nowhere" })

@@ -40,7 +40,7 @@ local m = mark()
 c:start "ccm1:ctimanager"
 never(menu, "ProviderOutOfService", within "10s", from(m), clause "CTF-05")
 reveal(back, "it stays where it is", [[Unlike devices, applications do not return to their primary,
-	because each move interrupts their view of every call.]], { on = "menu", shows = "moves only if it loses ccm2" })
+	because each move interrupts their view of every device.]], { on = "menu", shows = "moves only if it loses ccm2" })
 callout("menu", "It stays on ccm2. An application does not return when its primary is back.")
 
 step("The backup crashes", "Now the CTIManager on ccm2, the last one in the application's list, is about to crash.")

@@ -49,13 +49,12 @@ reveal(first, "1008, the failure number", [[Forward on failure rescues the calls
 callout("1008", "Forward on failure. The call that was waiting at 5000 rings here.")
 
 step("A new call", [[The application is still down, so nobody has 5000 open, and nobody could answer there.
-	Now phone 1002 calls 5000.]])
+	Forward on failure acts only at the moment of a failure. Now phone 1002 calls 5000.]])
 local second = ask("Where does the call from 1002 go?",
 	{ "1007, the no-answer number", "1008, the failure number", "the caller hears a busy tone" })
 later:call "5000"
 expect(no_answer, "StationCallState", { state = "RingIn" }, within "10s", clause "APF-04")
 settle "5s"
 reveal(second, "1007, the no-answer number", [[Forward on no answer applies to calls that arrive while no
-	application has the route point open. They are forwarded immediately, so a route point needs both
-	numbers.]], { on = "1007", shows = "rings from 1002 forwarded from 5000" })
+	application has the route point open. They are forwarded at once, without ringing at 5000.]], { on = "1007", shows = "rings from 1002 forwarded from 5000" })
 callout("1007", "Forward on no answer. A new call to 5000 rings here instead.")

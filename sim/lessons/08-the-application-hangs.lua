@@ -38,7 +38,7 @@ expect(caller, "StationCallState", { state = "RingOut" }, within "5s")
 advance(scaled "500ms")
 callout("5000", "The call waits here. The application has not answered it.")
 
-step("The application hangs", "The application is about to freeze. Its connection stays open, but it sends nothing more.")
+step("The application hangs", "The application is about to freeze. Its connection stays open, but it sends nothing more, not even its heartbeat every 5 s.")
 local early = ask("What happens in the first 5 s?", { "nothing", "the call goes to 1008", "its session is closed" })
 local when = ask("When does 1008 ring?",
 	{ "immediately", "after 5 s", "after about 10 s", "never: the connection is still open" })

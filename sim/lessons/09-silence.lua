@@ -31,9 +31,9 @@ callout("6001", "Registered with ccm1. Its application is connected to ccm3.")
 step("The CallManager hangs", [[The CallManager on ccm1 is about to freeze, with its connections
 	still open.
 
-	Just then, the application requests a call from 6001 to 2001. CTIManager answers every request.
+	Just then, the application requests a call from 6001 to 2001. That request must pass through the frozen CallManager.
 
-	This simulator sends one heartbeat per second, and gives up after three missed ones.]])
+	Here, heartbeats come once a second, and two in a row may be missed.]])
 local when = ask("With these settings, when does the CTIManager on ccm3 declare that CallManager failed?",
 	{ "immediately", "after about 3 s", "after 30 s", "never" })
 local request = ask("What response does the application get to its request?",
@@ -54,7 +54,7 @@ reveal(request, "an error, when the link times out",
 callout("6001", "Moved to ccm2 after 3 s of silence. Its call request got an error.")
 
 step("The CallManager wakes up", [[The CallManager on ccm1 is about to resume where it stopped. It still
-	believes that it has port 6001, and the request for the call is still in its queue. It arrived over a link
+	believes that it has port 6001, and the request for the call is still in its queue. The request came over a link
 	that has since been given up.]])
 local woken = ask("What does it do with the request?", { "it makes the call", "it discards the request" })
 local home = ask("Where is 6001 registered afterwards?", { "ccm1", "ccm2", "both" })
@@ -64,6 +64,6 @@ expect(menu, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, within 
 never(menu, "NewCall", within "2s", from(m), clause "CMF-17")
 reveal(woken, "it discards the request", [[Messages from a link that has timed out are discarded. Otherwise
 	ccm1 would place a call that has already been reported as failed.]], { on = "2001", shows = "on ccm2" })
-reveal(home, "ccm1", [[Once a new link is up, the idle port returns to ccm1. Both nodes briefly hold a
-	registration, and the earlier member of the group wins.]], { on = "6001", shows = "on ccm1" })
+reveal(home, "ccm1", [[Once a new link is up, the idle port returns to ccm1. Of two competing
+	registrations, the one on the earlier member of the group wins.]], { on = "6001", shows = "on ccm1" })
 callout("2001", "It does not ring. ccm1 woke up and discarded the old request.")

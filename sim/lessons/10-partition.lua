@@ -20,10 +20,10 @@ local c = cluster [[ return {
 	},
 } ]]
 
-step("The cast", [[Port 6001 is a software phone whose group is ccm1, then ccm2. Two applications open it.
+step("The cast", [[Port 6001 has the group ccm1, then ccm2. Each CTIManager that has it open registers it with the first
+	member that it can reach.
 
-	The application near connects to the CTIManager on ccm1, and far to the one on ccm2. Both see the
-	port on ccm1.]])
+	Two applications open it: near through the CTIManager on ccm1, and far through the one on ccm2.]])
 local near = c:app("near", { ctimanagers = { "ccm1" } })
 local far = c:app("far", { ctimanagers = { "ccm2" } })
 near:open("CTIP_6001", { media = "none" })
@@ -31,10 +31,10 @@ expect(near, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5
 far:open("CTIP_6001", { media = "none" })
 expect(far, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
 settle "5s"
-callout("6001", "One port, on ccm1. Two applications have it open, each through another node.")
+callout("6001", "One port, on ccm1. Two applications have it open, each through a different node.")
 
 step("The network is cut", [[The network between the two nodes is about to be cut. This is a partition:
-	all programs keep running, but their connections (SDL links) carry nothing between the nodes.]])
+	all programs keep running, but nothing passes between the nodes. To the CTIManager on ccm2, the CallManager on ccm1 falls silent.]])
 local sees = ask("Once the cut is noticed, where does the application far see 6001?", { "ccm1", "ccm2", "nowhere" })
 local two = ask("Where does the application near see it?", { "ccm1", "ccm2", "nowhere" })
 local m = mark()
@@ -45,7 +45,7 @@ never(near, "DeviceOutOfService", within "2s", from(m), clause "CMF-13")
 reveal(sees, "ccm2", "ccm2 cannot distinguish an unreachable node from a failed one, so the port fails over.",
 	{ on = "far", shows = "sees 6001 on ccm2" })
 reveal(two, "ccm1", [[Its CTIManager can still reach the CallManager on ccm1. The port is now registered
-	twice (split brain): the cluster prefers staying available to staying consistent.]],
+	twice (split brain). Both sides stay available, but each application misses the other side's calls.]],
 	{ on = "near", shows = "sees 6001 on ccm1" })
 callout("6001", "Registered twice. Each side believes that the other has failed.")
 

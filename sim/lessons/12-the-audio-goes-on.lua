@@ -1,6 +1,6 @@
 -- Two SIP phones are talking when their CallManager fails.
 lesson {
-	title = "The audio goes on",
+	title = "SIP phones in a crash",
 	chapter = "CallManager failures",
 	clause = "CAL-02",
 	text = "What two SIP phones hear when their CallManager fails during a call.",
@@ -31,7 +31,7 @@ a:call "2002"
 expect_audio(a, { tone = 900 }, within "5s")
 advance "1s"
 
-step("The CallManager crashes", "The CallManager on ccm1 is about to crash in the middle of the call.")
+step("The CallManager crashes", "The CallManager on ccm1 is about to crash in the middle of the call. Unlike other phones, these need not register again, because ccm2 already knows them.")
 local audio = ask("What does 2001 hear after the crash?",
 	{ "silence", "a gap, until ccm2 takes the call over", "the tone, without a gap" })
 c:kill "ccm1:callmanager"
@@ -39,7 +39,7 @@ advance "1s"
 expect_audio(a, { tone = 900, gap = "400ms" }, within "1s", clause "CAL-02")
 reveal(audio, "the tone, without a gap", [[Audio (RTP) flows directly between the phones. The CallManager
 	only told each of them the other's address.]], { on = "2001", shows = "still talks to 2002" })
-callout("2001", "The audio goes on without a gap. It never passed through ccm1.")
+callout("2001", "The audio goes on without a gap. Only the standby registration is now active; ccm2 does not have this call.")
 
 step("One side hangs up", [[The user of 2001 is about to hang up. Normally, the CallManager that set up the
 	call then tells the other phone that it is over (BYE).]])

@@ -11,10 +11,10 @@ lesson {
 
 local c = cluster [[ return {
 	nodes = { "pub", "sub1", "sub2" },
-	groups = { one = { "sub1" }, two = { "sub2" } }, pools = { one = "one", two = "two" },
+	groups = { east = { "sub1" }, west = { "sub2" } }, pools = { east = "east", west = "west" },
 	phones = {
-		{ "SEP000000000001", count = 2, dn = "1001", pool = "one" },
-		{ "SEP000000000011", dn = "2001", pool = "two" },
+		{ "SEP000000000001", count = 2, dn = "1001", pool = "east" },
+		{ "SEP000000000011", dn = "2001", pool = "west" },
 	},
 	parameters = { ["Simulate Database Replication"] = true },
 } ]]
@@ -56,8 +56,7 @@ callout("pub", "The administrator's change is refused. Only the publisher can st
 step("A user's change", [[The user of 1001 presses a key on the phone to forward all calls (CFA) to 1002.
 	Then 2001 calls 1001 again.
 
-	Such user features are not administration. The phone's own node stores them, and the subscribers can still
-	reach each other.]])
+	A key press goes to the phone's own node, not to the publisher. The subscribers can still reach each other.]])
 local forward = ask("Which phone rings?",
 	{ "1001 rings, because the forward is refused", "1001 rings, because only sub1 knows the forward", "1002 rings" })
 ada:forward "1002"

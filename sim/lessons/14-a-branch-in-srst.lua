@@ -40,7 +40,7 @@ callout("2001", "At the branch. Its CallManager is at the other end of the WAN."
 step("The WAN fails", [[The WAN link is about to fail. Nothing tells the phones; they find out when
 	their regular keepalive messages get no answer.
 
-	Whenever 2001 is not registered, its calls are set to go to 1001 (CFUR).]])
+	Whenever 2001 is not registered, its calls are set to go to 1001 (call forward unregistered).]])
 local inside = ask("Once the phones have noticed, can 2002 call 2001?",
 	{ "yes, through ccm1", "yes, through the router", "no" })
 local outside = ask("Where will a call from headquarters to 2001 ring?", { "at 2001", "at 1001", "nowhere" })
@@ -82,8 +82,7 @@ settle "5s"
 callout("2001", "Two separate phone systems. Each side connects only its own calls.")
 
 step("The WAN returns", [[The link is about to be repaired. The branch's phones are idle, and still
-	registered with the router. They check for ccm1 once a minute, and trust a link only after it has been
-	stable for 120 s.]])
+	registered with the router. They check for ccm1 regularly, but a link that has just failed may soon fail again.]])
 local back = ask("When does 2001 return to ccm1?", { "at once", "after two to three minutes", "when it is reset" })
 m = mark()
 c:restore_wan "branch"

@@ -60,11 +60,11 @@ reveal(crash, TIMES[1], [[The operating system closes the connections of a dead 
 	at once. A test that only kills programs sees this best case.]], { on = "caption", shows = { "ms later", "1002 fails over to ccm1" } })
 callout("1002", "Moved within a second. A crash closes its connections, so everybody knows at once.")
 
-step("A hang and a power loss", [[The programs on ccm3 are about to hang, while its operating system keeps
-	running. The node ccm4 loses power.
+step("A hang and a power loss", [[The programs on ccm3 will hang; its operating system keeps
+	running. ccm4 loses power.
 
-	A phone gives up after three unanswered checks or, in this simulator, 22 s after sending a packet that is
-	never acknowledged.]])
+	A phone gives up after three unanswered checks or, in this simulator, 22 s after an unacknowledged packet. An
+	application only counts silence, for at least two intervals.]])
 local hang = ask("When does 1003, the phone of the hung node, register with ccm1?", TIMES)
 local loss = ask("When does 1004, the phone of the node without power?", TIMES)
 local apps = ask("Which applications are still waiting for their old node after 45 s?",
@@ -83,20 +83,19 @@ reveal(loss, TIMES[2], "It took " .. loss_time .. [[. A node without power close
 	check is not even acknowledged, and the phone gives up when its retries end. Real times vary.]],
 	{ on = "1004", shows = "on ccm1 after" })
 reveal(apps, "those of the hung node and the node without power", [[Both faults look the same to an
-	application: two intervals of silence. It took ]] .. app_time .. [[. Until then, its session (provider)
+	application: silence for at least two intervals. It took ]] .. app_time .. [[. Until then, its session (provider)
 	appears to work, but requests get no response.]],
 	{ on = "billing", shows = { "after", "session in service on ccm1" } })
 callout("1003", "A hang took " .. hang_time .. " to notice. A power loss took " .. loss_time .. " for 1004, and a crash under 1 s for 1002.")
 
 step("The power returns", [[The node ccm4 is about to be switched on again.
 
-	Start times vary between servers. This simulator is set to 5 minutes for booting, and another minute for starting
-	CallManager.]])
+	This simulator is set to start it like a large server. The hardware check, the operating system and the database each take minutes, and CallManager comes last.]])
 local back = ask("With these settings, when does phone 1004 return to ccm4?", TIMES)
 m = mark()
 c:start "ccm4"
 local back_time = timed("power on: phone", billing.phone, REGISTERED, "ccm4", 300, 600, "PWR-04")
 settle "5s"
-reveal(back, TIMES[4], "It took " .. back_time .. [[. Power alone is not enough: the phone stays on its backup until
-	CallManager has started, and finds it at its next check.]], { on = "1004", shows = "on ccm4 after" })
+reveal(back, TIMES[4], "It took " .. back_time .. [[. This simulator allows 5 minutes for booting and one for CallManager, which the phone finds at
+	its next check. Real times vary.]], { on = "1004", shows = "on ccm4 after" })
 callout("1004", "Back on ccm4 after " .. back_time .. ". The node had to boot and start its CallManager.")

@@ -43,7 +43,7 @@ c:kill "ccm1:callmanager"
 never(caller, "StationRegisterAck", within "10s", from(m), clause "PHN-02")
 callout("1001", "No service. Three nodes are running, but none of them is in the group.")
 
-step("Your repair", [[ccm1 starts again. Add up to two backups to the group; the phones restart to learn
+step("Your repair", [[ccm1 will start again. Add up to two backups to the group; the phones restart to learn
 	them. They must then survive two tests:
 
 	First, ccm1 crashes while the WAN is down.

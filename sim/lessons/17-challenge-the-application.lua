@@ -118,6 +118,6 @@ local rescued = seen(operator, "StationCallState", RINGS, from(m)) > 0
 step("Test 3, continued: a new call", "The caller hangs up. The application is still down, and 1001 calls once more.")
 hang_up()
 goal("Callers reach a person without the application", call_reaches(operator, "StationCallState", RINGS) and rescued,
-	[[Forward on failure rescues only waiting calls. New calls need forward on no answer, which Rehome also uses when
-	the other is unset. Forward to 1002, because port 6001 disappears with the application.]],
+	[[Forward on failure rescues only waiting calls. New calls need forward on no answer, which in Rehome can
+	serve both. Forward to 1002, because port 6001 disappears with the application.]],
 	{ hint = "Compare the waiting call with the new one. Also check which devices exist without the application." })

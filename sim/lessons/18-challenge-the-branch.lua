@@ -38,7 +38,7 @@ c:fail_wan "branch"
 never(desk, "StationRegisterAck", from(m), within "100s", clause "WAN-05")
 callout("2001", "No service. The only CallManager in its group is beyond the failed link.")
 
-step("Your repair", [[The link is repaired, and you can change two settings.
+step("Your repair", [[The link will be repaired, and you can change two settings.
 
 	In the next WAN failure, the branch's phones must be able to call each other. A call from
 	headquarters to 2001 must ring somewhere, using the forward for unregistered phones (CFUR).]])
@@ -64,7 +64,8 @@ step("Test 1: within the branch", "The WAN link fails again. After two minutes, 
 m = mark()
 c:fail_wan "branch"
 advance "2m"
-if seen(colleague, "StationRegisterAck", from(m)) > 0 then
+local registered = seen(colleague, "StationRegisterAck", from(m)) > 0
+if registered then
 	colleague:call "2001"
 	advance "2s"
 end
@@ -74,6 +75,10 @@ goal("The branch's phones can call each other", seen(desk, "StationCallState", R
 	{ hint = "The phones had nothing to register with. Look at which side of the failed link each candidate is on." })
 
 step("Test 2: from headquarters", "The link is still down, and phone 1002 at headquarters calls 2001.")
+if registered then
+	colleague:hangup()
+	settle "5s"
+end
 m = mark()
 caller:call "2001"
 advance "2s"

@@ -38,6 +38,7 @@ local survivors = ask("Which customers are still talking two minutes later?",
 	{ "both", "only the one on mgcp", "only the one on h323", "neither" })
 local gap = ask("When does mgcp take new calls again?", { "at once", "within 30 seconds", "after its call" })
 c:power_off "ccm1"
+callout("ccm1", "No power. Both calls were set up here.")
 mgcp:wait_for_node("ccm2", within "31s", clause "GWY-01")
 second:expect_dropped(within "1m", clause "GWY-06")
 first:expect_preserved(within "1m", clause "GWY-02")
@@ -56,12 +57,12 @@ never(h323, "GatewayCall", within(scaled "14s"), clause "GWY-05")
 c:phone("1003"):wait_for_state("RINGING", within "10s", clause "GWY-05")
 settle "5s"
 reveal(delay, "after 15 seconds", [[Each call tries ccm1 first and waits for the gateway's default timeout.
-	Meanwhile, the carrier's own timer (T310) can clear the call, so many sites shorten the timeout to 3 seconds.]],
+	Meanwhile, the carrier can give up on the call, so many sites shorten the timeout to 3 seconds.]],
 	{ on = "h323", shows = "tries ccm1 first, for up to 15 s" })
 callout("h323", "The call rang only after 15 s. Each new call tries ccm1 first.")
 
 step("The node returns", [[The third customer gives up, and ccm1 is about to boot. The first customer is
-	still talking at mgcp. Like a port, a gateway makes no planned move that could disturb a call.]])
+	still talking at mgcp. A return is a planned move, as it is for a port.]])
 local back = ask("When does mgcp return to ccm1?", { "as soon as ccm1 is ready", "when it has no call" })
 h323:hangup()
 c:start "ccm1"

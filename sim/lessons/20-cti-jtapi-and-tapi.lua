@@ -46,7 +46,7 @@ settle "5s"
 callout("desk", "Two interfaces, one service. JTAPI and TAPI both connect to a CTIManager.")
 
 step("A route point", [[menu has opened route point 5000, which has no handset that a call could occupy. Phones 1001
-	and 1002 are about to call it together. menu accepts every call that it is offered, but answers none.]])
+	and 1002 are about to call it together. menu lets each call ring (it accepts the call), but answers none.]])
 local q = ask("What happens to the two calls?",
 	{ "one rings, and the other gets a busy tone", "both fail, because 5000 is not a phone", "both ring at 5000" })
 menu:auto("accept", "CTIRP_5000")
@@ -90,10 +90,10 @@ reveal(q, "to phone 1003", [[An application only controls a phone, and the audio
 	the application itself sends and receives the audio.]], { on = "1003", shows = "talks to 1002" })
 callout("1003", "desk has answered this phone. The audio goes to the handset, not to the application.")
 
-step("JTAPI or TAPI", [[JTAPI treats a port and its lines (numbers) as separate things. For TAPI, a port is
-	the same thing as its line.
+step("JTAPI or TAPI", [[In JTAPI, an application opens a port with all of its numbers (lines). In TAPI, it opens one
+	line, which must stand for the whole port.
 
-	Port 6002 has two lines. Both applications have permission to use it, and try to open it.]])
+	Port 6002 has two lines. Both applications may use it, and try to open it.]])
 q = ask("Which application can open 6002?", { "both", "only desk", "neither", "only menu" })
 second:hangup()
 settle "5s"

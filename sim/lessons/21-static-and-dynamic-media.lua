@@ -66,6 +66,7 @@ second:hangup()
 settle "5s"
 local spare = c:app("spare", { ctimanagers = { "ccm2" } })
 expect_refused(function() spare:open("CTIP_6001", STATIC) end, "MEDIA_ALREADY_TERMINATED_STATIC", clause "MED-02")
+advance "2s"
 spare:open("CTIP_6002", DYNAMIC)
 expect(spare, "LineInService", { device = "CTIP_6002" }, within "5s", clause "MED-05")
 settle "5s"
@@ -78,6 +79,7 @@ step("A route point", [[menu now wants to talk to both callers at once, at route
 	with static media, and with dynamic media if that is refused.]])
 q = ask("Which kind of media does 5000 get?", { "dynamic", "static", "none: a route point cannot have audio" })
 expect_refused(function() menu:open("CTIRP_5000", STATIC) end, clause "MED-06")
+advance "2s"
 menu:media "auto"
 menu:open("CTIRP_5000", DYNAMIC)
 expect(menu, "LineInService", { device = "CTIRP_5000" }, within "5s", clause "MED-06")

@@ -69,10 +69,10 @@ reveal(q, "1002 opens, and 1001 stays open", [[A super provider can take any con
 	{ on = "monitor", shows = "sees 1001 on ccm1, 1002 on ccm1" })
 callout("1002", "Open, although it is not in the list. The new group allows any device.")
 
-step("The limits", [[By default, one application may open 2,000 devices (Maximum Devices Per Provider), and
-	all applications on one CTIManager 800 (Maximum Devices Per Node).
+step("The limits", [[Two independent limits help to plan capacity: by default, 2,000 devices per application (Maximum Devices Per Provider)
+	and 800 per CTIManager (Maximum Devices Per Node). They watch the load; only rights decide access.
 
-	These limits serve capacity planning, not access control. Here, the first is 2. The application asks for
+	Here, the first is 2. The application asks for
 	a third phone, 1003.]])
 q = ask("What happens to the request for 1003?", { "it is refused", "1003 opens in place of 1001",
 	"the session is closed", "1003 opens, and all three stay in service" })

@@ -62,7 +62,7 @@ first:wait_for_state("IDLE", clause "CAL-03")
 never(second, "MediaStreamStopped", within "2s", from(m), clause "CAL-02")
 reveal(q, "only the answered call", [[Audio that already flows needs no CallManager (call preservation). A call that is
 	still being set up does, and the backup knows nothing about it.]], { on = "1002", shows = "still talks to 1003" })
-callout("1002", "The answered call survives. The call from 1001 was still ringing, and is lost.")
+callout("1001", "Its call was still ringing, and is lost. The answered call of 1002 and 1003 survives.")
 
 step("A transfer begins", [[The others hang up, and all phones are now on ccm2. 1001 calls the operator, who answers and
 	starts to transfer the call to 1002. This puts 1001 on hold while 1002 rings.]])

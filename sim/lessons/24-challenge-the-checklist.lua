@@ -63,7 +63,7 @@ callout("ccm1", "The application will log in here. Its user has no group and no 
 step("Dependency records", [[Rights are given by a device's name, not by its number. The cluster has two route points,
 	Hotline and Service.
 
-	Dependency records tell which numbers a device has. (They are off by default.)]])
+	Dependency records tell which numbers a device has.]])
 board { title = "Dependency records", { "Hotline has the number 5001." }, { "Service has the number 5000." } }
 
 step("Your repair", [[You can make three changes, after which the application starts. It must get a session and
@@ -112,5 +112,5 @@ c:kill "ccm1"
 local survived = call_reaches_application()
 if reached then tick(7, survived) end
 goal("Calls reach the application without ccm1", survived,
-	"Item 7: the application lists ccm2 as its backup, but a CTIManager runs only where its service is activated. Test 2 must also pass.",
+	"Item 7: the application lists ccm2 as its backup, but a CTIManager runs only where its service is activated. This test depends on test 2.",
 	{ hint = "Once test 2 passes, compare the programs on the two nodes. Where can the application go without ccm1?" })

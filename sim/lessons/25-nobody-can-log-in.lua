@@ -1,9 +1,9 @@
 -- The node in the phones' Extension Mobility URL loses power.
 lesson {
-	title = "Why can nobody log in?",
+	title = "Logins after a failover",
 	chapter = "Network and power failures",
 	clause = "EXM-05",
-	text = "Every phone has failed over, but the login service has not.",
+	text = "What a failed node does to users who log in at their phones.",
 	recap = [[Registration fails over with the CallManager group, but a login goes to a fixed URL. Users
 		who are logged in stay so when that node fails, and nobody else can log in. Give the phones a second
 		URL.]],
@@ -20,7 +20,7 @@ desk:login "alice"
 settle "5s"
 callout("1001", "Alice is logged in. The phone sent her login to the node in its URL.")
 
-step("ccm2 loses power", "The phones are about to fail over to ccm3. Then Bob tries to log in at 1003.")
+step("ccm2 loses power", "The phones are about to fail over to ccm3, here with shortened timers. Then Bob tries to log in at 1003.")
 local login = ask("What happens?", { "Bob logs in on ccm3", "Alice stays logged in, but Bob cannot log in", "both are logged out" })
 c:power_off "ccm2"
 other:wait_for_node("ccm3", within "3m")

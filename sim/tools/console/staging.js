@@ -78,9 +78,9 @@ function drawBoard(board) {
 }
 
 // A device that the text calls by its name shows that name, and a phone shows who has logged in or has failed to.
-function namePins(text, subjects) {
+function namePins(text) {
 	const byName = mentionsIn(text).filter(({ from, to, part }) => part.kind === 'device' && part.number && text.slice(from, to) !== part.number);
-	const logins = subjects.filter(part => part.users).flatMap(part => {
+	const logins = film.present('device').filter(part => part.users).flatMap(part => {
 		const { user, failure } = loginOf(film, part);
 		return failure?.peer ? { part, text: '\u2717 ' + failure.peer, look: 'bad' } : user ? { part, text: user } : [];
 	});
@@ -104,7 +104,7 @@ function stageStep() {
 	const text = step ? textOf(step) : '', named = [...new Set(mentionsIn(text).map(({ part }) => part))], board = step ? boardOf(step) : null;
 	const { highlight, callout } = step ? calloutFor(step, named, board) : {}, pinned = board?.pins.map(pin => pin.part) ?? [];
 	const subjects = step ? subjectsOf(step, text, [...named, ...pinned]) : [];
-	const pins = [...namePins(text, subjects), ...refusalPins(subjects), ...board?.pins ?? []];
+	const pins = [...namePins(text), ...refusalPins(subjects), ...board?.pins ?? []];
 	player.box.classList.toggle('staged', !!step);
 	$('whole-map').hidden = !subjects.length;
 	$('whole-map').setAttribute('aria-pressed', !!telling.whole);

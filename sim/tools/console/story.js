@@ -72,7 +72,9 @@ function stepContents(step) {
 	const said = [...story.steps || telling.at || !story.text ? [] : [story.text.trim().replace(/\s+/g, ' ')], ...step.said];
 	const title = step.title || beat && capital(faultLabel(film, beat));
 	const numbers = [...new Set([...step.asks.map(a => a.n), ...shown ? step.reveals : []])].filter(n => story.answers[n] && (shown || story.answers[n].kind !== 'goal'));
-	const cards = ask ? [] : numbers.map(n => fillElement(answerCard(story.answers[n], story.answers[n].right !== null && shown && step.reveals.includes(n)), {}, [answerLink(step, n)]));
+	const pending = n => shown && story.answers[n].kind === 'question' && !step.reveals.includes(n) && el('p', { class: 'hint' }, 'A later step shows the answer.');
+	const cards = ask ? [] : numbers.map(n => fillElement(answerCard(story.answers[n], story.answers[n].right !== null && shown && step.reveals.includes(n)), {},
+		[answerLink(step, n), pending(n)]));
 	const count = step.asks.length > 1 ? ` ${step.asks.findIndex(a => a === ask) + 1}` : '';
 	return [title && el('h3', {}, title), ...said.flatMap(text => text.split(/\n\s*\n/)).map(text => el('p', {}, text)), ...cards,
 		ask && el('div', { class: 'question' }, el('b', { class: 'eyebrow' }, story.asks.setting ? 'Your choice' : 'Predict' + count), el('p', {}, story.asks.text),
@@ -120,7 +122,7 @@ function drawStory() {
 	stageStep();
 	if (telling.begun)
 		keepPlace({ at, shown });
-	const last = flow.querySelector('.question') || flow.querySelector('.answer:is(.good, .bad)');
+	const last = flow.querySelector('.question') || flow.querySelector('.answer.bad') || flow.querySelector('.answer.good');
 	// The sheet of a narrow window has room for the text or for its first question, and the text comes first.
 	const unread = ask && ask === step.asks[0] && $('story').offsetTop > $('player').offsetTop + $('player').offsetHeight / 2;
 	flow.scrollTop = last && !unread ? last.offsetTop - 4 : 0;
