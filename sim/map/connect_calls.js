@@ -76,7 +76,7 @@ function controlWires(map, most) {
 function loginWires(map) {
 	const { film } = map, news = film.named.device.get(film.lastMark(film.time, isTold)?.phone);
 	const phone = film.named.login.has(map.selected?.name) ? map.selected : news, from = anchorOf(map, phone);
-	return (from && film.named.login.get(phone.name)?.value || []).flatMap(number => {
+	return (from && film.named.login.get(phone.name)?.value?.nodes || []).flatMap(number => {
 		// The login service needs only the node, not its CallManager.
 		const to = map.anchors.get(film.node(number)), server = film.program(number), { stop: stopped, booting } = server?.value ?? {};
 		const stop = (stopped?.on === 'node' || booting || obstacle(viewOf(film), phone.pool.value.site, server, 'phones') === 'unreachable') && 'end';

@@ -28,7 +28,7 @@
  *	[kind of device, name, number, pool]  {phase, at, listed, seen, group, move, away, twice,
  *	                                       controller, media, timeout, drops}
  *	["user", name]                        {groups, devices, limit}, in a small cluster
- *	["login", phone]                      the nodes of its login URLs, in a small cluster
+ *	["login", phone]                      {nodes} of its login URLs, in a small cluster
  *	["calls", device]                     [[gci, state, line, party]]
  *	["story", device]                     {legs: [{gci, caller, line, path, parked, deaf, alone,
  *	                                       peer}],

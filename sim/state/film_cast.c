@@ -173,7 +173,7 @@ static void cast_login(struct sim_film *f, const char *phone)
 		json_array_append_new(all, json_integer(nodes[i]));
 	film_set_json(
 		f, cast(f, FILM_LOGIN, phone, json_pack("[s, o]", "login", sim_json_text(phone))),
-		all);
+		json_pack("{s:o}", "nodes", all));
 }
 
 /* Each takes queries, so a large cluster has none of them. */
