@@ -74,7 +74,8 @@ class Incidents {
 		if (!this.byCause.has(cause))
 			this.byCause.set(cause, this.of(!this.known(marks[0])?.lasts && repairMark(this.film, marks) || marks[0]));
 		const { groups, repair } = this.byCause.get(cause);
-		const told = state === 'moved' && (!marks.length || repair && marks[0].role === 'begins') ? 'stays' : state;
+		const neverMoved = !marks.length && thing.kind === 'device' && thing.values.slice(0, thing.index).every(old => !old?.at || old.at === node);
+		const told = state === 'moved' && (neverMoved || repair && marks[0]?.role === 'begins') ? 'stays' : state;
 		const key = [told, node || 0, isPhone(thing) || thing.kind].join();
 		if (!groups.has(key))
 			groups.set(key, { state: told, node, things: [] });
