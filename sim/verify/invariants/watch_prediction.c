@@ -83,6 +83,16 @@ static const struct call *placed(const struct check *x)
 	return NULL;
 }
 
+/* Its newest call is an older one if it has retrieved a parked call. */
+static bool caller_has_audio(const struct check *x)
+{
+	const struct calls *all = x->w->story->calls;
+	const struct call_device *d = calls_device(all, x->order.caller);
+	const struct call *c = d ? calls_numbered(all, d->last_call) : NULL;
+
+	return c && call_route(c).audio == CALL_AUDIO_BOTH;
+}
+
 static bool is_broken(void *w)
 {
 	watch_look(w);
@@ -117,7 +127,7 @@ static const char *judge(const struct check *x, const json_t *said)
 	const struct call_route route = c ? call_route(c) : (struct call_route){ 0 };
 	const char *device = sim_json_string(said, "device");
 	const bool talks = count(host, x->order.caller, DISPLAY_CONNECTED, DISPLAY_OPEN) &&
-			   route.audio == CALL_AUDIO_BOTH;
+			   caller_has_audio(x);
 
 	if (c && (strcmp(or_none(route.gateway), sim_json_string(said, "gateway")) != 0 ||
 		  strcmp(or_none(route.sent), sim_json_string(said, "sent")) != 0))
