@@ -83,14 +83,21 @@ static const struct call *placed(const struct check *x)
 	return NULL;
 }
 
-/* Its newest call is an older one if it has retrieved a parked call. */
-static bool caller_has_audio(const struct check *x)
+/* Whether a new call has joined the caller to an older one with audio, such as a parked call. */
+static bool has_retrieved(const struct check *x)
 {
 	const struct calls *all = x->w->story->calls;
 	const struct call_device *d = calls_device(all, x->order.caller);
-	const struct call *c = d ? calls_numbered(all, d->last_call) : NULL;
+	const struct call *old = d ? calls_numbered(all, d->last_call) : NULL;
 
-	return c && call_route(c).audio == CALL_AUDIO_BOTH;
+	for (unsigned n = all->made; old && n > x->calls_before; n--) {
+		const struct call *c = calls_numbered(all, n);
+
+		for (const struct call_step *s = c && c != old ? c->steps : NULL; s; s = s->next)
+			if (s->note->kind == NOTED(JOINED) && s->note->gci == old->gci)
+				return call_route(old).audio == CALL_AUDIO_BOTH;
+	}
+	return false;
 }
 
 static bool is_broken(void *w)
@@ -127,7 +134,7 @@ static const char *judge(const struct check *x, const json_t *said)
 	const struct call_route route = c ? call_route(c) : (struct call_route){ 0 };
 	const char *device = sim_json_string(said, "device");
 	const bool talks = count(host, x->order.caller, DISPLAY_CONNECTED, DISPLAY_OPEN) &&
-			   caller_has_audio(x);
+			   (route.audio == CALL_AUDIO_BOTH || has_retrieved(x));
 
 	if (c && (strcmp(or_none(route.gateway), sim_json_string(said, "gateway")) != 0 ||
 		  strcmp(or_none(route.sent), sim_json_string(said, "sent")) != 0))
