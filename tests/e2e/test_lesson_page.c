@@ -303,6 +303,9 @@ START_TEST(a_lost_call_is_in_the_headline_and_marked_on_its_phone)
 	begin("19");
 	show_step(2);
 	browser_shows("$('caption').innerText.includes('so phone 1002 lost its call')");
+	browser_ask(
+		"player.goTo(film.beats.find(b => b.events.some(e => e.type === 'detours')).end)");
+	browser_shows("$('caption').innerText.includes('h323 falls back to ccm2 on each call')");
 	show_step(4);
 	browser_shows("!$('caption').innerText.includes('lost its call')");
 
