@@ -85,4 +85,5 @@ void proof_run(struct sim_host *host, struct watch *w)
 		if (p[i].app == SDL_APP_CTI)
 			close_provider(w, &p[i]);
 	watch_reasons(w);
+	watch_records_rest(w);
 }

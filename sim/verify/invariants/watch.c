@@ -400,6 +400,8 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 
 	w->phones_seen_ns = 0;
 	watch_story_entry(w, e);
+	if (w->strict)
+		watch_records_entry(w, e);
 	if (e->kind == SDL_REC_CALL || calls_is_trial(e)) /* the checkers keep their own model */
 		return;
 	if (e->kind == SDL_REC_FAULT)
@@ -456,6 +458,8 @@ void watch_look(struct watch *w)
 	watch_keepalive_look(w);
 	if (w->progress)
 		watch_progress_look(w);
+	if (w->strict)
+		watch_copies_look(w);
 }
 
 /* ---- life and looks ------------------------------------------------------------------ */
@@ -500,6 +504,8 @@ void watch_destroy(struct watch **watch)
 		__atomic_fetch_add(&w->coverage->reached[rule], w->reached[rule], __ATOMIC_RELAXED);
 	watch_apps_free(w);
 	watch_calls_free(w->calls);
+	watch_copies_free(w->copies);
+	watch_records_free(w->records);
 	watch_contracts_free(w->contracts);
 	watch_lives_free(w->lives);
 	watch_requests_free(w->requests);

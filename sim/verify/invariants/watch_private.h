@@ -17,6 +17,8 @@
 
 struct watch_app;
 struct watch_calls;
+struct watch_copies;
+struct watch_records;
 struct watch_lives;
 struct watch_requests;
 struct watch_voices;
@@ -158,6 +160,8 @@ struct watch {
 	struct watch_predicted *predicted; /* NULL before the first prediction */
 	struct watch_replicas replicas;
 	struct watch_power power;
+	struct watch_copies *copies;   /* NULL until it is needed */
+	struct watch_records *records; /* likewise */
 	struct watch_gateway *gateways; /* by instance */
 	size_t gateways_n;
 	struct watch_media_use *media_uses;
@@ -360,6 +364,16 @@ void watch_life_gone(struct watch_lives *l, uint8_t node, uint16_t app);
 /* That program is frozen or thawed. */
 void watch_life_struck(struct watch *w, bool frozen, uint8_t node, uint16_t app);
 void watch_life_entry(struct watch *w, const struct sdl_record_entry *e);
+
+/* watch_copies.c: only for a strict watch. */
+void watch_copies_look(struct watch *w);
+void watch_copies_free(struct watch_copies *copies);
+
+/* watch_records.c: entries of all programs, only for a strict watch. */
+void watch_records_entry(struct watch *w, const struct sdl_record_entry *e);
+/* All calls have ended. */
+void watch_records_rest(struct watch *w);
+void watch_records_free(struct watch_records *records);
 
 /* ---- watch_story.c ---- */
 void watch_story_entry(struct watch *w, const struct sdl_record_entry *e);
