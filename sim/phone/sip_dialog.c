@@ -78,22 +78,38 @@ static SipSdp offer(struct sdl_process *self, const struct sip_call *call)
 	return own_offer(self, phone);
 }
 
-/* What the other side answered, or is to be had now. */
-static void agree(struct sdl_process *self, const struct sip_call *call, const SipSdp *sdp)
+void sim_sip_regain_voice(struct sdl_process *self)
 {
 	struct sip_phone *phone = sdl_data(self);
 
-	if (phone->base.voice.call != call->id)
-		return;
-	if (sdp && sdp->direction == SIP_DIRECTION__SIP_SENDRECV)
-		sim_voice_transmit(self, &phone->base.voice,
-				   &(struct sim_peer){ .ip = sdp->ip,
-						       .port = sdp->port,
-						       .codec = sdp->codec,
-						       .rtp = sdp->rtp,
-						       .event_payload = sdp->event_payload });
-	else
+	for (unsigned i = 0; i < phone->calls_n && !phone->base.voice.call; i++) {
+		const struct sip_call *call = &phone->calls[i];
+
+		if (call->state != SIP_CONNECTED || !call->peer.port)
+			continue;
+		offer(self, call);
+		sim_voice_transmit(self, &phone->base.voice, &call->peer);
+	}
+}
+
+/* What the other side answered, or is to be had now. */
+static void agree(struct sdl_process *self, struct sip_call *call, const SipSdp *sdp)
+{
+	struct sip_phone *phone = sdl_data(self);
+	const bool flows = sdp && sdp->direction == SIP_DIRECTION__SIP_SENDRECV;
+
+	call->peer = (struct sim_peer){ 0 };
+	if (flows)
+		call->peer = (struct sim_peer){ .ip = sdp->ip,
+						.port = sdp->port,
+						.codec = sdp->codec,
+						.rtp = sdp->rtp,
+						.event_payload = sdp->event_payload };
+	if (phone->base.voice.call == call->id && flows)
+		sim_voice_transmit(self, &phone->base.voice, &call->peer);
+	else if (phone->base.voice.call == call->id)
 		sim_voice_close(self, &phone->base.voice);
+	sim_sip_regain_voice(self);
 }
 
 static void ring_out(struct sdl_process *self, struct sip_call *call, bool rings)
@@ -152,6 +168,7 @@ void sim_sip_hang_up(struct sdl_process *self, struct sip_call *call)
 	call->cseq++;
 	in_dialog(self, SIG_SipBye, call);
 	sim_sip_remove_call(self, call);
+	sim_sip_regain_voice(self);
 }
 
 /* The voice goes on until the CallManager has agreed. */

@@ -239,6 +239,7 @@ static int on_call_over(struct sdl_process *self, const struct sdl_signal *sig)
 		sim_sip_on_failure(self, sig);
 		break;
 	}
+	sim_sip_regain_voice(self);
 	return sim_phone_settle(self);
 }
 

@@ -34,6 +34,7 @@ struct sip_call {
 	bool offered;	/* in the last 200: the ACK to it answers */
 	bool ringout;	/* the CallManager has sent it on to who has not answered yet */
 	bool done;	/* what hold or resume asks for: an application was faster */
+	struct sim_peer peer; /* where to send, as last agreed; port 0 = nowhere */
 };
 
 struct sip_phone {
@@ -96,6 +97,8 @@ void sim_sip_display(struct sdl_process *self, struct sdl_text *text);
 void sim_sip_invite(struct sdl_process *self, const char *number, uint32_t line, uint32_t refer);
 void sim_sip_answer(struct sdl_process *self, struct sip_call *call);
 void sim_sip_hang_up(struct sdl_process *self, struct sip_call *call);
+/* If the voice path is free, gives it to a connected call that had lost it to another. */
+void sim_sip_regain_voice(struct sdl_process *self);
 void sim_sip_hold(struct sdl_process *self, struct sip_call *call);
 void sim_sip_resume(struct sdl_process *self, struct sip_call *call);
 sdl_handler sim_sip_on_invite, sim_sip_on_ringing, sim_sip_on_ok, sim_sip_on_failure,
