@@ -55,7 +55,8 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CtiHandlerDeviceRelease, ctim_device_on_release, ARRIVED | ENDED },
 	{ SDL_ANY, SIG_DeviceClose, ctim_device_on_close, ARRIVED | ENDED },
 	{ SDL_ANY, SIG_CtiDbDeviceRes, on_db_device, SEEKING | ARRIVED | ENDED },
-	{ SDL_ANY, SIG_CtiDeviceConfigChanged, on_config_changed, TO(LOOKING_UP) },
+	{ SDL_ANY, SIG_CtiDeviceConfigChanged, on_config_changed,
+	  TO(LOOKING_UP) | TO(AWAIT_REHOME) },
 	{ SDL_ANY, SIG_CtiUserConfigChanged, ctim_device_on_login, SEEKING | ARRIVED | ENDED },
 	{ SDL_ANY, SIG_DbCaughtUpInd, on_caught_up, 0 },
 	{ SDL_ANY, SIG_CmStatusNotify, on_cm_status, SEEKING | ARRIVED | ENDED },
@@ -341,6 +342,14 @@ static int on_unregister_notify(struct sdl_process *self, const struct sdl_signa
 	return ctim_device_seek_anew(self);
 }
 
+/* CMF-07: a member that has refused a line may decide otherwise with another configuration. */
+static int reconsider(struct sdl_process *self)
+{
+	if (ctim_device_forget_line_refusals(sdl_data(self)) && ctim_device_in_service(self))
+		return ctim_device_rehome_or_stay(self);
+	return sdl_state(self);
+}
+
 static int on_config_changed(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct device *d = sdl_data(self);
@@ -351,7 +360,7 @@ static int on_config_changed(struct sdl_process *self, const struct sdl_signal *
 	if (!was_stale && ctim_device_attached(self))
 		ctim_device_report_stale(self);
 	/* It is registered nowhere, and waits for what may not be its group any more. */
-	return sdl_state(self) == WAITING ? ctim_device_seek_anew(self) : sdl_state(self);
+	return sdl_state(self) == WAITING ? ctim_device_seek_anew(self) : reconsider(self);
 }
 
 /* The changes that this node has missed follow. A CallManager may have been notified of them before

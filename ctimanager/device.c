@@ -385,9 +385,7 @@ static void remove_line(struct device *d, struct line *l)
 	DL_DELETE(d->lines, l);
 	free(l);
 	/* CMF-07: a member that refused a line may take the device without it. */
-	for (uint8_t i = 0; i < d->members_n; i++)
-		if (d->members[i].for_line)
-			d->members[i].no_rehome = d->members[i].for_line = false;
+	ctim_device_forget_line_refusals(d);
 }
 
 bool ctim_device_remove_line_user(struct device *d, struct opener *o, struct line_user *u)

@@ -282,6 +282,8 @@ int ctim_device_seek(struct sdl_process *self);
 int ctim_device_wait(struct sdl_process *self, OutOfServiceCause cause);
 /* The member does not take the device, or not its lines: the next one (CMF-11). */
 int ctim_device_refused(struct sdl_process *self, uint8_t node, uint32_t error, bool for_line);
+/* Lets the device rehome to the members that have refused a line. False if there are none. */
+bool ctim_device_forget_line_refusals(struct device *d);
 sdl_handler ctim_device_on_retry, ctim_device_on_open_turn, ctim_device_on_open_res,
 	ctim_device_on_owner_check, ctim_device_on_owner_checked;
 

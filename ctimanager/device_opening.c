@@ -277,6 +277,18 @@ int ctim_device_refused(struct sdl_process *self, uint8_t node, uint32_t error, 
 	return ctim_device_seek(self);
 }
 
+bool ctim_device_forget_line_refusals(struct device *d)
+{
+	bool some = false;
+
+	for (struct member *m = d->members; m < d->members + d->members_n; m++)
+		if (m->for_line) {
+			m->no_rehome = m->for_line = false;
+			some = true;
+		}
+	return some;
+}
+
 /* Registered at another member: that one is asked. One that we cannot reach does not count, and the
  * one that named it is told so (CMF-17). */
 static int sent_elsewhere(struct sdl_process *self, uint8_t node, uint8_t other)
