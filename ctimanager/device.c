@@ -347,7 +347,7 @@ struct line_user *ctim_device_add_line_user(struct device *d, struct opener *o,
 		DL_APPEND(d->lines, l);
 	}
 	l->users++;
-	l->auto_accept |= request->auto_accept;
+	u->auto_accept = request->auto_accept;
 	u->line = l;
 	u->handle = handle;
 	u->seq = request->seq;
@@ -369,6 +369,18 @@ struct line_user *ctim_opener_line_of(const struct opener *o, const struct line 
 		if (u->line == l)
 			return u;
 	return NULL;
+}
+
+bool ctim_device_wants_auto_accept(const struct device *d, const struct line *l,
+				   const struct opener *but)
+{
+	for (const struct opener *o = d->openers; o; o = o->next) {
+		const struct line_user *u = ctim_opener_line_of(o, l);
+
+		if (o != but && u && u->auto_accept)
+			return true;
+	}
+	return false;
 }
 
 static void remove_line(struct device *d, struct line *l)

@@ -43,8 +43,8 @@ struct line {
 	struct line *prev, *next;
 	char *partition; /* behind dn; "" = none */
 	uint32_t users;
-	uint8_t state; /* enum line_state */
-	bool auto_accept;
+	uint8_t state;	  /* enum line_state */
+	bool auto_accept; /* as the CallManager was last told */
 	char dn[];
 };
 
@@ -54,6 +54,7 @@ struct line_user {
 	uint64_t handle;
 	uint32_t seq; /* of the LineOpen that waits for its answer; 0 when answered */
 	bool answered;
+	bool auto_accept;
 	struct line_user *prev, *next;
 };
 
@@ -237,6 +238,9 @@ struct line_user *ctim_device_add_line_user(struct device *d, struct opener *o,
 					    const LineOpen *request, uint64_t handle);
 struct line_user *ctim_opener_line(const struct opener *o, uint64_t handle);
 struct line_user *ctim_opener_line_of(const struct opener *o, const struct line *l);
+/* Whether an opener other than `but`, which may be NULL, wants the line to accept calls by itself. */
+bool ctim_device_wants_auto_accept(const struct device *d, const struct line *l,
+				   const struct opener *but);
 /* The line and its calls go with the last user. True if that was so; then `dn` of it was closed. */
 bool ctim_device_remove_line_user(struct device *d, struct opener *o, struct line_user *u);
 
@@ -371,8 +375,8 @@ bool ctim_device_in_service(const struct sdl_process *self);
 /* Is the device known to a CallManager whose lines are opening or open? */
 bool ctim_device_attached(const struct sdl_process *self);
 void ctim_device_send_line_open(struct sdl_process *self, struct line *l);
-/* Its last user closes a line at the CallManager. */
-void ctim_device_leave_line(struct sdl_process *self, const struct line_user *u);
+/* Ends the user's auto-accept. The last user closes the line at the CallManager. */
+void ctim_device_leave_line(struct sdl_process *self, struct line_user *u);
 sdl_handler ctim_device_on_line_open, ctim_device_on_line_close, ctim_device_on_snapshot;
 /* All of cti_relay.def. */
 sdl_handler ctim_device_on_request, ctim_device_on_res, ctim_device_on_request_timer;

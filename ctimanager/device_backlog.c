@@ -38,7 +38,7 @@ void ctim_device_add_lines(const struct device *d, CtiDeviceOpenDeviceReq *req,
 		line->dn = l->dn;
 		line->partition = l->partition;
 		line->has_auto_accept = true;
-		line->auto_accept = l->auto_accept;
+		line->auto_accept = ctim_device_wants_auto_accept(d, l, NULL);
 		req->line[req->n_line++] = line;
 	}
 }
@@ -53,7 +53,8 @@ void ctim_device_take_lines(struct sdl_process *self, const CtiDeviceOpenDeviceR
 		struct line *l = ctim_device_line(d, opened->dn, opened->partition);
 		CtiLineCloseLineReq req = CTI_LINE_CLOSE_LINE_REQ__INIT;
 
-		if (l && l->auto_accept == (bool)opened->auto_accept) {
+		if (l && ctim_device_wants_auto_accept(d, l, NULL) == (bool)opened->auto_accept) {
+			l->auto_accept = opened->auto_accept;
 			l->state = LINE_OPEN;
 			continue;
 		}

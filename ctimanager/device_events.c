@@ -63,12 +63,13 @@ static void answer_opened(struct sdl_process *self, const struct opener *o)
 	res.dn = numbers_of(config);
 	sdl_send(self, o->handler, SIG_Response, &res);
 	free(res.dn);
-	ctim_alarm(self, ALARM_CtiDeviceOpened, { "DeviceName", d->name },
-		   { "SeqNumber", ctim_decimal(o->seq).text },
-		   { "DeviceId", ctim_handle_text(o->handle).text }, { "DeviceType", kind_name(d) },
-		   { "CTIconnectionId", connection_of(o).text },
-		   { "MediaControlled", o->registered ? "1" : "0" },
-		   { "Model", ctim_decimal(config->model).text });
+	ctim_alarm(
+		self, ALARM_CtiDeviceOpened, { "DeviceName", d->name },
+		{ "SeqNumber", ctim_decimal(o->seq).text },
+		{ "DeviceId", ctim_handle_text(o->handle).text }, { "DeviceType", kind_name(d) },
+		{ "CTIconnectionId", connection_of(o).text },
+		{ "MediaControlled", o->has_registration && !ctim_device_is_phone(d) ? "1" : "0" },
+		{ "Model", ctim_decimal(config->model).text });
 	device_config__free_unpacked(config, NULL);
 }
 

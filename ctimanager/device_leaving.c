@@ -81,7 +81,7 @@ void ctim_device_withdraw(struct sdl_process *self, const struct opener *o)
 		return;
 	if (node && (o->has_registration ? o->registered || asked : o->changes && asked))
 		ctim_device_send_close(self, node, o, true);
-	for (const struct line_user *u = o->lines; u; u = u->next)
+	for (struct line_user *u = o->lines; u; u = u->next)
 		ctim_device_leave_line(self, u);
 }
 

@@ -40,12 +40,12 @@ void ctim_device_send_line_open(struct sdl_process *self, struct line *l)
 	req.dn = l->dn;
 	req.partition = l->partition;
 	req.has_auto_accept = true;
-	req.auto_accept = l->auto_accept;
+	req.auto_accept = l->auto_accept = ctim_device_wants_auto_accept(d, l, NULL);
 	sdl_send(self, d->pid, SIG_CtiLineOpenLineReq, &req);
 }
 
-/* It is open at the CallManager for others, who did not ask for that. */
-static void add_auto_accept(struct sdl_process *self, struct line *l)
+/* A line accepts calls by itself while one of its users wants that (USR-02). */
+static void send_auto_accept(struct sdl_process *self, struct line *l)
 {
 	struct device *d = sdl_data(self);
 	CtiLineAutoAcceptChangeReq req = CTI_LINE_AUTO_ACCEPT_CHANGE_REQ__INIT;
@@ -53,16 +53,26 @@ static void add_auto_accept(struct sdl_process *self, struct line *l)
 	req.async_response = ++d->last_id;
 	req.dn = l->dn;
 	req.partition = l->partition;
-	req.auto_accept = true;
+	req.auto_accept = l->auto_accept = ctim_device_wants_auto_accept(d, l, NULL);
 	sdl_send(self, d->pid, SIG_CtiLineAutoAcceptChangeReq, &req);
 }
 
-void ctim_device_leave_line(struct sdl_process *self, const struct line_user *u)
+static void update_auto_accept(struct sdl_process *self, struct line *l)
+{
+	if (l->state != LINE_CLOSED && ctim_device_attached(self) &&
+	    l->auto_accept != ctim_device_wants_auto_accept(sdl_data(self), l, NULL))
+		send_auto_accept(self, l);
+}
+
+void ctim_device_leave_line(struct sdl_process *self, struct line_user *u)
 {
 	struct device *d = sdl_data(self);
 	CtiLineCloseLineReq req = CTI_LINE_CLOSE_LINE_REQ__INIT;
 
-	if (u->line->users == 1 && u->line->state != LINE_CLOSED && ctim_device_attached(self)) {
+	u->auto_accept = false;
+	if (u->line->users > 1) {
+		update_auto_accept(self, u->line);
+	} else if (u->line->state != LINE_CLOSED && ctim_device_attached(self)) {
 		req.async_response = ++d->last_id;
 		req.dn = u->line->dn;
 		req.partition = u->line->partition;
@@ -122,7 +132,7 @@ int ctim_device_on_line_open(struct sdl_process *self, const struct sdl_signal *
 	if (u->line->state == LINE_CLOSED && ctim_device_attached(self))
 		ctim_device_send_line_open(self, u->line);
 	else if (u->line->state != LINE_CLOSED && open->open->auto_accept)
-		add_auto_accept(self, u->line);
+		send_auto_accept(self, u->line);
 	return sdl_state(self);
 }
 
@@ -267,8 +277,13 @@ static void relay(struct sdl_process *self, const struct opener *o, const struct
 	}
 	if (sig->number == SIG_DeviceDataPassThrough)
 		cm.data.has_await_reply = cm.data.await_reply = o->extended;
-	if (sig->number == SIG_LineAutoAcceptChange)
+	if (sig->number == SIG_LineAutoAcceptChange) {
+		struct line *l = ctim_opener_line(o, req->handle)->line;
+
 		p->auto_accept = cm.auto_accept.auto_accept;
+		l->auto_accept = p->auto_accept || ctim_device_wants_auto_accept(d, l, o);
+		cm.auto_accept.auto_accept = l->auto_accept;
+	}
 	if (sig->number ==
 	    SIG_DeviceSetRTPForCall) { /* others may have registered behind this process */
 		asked = ctim_opener_unpack(o);
@@ -297,13 +312,16 @@ int ctim_device_on_request(struct sdl_process *self, const struct sdl_signal *si
 	return sdl_state(self);
 }
 
-/* It holds also when the line is opened anew at another CallManager. */
-static void note_auto_accept(const struct opener *o, const struct pending *p)
+/* Other users may have come or gone since the request was relayed. */
+static void note_auto_accept(struct sdl_process *self, const struct opener *o,
+			     const struct pending *p)
 {
 	struct line_user *u = ctim_opener_line(o, p->handle);
 
-	if (u)
-		u->line->auto_accept = p->auto_accept;
+	if (!u)
+		return;
+	u->auto_accept = p->auto_accept;
+	update_auto_accept(self, u->line);
 }
 
 /* The CallManager releases a call that begins on a vacant port, and extended providers get no events
@@ -340,7 +358,7 @@ int ctim_device_on_res(struct sdl_process *self, const struct sdl_signal *sig)
 		answer.has_call_handle = false;
 	}
 	if (o && !res->result && p->request == SIG_LineAutoAcceptChange)
-		note_auto_accept(o, p);
+		note_auto_accept(self, o, p);
 	ctim_device_remove_pending(d, p);
 	if (res->result && sig->number == SIG_CtiLineCallRedirectRes)
 		ctim_alarm(self, ALARM_RedirectCallRequestFailed,

@@ -259,7 +259,8 @@ int cti_station_on_auto_accept(struct sdl_process *self, const struct sdl_signal
 
 	if (!line)
 		return sdl_state(self);
-	line->auto_accept = req->auto_accept ? line->auto_accept | 1u << sig->from.node : 0;
+	line->auto_accept &= ~(1u << sig->from.node);
+	line->auto_accept |= (uint32_t) !!req->auto_accept << sig->from.node;
 	cm_station_answer(self, sig, req->async_response, CTIERR_SUCCESS);
 	return sdl_state(self);
 }

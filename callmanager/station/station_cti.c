@@ -136,6 +136,19 @@ bool cm_station_open_idle_lines(struct sdl_process *self, struct cm_station *s,
 	return !sharing.shared;
 }
 
+/* Returns false if it did not watch the line. */
+static bool remove_watcher(struct cm_station_line *line, struct sdl_pid watcher)
+{
+	for (uint32_t i = 0; i < line->watchers.n; i++) {
+		if (!sdl_pid_equal(cm_pids_at(&line->watchers, i), watcher))
+			continue;
+		cm_pids_remove_at(&line->watchers, i);
+		line->auto_accept &= ~(1u << watcher.node);
+		return true;
+	}
+	return false;
+}
+
 void cm_station_line_close(struct sdl_process *self, struct cm_station *s,
 			   const struct sdl_signal *sig)
 {
@@ -143,26 +156,16 @@ void cm_station_line_close(struct sdl_process *self, struct cm_station *s,
 	struct cm_station_line *line = cm_station_line(s, req->dn, req->partition);
 	uint32_t result = CTIERR_UNDEFINED_LINE;
 
-	for (uint32_t i = line ? line->watchers.n : 0; i-- > 0;) {
-		if (!sdl_pid_equal(cm_pids_at(&line->watchers, i), sig->from))
-			continue;
-		cm_pids_remove_at(&line->watchers, i);
-		result = CTIERR_SUCCESS;
-	}
-	if (line && result)
-		result = CTIERR_ASSOCIATED_LINE_NOT_OPEN;
+	if (line)
+		result = remove_watcher(line, sig->from) ? CTIERR_SUCCESS
+							 : CTIERR_ASSOCIATED_LINE_NOT_OPEN;
 	cm_station_answer(self, sig, req->async_response, result);
 }
 
 void cm_station_forget_watcher(struct cm_station *s, struct sdl_pid watcher)
 {
-	for (size_t l = 0; l < s->lines_n; l++) {
-		struct cm_pids *watchers = &s->lines[l].watchers;
-
-		for (uint32_t i = watchers->n; i-- > 0;)
-			if (sdl_pid_equal(cm_pids_at(watchers, i), watcher))
-				cm_pids_remove_at(watchers, i);
-	}
+	for (size_t l = 0; l < s->lines_n; l++)
+		remove_watcher(&s->lines[l], watcher);
 }
 
 void cm_station_forget_node(struct cm_station *s, uint8_t node)

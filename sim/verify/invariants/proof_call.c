@@ -319,22 +319,24 @@ static bool is_offered(struct proof_call *c)
 	return true;
 }
 
-/* Auto-accept belongs to the line, so other applications can override an application's choice. */
+/* USR-02: a line accepts by itself while an application that has it open wants that. */
 static bool accepts_as_asked(struct proof_call *c)
 {
-	const struct watch_use *use = &c->watch->uses[c->device - c->watch->topology->devices];
+	const struct app_call *call = NULL;
+	bool wanted = false;
 
 	for (struct watch_app *a = c->watch->apps; a; a = a->next) {
-		const struct app_line *l = line_in_service(c, a);
-		const struct app_call *call = watch_any_call(a, c->device->name, c->dn);
-		bool overridden = l && use->shared &&
-				  (l->auto_accept ? use->auto_accept_off : use->auto_accept_on);
+		const struct app_line *l =
+			watch_line_named(watch_device_named(a, c->device->name), c->dn);
 
-		if (l && !l->uncertain && !overridden &&
-		    (!call || l->auto_accept != (call->state == CTI_CALL_STATE__ACCEPTED)))
-			return false;
+		if (!l || watch_login_stranded(c->watch, a))
+			continue;
+		if (l->uncertain || (l->auto_accept && !line_in_service(c, a)))
+			return true;
+		wanted |= l->auto_accept;
+		call = call ? call : watch_any_call(a, c->device->name, c->dn);
 	}
-	return true;
+	return !call || wanted == (call->state == CTI_CALL_STATE__ACCEPTED);
 }
 
 static bool has_media(struct proof_call *c)

@@ -45,16 +45,12 @@ static void note_use(struct watch *w, struct watch_app *a, const struct app_requ
 				       : NULL;
 	struct watch_use *use;
 
-	if (r->signal == SIG_LineAutoAcceptChange)
-		line_by_handle(a, r->handle, &d);
 	if (!d || !d->device)
 		return;
 	use = &w->uses[d->device - w->topology->devices];
 	use->shared |= use->opener && use->opener != a->node;
 	use->opener = a->node;
 	use->register_asked |= r->signal == SIG_DeviceRegister;
-	use->auto_accept_on |= r->auto_accept;
-	use->auto_accept_off |= r->signal == SIG_LineAutoAcceptChange && !r->auto_accept;
 }
 
 static void take_request(struct watch *w, struct watch_app *a, uint16_t signal,

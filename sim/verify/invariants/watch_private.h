@@ -53,7 +53,6 @@ struct watch_place {
 struct watch_use {
 	uint8_t opener; /* the node of the last one; 0 = none */
 	bool shared;	/* another one has asked for it too */
-	bool auto_accept_on, auto_accept_off;
 	bool register_asked; /* with DeviceRegister */
 	int64_t closed_ns;   /* when one of them last gave it up or lost it; 0 = never */
 	int64_t rehomed_ns;  /* when it last left for a better member */
