@@ -14,7 +14,6 @@
 #include "ctimanager/client/client.h"
 #include "sim/media/media.h"
 
-#define AGAIN_MS 10000 /* from a refusal to the next try */
 #define DAY_MS	 INT64_C(86400000)
 #define BEGIN_MS (10 * INT64_C(3600000)) /* virtual time begins on a Monday at 10:00 */
 
@@ -103,7 +102,7 @@ void sim_app_open(struct cti *cti, const struct sim_app_device *device)
 
 static void again(struct sim_app *app)
 {
-	cti_timer_start(app->cti, APP_TIMER_AGAIN, AGAIN_MS);
+	cti_timer_start(app->cti, APP_TIMER_AGAIN, SIM_APP_AGAIN_MS);
 }
 
 static void on_again(struct sim_app *app)

@@ -17,6 +17,8 @@
 #include "sim/apps/framework/app.h"
 #include "sim/base/data.h"
 
+#define SIM_APP_AGAIN_MS 10000 /* from a refusal or a close to the next open */
+
 #define SIM_APP_SUPPORTED_PHONES                                                                   \
 	"SCCP phones or SIP models with CTI support (see 'rehome reference topologies')."
 

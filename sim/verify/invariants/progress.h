@@ -6,6 +6,9 @@
  * deadline runs from the last fault, or from the last step that the recovery took. It consists of
  * the timers that may be running in the present state, and a margin for signals in transit.
  *
+ * A refusal at a limit is such a step. The checks here do not ask whether it was right, only that the
+ * next attempt follows in time. rest.c requires the service when the limit leaves room for it.
+ *
  * A check depends only on the log and on the present state of the cluster, not on earlier checks. A
  * scenario that stops at the same moment therefore finds the same violation.
  */
@@ -21,6 +24,8 @@ struct watch_progress {
 	int64_t link_ns;    /* an SDL link went up or down */
 	int64_t device_ns; /* something that can rightly keep a device out of service for a moment */
 	int64_t retry_ns;  /* a CTIManager tried again to open a device */
+	/* By application node: a limit refused its login, or one of its providers ended. */
+	int64_t refused_ns[UINT8_MAX + 1];
 
 	int64_t unsure_ns; /* until then, a fault that is over can still have effects */
 	uint64_t linked[SDL_NODES_MAX + 1]; /* the links between CallManagers, as bits by node */

@@ -5,10 +5,13 @@
 #include <sys/param.h>
 
 #include "callmanager/base/process.h"
+#include "common/base/cti_error.h"
 #include "common/msg/address.h"
 #include "ctimanager/client/program.h"
 #include "ctimanager/client/provider.h"
 #include "ctimanager/process.h"
+#include "sdl/view/fields.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/host/barrier.h"
 #include "sim/verify/invariants/watch_app_private.h"
 
@@ -29,10 +32,29 @@ struct subject {
 	int64_t since_ns, timers_ns;	/* the deadline of its devices */
 };
 
+/* Whether the entry ends a provider, or refuses its login for too many connections or failed logins. */
+static bool is_refusal(const struct sdl_record_entry *e)
+{
+	ProtobufCMessage *m;
+	uint32_t result;
+
+	if (e->app != SDL_APP_CTI || e->to.type != CTI_TYPE_PROVIDER)
+		return false;
+	if (e->kind != SDL_REC_IN || e->number != SIG_Response || e->state != PROVIDER_OPENING)
+		return e->kind == SDL_REC_STOPPED;
+	m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
+	result = m ? ((const Response *)m)->result : CTIERR_SUCCESS;
+	sdl_fields_free(&m);
+	return result == CTIERR_MAX_NUMBER_OF_CTI_CONNECTIONS_REACHED ||
+	       result == CTIERR_TEMPORARY_FAILURE;
+}
+
 void progress_cti_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	bool step = e->kind == SDL_REC_STOPPED;
 
+	if (is_refusal(e))
+		progress_step(w, &w->progress->refused_ns[e->node]);
 	if (e->kind == SDL_REC_SIGNAL)
 		switch (e->number) {
 		case SIG_CtiDeviceRetryTimer:
@@ -68,13 +90,13 @@ static int64_t own_timer(const struct subject *s, enum param_id id)
 }
 
 /* A round tries each CTIManager once. The provider waits for the retry interval only if the paths have
- * changed during the round, or if just the CTIManager that it has lost is left. */
+ * changed during the round, if it was refused, or if just the CTIManager that it has lost is left. */
 static void check_return(const struct subject *s, bool met)
 {
 	struct watch *w = s->w;
 	const struct provider *p = s->provider;
 	const struct app_login *l = &s->app->login[p->number % WATCH_PROVIDERS];
-	const int64_t paths_ns = w->progress->paths_ns;
+	const int64_t paths_ns = MAX(w->progress->paths_ns, w->progress->refused_ns[s->app->node]);
 	const int64_t open_ns = progress_timer(w, PARAM_PROVIDER_OPEN_TIME) +
 				(int64_t)(w->topology->devices_n + w->settings_n) *
 					progress_timer(w, PARAM_PROVIDER_OPEN_DEVICE_TIME);
@@ -85,8 +107,6 @@ static void check_return(const struct subject *s, bool met)
 	bool works = false, backup = false;
 	int64_t timers_ns = 0;
 
-	if (w->guessed || watch_parameter(w, "Maximum CTI Connections", 0))
-		return;
 	for (unsigned i = 0; i < p->nodes_n; i++) {
 		const enum progress_path path =
 			progress_path(w, s->program, p->nodes[i], SDL_APP_CTIMANAGER);
@@ -109,6 +129,17 @@ static void check_return(const struct subject *s, bool met)
 		watch_check(w, WATCH_PROVIDER_RETURNS, met,
 			    "%s can reach a CTIManager, but its provider is still %s", s->app->name,
 			    watch_state_name(w, sdl_self(s->process), sdl_state(s->process)));
+}
+
+/* A built-in application opens a new provider whenever it has none. */
+static void check_reopening(const struct subject *s)
+{
+	struct watch *w = s->w;
+	const int64_t since_ns = MAX(w->progress->paths_ns, w->progress->refused_ns[s->app->node]);
+
+	watch_check(w, WATCH_PROVIDER_RETURNS,
+		    !progress_due(w, false, since_ns, SIM_APP_AGAIN_MS * INT64_C(1000000)),
+		    "%s has no provider, and does not open one", s->app->name);
 }
 
 static void check_departure(const struct subject *s, enum progress_path path)
@@ -206,16 +237,14 @@ static bool is_contested(const struct subject *s, const struct sim_device *d, ui
 	return false;
 }
 
-/* The first member that the CTIManager reaches; 0 if there is none, or it may be the wrong one. */
+/* The first member that the CTIManager reaches; 0 if there is none, or the device is contested. */
 static uint8_t place_of_port(const struct subject *s, const struct sim_device *d)
 {
-	const struct sim_group *group = sim_topology_group_of(s->w->topology, d);
-	uint8_t best = 0;
+	uint8_t members[SIM_TOPOLOGY_MEMBERS + 1] = { 0 }, best = 0, node;
 
-	for (size_t i = 0; group && i < group->nodes_n; i++) {
-		const uint8_t node = (uint8_t)sim_topology_node(s->w->topology, group->nodes[i]);
-
-		if (watch_was_full(s->w, node) || (s->w->split && is_contested(s, d, node)))
+	watch_members(s->w, d, members);
+	for (size_t i = 0; (node = members[i]); i++) {
+		if (s->w->split && is_contested(s, d, node))
 			return 0;
 		if (!best && reaches(s->w, s->ctimanager, node))
 			best = node;
@@ -228,6 +257,7 @@ static uint8_t place_of_phone(const struct subject *s, const struct sim_device *
 {
 	const struct watch *w = s->w;
 	const uint8_t node = watch_phone_node(w, d);
+	uint8_t members[SIM_TOPOLOGY_MEMBERS] = { 0 };
 	bool serves = false;
 
 	for (size_t i = 0; i < w->stations_n; i++) {
@@ -237,7 +267,11 @@ static uint8_t place_of_phone(const struct subject *s, const struct sim_device *
 			return 0;
 		serves = true;
 	}
-	return serves && reaches(w, s->ctimanager, node) ? node : 0;
+	/* USR-07: during a call it stays at a node that has left its group. */
+	watch_members(w, d, members);
+	return serves && memchr(members, node, sizeof(members)) && reaches(w, s->ctimanager, node)
+		       ? node
+		       : 0;
 }
 
 static bool is_idle(const struct watch *w, const struct sim_device *d)
@@ -260,12 +294,15 @@ static bool awaits_restart(const struct watch *w, const struct sim_device *d)
 	return !is_idle(w, d);
 }
 
-/* CMF-07: a CallManager releases a device only to a member that it has a link to. */
+/* CMF-07: a CallManager releases a device only to a member that it has a link to. A member that has
+ * refused it is not asked again (CMF-11), and a new group applies to the next registration (USR-07). */
 static bool may_move(const struct watch *w, const struct app_device *d, uint8_t to)
 {
 	const struct sim_program *from = progress_running(w, (uint8_t)d->node, SDL_APP_CALLMANAGER);
 
-	return is_idle(w, d->device) && (!from || d->node == to || reaches(w, from, to));
+	return is_idle(w, d->device) && (!from || d->node == to || reaches(w, from, to)) &&
+	       !watch_was_full(w, to) &&
+	       !watch_regrouped_since(w, watch_registered(w, d->device, d->node));
 }
 
 static void check_device(const struct subject *s, const struct app_device *d)
@@ -353,7 +390,7 @@ static void check_provider(void *arg, struct sdl_process *process)
 		return;
 	s->ctimanager = progress_running(w, p->nodes[p->current], SDL_APP_CTIMANAGER);
 	set_deadline(s);
-	for (size_t i = 0; i < s->app->devices_n && !watch_regrouped(w); i++) {
+	for (size_t i = 0; i < s->app->devices_n && !watch_regrouped_since(w, INT64_MAX); i++) {
 		const struct app_device *d = &s->app->devices[i];
 
 		if (d->open && d->device && !d->device->outside &&
@@ -368,10 +405,15 @@ void progress_cti_check(struct watch *w)
 		struct subject s = { .w = w, .app = a };
 
 		s.program = progress_running(w, a->node, SDL_APP_CTI);
-		if (s.program)
-			sdl_program_each(sim_host_running(w->host, s.program), check_provider, &s);
-		/* The log does not say which of several providers a request went to. */
-		for (size_t i = 0; s.providers == 1 && i < a->requests_n; i++)
+		if (!s.program)
+			continue;
+		sdl_program_each(sim_host_running(w->host, s.program), check_provider, &s);
+		if (!s.providers && a->shipped)
+			check_reopening(&s);
+		/* The log does not say which provider a request went to, so it gets its timeout. */
+		if (s.providers > 1)
+			s.ctimanager = NULL;
+		for (size_t i = 0; s.providers && i < a->requests_n; i++)
 			check_request(&s, &a->requests[i]);
 	}
 }

@@ -72,12 +72,16 @@ static bool device_rests(const struct watch *w, const struct watch_app *a,
 		return d->service == TOLD_OUT_OF_SERVICE &&
 		       d->cause == OUT_OF_SERVICE_CAUSE__NOCALLMANAGER_AVAILABLE;
 	}
+	/* REST_PHONES checks that there is no room for a phone that is not registered. */
 	if (watch_crowded(w) && (!d->device || d->device->kind == SIM_PHONE)) {
+		const uint32_t node = d->service == TOLD_IN_SERVICE ? d->node : 0;
+
 		snprintf(why, why_size, "%s: %s is not reported where it is registered", a->name,
 			 d->name);
-		return !d->device || d->device->outside ||
-		       watch_phone_node(w, d->device) ==
-			       (d->service == TOLD_IN_SERVICE ? d->node : 0);
+		if (d->device && !d->device->outside && watch_phone_node(w, d->device) != node)
+			return false;
+		if (!node)
+			return true;
 	}
 	if (a->extended && is_vacant(w, d)) {
 		if (d->service == TOLD_OUT_OF_SERVICE)

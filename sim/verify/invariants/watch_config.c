@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "common/base/same_text.h"
 #include "common/db/db.h"
@@ -124,7 +125,10 @@ void watch_each_added(const struct watch *w, void (*device)(void *arg, const cha
 
 bool watch_there(const struct watch *w, const char *device)
 {
-	return was(w, SIM_CHANGE(CHANGE_DEVICE_EXISTS, .name = device), INT64_MAX, true);
+	const bool first = sim_topology_device(sim_host_first_topology(w->host), device);
+
+	return was(w, SIM_CHANGE(CHANGE_DEVICE_EXISTS, .name = device, .on = first), INT64_MAX,
+		   true);
 }
 
 /* ---- groups -------------------------------------------------------------------------- */
@@ -132,7 +136,9 @@ bool watch_there(const struct watch *w, const char *device)
 struct looking {
 	int64_t since_ns;
 	uint32_t node;
-	bool home; /* the first one that is activated; else any member */
+	bool home; /* the first one that is activated and not full; else any member */
+	bool phone;
+	uint8_t *members; /* if set, it only receives the members */
 };
 
 bool watch_crowded(const struct watch *w)
@@ -149,6 +155,18 @@ bool watch_was_full(const struct watch *w, uint32_t node)
 	return running && sdl_program_alarms(running, ALARM_NumDevRegExceeded);
 }
 
+/* A phone keeps asking a full member. A port or route point does not (CMF-11). */
+static bool is_full(const struct watch *w, const struct looking *l, uint32_t node)
+{
+	unsigned devices = 0;
+
+	if (!l->phone)
+		return watch_was_full(w, node);
+	for (size_t i = 0; i < w->stations_n; i++)
+		devices += w->stations[i].pid.node == node;
+	return devices >= watch_parameter(w, "Maximum Number of Registered Devices", UINT_MAX);
+}
+
 static bool in_members(const struct watch *w, const void *arg, const struct sim_change *group)
 {
 	const struct looking *l = arg;
@@ -156,14 +174,19 @@ static bool in_members(const struct watch *w, const void *arg, const struct sim_
 	for (size_t i = 0; i < SIM_TOPOLOGY_MEMBERS && group->nodes[i]; i++) {
 		int node = sim_topology_node(w->topology, group->nodes[i]);
 
+		if (l->members)
+			l->members[i] = (uint8_t)node;
 		if ((uint32_t)node == l->node)
 			return true;
-		if (l->home && node && w->topology->nodes[node - 1].callmanager &&
-		    (!w->partial || watch_ran(w, (uint32_t)node, SDL_APP_CALLMANAGER, INT64_MAX)) &&
-		    !watch_was_full(w, (uint32_t)node))
+		if (!l->home || !node || !w->topology->nodes[node - 1].callmanager ||
+		    (w->partial && !watch_ran(w, (uint32_t)node, SDL_APP_CALLMANAGER, INT64_MAX)))
+			continue;
+		if (!is_full(w, l, (uint32_t)node))
 			return false;
+		if (l->phone && l->node) /* it asks only its best member for a token */
+			return true;
 	}
-	return false;
+	return !l->node;
 }
 
 static bool in_group(const struct watch *w, const void *arg, const struct sim_change *pool)
@@ -209,12 +232,14 @@ static bool in_database(const struct watch *w, const struct sim_device *d, const
 	if (!db || db_device_by_name(db, d->name, &now, &unread) < 0)
 		return true;
 	for (int i = 0; i < now.group.n_members && !passed && !found; i++) {
-		found = (uint32_t)now.group.members[i] == l->node;
-		passed = l->home && runs(w, now.group.members[i], SDL_APP_CALLMANAGER) &&
-			 !watch_was_full(w, (uint32_t)now.group.members[i]);
+		const uint32_t node = (uint32_t)now.group.members[i];
+		const bool better = l->home && runs(w, (int)node, SDL_APP_CALLMANAGER);
+
+		passed = better && !is_full(w, l, node);
+		found = node == l->node || (better && !passed && l->phone && l->node);
 	}
 	db_device_free(&now);
-	return found;
+	return found || (!l->node && !passed);
 }
 
 static bool looked(const struct watch *w, const struct sim_device *d, struct looking *l)
@@ -238,9 +263,19 @@ bool watch_in_group(const struct watch *w, const struct sim_device *d, uint32_t 
 
 bool watch_is_home(const struct watch *w, const struct sim_device *d, uint32_t node, int64_t at_ns)
 {
-	struct looking l = { .since_ns = watch_since(w, at_ns), .node = node, .home = true };
+	struct looking l = { .since_ns = watch_since(w, at_ns),
+			     .node = node,
+			     .home = true,
+			     .phone = d->kind == SIM_PHONE };
 
 	return looked(w, d, &l);
+}
+
+void watch_members(const struct watch *w, const struct sim_device *d, uint8_t *members)
+{
+	struct looking l = { .since_ns = INT64_MAX, .node = UINT32_MAX, .members = members };
+
+	looked(w, d, &l);
 }
 
 bool watch_has_member(const struct watch *w, const struct sim_device *d)
@@ -252,12 +287,30 @@ bool watch_has_member(const struct watch *w, const struct sim_device *d)
 	return false;
 }
 
-bool watch_regrouped(const struct watch *w)
+/* The time of the last change of a group, a pool or the pool of a device; -1 = never. */
+static int64_t regrouped_ns(const struct watch *w)
 {
+	int64_t at_ns = w->administered_ns ? w->administered_ns : -1;
+
 	for (size_t i = 0; i < w->changes_n; i++)
 		if (regroups(change(w, i)))
+			at_ns = MAX(at_ns, change(w, i)->at_ns);
+	return at_ns;
+}
+
+bool watch_regrouped(const struct watch *w)
+{
+	return regrouped_ns(w) >= 0;
+}
+
+bool watch_regrouped_since(const struct watch *w, int64_t at_ns)
+{
+	if (!watch_regrouped(w))
+		return false;
+	for (size_t node = 1; node <= w->topology->nodes_n; node++)
+		if (w->replicas.stale[node])
 			return true;
-	return w->administered_ns != 0;
+	return MAX(regrouped_ns(w), w->replicas.caught_up_ns) > at_ns - SETTLE_NS;
 }
 
 /* ---- users, lines -------------------------------------------------------------------- */

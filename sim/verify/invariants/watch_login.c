@@ -128,11 +128,23 @@ bool watch_login_stranded(const struct watch *w, const struct watch_app *a)
 	return !a->in_service;
 }
 
+/* A built-in application keeps opening providers, so one must come into service if it may log in. */
+static bool wants_provider(const struct watch *w, const struct watch_app *a)
+{
+	bool may = false;
+
+	for (const struct app_login *l = a->login; a->shipped && l < a->login + WATCH_PROVIDERS;
+	     l++)
+		may |= l->user && !l->wrong && !l->another &&
+		       watch_in_user_group_now(w, l->user, ENABLED_GROUP);
+	return a->provider_asked || may;
+}
+
 bool watch_login_rests(const struct watch *w, const struct watch_app *a, enum watch_rule *rule,
 		       char *why, size_t why_size)
 {
 	*rule = WATCH_REST_PROVIDERS;
-	if (a->provider_asked && !a->in_service && !watch_login_stranded(w, a)) {
+	if (wants_provider(w, a) && !a->in_service && !watch_login_stranded(w, a)) {
 		snprintf(why, why_size, "%s: its provider is out of service", a->name);
 		return false;
 	}

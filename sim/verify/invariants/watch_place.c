@@ -346,15 +346,14 @@ bool watch_phone_home(const struct watch *w, const struct sim_device *phone)
 	const struct watch_place *p = &w->places[phone - w->topology->devices];
 
 	if (srst_is_router(p->node))
-		return watch_crowded(w) && watch_wan_turned_away(w, p->pid);
-	if (w->partial && !watch_has_member(w, phone))
+		return watch_crowded(w) && watch_wan_turned_away(w, p->pid) &&
+		       watch_is_home(w, phone, 0, p->since_ns);
+	if (!watch_there(w, phone->name) || (w->partial && !watch_has_member(w, phone)))
 		return !p->node;
 	/* After a power loss, a phone takes time to notice that its CallManager is gone. */
 	if (p->node && !watch_ran(w, p->node, SDL_APP_CALLMANAGER, INT64_MAX))
 		return false;
-	if (watch_crowded(w)) /* a full CallManager turns a returning phone away without an alarm */
-		return true;
-	return p->node && watch_is_home(w, phone, p->node, p->since_ns);
+	return (p->node || watch_crowded(w)) && watch_is_home(w, phone, p->node, p->since_ns);
 }
 
 const char *watch_double(const struct watch *w)

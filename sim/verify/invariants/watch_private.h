@@ -195,10 +195,11 @@ bool watch_config_had(const struct watch *w, const struct sim_change *first, int
 		      const struct sim_change *value);
 /* Whether a line may have been added, changed or removed. */
 bool watch_lines_changed(const struct watch *w);
-/* A device that was not there at first: is it now? */
+/* Whether the device may exist now. */
 bool watch_there(const struct watch *w, const char *device);
 int64_t watch_since(const struct watch *w, int64_t at_ns);
-/* Was the node a member of the device's group; the first one that is activated? */
+/* Was the node a member of the device's group; the first one that is activated? The home of a device
+ * whose members are all full is node 0. */
 bool watch_in_group(const struct watch *w, const struct sim_device *d, uint32_t node,
 		    int64_t at_ns);
 bool watch_is_home(const struct watch *w, const struct sim_device *d, uint32_t node, int64_t at_ns);
@@ -233,10 +234,14 @@ bool watch_ran(const struct watch *w, uint32_t node, uint16_t app, int64_t since
 bool watch_same_instant(const struct watch *w, uint8_t node, uint16_t app, int64_t then_ns);
 /* Whether a group, a pool or the pool of a device may have changed. */
 bool watch_regrouped(const struct watch *w);
+/* The same, but only if some node may have heard of the change after that time, or not yet. */
+bool watch_regrouped_since(const struct watch *w, int64_t at_ns);
 /* Whether Maximum Number of Registered Devices can be reached; whether the CallManager has reached it
- * since it started. A full CallManager is not a device's home. */
+ * since it started. A phone's home has room for it now, and that of a port has never been full. */
 bool watch_crowded(const struct watch *w);
 bool watch_was_full(const struct watch *w, uint32_t node);
+/* Stores the nodes of its present group, at most SIM_TOPOLOGY_MEMBERS; none after CHANGE_UNKNOWN. */
+void watch_members(const struct watch *w, const struct sim_device *d, uint8_t *members);
 /* Whether a CallManager of the device's group is running. */
 bool watch_has_member(const struct watch *w, const struct sim_device *d);
 

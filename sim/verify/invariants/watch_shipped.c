@@ -159,7 +159,7 @@ bool watch_shipped_rests(const struct watch *w, uint8_t app_node, struct sdl_pro
 	const struct sim_app *app = NULL;
 	const char *kept, *left;
 
-	if (!a || !a->shipped || !running || w->partial)
+	if (!a || !a->shipped || !running)
 		return true;
 	sdl_program_each(running, take_app, &app);
 	*rule = WATCH_REST_KEPT;
