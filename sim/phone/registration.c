@@ -214,6 +214,12 @@ int sim_phone_token_refused(struct sdl_process *self, const struct sdl_signal *s
 
 	if (sig->from.node != phone->place.target)
 		return PHONE_TOKEN;
+	/* WAN-08: a member that keeps refusing is not just busy, and another one may have room. */
+	if (phone->place.denials == PHONE_DENIALS_MAX) {
+		phone->place.refused |= PHONE_NODE_BIT(phone->place.target);
+		return sim_phone_settle_in(self, sim_phone_drop_target(self));
+	}
+	phone->place.denials += sim_srst_active(self);
 	sim_place_stay(self, &phone->place, (int64_t)wait_s * NS_PER_S / sdl_params(self)->speed);
 	return PHONE_REGISTERED;
 }

@@ -22,7 +22,8 @@ static const struct sdl_row rows[] = {
 
 	{ PHONE_TOKEN, SIG_StationRegisterTokenAck, sim_phone_on_token,
 	  TO(PHONE_UNREGISTERING) | TO(PHONE_REGISTERED) },
-	{ PHONE_TOKEN, SIG_StationRegisterTokenReject, on_token_reject, TO(PHONE_REGISTERED) },
+	{ PHONE_TOKEN, SIG_StationRegisterTokenReject, on_token_reject,
+	  TO(PHONE_REGISTERED) | TO(PHONE_UNREGISTERING) },
 	/* Asked for, then given up. */
 	{ SDL_ANY, SIG_StationRegisterTokenAck, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_StationRegisterTokenReject, sdl_ignore, 0 },

@@ -27,7 +27,8 @@ static const struct sdl_row rows[] = {
 
 	{ PHONE_TOKEN, SIG_SipTokenAccepted, sim_phone_on_token,
 	  TO(PHONE_UNREGISTERING) | TO(PHONE_REGISTERED) },
-	{ PHONE_TOKEN, SIG_SipTokenFailure, on_token_failure, TO(PHONE_REGISTERED) },
+	{ PHONE_TOKEN, SIG_SipTokenFailure, on_token_failure,
+	  TO(PHONE_REGISTERED) | TO(PHONE_UNREGISTERING) },
 	/* Asked for, then given up. */
 	{ SDL_ANY, SIG_SipTokenAccepted, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_SipTokenFailure, sdl_ignore, 0 },
