@@ -527,7 +527,9 @@ static void add_changes(const struct work *w, struct sim_host *host)
 	bool known = w->kind == admin_kind("linegroup") || w->kind == admin_kind("huntlist");
 
 	if (w->kind == admin_kind("line")) {
-		sim_change_add(host, SIM_CHANGE(CHANGE_LINES, .on = true));
+		sim_change_add(host,
+			       SIM_CHANGE(CHANGE_LINES, .name = admin_text(&w->object, "fkdevice"),
+					  .on = true));
 		known = !changed || sets_only(&w->object, "allowcticontrolflag");
 	} else if (!changed && admin_series_applies(w->kind) &&
 		   w->kind != admin_kind("voicemailport")) {

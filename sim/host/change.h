@@ -12,7 +12,7 @@
 
 enum sim_change_kind {
 	CHANGE_UNKNOWN,	      /* anything may have changed; only the database has the result */
-	CHANGE_LINES,	      /* some line was added, changed or removed; on */
+	CHANGE_LINES,	      /* name: a device whose line was added, changed or removed; on */
 	CHANGE_GROUP_MEMBERS, /* name; nodes */
 	CHANGE_POOL_GROUP,    /* name; to */
 	CHANGE_DEVICE_POOL,   /* name; to */

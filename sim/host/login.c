@@ -194,7 +194,7 @@ static enum sim_login_code serve(struct sim_host *host, const struct sim_login_r
 	memcpy(result->profile, l.profile, sizeof(l.profile));
 	if (!is_hunt(r)) {
 		sim_fault_log(host, FAULT_USER, .a = l.phone, .b = r->user);
-		sim_change_add(host, SIM_CHANGE(CHANGE_LINES, .on = true));
+		sim_change_add(host, SIM_CHANGE(CHANGE_LINES, .name = l.phone, .on = true));
 	}
 	return SIM_LOGIN_OK;
 }

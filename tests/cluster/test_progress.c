@@ -22,6 +22,7 @@ static struct {
 	struct sim_host *host;
 	struct watch *watch;
 	uint16_t lost_timer;
+	struct sim_parameter limit; /* the only parameter of the cluster, if it has a name */
 } k;
 
 static void lose_timer(void *arg, struct sdl_process *process)
@@ -74,6 +75,8 @@ static void up(bool realistic, struct mutant_set mutants)
 
 	ck_assert_msg(sim_topology_load(&k.topology, "branch-office", &err) == 0, "%s", err.text);
 	k.topology->realistic = realistic;
+	k.topology->parameters = &k.limit;
+	k.topology->parameters_n = k.limit.name != NULL;
 	ck_assert_int_eq(db_memory(&k.db, &why), 0);
 	ck_assert_msg(sim_topology_fill(k.topology, k.db, &err) == 0, "%s", err.text);
 	o.topology = k.topology;
@@ -93,6 +96,7 @@ static void down(void)
 	watch_destroy(&k.watch);
 	sim_host_destroy(&k.host);
 	db_close(&k.db);
+	k.topology->parameters = NULL;
 	sim_topology_destroy(&k.topology);
 	k.lost_timer = SIG_NONE;
 }
@@ -185,6 +189,27 @@ START_TEST(ctf_02_a_provider_that_waits_for_a_silent_backup_is_found)
 }
 END_TEST
 
+START_TEST(ctf_02_a_provider_that_does_not_retry_after_a_connection_limit_is_found)
+{
+	const struct sim_app_spec other = { .name = "other",
+					    .user = "ivr",
+					    .ctimanagers = (const char *[]){ "ccm2" },
+					    .ctimanagers_n = 1 };
+	struct sim_program *program;
+
+	k.limit = (struct sim_parameter){ "Maximum CTI Connections", "1" };
+	up(false, MUTANTS_NONE);
+	ck_assert_int_eq(sim_host_app(k.host, &other, &program, &(struct sim_error){ 0 }), 0);
+	perform("1,kill ccm1:ctimanager,100");
+	assert_holds();
+	k.lost_timer = SIG_ClientRetryTimer;
+	perform("31");
+	assert_broken(WATCH_PROVIDER_RETURNS);
+	down();
+	k.limit.name = NULL;
+}
+END_TEST
+
 START_TEST(mgr_13_a_provider_that_stays_with_a_frozen_ctimanager_is_found)
 {
 	without_timer(WATCH_PROVIDER_LEAVES, false, SIG_ClientHeartbeatTimer,
@@ -209,6 +234,16 @@ END_TEST
 START_TEST(ctf_03_a_line_that_is_not_reopened_is_found)
 {
 	with_mutant(WATCH_DEVICE_RETURNS, MUTANT_LINES_NOT_REOPENED, "kill ccm1:ctimanager,1");
+}
+END_TEST
+
+START_TEST(ctf_03_it_is_also_found_after_a_change_of_group_and_at_a_full_node)
+{
+	with_mutant(WATCH_DEVICE_RETURNS, MUTANT_LINES_NOT_REOPENED,
+		    "set_group central ccm1,3,kill ccm1:ctimanager,1");
+	k.limit = (struct sim_parameter){ "Maximum Number of Registered Devices", "6" };
+	with_mutant(WATCH_DEVICE_RETURNS, MUTANT_LINES_NOT_REOPENED, "kill ccm1:ctimanager,1");
+	k.limit.name = NULL;
 }
 END_TEST
 
@@ -341,7 +376,9 @@ START_TEST(the_checker_follows_changes_in_any_spelling_and_the_log_keeps_its_tex
 	act(SIM_ON_CLUSTER, "dissociate", "ivr", "CTIP_6001");
 	act(SIM_ON_CLUSTER, "leave_group", "ivr", "Standard CTI Enabled");
 	watch_look(k.watch);
-	ck_assert(!watch_there(k.watch, "NEW") && watch_lines_changed(k.watch));
+	ck_assert(!watch_there(k.watch, "NEW"));
+	ck_assert(watch_lines_changed(k.watch, &(struct sim_device){ .name = "new" }));
+	ck_assert(!watch_lines_changed(k.watch, sim_topology_device(k.topology, "CTIP_6001")));
 	ck_assert(!watch_controls_now(k.watch, ivr, "CTIP_6001"));
 	ck_assert(watch_controls(k.watch, ivr, "CTIP_6001", sim_host_now(k.host)));
 	ck_assert(!watch_in_user_group_now(k.watch, ivr, "Standard CTI Enabled"));
@@ -366,10 +403,12 @@ int main(int argc, char **argv)
 		SUITE_CASE(cmf_12_a_link_that_stays_up_across_a_cut_is_found),
 		SUITE_CASE(ctf_02_a_provider_that_does_not_retry_is_found),
 		SUITE_CASE(ctf_02_a_provider_that_waits_for_a_silent_backup_is_found),
+		SUITE_CASE(ctf_02_a_provider_that_does_not_retry_after_a_connection_limit_is_found),
 		SUITE_CASE(mgr_13_a_provider_that_stays_with_a_frozen_ctimanager_is_found),
 		SUITE_CASE(mgr_14_a_request_that_does_not_time_out_is_found),
 		SUITE_CASE(cmf_10_a_device_that_ignores_a_returning_member_is_found),
 		SUITE_CASE(ctf_03_a_line_that_is_not_reopened_is_found),
+		SUITE_CASE(ctf_03_it_is_also_found_after_a_change_of_group_and_at_a_full_node),
 		SUITE_CASE(cmf_07_a_port_that_does_not_rehome_is_found),
 		SUITE_CASE(phn_01_a_phone_that_does_not_register_after_booting_is_found),
 		SUITE_CASE(phn_05_a_phone_that_does_not_poll_its_standby_is_found),

@@ -6,6 +6,7 @@
 
 #include "common/base/checked.h"
 #include "common/base/srst.h"
+#include "common/db/db.h"
 #include "common/msg/address.h"
 #include "sdl/view/fields.h"
 #include "sim/host/barrier.h"
@@ -178,7 +179,8 @@ static void check_route(struct watch *w, uint8_t node, const DaRes *m)
 		    (s->pid.node == node ||
 		     (g->linked[node] >> s->pid.node & g->linked[s->pid.node] >> node & 1)) &&
 		    has_number(s->device, m) && takes_calls(w, s))
-			watch_check(w, WATCH_CALL_ROUTED, !unregistered || watch_lines_changed(w),
+			watch_check(w, WATCH_CALL_ROUTED,
+				    !unregistered || watch_lines_changed(w, s->device),
 				    "node %u treats %s as unregistered, but %s is at node %u", node,
 				    m->dn, s->device->name, s->pid.node);
 }
@@ -257,8 +259,7 @@ void watch_progress_look(struct watch *w)
 	if (g->now_ns < g->next_ns)
 		return;
 	g->next_ns = INT64_MAX;
-	/* Without its database, a program may be unable to start or to accept anything. */
-	if (!is_predictable(w) || sim_host_damaged(w->host))
+	if (!is_predictable(w))
 		return;
 	g->paths_ns = MAX(MAX(g->fault_ns, g->unsure_ns), w->delayed_ns);
 	g->slowest_ppm = 0;
@@ -275,6 +276,9 @@ void watch_progress_look(struct watch *w)
 		for (size_t k = 0; k < n && is_running(&p[i]); k++)
 			if (keeps_link(&p[i], &p[k]) || keeps_link(&p[k], &p[i]))
 				check_link(w, &p[i], &p[k]);
+	/* Without its database, a program may be unable to accept anything. */
+	if (sim_host_damaged(w->host) & DB_LOCKED)
+		return;
 	progress_cti_check(w);
 	progress_phone_check(w);
 }

@@ -224,32 +224,16 @@ static bool reaches(const struct watch *w, const struct sim_program *p, uint8_t 
 	return progress_path(w, p, node, SDL_APP_CALLMANAGER) == PROGRESS_WORKS;
 }
 
-/* CMF-17: CTIManagers that reach different members can take a device from each other. */
-static bool is_contested(const struct subject *s, const struct sim_device *d, uint8_t member)
-{
-	for (uint8_t node = 1; node <= s->w->topology->nodes_n; node++) {
-		const struct sim_program *other = progress_running(s->w, node, SDL_APP_CTIMANAGER);
-
-		if (other && reaches(s->w, other, member) != reaches(s->w, s->ctimanager, member) &&
-		    search_at(s->w, other, d->name).found)
-			return true;
-	}
-	return false;
-}
-
-/* The first member that the CTIManager reaches; 0 if there is none, or the device is contested. */
+/* The first member that the CTIManager reaches; 0 if there is none. */
 static uint8_t place_of_port(const struct subject *s, const struct sim_device *d)
 {
-	uint8_t members[SIM_TOPOLOGY_MEMBERS + 1] = { 0 }, best = 0, node;
+	uint8_t members[SIM_TOPOLOGY_MEMBERS + 1] = { 0 };
+	const uint8_t *node = members;
 
 	watch_members(s->w, d, members);
-	for (size_t i = 0; (node = members[i]); i++) {
-		if (s->w->split && is_contested(s, d, node))
-			return 0;
-		if (!best && reaches(s->w, s->ctimanager, node))
-			best = node;
-	}
-	return best;
+	while (*node && !reaches(s->w, s->ctimanager, *node))
+		node++;
+	return *node;
 }
 
 /* The node of its only registration, if the CTIManager reaches that; otherwise 0. */
@@ -319,8 +303,10 @@ static void check_device(const struct subject *s, const struct app_device *d)
 	for (size_t i = 0; i < d->lines_n; i++)
 		serves &= d->lines[i].service == TOLD_IN_SERVICE || awaits_restart(w, d->device);
 	/* A registration with calls stays where it is, even out of the CTIManager's reach. */
-	if ((!serves || d->node != best) && !phone && w->split && !is_idle(w, d->device))
-		return;
+	for (const struct watch_station *t = w->stations; t && t < w->stations + w->stations_n; t++)
+		if (!serves && t->device == d->device && watch_calls_at(w->calls, t->pid) &&
+		    !reaches(w, s->ctimanager, t->pid.node))
+			return;
 	if (!progress_due(w, serves && d->node == best, s->since_ns, s->timers_ns))
 		return;
 	watch_check(w, WATCH_DEVICE_RETURNS, serves && (!phone || d->node == best),

@@ -2,6 +2,7 @@
  * CHANGE_UNKNOWN, any earlier value is possible, and the database has the current ones. */
 #include "sim/verify/invariants/watch_private.h"
 
+#include <fnmatch.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -111,9 +112,13 @@ bool watch_config_had(const struct watch *w, const struct sim_change *first, int
 	return w->administered_ns || same_value(w, value, first);
 }
 
-bool watch_lines_changed(const struct watch *w)
+bool watch_lines_changed(const struct watch *w, const struct sim_device *d)
 {
-	return was(w, SIM_CHANGE(CHANGE_LINES), INT64_MAX, true);
+	for (size_t i = 0; i < w->changes_n; i++)
+		if (change(w, i)->kind == CHANGE_LINES &&
+		    !fnmatch(change(w, i)->name, d->name, FNM_CASEFOLD))
+			return true;
+	return w->administered_ns != 0;
 }
 
 void watch_each_added(const struct watch *w, void (*device)(void *arg, const char *name), void *arg)
@@ -276,6 +281,13 @@ void watch_members(const struct watch *w, const struct sim_device *d, uint8_t *m
 	struct looking l = { .since_ns = INT64_MAX, .node = UINT32_MAX, .members = members };
 
 	looked(w, d, &l);
+}
+
+bool watch_has_room(const struct watch *w, const struct sim_device *d)
+{
+	struct looking l = { .since_ns = watch_since(w, w->now_ns), .home = true, .phone = true };
+
+	return !looked(w, d, &l);
 }
 
 bool watch_has_member(const struct watch *w, const struct sim_device *d)

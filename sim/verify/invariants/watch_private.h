@@ -193,8 +193,8 @@ void watch_config_follow(struct watch *w, int64_t until_ns);
 /* Whether the setting, whose value was `first` at the start, may have had the value of `value` at or before until_ns. */
 bool watch_config_had(const struct watch *w, const struct sim_change *first, int64_t until_ns,
 		      const struct sim_change *value);
-/* Whether a line may have been added, changed or removed. */
-bool watch_lines_changed(const struct watch *w);
+/* Whether a line of the device may have been added, changed or removed. */
+bool watch_lines_changed(const struct watch *w, const struct sim_device *d);
 /* Whether the device may exist now. */
 bool watch_there(const struct watch *w, const char *device);
 int64_t watch_since(const struct watch *w, int64_t at_ns);
@@ -242,6 +242,8 @@ bool watch_crowded(const struct watch *w);
 bool watch_was_full(const struct watch *w, uint32_t node);
 /* Stores the nodes of its present group, at most SIM_TOPOLOGY_MEMBERS; none after CHANGE_UNKNOWN. */
 void watch_members(const struct watch *w, const struct sim_device *d, uint8_t *members);
+/* Whether a running member of its group has room for another device. */
+bool watch_has_room(const struct watch *w, const struct sim_device *d);
 /* Whether a CallManager of the device's group is running. */
 bool watch_has_member(const struct watch *w, const struct sim_device *d);
 

@@ -149,7 +149,8 @@ static bool may_open(const struct watch *w, const struct watch_app *a, const cha
 
 	return d && !w->administered_ns && a->user && a->in_service &&
 	       watch_controls_now(w, a->user, name) && watch_unrestricted_now(w, d) &&
-	       !watch_openers(w, name);
+	       !watch_openers(w, name) &&
+	       (d->kind == SIM_PHONE || !watch_crowded(w) || watch_has_room(w, d));
 }
 
 bool watch_shipped_rests(const struct watch *w, uint8_t app_node, struct sdl_program *running,
@@ -169,7 +170,8 @@ bool watch_shipped_rests(const struct watch *w, uint8_t app_node, struct sdl_pro
 			return false;
 		}
 	*rule = WATCH_REST_SERVED;
-	left = a->in_service ? sim_app_left(app) : NULL; /* else it cannot know */
+	/* Without its provider or a CallManager, it cannot know that a call has ended. */
+	left = a->in_service && !w->partial ? sim_app_left(app) : NULL;
 	if (left)
 		snprintf(why, why_size, "%s still has %s", a->name, left);
 	return !left;

@@ -285,9 +285,9 @@ static void write_parameters(struct plan_drawn *d, FILE *f)
 	if (plan_chance(&d->dice, 50))
 		fprintf(f, "\t\t[\"Maximum Outstanding Opens Per CallManager\"] = %u,\n",
 			1 + plan_roll(&d->dice, 2));
-	if (d->redundant && !d->shipped && plan_chance(&d->dice, 25))
+	if (d->redundant && plan_chance(&d->dice, 25))
 		fprintf(f, "\t\t[\"Maximum Number of Registered Devices\"] = %u,\n",
-			d->phones + plan_roll(&d->dice, 2));
+			d->phones + (d->shipped != NULL) + plan_roll(&d->dice, 2));
 	write_park_parameters(d, f);
 	plan_security_parameters(d, f);
 	if (d->gateways && plan_chance(&d->dice, 60))
