@@ -19,14 +19,15 @@ static const struct sdl_state states[] = {
 	[READY] = { "ready", 0, PARAM_NONE, "" },
 };
 
-static sdl_handler on_next, on_idle, on_used, on_link_up;
+static sdl_handler on_next, on_idle, on_used, on_link_up, on_link_down;
 
 static const struct sdl_row rows[] = {
 	{ READY, SIG_CcHuntNextReq, on_next, 0 },
 	{ READY, SIG_CcHuntIdleInd, on_idle, 0 },
 	{ READY, SIG_CcHuntUsedInd, on_used, 0 },
+	{ READY, SIG_CcHuntKnownInd, on_used, 0 },
 	{ READY, SIG_SdlLinkInService, on_link_up, 0 },
-	{ READY, SIG_SdlLinkOutOfService, sdl_ignore, 0 },
+	{ READY, SIG_SdlLinkOutOfService, on_link_down, 0 },
 };
 
 struct hunt_list_control {
@@ -314,21 +315,33 @@ static int on_used(struct sdl_process *self, const struct sdl_signal *sig)
 	return READY;
 }
 
-static void send_table(struct sdl_process *self, const struct roster *table, uint8_t node)
+static void send_tables(struct sdl_process *self, uint8_t node, uint16_t number)
 {
+	const struct hunt_list_control *c = sdl_data(self);
+	const struct sdl_pid to = cm_singleton(node, CM_HUNT_LIST_CONTROL);
 	CcHuntUse **row;
 
-	for (uint32_t at = 0; (row = roster_next(&by_name, table, &at));)
-		sdl_send(self, cm_singleton(node, CM_HUNT_LIST_CONTROL), SIG_CcHuntUsedInd, *row);
+	for (uint32_t at = 0; (row = roster_next(&by_name, &c->members, &at));)
+		sdl_send(self, to, number, *row);
+	for (uint32_t at = 0; (row = roster_next(&by_name, &c->groups, &at));)
+		sdl_send(self, to, number, *row);
 }
 
 static int on_link_up(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	const struct hunt_list_control *c = sdl_data(self);
 	const SdlLinkStatus *status = sig->msg;
 
-	send_table(self, &c->members, (uint8_t)status->node);
-	send_table(self, &c->groups, (uint8_t)status->node);
+	send_tables(self, (uint8_t)status->node, SIG_CcHuntUsedInd);
+	return READY;
+}
+
+/* The lost node may have reported its last uses to only some of the others. */
+static int on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	(void)sig;
+	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
+		if (node != sdl_self(self).node && sdl_link_up(self, node, SDL_APP_CALLMANAGER))
+			send_tables(self, node, SIG_CcHuntKnownInd);
 	return READY;
 }
 

@@ -30,6 +30,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_DaReq, on_digits, 0 },
 	{ SDL_ANY, SIG_CcSetupReq, on_setup, 0 },
 	{ SDL_ANY, SIG_DaRouteUsedInd, da_on_route_used, 0 },
+	{ SDL_ANY, SIG_DaRouteTurnInd, da_on_route_used, 0 },
 	{ SDL_ANY, SIG_DaGatewaysCutInd, da_on_gateways_cut, 0 },
 	{ SDL_ANY, SIG_GatewayKeepAlive, da_on_gateway_poll, 0 },
 	{ SDL_ANY, SIG_GatewayRegister, da_on_gateway_register, 0 },
@@ -173,8 +174,7 @@ static void answer(struct sdl_process *self, const struct sdl_signal *sig,
 			      : NULL;
 	res.hunt = route->hunt;
 	if (route->result == DA_RESULT__DA_TRUNK)
-		res.route = cm_trunk_plan_route(cm_context(self)->trunk_plan, self, route->pattern,
-						req, notes);
+		res.route = da_route(self, route->pattern, req, notes);
 	res.note = notes->list;
 	res.n_note = route->result == DA_RESULT__DA_MORE ? 0 : notes->n;
 	res.appearance = all.list;

@@ -47,6 +47,12 @@ sdl_handler da_on_register, da_on_registered, da_on_unregister, da_on_unregister
 /* ---- trunks (da_trunks.c) -------------------------------------------------------------------- */
 /* Ends the load of the trunk plan, and has the running trunks read it again. */
 void da_trunks_loaded(struct sdl_process *self);
+/* cm_trunk_plan_route(); the first trunk has had its turn then. */
+CcRoute *da_route(struct sdl_process *self, const PatternConfig *pattern, const DaReq *req,
+		  struct cm_notes *notes);
+/* Sends the last turn of each circular group to the other nodes. A node that is linked again may have
+ * missed turns, and one that is lost may have reported its last to only some nodes. */
+void da_share_turns(struct sdl_process *self);
 sdl_handler da_on_trunk_setup, da_on_route_used, da_on_gateway_poll, da_on_gateway_register,
 	da_on_gateway_setup, da_on_gateways_cut, da_on_test_call;
 

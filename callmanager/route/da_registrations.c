@@ -192,6 +192,7 @@ int da_on_link_up(struct sdl_process *self, const struct sdl_signal *sig)
 	da->up[status->node] = true;
 	cm_registry_each_own(da->registry, sync_one, &sync);
 	cm_registry_each_marked(da->registry, sync_forward, &sync);
+	da_share_turns(self);
 	return sdl_state(self);
 }
 
@@ -204,5 +205,6 @@ int da_on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
 		return sdl_state(self);
 	da->up[status->node] = false;
 	cm_registry_node_lost(da->registry, (uint8_t)status->node);
+	da_share_turns(self);
 	return sdl_state(self);
 }

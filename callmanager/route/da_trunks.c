@@ -54,10 +54,8 @@ int da_on_trunk_setup(struct sdl_process *self, const struct sdl_signal *sig)
 		sdl_send(self, sig->from, SIG_CcSetupRej, &rej);
 		return sdl_state(self);
 	}
-	if (step->group) {
-		cm_trunk_plan_used(plan, step);
-		da_tell_others(self, SIG_DaRouteUsedInd, step);
-	}
+	if (step->group)
+		da_tell_others(self, SIG_DaRouteUsedInd, cm_trunk_plan_used(plan, step));
 	sdl_relay(self,
 		  trunk->config->gateway ? sdl_create(self, cm_context(self)->gateway_cdpc)
 					 : trunk->sipd,
@@ -67,8 +65,31 @@ int da_on_trunk_setup(struct sdl_process *self, const struct sdl_signal *sig)
 
 int da_on_route_used(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	cm_trunk_plan_used(cm_context(self)->trunk_plan, sig->msg);
+	const CcRouteStep *step = sig->msg;
+
+	if (step->group)
+		cm_trunk_plan_used(cm_context(self)->trunk_plan, step);
 	return sdl_state(self);
+}
+
+CcRoute *da_route(struct sdl_process *self, const PatternConfig *pattern, const DaReq *req,
+		  struct cm_notes *notes)
+{
+	struct cm_trunk_plan *plan = cm_context(self)->trunk_plan;
+	CcRoute *route = cm_trunk_plan_route(plan, self, pattern, req, notes);
+
+	/* Calls that are analyzed in one burst must not all start at the same trunk. */
+	if (route->n_step && route->step[0]->group && !req->trial)
+		da_tell_others(self, SIG_DaRouteTurnInd, cm_trunk_plan_used(plan, route->step[0]));
+	return route;
+}
+
+void da_share_turns(struct sdl_process *self)
+{
+	const CcRouteStep *turn;
+
+	for (uint32_t at = 0; (turn = cm_trunk_plan_next_turn(cm_context(self)->trunk_plan, &at));)
+		da_tell_others(self, SIG_DaRouteTurnInd, turn);
 }
 
 int da_on_gateways_cut(struct sdl_process *self, const struct sdl_signal *sig)

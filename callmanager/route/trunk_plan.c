@@ -16,7 +16,6 @@ struct entry {
 	ProtobufCMessage *config; /* own copy */
 	struct cm_trunk *trunk;	  /* of a trunk */
 	uint64_t route;		  /* of a trunk: the last route that has it */
-	size_t next;		  /* of a circular group: the member whose turn it is */
 	uint32_t sender;	  /* of a trunk: the node that had the last turn */
 };
 
@@ -29,6 +28,7 @@ struct cm_trunk_plan {
 	DaGatewaysCut *cut; /* own copy, or NULL */
 	uint8_t node;
 	struct tables now, next;
+	struct roster turns; /* a CcRouteStep by group; it may arrive before the group is loaded */
 	struct roster calls;
 	uint64_t routes;
 	CcRoute route;
@@ -82,6 +82,7 @@ struct cm_trunk_plan *cm_trunk_plan_new(uint8_t node)
 void cm_trunk_plan_destroy(struct cm_trunk_plan **plan)
 {
 	clear(&(*plan)->now);
+	clear_table(&(*plan)->turns);
 	roster_free(&(*plan)->calls);
 	free((*plan)->cut);
 	free((*plan)->steps);
@@ -226,11 +227,6 @@ void cm_trunk_plan_load_end(struct cm_trunk_plan *plan)
 		if (before && entry->trunk->runs_here)
 			carry_over(entry->trunk, before->trunk);
 	}
-	for (uint32_t at = 0; (entry = roster_next(&by_name, &plan->next.groups, &at));) {
-		const struct entry *before = find(&plan->now.groups, entry->name);
-
-		entry->next = before ? before->next : 0;
-	}
 	clear(&plan->now);
 	plan->now = plan->next;
 	memset(&plan->next, 0, sizeof(plan->next));
@@ -341,6 +337,23 @@ static void add_step(const struct routing *r, const char *name, char *circular_g
 	plan->steps->list[plan->route.n_step++] = step;
 }
 
+static const CcRouteStep *last_turn(const struct cm_trunk_plan *plan, const char *group)
+{
+	const struct entry *entry = find(&plan->turns, group);
+
+	return entry ? (const CcRouteStep *)entry->config : NULL;
+}
+
+static size_t circular_start(const struct cm_trunk_plan *plan, const RouteGroupConfig *group)
+{
+	const CcRouteStep *last = last_turn(plan, group->name);
+
+	for (size_t i = 0; last && i < group->n_trunk; i++)
+		if (same_text(group->trunk[i], last->trunk))
+			return i + 1;
+	return 0;
+}
+
 /* A local route group has no members of its own, so a pool that does not set it skips it. */
 static void add_group(const struct routing *r, char *name)
 {
@@ -352,13 +365,14 @@ static void add_group(const struct routing *r, char *name)
 		find(&r->plan->now.groups,
 		     local ? ((const LocalRouteGroupConfig *)local->config)->route_group : name);
 	const RouteGroupConfig *group = entry ? (const RouteGroupConfig *)entry->config : NULL;
+	const size_t start = group && group->circular ? circular_start(r->plan, group) : 0;
 
 	if (!group || !group->n_trunk)
 		cm_notes_add(r->notes, CM_NOTE_OF(NO_TRUNKS, .group = group ? group->name : name,
 						  .device = local ? NULL : r->req->pool));
 	for (size_t i = 0; group && i < group->n_trunk; i++)
 		if (group->circular)
-			add_step(r, group->trunk[(entry->next + i) % group->n_trunk], group->name);
+			add_step(r, group->trunk[(start + i) % group->n_trunk], group->name);
 		else
 			add_step(r, group->trunk[i], NULL);
 }
@@ -401,18 +415,39 @@ CcRoute *cm_trunk_plan_route(struct cm_trunk_plan *plan, const struct sdl_proces
 		add_step(&r, pattern->trunk, NULL);
 	else if (list)
 		add_list(&r, (const RouteListConfig *)list->config);
-	/* Calls that are analyzed in one burst must not all start at the same trunk. */
-	if (plan->route.n_step && !req->trial)
-		cm_trunk_plan_used(plan, plan->route.step[0]);
 	return &plan->route;
 }
 
-void cm_trunk_plan_used(struct cm_trunk_plan *plan, const CcRouteStep *step)
-{
-	struct entry *entry = step->group ? find(&plan->now.groups, step->group) : NULL;
-	const RouteGroupConfig *group = entry ? (const RouteGroupConfig *)entry->config : NULL;
+/* ---- turns of circular groups ---------------------------------------------------------------- */
 
-	for (size_t i = 0; group && i < group->n_trunk; i++)
-		if (same_text(group->trunk[i], step->trunk))
-			entry->next = i + 1;
+/* Two nodes can use the same clock value. The names then decide, so that all copies agree. */
+static bool is_later(const CcRouteStep *a, const CcRouteStep *b)
+{
+	return a->clock != b->clock ? a->clock > b->clock : strcmp(a->trunk, b->trunk) > 0;
+}
+
+const CcRouteStep *cm_trunk_plan_used(struct cm_trunk_plan *plan, const CcRouteStep *step)
+{
+	const CcRouteStep *last = last_turn(plan, step->group);
+	CcRouteStep turn = CC_ROUTE_STEP__INIT, *copy;
+
+	turn.group = step->group;
+	turn.trunk = step->trunk;
+	turn.has_clock = true;
+	turn.clock = step->has_clock ? step->clock : last ? last->clock + 1 : 1;
+	if (last && !is_later(&turn, last))
+		return last;
+	copy = msg_clone(&turn);
+	if (last)
+		roster_remove(&by_name, &plan->turns, find(&plan->turns, turn.group));
+	free((void *)last);
+	add(&plan->turns, copy->group, &copy->base);
+	return copy;
+}
+
+const CcRouteStep *cm_trunk_plan_next_turn(const struct cm_trunk_plan *plan, uint32_t *at)
+{
+	const struct entry *entry = roster_next(&by_name, &plan->turns, at);
+
+	return entry ? (const CcRouteStep *)entry->config : NULL;
 }

@@ -71,8 +71,11 @@ bool cm_trunk_available(const struct sdl_process *self, const struct cm_trunk *t
 CcRoute *cm_trunk_plan_route(struct cm_trunk_plan *plan, const struct sdl_process *self,
 			     const PatternConfig *pattern, const DaReq *req,
 			     struct cm_notes *notes);
-/* The next call to the step's circular group starts after the step's trunk. */
-void cm_trunk_plan_used(struct cm_trunk_plan *plan, const CcRouteStep *step);
+/* The next call to the step's circular group starts after the step's trunk, unless the step has a
+ * clock and a later turn is known. Returns the group's last turn, which is valid until its next. */
+const CcRouteStep *cm_trunk_plan_used(struct cm_trunk_plan *plan, const CcRouteStep *step);
+/* Iterates over the last turns of all groups; start with *at = 0. NULL at the end. */
+const CcRouteStep *cm_trunk_plan_next_turn(const struct cm_trunk_plan *plan, uint32_t *at);
 
 /* The calls on this node's trunks. Only SIPCdpc uses it, and its rows own no memory. */
 struct roster *cm_trunk_plan_calls(struct cm_trunk_plan *plan);

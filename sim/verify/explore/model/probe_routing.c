@@ -29,7 +29,7 @@ struct routing {
 		unsigned turn[PROBE_NODES];  /* where each caller's search for a sender begins */
 	} trunks[TRUNKS + 1];
 	struct probe_order members[2], list;
-	unsigned turn[PROBE_NODES][2]; /* of each route group */
+	unsigned turn[2]; /* of each route group */
 	bool circular[2];
 	bool disabled, wan_down; /* the list; the site of the gateway */
 	unsigned unstopped;	 /* the cause whose Stop Routing flag is false */
@@ -111,11 +111,9 @@ static unsigned change(struct routing *r)
 		probe_toggle(p, node);
 		for (t = r->trunks; t < r->trunks + TRUNKS; t++)
 			t->cut &= p->up;
-		if (p->up != 1u << node) { /* it has been killed or started */
-			memset(r->turn[node], 0, sizeof(r->turn[node]));
+		if (p->up != 1u << node) /* it has been killed or started */
 			for (t = r->trunks; t < r->trunks + TRUNKS; t++)
 				t->turn[node] = 0;
-		}
 	} else if (what == 9) {
 		probe_regroup(p, probe_roll(p, 2));
 	} else if (what == 10) {
@@ -200,7 +198,7 @@ static enum outcome try_trunk(struct routing *r, const struct trunk *t, unsigned
 /* The pools n1 and n2 map the local route group to rg1 and rg2. */
 static void try_list(struct routing *r, unsigned caller, unsigned pool)
 {
-	const unsigned turns[] = { r->turn[caller][0], r->turn[caller][1] };
+	const unsigned turns[] = { r->turn[0], r->turn[1] };
 	const unsigned home = probe_first(&r->p->groups[1], r->p->up);
 	const bool in_service = !r->disabled && home != PROBE_NONE;
 	enum outcome outcome = SKIPPED;
@@ -221,10 +219,8 @@ static void try_list(struct routing *r, unsigned caller, unsigned pool)
 			if (outcome == OVER)
 				continue;
 			outcome = try_trunk(r, &r->trunks[member], first, caller);
-			for (unsigned node = 0; node < PROBE_NODES; node++)
-				if (outcome != SKIPPED ||
-				    (listed == 1u << member && node == caller))
-					r->turn[node][g] = place + 1;
+			if (outcome != SKIPPED || listed == 1u << member)
+				r->turn[g] = place + 1;
 		}
 	}
 	if (outcome != OVER)
