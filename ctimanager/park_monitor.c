@@ -183,6 +183,15 @@ static void stop(struct sdl_process *self)
 		forget(m, m->parked);
 }
 
+static void facts(struct sdl_process *self, struct sdl_facts *f)
+{
+	const struct park_monitor *m = sdl_data(self);
+
+	for (const struct parked *p = m->parked; p; p = p->next)
+		SDL_FACT(f, COPY, NULL, "parked at %s of node %u: call %llu of %s", p->call->number,
+			 p->node, (unsigned long long)p->call->gci, p->call->parked);
+}
+
 const struct sdl_type ctim_park_monitor = {
 	.name = "ParkMonitor",
 	.number = CTIM_PARK_MONITOR,
@@ -194,4 +203,5 @@ const struct sdl_type ctim_park_monitor = {
 	.rows_n = sizeof(rows) / sizeof(rows[0]),
 	.start = start,
 	.stop = stop,
+	.facts = facts,
 };

@@ -23,6 +23,7 @@
 #include "common/log/alarm.h"
 #include "common/log/counter.h"
 #include "common/msg/signal.h"
+#include "sdl/facts.h"
 
 /* Application numbers, as they are printed in SDL traces. */
 enum sdl_app {
@@ -173,6 +174,8 @@ struct sdl_type {
 	/* Optional. What it says of itself at the door beside its state: lines of "name value". Sends
 	 * nothing, changes nothing. */
 	void (*about)(struct sdl_process *self, struct sdl_text *text);
+	/* Optional. Lists the state that must agree with other processes. Sends and changes nothing. */
+	void (*facts)(struct sdl_process *self, struct sdl_facts *facts);
 	/* Optional. The parameters of this instance, or NULL for those of the program. */
 	const struct param_set *(*params)(const void *data);
 	/* Optional. Called for each signal before its row is looked up; sig->msg is NULL. A deferred

@@ -345,6 +345,17 @@ static int on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
 	return READY;
 }
 
+static void facts(struct sdl_process *self, struct sdl_facts *f)
+{
+	const struct hunt_list_control *c = sdl_data(self);
+	CcHuntUse **row;
+
+	for (uint32_t at = 0; (row = roster_next(&by_name, &c->members, &at));)
+		SDL_FACT(f, SHARED, *row, "last use of %s", name_of(*row));
+	for (uint32_t at = 0; (row = roster_next(&by_name, &c->groups, &at));)
+		SDL_FACT(f, SHARED, *row, "turn of line group %s", name_of(*row));
+}
+
 const struct sdl_type cm_hunt_list_control = {
 	.name = "HuntListControl",
 	.number = CM_HUNT_LIST_CONTROL,
@@ -355,4 +366,5 @@ const struct sdl_type cm_hunt_list_control = {
 	.rows = rows,
 	.rows_n = sizeof rows / sizeof rows[0],
 	.stop = stop,
+	.facts = facts,
 };

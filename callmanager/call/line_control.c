@@ -6,6 +6,7 @@
 
 #include "callmanager/base/party.h"
 #include "callmanager/call/throttle.h"
+#include "callmanager/route/facts.h"
 #include "callmanager/route/hunt_plan.h"
 #include "common/base/checked.h"
 
@@ -500,6 +501,16 @@ static int on_end(struct sdl_process *self, const struct sdl_signal *sig)
 	return SDL_STOP;
 }
 
+static void facts(struct sdl_process *self, struct sdl_facts *f)
+{
+	const struct line_control *line = sdl_data(self);
+	CcLineInit *is = cc_line_init__unpack(NULL, line->init_len, line->init);
+
+	if (is && sdl_state(self) == READY)
+		cm_line_facts(is->device, is->line, f);
+	cc_line_init__free_unpacked(is, NULL);
+}
+
 const struct sdl_type cm_line_control = {
 	.name = "LineControl",
 	.number = CM_LINE_CONTROL,
@@ -509,4 +520,5 @@ const struct sdl_type cm_line_control = {
 	.rows = rows,
 	.rows_n = sizeof rows / sizeof rows[0],
 	.stop = stop,
+	.facts = facts,
 };

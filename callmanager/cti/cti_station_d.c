@@ -136,6 +136,11 @@ static void about(struct sdl_process *self, struct sdl_text *text)
 	cm_station_about(self, &d->station, text);
 }
 
+static void facts(struct sdl_process *self, struct sdl_facts *f)
+{
+	cm_station_facts(self, sdl_state(self) == CTI_STATION_OWNER_ALIVE, f);
+}
+
 static void stop(struct sdl_process *self)
 {
 	struct cti_station_d *d = sdl_data(self);
@@ -626,4 +631,5 @@ const struct sdl_type cm_cti_station_d = {
 	.rows_n = sizeof rows / sizeof rows[0],
 	.stop = stop,
 	.about = about,
+	.facts = facts,
 };

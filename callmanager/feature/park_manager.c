@@ -227,6 +227,18 @@ static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 	return sdl_state(self);
 }
 
+static void facts(struct sdl_process *self, struct sdl_facts *f)
+{
+	const struct park_manager *m = sdl_data(self);
+
+	for (size_t i = 0; i < m->n; i++)
+		if (m->places[i].status)
+			SDL_FACT(f, FOR_CTIMANAGERS, NULL,
+				 "parked at %s of node %u: call %llu of %s", m->places[i].number,
+				 sdl_self(self).node, (unsigned long long)m->places[i].status->gci,
+				 m->places[i].status->parked);
+}
+
 const struct sdl_type cm_park_manager = {
 	.name = "ParkManager",
 	.number = CM_PARK_MANAGER,
@@ -238,4 +250,5 @@ const struct sdl_type cm_park_manager = {
 	.rows_n = sizeof rows / sizeof rows[0],
 	.start = start,
 	.stop = stop,
+	.facts = facts,
 };

@@ -479,6 +479,18 @@ static int on_device(struct sdl_process *self, const struct sdl_signal *sig)
 	return sdl_state(self);
 }
 
+static void facts(struct sdl_process *self, struct sdl_facts *f)
+{
+	const struct cm_context *context = cm_context(self);
+
+	cm_registry_facts(context->registry, f);
+	cm_hunt_plan_facts(context->hunt_plan, f);
+	cm_media_plan_facts(context->media_plan, f);
+	cm_trunk_plan_facts(context->trunk_plan, f);
+	cm_park_numbers_facts(context->park_numbers, f);
+	cm_outside_facts(self, f);
+}
+
 const struct sdl_type cm_da = {
 	.name = "Da",
 	.number = CM_DA,
@@ -490,4 +502,5 @@ const struct sdl_type cm_da = {
 	.rows_n = sizeof rows / sizeof rows[0],
 	.start = start,
 	.stop = stop,
+	.facts = facts,
 };

@@ -108,3 +108,13 @@ const char *cm_hunt_plan_member(const struct cm_hunt_plan *plan, const LineConfi
 	entry = find(&plan->members, name);
 	return entry ? entry->name : NULL;
 }
+
+void cm_hunt_plan_facts(const struct cm_hunt_plan *plan, struct sdl_facts *f)
+{
+	const struct roster *tables[] = { &plan->lists, &plan->groups, &plan->members };
+	const struct entry *entry;
+
+	for (unsigned i = 0; i < sizeof(tables) / sizeof(tables[0]); i++)
+		for (uint32_t at = 0; (entry = roster_next(&by_name, tables[i], &at));)
+			SDL_FACT(f, LOADED, entry->config, "%s in hunt table %u", entry->name, i);
+}

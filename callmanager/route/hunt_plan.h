@@ -14,6 +14,7 @@ struct cm_hunt_plan;
 
 struct cm_hunt_plan *cm_hunt_plan_new(void);
 void cm_hunt_plan_destroy(struct cm_hunt_plan **plan);
+void cm_hunt_plan_facts(const struct cm_hunt_plan *plan, struct sdl_facts *f);
 
 /* Clear the plan and load all its pages in one transition. */
 void cm_hunt_plan_clear(struct cm_hunt_plan *plan);

@@ -348,3 +348,16 @@ void cm_media_use(struct sdl_process *self, const MediaResource *resource, Media
 		sdl_send(self, sdl_pid_unpack(resource->bridge), SIG_MediaUseInd, &use);
 	sdl_send(self, sdl_pid_unpack(resource->pid), SIG_MediaUseInd, &use);
 }
+
+void cm_media_plan_facts(const struct cm_media_plan *plan, struct sdl_facts *f)
+{
+	SDL_FACT(f, LOADED, NULL, "media types: %u, restricted %u", plan->declared,
+		 plan->restricted);
+	for (const struct row *r = plan->devices; r; r = r->hh.next)
+		SDL_FACT(f, LOADED, r->is, "media settings of %s", r->is->name);
+	for (const struct row *r = plan->members; r; r = r->next)
+		SDL_FACT(f, LOADED, NULL, "%s in media list %s at %u", r->is->name, r->is->list,
+			 r->is->value);
+	for (const struct registration *r = plan->registrations; r; r = r->next)
+		SDL_FACT(f, SHARED, r->is, "resource %s at node %u", r->is->name, r->is->at);
+}

@@ -14,6 +14,7 @@ enum { CM_ONLY_G711 = 1, CM_ONLY_G729 = 2 };
 
 struct cm_media_plan *cm_media_plan_new(void);
 void cm_media_plan_destroy(struct cm_media_plan **plan);
+void cm_media_plan_facts(const struct cm_media_plan *plan, struct sdl_facts *f);
 /* Forgets the configuration, but not the registrations and uses. */
 void cm_media_plan_clear(struct cm_media_plan *plan);
 void cm_media_plan_load(struct cm_media_plan *plan, const DbNumbersRes *page);

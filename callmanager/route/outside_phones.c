@@ -327,3 +327,17 @@ void cm_outside_load_end(struct sdl_process *self)
 	phones->now = phones->next;
 	memset(&phones->next, 0, sizeof phones->next);
 }
+
+void cm_outside_facts(const struct sdl_process *self, struct sdl_facts *f)
+{
+	const struct cm_outside_phone *p;
+
+	for (uint32_t at = 0; (p = cm_outside_next(self, &at));) {
+		SDL_FACT(f, LOADED, NULL, "outside phone %s: user %s %s, model %u, group %u %u %u",
+			 p->device, p->user, p->ha1, p->model, p->group[0], p->group[1],
+			 p->group[2]);
+		for (const struct cm_outside_line *l = p->lines; l < p->lines + p->lines_n; l++)
+			SDL_FACT(f, LOADED, NULL, "outside line %u of %s: %s", l->index, p->device,
+				 l->dn);
+	}
+}

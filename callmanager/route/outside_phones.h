@@ -57,6 +57,7 @@ struct cm_outside_phones;
 
 struct cm_outside_phones *cm_outside_phones_new(void);
 void cm_outside_phones_destroy(struct cm_outside_phones **phones);
+void cm_outside_facts(const struct sdl_process *self, struct sdl_facts *f);
 
 /* The pages replace the configuration at the end, which must come in the same transition. Contacts
  * are kept unless their line is gone, the credentials have changed or this node has left the group.

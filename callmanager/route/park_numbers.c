@@ -193,3 +193,10 @@ const char *cm_park_numbers_free(const struct cm_park_numbers *p,
 	}
 	return partition;
 }
+
+void cm_park_numbers_facts(const struct cm_park_numbers *p, struct sdl_facts *f)
+{
+	for (size_t i = 0; i < p->now.n; i++)
+		SDL_FACT(f, LOADED, NULL, "park number %s/%s of node %u", p->now.range[i].pattern,
+			 p->now.range[i].partition, p->now.range[i].node);
+}

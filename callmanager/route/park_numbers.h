@@ -28,6 +28,7 @@ struct cm_park_caller {
 
 struct cm_park_numbers *cm_park_numbers_new(void);
 void cm_park_numbers_destroy(struct cm_park_numbers **p);
+void cm_park_numbers_facts(const struct cm_park_numbers *p, struct sdl_facts *f);
 
 /* Begin, any number of them, end; those not added in between are there no more. False: the pattern
  * holds something else than keys and X, or too many X to be counted through. */

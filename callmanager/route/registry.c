@@ -291,3 +291,22 @@ void cm_registry_each_own(struct cm_registry *r, void (*each)(void *arg, DaRegis
 			own(r, p, each, arg);
 	}
 }
+
+void cm_registry_facts(const struct cm_registry *r, struct sdl_facts *f)
+{
+	struct place **row;
+
+	registry_numbers_facts(r, f);
+	for (uint32_t at = 0; (row = roster_next(&by_name, &r->devices, &at));)
+		for (const struct place *p = *row; p; p = p->next) {
+			const struct cm_registration *is = &p->is;
+
+			SDL_FACT(f, COPY, NULL, CM_FACT_DEVICE, is->device, is->node,
+				 is->device_pid.inst, is->generation, is->orphan, is->dormant,
+				 is->group[0], is->group[1], is->group[2]);
+			for (const struct line *l = p->lines; l < p->lines + is->lines_n; l++)
+				SDL_FACT(f, COPY, NULL, CM_FACT_LINE, l->number->dn,
+					 registry_partition_name(r, l->number->partition),
+					 is->device, is->node, l->control.inst);
+		}
+}

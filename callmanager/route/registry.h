@@ -67,6 +67,7 @@ struct cm_route {
 
 struct cm_registry *cm_registry_new(uint8_t node);
 void cm_registry_destroy(struct cm_registry **r);
+void cm_registry_facts(const struct cm_registry *r, struct sdl_facts *f);
 
 /* Configured numbers and calling search spaces: begin, any number of them, end; those not named in
  * between are configured no more. */

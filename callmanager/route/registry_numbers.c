@@ -469,6 +469,39 @@ void registry_refresh_trie(struct cm_registry *r)
 			cm_trie_add(&r->trie, (*row)->dn, *row);
 }
 
+static void number_facts(const struct number *n, const char *in, struct sdl_facts *f)
+{
+	static const struct forwards none;
+	const struct forwards *to = n->forwards ? n->forwards : &none;
+	const struct external_forwards *external = to->external;
+
+	SDL_FACT(f, LOADED, NULL, CM_FACT_FORWARD, n->dn, in, to->cfa.to);
+	SDL_FACT(f, LOADED, n->pattern,
+		 "number %s/%s: usage %u, kind %u, name %s, CSS %s %s, CFA CSS %s, CFNA %s %s, "
+		 "CFUR %s %s",
+		 n->dn, in, n->usage, n->kind, to->name, to->css[0], to->css[1], to->cfa.css,
+		 to->cfna.to, to->cfna.css, to->cfur.to, to->cfur.css);
+	if (external)
+		SDL_FACT(f, LOADED, NULL, "external calls to %s/%s: CFNA %s %s, CFUR %s %s", n->dn,
+			 in, external->cfna.to, external->cfna.css, external->cfur.to,
+			 external->cfur.css);
+}
+
+void registry_numbers_facts(const struct cm_registry *r, struct sdl_facts *f)
+{
+	struct number **row;
+	struct space **space;
+
+	for (uint32_t at = 0; (row = roster_next(&by_dn, &r->numbers, &at));)
+		for (const struct number *n = *row; n; n = n->next_of_dn)
+			if (n->configured)
+				number_facts(n, registry_partition_name(r, n->partition), f);
+	for (uint32_t at = 0; (space = roster_next(&by_space, &r->spaces, &at));)
+		for (unsigned i = 0; i < (*space)->n; i++)
+			SDL_FACT(f, LOADED, NULL, "partition %u of %s: %s", i, (*space)->name,
+				 registry_partition_name(r, (*space)->partitions[i]));
+}
+
 void registry_numbers_free(struct cm_registry *r)
 {
 	struct number **row;

@@ -5,6 +5,7 @@
 #define CALLMANAGER_REGISTRY_PRIVATE_H
 
 #include "callmanager/route/dial_pattern.h"
+#include "callmanager/route/facts.h"
 #include "callmanager/route/registry.h"
 #include "common/base/roster.h"
 #include "common/db/db.h"
@@ -111,6 +112,7 @@ const struct space *registry_space(const struct cm_registry *r, const char *name
 /* Sorts, and fills the trie, if something has changed. */
 void registry_refresh(struct cm_registry *r);
 void registry_refresh_trie(struct cm_registry *r);
+void registry_numbers_facts(const struct cm_registry *r, struct sdl_facts *f);
 void registry_numbers_free(struct cm_registry *r);
 
 #endif

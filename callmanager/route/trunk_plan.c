@@ -451,3 +451,16 @@ const CcRouteStep *cm_trunk_plan_next_turn(const struct cm_trunk_plan *plan, uin
 
 	return entry ? (const CcRouteStep *)entry->config : NULL;
 }
+
+void cm_trunk_plan_facts(const struct cm_trunk_plan *plan, struct sdl_facts *f)
+{
+	const struct tables *t = &plan->now;
+	const struct roster *tables[] = { &t->trunks, &t->groups, &t->lists, &t->locals };
+	const struct entry *entry;
+
+	for (unsigned i = 0; i < sizeof(tables) / sizeof(tables[0]); i++)
+		for (uint32_t at = 0; (entry = roster_next(&by_name, tables[i], &at));)
+			SDL_FACT(f, LOADED, entry->config, "%s in route table %u", entry->name, i);
+	for (uint32_t at = 0; (entry = roster_next(&by_name, &plan->turns, &at));)
+		SDL_FACT(f, SHARED, entry->config, "turn of route group %s", entry->name);
+}

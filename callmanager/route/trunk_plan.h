@@ -37,6 +37,7 @@ struct cm_trunk {
 
 struct cm_trunk_plan *cm_trunk_plan_new(uint8_t node);
 void cm_trunk_plan_destroy(struct cm_trunk_plan **plan);
+void cm_trunk_plan_facts(const struct cm_trunk_plan *plan, struct sdl_facts *f);
 
 /* The pages replace the configuration at the end, which must come in the same transition. */
 void cm_trunk_plan_load(struct cm_trunk_plan *plan, const struct sdl_process *self,

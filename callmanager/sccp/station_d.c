@@ -157,6 +157,11 @@ static void about(struct sdl_process *self, struct sdl_text *text)
 	cm_station_about(self, &d->phone.station, text);
 }
 
+static void facts(struct sdl_process *self, struct sdl_facts *f)
+{
+	cm_station_facts(self, false, f);
+}
+
 static void stop(struct sdl_process *self)
 {
 	struct station_d *d = sdl_data(self);
@@ -236,5 +241,6 @@ const struct sdl_type cm_station_d = {
 	.start = start,
 	.stop = stop,
 	.about = about,
+	.facts = facts,
 	.sent = cm_phone_sent,
 };

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "callmanager/route/facts.h"
 #include "callmanager/station/appearance.h"
 #include "callmanager/station/phone.h"
 #include "common/base/quick_text.h"
@@ -116,6 +117,31 @@ void cm_station_about(struct sdl_process *self, const struct cm_station *s, stru
 								  (int)c->state)
 				     ->name,
 			     c->line->dn, c->outgoing ? c->parties.called : c->parties.calling);
+}
+
+void cm_station_facts(struct sdl_process *self, bool orphan, struct sdl_facts *f)
+{
+	const struct cm_station *s = sdl_data(self);
+	const struct sdl_pid pid = sdl_self(self);
+
+	SDL_FACT(f, FOR_CALLMANAGERS, NULL, CM_FACT_DEVICE, s->name, pid.node, pid.inst,
+		 s->generation, orphan, s->dormant, s->group[0], s->group[1], s->group[2]);
+	if (!orphan) /* which gets other lines when it is opened again */
+		SDL_FACT(f, SETTING, NULL, CM_FACT_LINES, s->name, s->lines_n);
+	for (const struct cm_station_line *l = s->lines; l < s->lines + s->lines_n; l++) {
+		SDL_FACT(f, FOR_CALLMANAGERS, NULL, CM_FACT_LINE, l->dn, l->partition, s->name,
+			 pid.node, l->control.inst);
+		if (!orphan)
+			SDL_FACT(f, SETTING, NULL, CM_FACT_BUTTON, l->index, s->name, l->dn,
+				 l->partition);
+		SDL_FACT(f, SETTING, NULL, CM_FACT_FORWARD, l->dn, l->partition, l->cfa);
+		SDL_FACT(f, SETTING, NULL, CM_FACT_OPTIONS, l->dn, l->partition, s->name,
+			 l->cti_allowed, l->auto_answer, l->headset, l->pickup_group,
+			 l->css_n ? l->css[0] : "", l->css_n > 1 ? l->css[1] : "");
+		if (cm_is_phone(s->kind))
+			SDL_FACT(f, SETTING, NULL, CM_FACT_LAMP, l->dn, l->partition,
+				 l->message_waiting);
+	}
 }
 
 void cm_station_free(struct cm_station *s)

@@ -129,6 +129,7 @@ void cm_station_setup(struct sdl_process *self, struct cm_station *s, const Devi
 void cm_station_free(struct cm_station *s);
 /* What a device process says of itself at the door: its calls. */
 void cm_station_about(struct sdl_process *self, const struct cm_station *s, struct sdl_text *text);
+void cm_station_facts(struct sdl_process *self, bool orphan, struct sdl_facts *f);
 /* Settings of its lines have changed; they count from the next call on. False: it has other lines
  * now, which come with its next registration. */
 bool cm_station_configure(struct sdl_process *self, struct cm_station *s,

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "common/base/srst.h"
+#include "sim/verify/invariants/watch_copies.h"
 
 bool census_expect(struct census *c, enum watch_rule rule, bool ok, const char *format, ...)
 {
@@ -85,6 +86,10 @@ bool watch_census(const struct watch *w, enum watch_rule *rule, char *why, size_
 			census_client(&c, &p[i]);
 		if (is_running(w, &p[i], SDL_APP_PHONES))
 			sdl_program_each(sim_host_running(w->host, &p[i]), census_phones, &c);
+	}
+	if (!c.failed && !watch_copies_agree(w, why, why_size)) {
+		c.failed = true;
+		c.rule = WATCH_PEERS;
 	}
 	free(c.processes);
 	*rule = c.rule;

@@ -1,4 +1,4 @@
-/* The census of a CallManager's devices against the CTIManagers and the other CallManagers. */
+/* The census of a CallManager's devices against the CTIManagers and the phones. */
 #include "sim/verify/invariants/census.h"
 
 #include <string.h>
@@ -7,10 +7,8 @@
 #include "callmanager/route/media_plan.h"
 #include "callmanager/route/registry.h"
 #include "callmanager/station/phone.h"
-#include "common/db/db.h"
 #include "ctimanager/device.h"
 #include "ctimanager/process.h"
-#include "sim/host/login.h"
 
 /* The next CTIDeviceLineMgr that has its device at this station. */
 static struct sdl_process *next_opener(const struct census *c, size_t *at, struct sdl_pid station)
@@ -112,83 +110,27 @@ static void check_openers(struct census *c, struct sdl_process *station)
 		      sdl_self(station).node, openers);
 }
 
-/* Every CallManager must know of the station, or of a better one for the same device. */
-static void check_known(struct census *c, struct sdl_process *station)
-{
-	const struct cm_station *s = sdl_data(station);
-	struct sdl_pid pid = sdl_self(station);
-	bool orphan = pid.type == CM_CTI_STATION_D && sdl_state(station) == CTI_STATION_OWNER_ALIVE;
-	struct sdl_process *da;
-
-	for (size_t at = 0; !s->outside && (da = census_next(c, &at, 0, pid.app, CM_DA));) {
-		const struct cm_registration *is =
-			cm_registry_device(cm_context(da)->registry, s->name, 0);
-
-		census_expect(c, WATCH_REST_REGISTRY,
-			      is && sdl_pid_equal(is->device_pid, pid) && is->orphan == orphan &&
-				      is->dormant == s->dormant,
-			      "node %u does not know how %s is registered at node %u",
-			      sdl_self(da).node, s->name, pid.node);
-	}
-}
-
-/* Resets and changes of lines wait for the end of calls, so at rest they have been carried out. */
-static void check_current(struct census *c, struct sdl_process *station)
+/* A reset waits for the end of calls, so at rest it has been carried out. */
+static void check_reset(struct census *c, struct sdl_process *station)
 {
 	const struct watch *w = c->watch;
-	const struct cm_station *s = sdl_data(station);
-	struct db_device now;
-	struct db_error ignored;
 
 	for (size_t i = 0; i < w->stations_n; i++)
 		if (w->stations[i].reset && sdl_pid_equal(w->stations[i].pid, sdl_self(station)))
 			census_expect(c, WATCH_REST_SETTINGS, false, "%s has ignored a reset",
-				      s->name);
-	if (!w->settings_n ||
-	    db_device_by_name(sim_host_options(w->host)->db, s->name, &now, &ignored))
-		return;
-	census_expect(c, WATCH_REST_SETTINGS, now.n_lines == s->lines_n,
-		      "%s is registered with %zu lines, but has %zu", s->name, (size_t)s->lines_n,
-		      (size_t)now.n_lines);
-	db_device_free(&now);
+				      sdl_process_label(station));
 }
 
-static void check_login(struct census *c, const struct cm_station *s)
-{
-	struct db_device now;
-	bool same;
-
-	if (!sim_login_last(c->watch->host, s->name) ||
-	    db_device_by_name(sim_host_options(c->watch->host)->db, s->name, &now, NULL))
-		return;
-	same = now.n_lines == s->lines_n;
-	for (size_t i = 0; same && i < now.n_lines; i++)
-		same = !strcmp(now.lines[i].dn, s->lines[i].dn);
-	census_expect(c, WATCH_REST_LOGINS, same, "%s has the wrong lines after a login or logout",
-		      s->name);
-	db_device_free(&now);
-}
-
-static void check_registry(struct census *c, const struct sim_program *p,
-			   const struct cm_registry *registry)
+static void check_phones(struct census *c, const struct sim_program *p,
+			 const struct cm_registry *registry)
 {
 	const struct sim_topology *t = c->watch->topology;
 
-	for (size_t i = 0; i < t->devices_n; i++) {
-		const struct cm_registration *is =
-			cm_registry_device(registry, t->devices[i].name, 0);
-
-		if (is)
-			census_expect(c, WATCH_REST_REGISTRY,
-				      census_find(c, is->device_pid) != NULL,
-				      "%s believes that %s is registered at node %u", p->name,
-				      is->device, is->node);
-		if (sim_device_simulated(&t->devices[i]) &&
-		    watch_phone_node(c->watch, &t->devices[i]) == p->node)
-			census_expect(c, WATCH_REST_PHONES, is && is->node == p->node,
-				      "%s believes that it is registered with %s",
-				      t->devices[i].name, p->name);
-	}
+	for (const struct sim_device *d = t->devices; d < t->devices + t->devices_n; d++)
+		if (sim_device_simulated(d) && watch_phone_node(c->watch, d) == p->node)
+			census_expect(c, WATCH_REST_PHONES, cm_registry_here(registry, d->name),
+				      "%s believes that it is registered with %s", d->name,
+				      p->name);
 }
 
 /* Returns the number of stations of that type, and adds up their lines and the hardware phones. */
@@ -204,9 +146,7 @@ static size_t check_stations(struct census *c, const struct sim_program *p, uint
 		*lines += s->lines_n;
 		*hardware += type != CM_CTI_STATION_D && cm_phone_is_hardware(s);
 		if (type == CM_CTI_STATION_D && sdl_state(station) == CTI_STATION_REGISTERED)
-			check_current(c, station);
-		if (type != CM_CTI_STATION_D || sdl_state(station) == CTI_STATION_REGISTERED)
-			census_forwards(c, station);
+			check_reset(c, station);
 		if (type == CM_CTI_STATION_D)
 			check_openers(c, station);
 		else
@@ -220,9 +160,7 @@ static size_t check_stations(struct census *c, const struct sim_program *p, uint
 			      "%s does not supervise %s", p->name, s->name);
 		census_expect(c, WATCH_REST_CALLS, !s->calls && !s->remotes && !s->appearances,
 			      "%s: %s still shows a call", p->name, s->name);
-		check_login(c, s);
 		check_watchers(c, station);
-		check_known(c, station);
 	}
 	return n;
 }
@@ -241,7 +179,7 @@ void census_callmanager(struct census *c, const struct sim_program *p)
 	phones += check_stations(c, p, CM_SIP_STATION_D, &lines, &hardware);
 	for (size_t at = 0; census_next(c, &at, p->node, p->app, CM_LINE_CONTROL);)
 		controls++;
-	check_registry(c, p, context->registry);
+	check_phones(c, p, context->registry);
 	census_count(c, p, COUNTER_CODE_YELLOW_ENTRY_EXIT, c->watch->throttles[p->node].on);
 	census_count(c, p, COUNTER_TOTAL_CODE_YELLOW_ENTRY,
 		     sdl_program_alarms(running, ALARM_CodeYellowExit) + context->code_yellow);

@@ -9,6 +9,7 @@
 #include "sim/host/fault/replication.h"
 #include "sim/verify/invariants/proof_call.h"
 #include "sim/verify/invariants/rest.h"
+#include "sim/verify/invariants/watch_copies.h"
 
 static bool quiesce(struct watch *w)
 {
@@ -74,6 +75,7 @@ void proof_run(struct sim_host *host, struct watch *w)
 
 	watch_look(w);
 	watch_replica_isolation(w);
+	watch_copies_check(w, false);
 	watch_prediction(w);
 	w->partial = can_stay_degraded(w);
 	if (w->partial && quiesce(w))

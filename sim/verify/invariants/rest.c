@@ -16,6 +16,7 @@
 #include "sim/host/fault/wan.h"
 #include "sim/topology/trunk_place.h"
 #include "sim/verify/invariants/proof.h"
+#include "sim/verify/invariants/watch_copies.h"
 #include "sim/verify/invariants/watch_gateway.h"
 #include "sim/verify/invariants/watch_private.h"
 #include "sim/verify/invariants/watch_wan.h"
@@ -371,6 +372,8 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 	watch_look(w);
 	heal_all(host, w);
 	sim_host_repair_replicas(host);
+	if (w->strict)
+		deadline_ns += watch_copies_check(w, true);
 	/* A simulation does not poll for what a CallManager has written to the database. */
 	if (w->strict)
 		sim_host_poke(host);

@@ -1,11 +1,179 @@
-#include "sim/verify/invariants/watch_private.h"
+#include "sim/verify/invariants/watch_copies.h"
+
+#include <sys/param.h>
+
+#include "sim/host/fault/replication.h"
+#include "sim/verify/invariants/fact_set.h"
+#include "sim/verify/invariants/progress.h"
+
+#define LOOK_NS	     INT64_C(500000000)
+#define LOOK_SIGNALS 200 /* between two comparisons, unless the first has found a difference */
+#define LASTS_NS     INT64_C(3000000000)  /* a failed read of the database is repeated after 1 s */
+#define WAIT_NS	     INT64_C(20000000000) /* for programs to start and links to come up */
+
+struct watch_copies {
+	int64_t next_ns;
+	uint64_t next_signals;
+	uint64_t suspect; /* the key of a difference, or 0 */
+	int64_t since_ns; /* when it was found */
+	bool compared;	  /* at the last look */
+};
+
+/* ---- comparing ------------------------------------------------------------------------------ */
+
+/* The first server of that kind that has none of the facts, not counting originals; or NULL. */
+static const struct sim_program *lacking(const struct watch *w, uint16_t app, const struct fact *f,
+					 const struct fact *end)
+{
+	uint64_t nodes = 0;
+	size_t n;
+	const struct sim_program *p = sim_host_programs(w->host, &n);
+
+	for (; f < end; f++)
+		if (f->program && f->program->app == app && f->kind != SDL_FACT_SETTING &&
+		    f->kind != SDL_FACT_FOR_CALLMANAGERS)
+			nodes |= UINT64_C(1) << f->program->node;
+	for (size_t i = 0; i < n; i++)
+		if (p[i].app == app && fact_set_covers(&p[i]) && !(nodes >> p[i].node & 1))
+			return &p[i];
+	return NULL;
+}
+
+static const char *owner(const struct fact *f)
+{
+	return f->program ? f->program->name : "the database";
+}
+
+/* Judges the facts with one key. `why` may be NULL, and needs their text otherwise. */
+static bool agree(const struct watch *w, const struct fact *f, const struct fact *end, char *why,
+		  size_t size)
+{
+	const struct sim_program *without = NULL;
+	unsigned kinds = 0;
+
+	for (const struct fact *each = f; each < end; each++)
+		kinds |= 1u << each->kind;
+	if (kinds & (1u << SDL_FACT_LOADED | 1u << SDL_FACT_SETTING) &&
+	    sim_host_has_replicas(w->host))
+		return true;
+	if (f->value != end[-1].value) {
+		if (why)
+			snprintf(why, size, "%s has '%s', but %s has '%s'", owner(f), f->text,
+				 owner(end - 1), end[-1].text);
+		return false;
+	}
+	if (kinds & 1u << SDL_FACT_FOR_CTIMANAGERS)
+		without = lacking(w, SDL_APP_CTIMANAGER, f, end);
+	else if (kinds & ~(1u << SDL_FACT_SETTING | 1u << SDL_FACT_COPY))
+		without = lacking(w, SDL_APP_CALLMANAGER, f, end);
+	if (!without && kinds != 1u << SDL_FACT_COPY)
+		return true;
+	if (why)
+		snprintf(why, size, "%s has '%s', but %s does not", owner(f), f->text,
+			 without ? without->name : "its owner");
+	return false;
+}
+
+/* The key of a difference, preferably `suspect`; 0 if there is none. */
+static uint64_t compare(const struct watch *w, unsigned how, uint64_t suspect, char *why,
+			size_t size)
+{
+	struct fact_set set = fact_set_read(w->host, how | (why ? FACTS_WITH_TEXT : 0));
+	uint64_t found = 0;
+
+	for (size_t i = 0, end = 0; i < set.n; i = end) {
+		const uint64_t key = set.facts[i].key;
+
+		while (end < set.n && set.facts[end].key == key)
+			end++;
+		if ((!found || key == suspect) &&
+		    !agree(w, &set.facts[i], &set.facts[end], why, size))
+			found = key;
+	}
+	fact_set_free(&set);
+	return found;
+}
+
+bool watch_copies_agree(const struct watch *w, char *why, size_t size)
+{
+	return !compare(w, FACTS_AT_REST, 0, NULL, 0) || !compare(w, FACTS_AT_REST, 0, why, size);
+}
+
+/* ---- when to compare ------------------------------------------------------------------------ */
+
+/* Whether each server is ready or down, and its links show which. */
+static bool is_undisturbed(const struct watch *w)
+{
+	size_t n;
+	const struct sim_program *p = sim_host_programs(w->host, &n);
+
+	if (sim_host_now(w->host) < MAX(w->delayed_ns, w->progress->unsure_ns) ||
+	    sim_host_damaged(w->host))
+		return false;
+	for (const struct sim_program *a = p; a < p + n; a++) {
+		if (!fact_set_covers(a))
+			continue;
+		if (!progress_running(w, a->node, a->app) || a->overload_ms)
+			return false;
+		for (const struct sim_program *b = p; b < p + n; b++)
+			if (a != b && b->node <= SDL_NODES_MAX &&
+			    (a->app == SDL_APP_CALLMANAGER || b->app == SDL_APP_CALLMANAGER) &&
+			    b->app <= SDL_APP_CTIMANAGER &&
+			    sdl_program_linked(sim_host_running(w->host, a), b->node, b->app) !=
+				    fact_set_covers(b))
+				return false;
+	}
+	return !watch_troubled(w);
+}
 
 void watch_copies_look(struct watch *w)
 {
-	(void)w;
+	const int64_t now_ns = sim_host_now(w->host);
+	struct watch_copies *c =
+		w->copies ? w->copies : (w->copies = checked_calloc(1, sizeof(*c)));
+	char why[sizeof(w->breach.text)] = "";
+	uint64_t found;
+
+	if (now_ns < c->next_ns || sim_host_signals(w->host) < c->next_signals)
+		return;
+	c->next_ns = now_ns + LOOK_NS;
+	c->compared = is_undisturbed(w);
+	found = c->compared ? compare(w, 0, c->suspect, NULL, 0) : 0;
+	if (found != c->suspect || w->faulted_ns > c->since_ns)
+		c->since_ns = now_ns;
+	c->suspect = found;
+	if (!c->compared)
+		return;
+	c->next_signals = found ? 0 : sim_host_signals(w->host) + LOOK_SIGNALS;
+	if (found && now_ns - c->since_ns >= LASTS_NS)
+		compare(w, 0, found, why, sizeof(why));
+	watch_check(w, WATCH_PEERS, !*why, "%s", why);
+}
+
+static bool is_broken(void *arg)
+{
+	watch_look(arg);
+	return watch_breach(arg)->broken;
+}
+
+int64_t watch_copies_check(struct watch *w, bool waits)
+{
+	struct watch_copies *c = w->copies;
+	const int64_t began_ns = sim_host_now(w->host);
+
+	c->next_ns = 0;
+	c->next_signals = 0;
+	while (!is_broken(w) && sim_host_now(w->host) - began_ns < WAIT_NS &&
+	       !sim_host_interrupted(w->host) && (c->suspect || (waits && !c->compared)))
+		if (sim_host_until(w->host, is_broken, w, c->next_ns) == SIM_BROKEN) {
+			const struct sim_program *p = sim_host_broken(w->host);
+
+			watch_break(w, WATCH_ENDED, "%s %s", p->name, p->end);
+		}
+	return sim_host_now(w->host) - began_ns;
 }
 
 void watch_copies_free(struct watch_copies *copies)
 {
-	(void)copies;
+	free(copies);
 }

@@ -3,12 +3,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "callmanager/station/station.h"
 #include "common/db/db.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/host/fault/replication.h"
-#include "sim/verify/invariants/census.h"
+#include "sim/verify/invariants/watch_private.h"
 
 #define RELOAD_NS 500000000LL /* for a CallManager to read the changes that it missed */
 
@@ -122,21 +121,4 @@ bool watch_replica_rests(const struct watch *w, char *why, size_t size)
 		}
 	snprintf(why, size, "a node has only just caught up");
 	return !w->replicas.any || sim_host_now(w->host) >= w->replicas.caught_up_ns + RELOAD_NS;
-}
-
-void census_forwards(struct census *c, struct sdl_process *station)
-{
-	const struct cm_station *s = sdl_data(station);
-	struct db *db = sim_host_options(c->watch->host)->db;
-
-	for (size_t i = 0; c->watch->replicas.any && i < s->lines_n; i++) {
-		const struct cm_station_line *line = &s->lines[i];
-		char to[DB_DN], css[DB_NAME];
-
-		if (db_forward_all(db, line->dn, line->partition, to, css, NULL) == 0)
-			census_expect(
-				c, WATCH_REST_REPLICAS, !strcmp(to, line->cfa ? line->cfa : ""),
-				"node %u forwards %s to '%s', but the publisher to '%s'",
-				sdl_self(station).node, line->dn, line->cfa ? line->cfa : "", to);
-	}
 }

@@ -8,8 +8,6 @@
 
 #include "sim/host/host.h"
 
-struct census;
-struct sdl_process;
 struct watch;
 
 struct watch_replicas {
@@ -23,7 +21,5 @@ void watch_replica_entry(struct watch *w, const struct sdl_record_entry *e);
 void watch_replica_isolation(struct watch *w); /* checks READ_ONLY now */
 /* Whether all nodes that run have caught up. If not, `why` names one. */
 bool watch_replica_rests(const struct watch *w, char *why, size_t size);
-/* Compares the forwards of a station's lines with the shared database. */
-void census_forwards(struct census *c, struct sdl_process *station);
 
 #endif
