@@ -111,3 +111,16 @@ void cm_kept_party_withhold(struct cm_kept_party *kept, unsigned parts)
 	cm_party_withhold(&party, parts);
 	cm_party_keep(kept, &party);
 }
+
+void cm_identity_set(struct cm_identity *identity, const CcIdentity *leg)
+{
+	identity->message = (CcIdentity)CC_IDENTITY__INIT;
+	identity->message.ci = leg ? leg->ci : 0;
+	text_copy(identity->device, sizeof identity->device, leg ? leg->device : NULL);
+}
+
+CcIdentity *cm_identity_message(struct cm_identity *identity)
+{
+	identity->message.device = identity->device;
+	return identity->message.ci ? &identity->message : NULL;
+}

@@ -54,4 +54,15 @@ void cm_kept_party_set(struct cm_kept_party *kept, const char *number, const Cti
 void cm_kept_party_copy(struct cm_kept_party *kept, const struct cm_kept_party *from);
 void cm_kept_party_withhold(struct cm_kept_party *kept, unsigned parts);
 
+/* A stored CcIdentity. Starts out zeroed, which means none, and may be copied by assignment. */
+struct cm_identity {
+	CcIdentity message;
+	char device[DB_NAME];
+};
+
+/* leg may be NULL. */
+void cm_identity_set(struct cm_identity *identity, const CcIdentity *leg);
+/* NULL if there is none. Points into the identity. */
+CcIdentity *cm_identity_message(struct cm_identity *identity);
+
 #endif

@@ -193,6 +193,15 @@ static inline void leg_as_party(const struct leg *leg, struct cm_party *party, c
 	party->kind = leg_is_trunk(leg) ? CM_PARTY_EXTERNAL : CM_PARTY_INTERNAL;
 }
 
+static inline CcIdentity leg_identity(const struct leg *leg)
+{
+	CcIdentity identity = CC_IDENTITY__INIT;
+
+	identity.ci = leg->ci;
+	identity.device = leg->is->device;
+	return identity;
+}
+
 static inline bool leg_from_peer(const struct leg *leg, const struct sdl_signal *sig)
 {
 	return !sdl_pid_none(leg->peer) && sdl_pid_equal(leg->peer, sig->from);
@@ -324,14 +333,14 @@ void leg_record_forwarded(struct leg *leg, FeatureReason reason);
 /* A set-up has been accepted. Call it while the leg still describes its previous peer. */
 void leg_record_routed(struct sdl_process *self, const CcSetupAck *ack, uint8_t node);
 /* A transfer has given the leg its new peer. */
-void leg_record_joined(struct sdl_process *self, uint64_t old_gci, LegStand far);
-/* Asks a new peer for its device and leg ID. */
-void leg_record_identify(struct sdl_process *self);
+void leg_record_joined(struct sdl_process *self, uint64_t old_gci, LegStand far,
+		       const CcIdentity *peer);
+/* The leg has a new peer, which is NULL unless it is a leg. */
+void leg_record_identify(struct leg *leg, const CcIdentity *peer);
 void leg_record_connected(struct sdl_process *self);
 /* These write the record, if there is one. own: this leg's party has ended the call. */
 void leg_record_end(struct sdl_process *self, bool own, uint32_t cause);
 void leg_record_split(struct sdl_process *self, FeatureReason feature);
-sdl_handler leg_on_identify, leg_on_identified;
 
 /* leg_limit.c: from now on. */
 void leg_limit_call(struct sdl_process *self);

@@ -59,7 +59,7 @@ int leg_on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 	struct leg *leg = sdl_data(self);
 	const CcSetup *setup = sig->msg;
 	CcSetupAck ack = CC_SETUP_ACK__INIT;
-	CcIdentity identity = CC_IDENTITY__INIT;
+	CcIdentity identity;
 
 	leg->gci = setup->gci;
 	leg->peer_consults = setup->has_consults && setup->consults;
@@ -78,8 +78,7 @@ int leg_on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 	ack.setup = setup->setup;
 	ack.dn = leg_own(leg)->number;
 	ack.party = leg_own(leg)->line;
-	identity.ci = leg->ci;
-	identity.device = leg->is->device;
+	identity = leg_identity(leg);
 	ack.leg = &identity;
 	sdl_send(self, leg->peer, SIG_CcSetupAck, &ack);
 	if (setup->has_resume && setup->resume) {

@@ -87,7 +87,11 @@ void leg_record_routed(struct sdl_process *self, const CcSetupAck *ack, uint8_t 
 	const FeatureReason asked = leg->undo ? known(leg->undo->asked) : 0;
 
 	if (leg->undo && (!r || r->connected_ns || (asked && features[asked].by != BY_FORWARD))) {
-		const FeatureReason first = r && features[r->first].reason ? r->first : asked;
+		/* A move within a shared line must not bring back a party that was replaced. */
+		const bool replaced =
+			r && asked == FEATURE_REASON__NORMAL && features[r->join].replaces;
+		const FeatureReason first =
+			r && features[r->first].reason && !replaced ? r->first : asked;
 
 		leg_record_split(self, asked);
 		/* A call that is resumed on another device keeps its direction. */
@@ -104,7 +108,8 @@ void leg_record_routed(struct sdl_process *self, const CcSetupAck *ack, uint8_t 
 }
 
 /* The calling party is the one from the surviving call, but never a conference or one that rings. */
-void leg_record_joined(struct sdl_process *self, uint64_t old_gci, LegStand far)
+void leg_record_joined(struct sdl_process *self, uint64_t old_gci, LegStand far,
+		       const CcIdentity *peer)
 {
 	struct leg *leg = sdl_data(self);
 	const bool far_rings = far == LEG_STAND__STAND_OFFERED || far == LEG_STAND__STAND_RINGING;
@@ -115,39 +120,15 @@ void leg_record_joined(struct sdl_process *self, uint64_t old_gci, LegStand far)
 
 	if (!leg->counts || !leg_record_open(self, leg->reason, calling && !called))
 		return;
-	leg_record_identify(self);
+	leg_record_identify(leg, peer);
 	if (leg->before == LEG_HOLD && !far_rings)
 		leg_record_connected(self);
 }
 
-void leg_record_identify(struct sdl_process *self)
+void leg_record_identify(struct leg *leg, const CcIdentity *peer)
 {
-	const struct leg *leg = sdl_data(self);
-
 	if (leg->record)
-		set_far(leg->record, leg->peer.node, NULL);
-	if (leg->record && leg->peer.type == CM_LINE_CDPC)
-		sdl_send(self, leg->peer, SIG_CcIdentifyReq, NULL);
-}
-
-int leg_on_identify(struct sdl_process *self, const struct sdl_signal *sig)
-{
-	const struct leg *leg = sdl_data(self);
-	CcIdentity identity = CC_IDENTITY__INIT;
-
-	identity.ci = leg->ci;
-	identity.device = leg->is->device;
-	sdl_send(self, sig->from, SIG_CcIdentifyRes, &identity);
-	return sdl_state(self);
-}
-
-int leg_on_identified(struct sdl_process *self, const struct sdl_signal *sig)
-{
-	const struct leg *leg = sdl_data(self);
-
-	if (leg->record && leg_from_peer(leg, sig))
-		set_far(leg->record, sig->from.node, sig->msg);
-	return sdl_state(self);
+		set_far(leg->record, leg->peer.node, peer);
 }
 
 void leg_record_connected(struct sdl_process *self)

@@ -436,7 +436,7 @@ int leg_on_take(struct sdl_process *self, const struct sdl_signal *sig)
 		return sdl_state(self);
 	}
 	leg_set_peer(self, winner);
-	leg_record_identify(self);
+	leg_record_identify(leg, take->identity);
 	cm_kept_party_set(leg_far(leg), take->number ? take->number : leg_far(leg)->number,
 			  take->party);
 	sdl_send(self, winner, SIG_CcTakeRes, NULL);

@@ -12,6 +12,7 @@ int leg_on_lock(struct sdl_process *self, const struct sdl_signal *sig)
 	struct leg *leg = sdl_data(self);
 	const CcTransferLock *req = sig->msg;
 	CcTransferLocked res = CC_TRANSFER_LOCKED__INIT;
+	CcIdentity identity = leg_identity(leg);
 
 	if (sdl_pid_none(leg->peer) || leg->target || leg->media.plain)
 		return leg_on_lock_refused(self, sig);
@@ -24,6 +25,7 @@ int leg_on_lock(struct sdl_process *self, const struct sdl_signal *sig)
 	res.number = leg_far(leg)->number;
 	res.party = leg_far(leg)->line;
 	res.own_party = leg_own(leg)->line;
+	res.leg = &identity;
 	sdl_send(self, leg->coordinator, SIG_CcTransferLockRes, &res);
 	return LEG_TRANSFER_REQUEST;
 }
@@ -126,6 +128,7 @@ int leg_on_transfer_by_peer(struct sdl_process *self, const struct sdl_signal *s
 	struct leg *leg = sdl_data(self);
 	const CcTransfer *req = sig->msg;
 	struct sdl_pid new_peer = sdl_pid_unpack(req->new_peer);
+	CcIdentity identity = leg_identity(leg);
 	CcTransferResult res = CC_TRANSFER_RESULT__INIT;
 
 	if (!leg_from_peer(leg, sig))
@@ -151,6 +154,7 @@ int leg_on_transfer_by_peer(struct sdl_process *self, const struct sdl_signal *s
 	res.stand = stand(leg);
 	res.has_seat = true;
 	res.seat = is_seat(leg);
+	res.leg = &identity;
 	sdl_send(self, leg->peer, SIG_CcTransferRes, &res);
 	return LEG_TRANSFERRING;
 }
@@ -240,7 +244,8 @@ int leg_on_other_caller(struct sdl_process *self, const struct sdl_signal *sig)
 	return sdl_state(self);
 }
 
-static void take_over(struct sdl_process *self, const CcTransfer *t, LegStand far)
+static void take_over(struct sdl_process *self, const CcTransfer *t, LegStand far,
+		      const CcIdentity *peer)
 {
 	struct leg *leg = sdl_data(self);
 	const uint64_t old_gci = leg->gci;
@@ -253,7 +258,7 @@ static void take_over(struct sdl_process *self, const CcTransfer *t, LegStand fa
 	leg->media.remote_hold = far == LEG_STAND__STAND_HELD;
 	leg_count_pair(self);
 	other_gci = note(self, t);
-	leg_record_joined(self, old_gci, far);
+	leg_record_joined(self, old_gci, far, peer);
 	leg->peer_consults = leg->told_consults = false;
 	leg_tell_consulting(self);
 	forget(self);
@@ -271,7 +276,7 @@ static int stay(struct sdl_process *self, const CcTransferCommit *commit)
 	int state = LEG_HOLD;
 
 	leg->coordinator = (struct sdl_pid){ 0 };
-	take_over(self, commit->own, commit->stand);
+	take_over(self, commit->own, commit->stand, commit->own_peer);
 	if (leg->before == LEG_HOLD)
 		leg_hold(self);
 	else
@@ -336,7 +341,7 @@ int leg_on_transferred(struct sdl_process *self, const struct sdl_signal *sig)
 		leg_note(self, CM_NOTE_OF(CONSULT_LOST, .cause = leg->new_peer_gone));
 		return leg_clear(self, leg->new_peer_gone);
 	}
-	take_over(self, leg->transfer, commit->stand);
+	take_over(self, leg->transfer, commit->stand, commit->peer);
 	if (leg->before == LEG_CONNECT_REQUEST) { /* of a shared line: it has got the call */
 		leg->shared = false;
 		leg_answer_redirect(self, CTIERR_SUCCESS);

@@ -261,8 +261,6 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CcTransferReq, leg_on_transfer_refused, 0 },
 	{ SDL_ANY, SIG_CcPullReq, leg_on_pull_refused, 0 },
 	{ SDL_ANY, SIG_CcMembersInd, leg_on_members, 0 },
-	{ SDL_ANY, SIG_CcIdentifyReq, leg_on_identify, 0 },
-	{ SDL_ANY, SIG_CcIdentifyRes, leg_on_identified, 0 },
 	{ SDL_ANY, SIG_CcCallerInd, leg_on_other_caller, 0 },
 	{ SDL_ANY, SIG_CcMediaOpenRes, leg_on_media_open, TO_RELEASE },
 	{ SDL_ANY, SIG_MtpOpened, leg_on_mtp_opened, TO_RELEASE },

@@ -205,6 +205,7 @@ int shared_line_on_ack(struct sdl_process *self, const struct sdl_signal *sig)
 	}
 	a->place = HAS_IT;
 	cm_party_set(&a->party, ack->dn, ack->party);
+	cm_identity_set(&a->identity, ack->leg);
 	if (s->now)
 		sdl_send(self, a->leg, SIG_CcCallerInd, s->now);
 	if (sdl_state(self) != OFFERING)
@@ -328,6 +329,7 @@ int shared_line_on_connect(struct sdl_process *self, const struct sdl_signal *si
 	take.leg = sdl_pid_pack(s->chosen->leg);
 	take.number = s->pilot ? s->chosen->party.number : NULL;
 	take.party = cm_party_message(&s->chosen->party);
+	take.identity = cm_identity_message(&s->chosen->identity);
 	sdl_send(self, s->caller, SIG_CcTakeInd, &take);
 	return ANSWERING;
 }

@@ -26,6 +26,7 @@ enum place { ASKED, HAS_IT, GONE, WITHDRAWN };
 struct appearance {
 	struct sdl_pid leg; /* HAS_IT */
 	struct cm_party party;
+	struct cm_identity identity;
 	uint64_t hunted; /* as in its CcSetup */
 	enum place place;
 	bool answered;
@@ -55,6 +56,7 @@ struct shared_line {
 	CcTransfer *now;  /* who has become the caller; own copy; NULL: it is the first one */
 	bool caller_asked, chosen_asked; /* JOINING: they have not answered yet */
 	LegStand caller_stand;
+	struct cm_identity caller_identity;
 	uint32_t refusal; /* of one of them, or 0 */
 };
 

@@ -103,7 +103,9 @@ static int joined(struct sdl_process *self)
 
 	commit.stand = LEG_STAND__STAND_CONNECTED;
 	commit.reason = s->now->reason;
+	commit.peer = cm_identity_message(&s->chosen->identity);
 	sdl_send(self, s->caller, SIG_CcTransferCommit, &commit);
+	commit.peer = cm_identity_message(&s->caller_identity);
 	if (s->caller_stand == LEG_STAND__STAND_HELD)
 		commit.stand = LEG_STAND__STAND_HELD;
 	sdl_send(self, s->chosen->leg, SIG_CcTransferCommit, &commit);
@@ -143,6 +145,7 @@ int shared_line_on_join_res(struct sdl_process *self, const struct sdl_signal *s
 	if (sdl_pid_equal(sig->from, s->caller)) {
 		s->caller_asked = false;
 		s->caller_stand = res->stand;
+		cm_identity_set(&s->caller_identity, res->leg);
 		if (res->cause)
 			s->refusal = res->cause;
 	} else if (sdl_pid_equal(sig->from, s->chosen->leg)) {

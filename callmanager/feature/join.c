@@ -39,6 +39,7 @@ struct side {
 	struct sdl_pid peer; /* the other side */
 	struct sdl_pid seat; /* its leg in the conference */
 	struct cm_party party;
+	struct cm_identity peer_identity, seat_identity;
 	LegStand stand;
 	bool locked, answered, agreed, seated, over;
 };
@@ -49,6 +50,7 @@ struct join {
 	size_t sides;
 	struct sdl_pid own_seat; /* of the line itself, if it is fresh */
 	bool own_seated;
+	struct cm_identity own_identity, own_seat_identity;
 	struct cm_party own;
 	unsigned withheld;		    /* of own, in any of the calls */
 	CcConferenceAdded *conference;	    /* own copy */
@@ -243,8 +245,10 @@ static int on_locked(struct sdl_process *self, const struct sdl_signal *sig)
 	side->locked = true;
 	side->peer = sdl_pid_unpack(res->peer);
 	cm_party_set(&side->party, res->number, res->party);
-	if (side == &j->side[0]) /* the other calls may be on other lines */
+	if (side == &j->side[0]) { /* the other calls may be on other lines */
 		cm_party_set(&j->own, j->is->dn, res->own_party);
+		cm_identity_set(&j->own_identity, res->leg);
+	}
 	j->withheld |= cm_party_withheld(res->own_party);
 	cm_party_withhold(&j->own, j->withheld);
 	if (side == &j->side[0] && !j->gci)
@@ -316,9 +320,11 @@ static void commit(struct sdl_process *self)
 	msg.reason = FEATURE_REASON__CONFERENCE;
 	for (size_t i = 0; i < j->sides; i++) {
 		msg.stand = j->side[i].stand;
+		msg.peer = cm_identity_message(&j->side[i].peer_identity);
 		sdl_send(self, j->side[i].seat, SIG_CcTransferCommit, &msg);
 	}
 	msg.stand = LEG_STAND__STAND_CONNECTED;
+	msg.peer = cm_identity_message(&j->own_identity);
 	if (j->is->fresh)
 		sdl_send(self, j->own_seat, SIG_CcTransferCommit, &msg);
 	else
@@ -327,6 +333,8 @@ static void commit(struct sdl_process *self)
 		bool stays = j->is->fresh && i == 0;
 
 		msg.own = stays ? &own : NULL;
+		msg.peer = cm_identity_message(&j->side[i].seat_identity);
+		msg.own_peer = stays ? cm_identity_message(&j->own_seat_identity) : NULL;
 		sdl_send(self, j->side[i].leg, SIG_CcTransferCommit, &msg);
 	}
 }
@@ -354,11 +362,14 @@ static int on_prepared(struct sdl_process *self, const struct sdl_signal *sig)
 		return fail(self, refusal(res->cause));
 	if (!side) {
 		j->own_seated = true;
+		cm_identity_set(&j->own_seat_identity, res->leg);
 	} else if (sdl_pid_equal(sig->from, side->seat)) {
 		side->seated = true;
+		cm_identity_set(&side->seat_identity, res->leg);
 	} else {
 		side->agreed = true;
 		side->stand = res->stand;
+		cm_identity_set(&side->peer_identity, res->leg);
 	}
 	if (j->is->fresh && !j->own_seated)
 		return PREPARING;

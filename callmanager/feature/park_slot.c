@@ -400,11 +400,13 @@ static int still_parked(struct sdl_process *self, uint32_t cause)
 	return SLOT_PARKED;
 }
 
-static void commit(struct sdl_process *self, const struct park_party *party, LegStand other)
+static void commit(struct sdl_process *self, const struct park_party *party, LegStand other,
+		   struct cm_identity *peer)
 {
 	CcTransferCommit msg = CC_TRANSFER_COMMIT__INIT;
 
 	msg.stand = other;
+	msg.peer = cm_identity_message(peer);
 	msg.reason = FEATURE_REASON__UNPARK;
 	sdl_send(self, party->leg, SIG_CcTransferCommit, &msg);
 }
@@ -423,10 +425,11 @@ static int on_retrieval(struct sdl_process *self, const struct sdl_signal *sig)
 		return still_parked(self, CAUSE_CALL_SWITCHINGEQUIPMENTCONGESTION);
 	party->agreed = true;
 	party->stand = res->stand;
+	cm_identity_set(&party->identity, res->leg);
 	if (!s->caller.agreed || !s->parked.agreed)
 		return SLOT_RETRIEVING;
-	commit(self, &s->caller, s->parked.stand);
-	commit(self, &s->parked, LEG_STAND__STAND_CONNECTED);
+	commit(self, &s->caller, s->parked.stand, &s->parked.identity);
+	commit(self, &s->parked, LEG_STAND__STAND_CONNECTED, &s->caller.identity);
 	if (!sdl_mutant(self, MUTANT_UNPARK_UNTOLD))
 		tell_status(self, PARK_STATUS__CALLUNPARK, 0);
 	s->told = false;

@@ -24,6 +24,7 @@ struct park_party {
 	bool agreed;
 	struct cm_answers answers;
 	LegStand stand;
+	struct cm_identity identity;
 	struct cm_party id;
 };
 

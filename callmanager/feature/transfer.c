@@ -35,6 +35,7 @@ struct side {
 	struct sdl_pid peer; /* the other side */
 	uint64_t gci;
 	struct cm_party party;
+	struct cm_identity identity; /* of the peer */
 	LegStand stand;
 	bool answered;
 	bool agreed;
@@ -214,11 +215,12 @@ static int fail(struct sdl_process *self, uint32_t result)
 	return SDL_STOP;
 }
 
-static void commit(struct sdl_process *self, const struct side *side, const struct side *other)
+static void commit(struct sdl_process *self, const struct side *side, struct side *other)
 {
 	CcTransferCommit msg = CC_TRANSFER_COMMIT__INIT;
 
 	msg.stand = other->stand;
+	msg.peer = cm_identity_message(&other->identity);
 	msg.reason = reason(sdl_data(self));
 	sdl_send(self, side->leg, SIG_CcTransferCommit, &msg);
 }
@@ -239,6 +241,7 @@ static int on_prepared(struct sdl_process *self, const struct sdl_signal *sig)
 	}
 	side->agreed = true;
 	side->stand = res->stand;
+	cm_identity_set(&side->identity, res->leg);
 	side->seat = res->seat;
 	if (!t->side[0].agreed || !t->side[1].agreed)
 		return PREPARING;

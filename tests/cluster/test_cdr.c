@@ -281,6 +281,27 @@ START_TEST(a_transfer_splits_both_calls_and_joins_a_third)
 }
 END_TEST
 
+START_TEST(a_call_that_ends_as_it_is_joined_names_both_devices)
+{
+	up(ALL);
+	if (_i) {
+		talk("SEP1", "1003", "SEP3", 1);
+		press("SEP3", "transfer", NULL, 1);
+		press("SEP3", "dial", "1002", 1);
+		press("SEP2", "answer", NULL, 1);
+	} else {
+		press("SEP1", "call", "7000", 1);
+	}
+	ck_assert_int_eq(verb_typed(SIM_ON_CLUSTER, "slow", "", "a", "ccm2", "b", "ccm3", "delay",
+				    "800ms", NULL),
+			 0);
+	press(_i ? "SEP3" : "SEP2", _i ? "transfer" : "answer", NULL, 1 + _i);
+	press("SEP1", "hangup", NULL, 5);
+	has_records(_i ? 3 : 1);
+	record("origDeviceName=SEP1 destDeviceName=SEP2 destNodeId=3 origCause_value=16");
+}
+END_TEST
+
 START_TEST(each_party_of_a_conference_calls_the_bridge)
 {
 	up(ENABLED);
@@ -299,6 +320,26 @@ START_TEST(each_party_of_a_conference_calls_the_bridge)
 	record("origDeviceName=SEP3 finalCalledPartyNumber=b0029901001 origCause_value=16 "
 	       "duration=20");
 	record("callingPartyNumber=1001 finalCalledPartyNumber=1002 joinOnBehalfOf=4 duration=7");
+}
+END_TEST
+
+START_TEST(a_move_within_a_shared_line_keeps_the_original_called_party)
+{
+	verbs_up_as("return { nodes = { 'ccm1' }, groups = { g = { 'ccm1' } }, pools = { p = 'g' },"
+		    "phones = { { 'SEP1', count = 3, dn = '1001', pool = 'p' },"
+		    "{ 'SEP4', dn = '1003', pool = 'p' } }, parameters = { " ALL " } }");
+	verbs_advance(1);
+	talk("SEP1", "1002", "SEP2", 1);
+	press("SEP2", "transfer", NULL, 1);
+	press("SEP2", "dial", "1003", 1);
+	press("SEP3", "answer", NULL, 1);
+	press("SEP2", "transfer", NULL, 1);
+	press("SEP3", "hold", NULL, 1);
+	press("SEP4", "resume", NULL, 1);
+	press("SEP1", "hangup", NULL, 1);
+	has_records(4);
+	record("origDeviceName=SEP1 destDeviceName=SEP3 originalCalledPartyNumber=1003");
+	record("origDeviceName=SEP1 destDeviceName=SEP4 originalCalledPartyNumber=1003");
 }
 END_TEST
 
@@ -493,7 +534,9 @@ int main(int argc, char **argv)
 		CASE(a_forwarded_call_has_one_record),
 		CASE(a_hunted_call_names_the_pilot_and_the_device),
 		BOTH(a_transfer_splits_both_calls_and_joins_a_third),
+		BOTH(a_call_that_ends_as_it_is_joined_names_both_devices),
 		CASE(each_party_of_a_conference_calls_the_bridge),
+		CASE(a_move_within_a_shared_line_keeps_the_original_called_party),
 		CASE(a_redirect_by_an_application_begins_a_new_record),
 		CASE(a_parked_call_is_split_and_joined_on_behalf_of_park),
 		CASE(a_node_that_dies_loses_its_records_and_ends_the_others),

@@ -36,7 +36,6 @@ static const bool optional[SIGNAL_COUNT] = {
 	[SIG_CcConferenceAddRes] = true, [SIG_CcParkOverInd] = true,
 	[SIG_CcParkOverAck] = true,	 [SIG_DbParkNumbersReq] = true,
 	[SIG_CcHuntIdleInd] = true,	 [SIG_CdrInd] = true,
-	[SIG_CcIdentifyReq] = true,	 [SIG_CcIdentifyRes] = true,
 	[SIG_MediaUseInd] = true,	 [SIG_CcResourceInd] = true,
 	[SIG_MediaResourceInd] = true,	 [SIG_MediaResourceKeepAlive] = true,
 };
