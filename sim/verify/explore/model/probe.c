@@ -179,5 +179,5 @@ int plan_modeled(struct plan_drawn *d, struct sim_error *err)
 	model->draw(&p, f);
 	fputs("}\n", f);
 	fclose(f);
-	return sim_topology_parse(&d->plan->topology, "explored cluster", d->plan->source, err);
+	return plan_parse(d->plan, err);
 }

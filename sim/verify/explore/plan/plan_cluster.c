@@ -293,11 +293,23 @@ static void write_parameters(struct plan_drawn *d, FILE *f)
 	if (d->gateways && plan_chance(&d->dice, 60))
 		fputs("\t\t[\"Allow Peer to Preserve H.323 Calls\"] = true,\n", f);
 	plan_overload_parameters(d, f);
-	if (d->plan->seed % 16 == 11)
-		fputs("\t\t[\"CDR Enabled Flag\"] = true,\n"
-		      "\t\t[\"CDR Log Calls with Zero Duration Flag\"] = true,\n",
-		      f);
 	fprintf(f, "\t},\n");
+}
+
+int plan_parse(struct plan *p, struct sim_error *err)
+{
+	static const char table[] = "\tparameters = {";
+	char *drawn = p->source;
+	const char *at = strstr(drawn, table);
+	const char *rest = at ? at + strlen(table) : strrchr(drawn, '}');
+
+	if (asprintf(&p->source, "%.*s%s\n\t\t[\"CDR Enabled Flag\"] = true,%s%s%s",
+		     (int)((at ? at : rest) - drawn), drawn, table,
+		     p->seed % 7 ? "\n\t\t[\"CDR Log Calls with Zero Duration Flag\"] = true," : "",
+		     at ? "" : "\n\t},\n", rest) < 0)
+		abort();
+	free(drawn);
+	return sim_topology_parse(&p->topology, "explored cluster", p->source, err);
 }
 
 int plan_cluster(struct plan_drawn *d, struct sim_error *err)
@@ -367,5 +379,5 @@ int plan_cluster(struct plan_drawn *d, struct sim_error *err)
 	fclose(f);
 	if (result < 0)
 		return result;
-	return sim_topology_parse(&d->plan->topology, "explored cluster", d->plan->source, err);
+	return plan_parse(d->plan, err);
 }

@@ -140,7 +140,7 @@ static int draw_cluster(struct history *h, enum plan_subject subject, struct sim
 		"},\n\thunt_pilots = { { \"7100\", hunt_list = \"hl1\" } },\n}\n",
 		roll(h, 2) ? "circular" : "longest_idle");
 	fclose(f);
-	return sim_topology_parse(&p->topology, "explored cluster", p->source, err);
+	return plan_parse(p, err);
 }
 
 static void draw_apps(struct history *h, enum plan_subject subject)
