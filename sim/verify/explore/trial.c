@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/time.h>
 #include <unistd.h>
 
@@ -228,15 +229,33 @@ static void count_whole(struct watch *watch)
 		watch_check(watch, (enum watch_rule)rule, true, "kept");
 }
 
+/* Keeps freed memory, above all the event log, or each seed faults its pages in again. So does each
+ * seed that follows a fork, unless they are huge pages. */
+static void prepare_heap(void)
+{
+	static bool prepared;
+	char *from;
+	void *volatile grown;
+
+	if (prepared)
+		return;
+	prepared = true;
+	from = sbrk(0);
+	mallopt(M_MMAP_THRESHOLD, TRIAL_RECORD_SIZE * 3 / 2);
+	mallopt(M_TRIM_THRESHOLD, TRIAL_RECORD_SIZE * 16);
+	mallopt(M_TOP_PAD, TRIAL_RECORD_SIZE * 4);
+	grown = malloc(TRIAL_RECORD_SIZE);
+	madvise(from, (size_t)((char *)sbrk(0) - from), MADV_HUGEPAGE);
+	free(grown);
+}
+
 void trial_run(struct trial *trial)
 {
 	struct running r = { .trial = trial };
 	struct sim_error err = { 0 };
 	bool begun;
 
-	/* Keep freed memory, above all the event log, or each seed faults its pages in again. */
-	mallopt(M_MMAP_THRESHOLD, TRIAL_RECORD_SIZE * 3 / 2);
-	mallopt(M_TRIM_THRESHOLD, TRIAL_RECORD_SIZE * 4);
+	prepare_heap();
 	setitimer(ITIMER_PROF, &(struct itimerval){ .it_value.tv_sec = TRIAL_S }, NULL);
 	trial->rare_after = 0;
 	trial->waited_ns = -1;
