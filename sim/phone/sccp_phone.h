@@ -15,6 +15,7 @@ struct sccp_call {
 	uint32_t reference;
 	uint8_t line;
 	uint8_t state; /* StationCallStateValue, or CALL_RELEASING */
+	uint8_t tone;  /* StationTone */
 	bool remote;   /* of another phone of the line */
 	bool crossed;  /* began to ring while an off hook was on its way, which may answer it */
 };

@@ -199,19 +199,32 @@ int sim_sccp_on_tone(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct sccp_phone *phone = sdl_data(self);
 	const StationToneMsg *tone = sig->msg;
+	struct sccp_call *call = sim_sccp_call(phone, tone->call_reference);
 
-	if (sim_phone_from_station(self, sig))
-		phone->tone = sig->number == SIG_StationStopTone ? STATION_TONE__Silence
-								 : (uint8_t)tone->tone;
+	if (!sim_phone_from_station(self, sig))
+		return sdl_state(self);
+	phone->tone =
+		sig->number == SIG_StationStopTone ? STATION_TONE__Silence : (uint8_t)tone->tone;
+	if (call)
+		call->tone = phone->tone;
+	/* The end of one call's tone does not silence another call. */
+	for (unsigned i = phone->calls_n; i-- > 0 && phone->tone == STATION_TONE__Silence;)
+		phone->tone = phone->calls[i].tone;
 	return sdl_state(self);
 }
 
+/* The ringer stays on while another call rings. */
 int sim_sccp_on_ringer(struct sdl_process *self, const struct sdl_signal *sig)
 {
+	const StationSetRinger *ringer = sig->msg;
 	struct sccp_phone *phone = sdl_data(self);
 
-	if (sim_phone_from_station(self, sig))
-		phone->ringing = ((const StationSetRinger *)sig->msg)->on;
+	if (!sim_phone_from_station(self, sig))
+		return sdl_state(self);
+	phone->ringing = ringer->on;
+	for (unsigned i = 0; i < phone->calls_n && ringer->has_call_reference; i++)
+		phone->ringing |= phone->calls[i].state == STATION_CALL_STATE_VALUE__RingIn &&
+				  phone->calls[i].reference != ringer->call_reference;
 	return sdl_state(self);
 }
 
