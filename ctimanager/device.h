@@ -106,6 +106,7 @@ struct call {
 	bool outgoing;
 	bool remote;	/* another device of the shared line has it */
 	bool preserved; /* CAL-02 */
+	bool new_gci;	/* its last event was GlobalCallHandleChanged */
 	struct msg_parties parties;
 	struct call *prev, *next;
 };

@@ -434,6 +434,16 @@ int ctim_device_on_call_preserved(struct sdl_process *self, const struct sdl_sig
 	return sdl_state(self);
 }
 
+/* A CallManager also reports the parties when, for example, a call tries its next trunk. After a new
+ * global call handle they are always reported. */
+static bool is_repeated(const struct sdl_process *self, const struct call *c,
+			const CtiCallNotify *now)
+{
+	return c && !c->new_gci && !msg_parties_change(&c->parties, now) &&
+	       c->reason == now->reason && c->outgoing == (bool)now->outgoing &&
+	       !sdl_released_events(self);
+}
+
 static void tell_own_call(struct sdl_process *self, const struct sdl_signal *sig,
 			  const struct call *c, bool was_remote)
 {
@@ -457,8 +467,11 @@ int ctim_device_on_call_notify(struct sdl_process *self, const struct sdl_signal
 	const CtiCallNotify *notify = sig->msg;
 	struct call *c = ctim_device_call(d, notify->ci);
 	bool was_remote = c && c->remote;
+	const bool repeated = (sig->number == SIG_CtiCallPartyInfoNotify ||
+			       sig->number == SIG_CtiCallMembersNotify) &&
+			      is_repeated(self, c, notify);
 
-	if (!is_current(self, sig))
+	if (!is_current(self, sig) || repeated)
 		return sdl_state(self);
 	/* The leg of a call that has become remote ends unnoticed. */
 	if (sig->number != SIG_CtiNewCallNotify && (!c || was_remote))
@@ -467,6 +480,7 @@ int ctim_device_on_call_notify(struct sdl_process *self, const struct sdl_signal
 	if (!c)
 		return sdl_state(self);
 	c->remote = false;
+	c->new_gci = sig->number == SIG_CtiGlobalCallHandleChangedNotify;
 	if (is_watched(self, c))
 		tell_own_call(self, sig, c, was_remote);
 	else if (sig->number == SIG_CtiNewCallNotify)
@@ -493,6 +507,7 @@ int ctim_device_on_remote_call(struct sdl_process *self, const struct sdl_signal
 	struct call *c = ctim_device_call(d, now.ci);
 	uint16_t event = remote_event(c, &now);
 	bool ended = now.state == CTI_CALL_STATE__IDLE;
+	const bool repeated = event == SIG_CallPartyInfoChanged && is_repeated(self, c, &now);
 
 	if (!is_current(self, sig) || (ended && !c))
 		return sdl_state(self);
@@ -509,7 +524,8 @@ int ctim_device_on_remote_call(struct sdl_process *self, const struct sdl_signal
 	if (!c)
 		return sdl_state(self);
 	c->remote = true;
-	if (is_watched(self, c))
+	c->new_gci = false;
+	if (is_watched(self, c) && !repeated)
 		ctim_device_tell_call(self, CTI_TO_ALL, event, c, &now);
 	return sdl_state(self);
 }

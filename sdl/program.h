@@ -184,6 +184,8 @@ int64_t sdl_program_counter(const struct sdl_program *p, enum counter_id counter
 /* How often it raised an alarm. */
 uint64_t sdl_program_alarms(const struct sdl_program *p, enum alarm_id alarm);
 bool sdl_program_linked(const struct sdl_program *p, uint8_t node, uint16_t app);
+/* NULL if there is no such process. */
+struct sdl_process *sdl_program_process(const struct sdl_program *p, struct sdl_pid pid);
 /* Calls visit for each process, in order of type and instance. */
 void sdl_program_each(struct sdl_program *p, void (*visit)(void *arg, struct sdl_process *process),
 		      void *arg);

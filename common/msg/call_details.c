@@ -42,11 +42,27 @@ static void keep_numbers(struct msg_parties *kept, const CtiCallNotify *call)
 	free(old);
 }
 
+static bool numbers_change(const struct msg_parties *kept, const CtiCallNotify *call)
+{
+	return changes(kept->calling, call->calling) || changes(kept->called, call->called) ||
+	       changes(kept->original_called, call->original_called) ||
+	       changes(kept->last_redirecting, call->last_redirecting);
+}
+
+bool msg_parties_change(const struct msg_parties *kept, const CtiCallNotify *call)
+{
+	CallEvent before = CALL_EVENT__INIT, after = CALL_EVENT__INIT;
+
+	if (kept->details)
+		msg_put_details(&before, kept->details);
+	if (has_details(call))
+		msg_put_details(&after, call);
+	return numbers_change(kept, call) || !msg_equal(&before, &after);
+}
+
 void msg_keep_parties(struct msg_parties *kept, const CtiCallNotify *call)
 {
-	if (changes(kept->calling, call->calling) || changes(kept->called, call->called) ||
-	    changes(kept->original_called, call->original_called) ||
-	    changes(kept->last_redirecting, call->last_redirecting))
+	if (numbers_change(kept, call))
 		keep_numbers(kept, call);
 	free(kept->details);
 	kept->details = has_details(call) ? msg_clone(call) : NULL;

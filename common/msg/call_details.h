@@ -4,6 +4,8 @@
 #ifndef COMMON_MSG_CALL_DETAILS_H
 #define COMMON_MSG_CALL_DETAILS_H
 
+#include <stdbool.h>
+
 #include "common/msg/messages.h"
 
 /* The upper limit of the parameter Maximum Ad Hoc Conference. */
@@ -18,6 +20,8 @@ struct msg_parties {
 
 /* Updates the parties from a notify, which must not point into them. */
 void msg_keep_parties(struct msg_parties *kept, const CtiCallNotify *call);
+/* Whether an event would show other parties or members after that update. */
+bool msg_parties_change(const struct msg_parties *kept, const CtiCallNotify *call);
 void msg_free_parties(struct msg_parties *kept);
 /* Puts the parties and members into an event, which borrows them. */
 void msg_put_details(CallEvent *e, const CtiCallNotify *call);

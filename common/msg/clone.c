@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
+
 #define ALIGNMENT 8
 
 struct block {
@@ -92,4 +94,20 @@ void *msg_clone(const void *msg)
 		abort();
 	copy_message(&b, &copy);
 	return b.bytes;
+}
+
+bool msg_equal(const void *a, const void *b)
+{
+	const size_t size = protobuf_c_message_get_packed_size(a);
+	uint8_t *bytes;
+	bool equal;
+
+	if (size != protobuf_c_message_get_packed_size(b))
+		return false;
+	bytes = checked_malloc(2 * size + 1);
+	protobuf_c_message_pack(a, bytes);
+	protobuf_c_message_pack(b, bytes + size);
+	equal = !memcmp(bytes, bytes + size, size);
+	free(bytes);
+	return equal;
 }

@@ -3,10 +3,14 @@
 #define COMMON_MSG_CLONE_H
 
 #include <protobuf-c/protobuf-c.h>
+#include <stdbool.h>
 
 /* Copies a message and everything that it points to into one allocation, which the caller releases
  * with free(). Unknown fields are dropped. Returns NULL if msg is NULL. */
 void *msg_clone(const void *msg);
+
+/* Whether two messages of the same type have the same encoding. */
+bool msg_equal(const void *a, const void *b);
 
 /* The size of one value of the field's type, in a message struct or in an array. */
 static inline size_t msg_value_size(const ProtobufCFieldDescriptor *field)

@@ -223,6 +223,7 @@ struct sdl_program {
 	struct stream streams[STREAMS_MAX];
 	uint8_t streams_n;
 	struct crash_point crash[CRASH_POINTS_MAX];
+	bool uncombined; /* a point needs a signal that could otherwise be combined with others */
 	bool had_points; /* whether `crash` has ever been used */
 	int64_t started;
 	int64_t wake_by; /* the last deadline given to the host, by its own clock */

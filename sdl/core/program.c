@@ -190,7 +190,7 @@ void sdl_program_point(struct sdl_program *p, const CrashPoint *point)
 		return;
 	}
 	if (!point->nth) { /* a point in some program needs a signal that could be combined */
-		p->config.released = true;
+		p->uncombined = true;
 		return;
 	}
 	for (int i = 0; i < CRASH_POINTS_MAX; i++) {
@@ -591,6 +591,11 @@ void sdl_program_each(struct sdl_program *p, void (*visit)(void *arg, struct sdl
 		program_each_of(p, (uint8_t)i, visit, arg);
 		left--;
 	}
+}
+
+struct sdl_process *sdl_program_process(const struct sdl_program *p, struct sdl_pid pid)
+{
+	return process_find(p, pid);
 }
 
 const struct sdl_type *sdl_process_type(const struct sdl_process *process)

@@ -80,6 +80,11 @@ void *sdl_context(const struct sdl_process *self)
 
 bool sdl_released_timing(const struct sdl_process *self)
 {
+	return self->type->program->config.released || self->type->program->uncombined;
+}
+
+bool sdl_released_events(const struct sdl_process *self)
+{
 	return self->type->program->config.released;
 }
 
