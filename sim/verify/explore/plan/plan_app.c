@@ -65,18 +65,6 @@ struct plan_asked plan_draw_asked(struct plan_steps *s)
 	return a;
 }
 
-static void ask(struct plan_steps *s, const char *verb)
-{
-	plan_app_ask(s, verb, NULL);
-}
-
-void plan_app_ask(struct plan_steps *s, const char *verb, const char *what)
-{
-	struct plan_asked a = plan_draw_asked(s);
-
-	plan_add(s, SIM_ON_APP, a.app->name, verb, a.device, what, NULL);
-}
-
 bool plan_has_apps(const struct plan_steps *s)
 {
 	return s->d->plan->apps_n > 0;
@@ -193,15 +181,6 @@ void plan_app_auto(struct plan_steps *s)
 	add_auto(s, a.app, a.device);
 }
 
-/* More often cancelled than set: else soon nothing rings any more. */
-void plan_app_forward(struct plan_steps *s)
-{
-	struct plan_asked a = plan_draw_asked(s);
-	bool set = plan_chance(&s->dice, 40);
-
-	plan_add(s, SIM_ON_APP, a.app->name, "forward", a.device, set ? a.dn : NULL, NULL);
-}
-
 unsigned plan_draw_line(struct plan_steps *s, const char *device)
 {
 	const struct sim_device *d = sim_topology_device(s->d->plan->topology, device);
@@ -218,13 +197,6 @@ void plan_app_call(struct plan_steps *s)
 
 	plan_add(s, SIM_ON_APP, a.app->name, "call", a.device, a.dn,
 		 line > 1 ? d->lines[line - 1].dn : NULL, NULL);
-}
-
-void plan_app_redirect(struct plan_steps *s)
-{
-	struct plan_asked a = plan_draw_asked(s);
-
-	plan_add(s, SIM_ON_APP, a.app->name, "redirect", a.device, a.dn, NULL);
 }
 
 void plan_app_line(struct plan_steps *s)
@@ -274,30 +246,7 @@ void plan_app_filter(struct plan_steps *s)
 
 void plan_app_close(struct plan_steps *s)
 {
-	ask(s, "close");
-}
+	struct plan_asked a = plan_draw_asked(s);
 
-void plan_app_answer(struct plan_steps *s)
-{
-	ask(s, "answer");
-}
-
-void plan_app_accept(struct plan_steps *s)
-{
-	ask(s, "accept");
-}
-
-void plan_app_hold(struct plan_steps *s)
-{
-	ask(s, "hold");
-}
-
-void plan_app_retrieve(struct plan_steps *s)
-{
-	ask(s, "retrieve");
-}
-
-void plan_app_drop(struct plan_steps *s)
-{
-	ask(s, "drop");
+	plan_add(s, SIM_ON_APP, a.app->name, "close", a.device, NULL);
 }

@@ -17,7 +17,7 @@ static void press(struct plan_steps *s, const char *verb)
 }
 
 /* The first number of a node, as a rule: where the first call is parked. */
-static void park_number(struct plan_steps *s, char dn[12])
+void plan_park_number(struct plan_steps *s, char dn[12])
 {
 	unsigned node = 1 + plan_roll(&s->dice, s->d->nodes);
 	unsigned place = plan_chance(&s->dice, 80) ? 0 : plan_roll(&s->dice, 10);
@@ -58,32 +58,7 @@ void plan_phone_parks(struct plan_steps *s)
 	plan_add(s, SIM_ON_PHONE, phone[0], "call", dn, NULL);
 	plan_add(s, SIM_ON_PHONE, phone[1], "answer", NULL);
 	plan_add(s, SIM_ON_PHONE, phone[1], "park", NULL);
-	park_number(s, dn);
+	plan_park_number(s, dn);
 	if (plan_chance(&s->dice, 60))
 		plan_add(s, SIM_ON_PHONE, phone[2], "call", dn, NULL);
-}
-
-/* ---- applications -------------------------------------------------------------------- */
-
-void plan_app_park(struct plan_steps *s)
-{
-	plan_app_ask(s, "park", NULL);
-}
-
-void plan_app_unpark(struct plan_steps *s)
-{
-	char dn[12];
-
-	park_number(s, dn);
-	plan_app_ask(s, "unpark", dn);
-}
-
-void plan_app_pickup(struct plan_steps *s)
-{
-	plan_app_ask(s, "pickup", "7900");
-}
-
-void plan_app_dtmf(struct plan_steps *s)
-{
-	plan_app_ask(s, "dtmf", "12#");
 }

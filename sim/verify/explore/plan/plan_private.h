@@ -201,14 +201,11 @@ plan_act plan_phone_call, plan_phone_answer, plan_phone_hangup, plan_phone_hold,
 	plan_phone_forward, plan_phone_consults;
 /* plan_app.c: an application */
 plan_act plan_app_register;
-plan_act plan_app_open, plan_app_close, plan_app_call, plan_app_answer, plan_app_accept,
-	plan_app_redirect, plan_app_hold, plan_app_retrieve, plan_app_drop, plan_app_line,
-	plan_app_auto, plan_app_forward, plan_app_provider, plan_app_acquire, plan_app_filter;
+plan_act plan_app_open, plan_app_close, plan_app_call, plan_app_line, plan_app_auto,
+	plan_app_provider, plan_app_acquire, plan_app_filter;
 /* plan_park.c: calls parked and picked up, keys in calls */
-plan_act plan_phone_park, plan_phone_pickup, plan_phone_keys, plan_phone_parks, plan_app_park,
-	plan_app_unpark, plan_app_pickup, plan_app_dtmf;
-/* Some application asks that of a device, with one more argument or NULL. */
-void plan_app_ask(struct plan_steps *s, const char *verb, const char *what);
+plan_act plan_phone_park, plan_phone_pickup, plan_phone_keys, plan_phone_parks;
+void plan_park_number(struct plan_steps *s, char dn[12]);
 /* Which application, with which device, and whom it would call. */
 struct plan_asked {
 	const struct plan_app *app;
@@ -218,10 +215,12 @@ struct plan_asked {
 struct plan_asked plan_draw_asked(struct plan_steps *s);
 /* A line of the device, as a rule the first: its place, from 1 on. */
 unsigned plan_draw_line(struct plan_steps *s, const char *device);
+/* plan_request.c */
+plan_act plan_app_request, plan_app_reopen;
+/* A phone calls the device, which answers. */
+void plan_talk(struct plan_steps *s, const struct plan_asked *a);
 /* plan_feature.c: applications and users of phones */
-plan_act plan_app_transfer, plan_app_consult, plan_app_complete, plan_app_join, plan_app_forwarded,
-	plan_app_autoaccept, plan_app_dial, plan_app_data, plan_phone_qrt, plan_app_redirect_held,
-	plan_shared_move;
+plan_act plan_phone_qrt, plan_app_redirect_held, plan_shared_move;
 bool plan_has_shared_line(const struct plan_steps *s);
 bool plan_has_apps(const struct plan_steps *s);
 /* Most open what they may open at once. */
