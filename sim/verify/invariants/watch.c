@@ -3,6 +3,7 @@
 #include "sim/verify/invariants/watch_gateway.h"
 #include "sim/state/calls.h"
 #include "sim/verify/invariants/watch_private.h"
+#include "sim/verify/invariants/watch_view.h"
 #include "sim/verify/invariants/watch_wan.h"
 
 #include <stdarg.h>
@@ -422,6 +423,8 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 	if (w->proof)
 		watch_proof_entry(w, e);
 	watch_request_entry(w, e);
+	if (w->strict)
+		watch_view_entry(w, e);
 	watch_voice_entry(w, e);
 	watch_outside_entry(w, e);
 	watch_replica_entry(w, e);
@@ -458,8 +461,10 @@ void watch_look(struct watch *w)
 	watch_keepalive_look(w);
 	if (w->progress)
 		watch_progress_look(w);
-	if (w->strict)
-		watch_copies_look(w);
+	if (!w->strict)
+		return;
+	watch_copies_look(w);
+	watch_view_look(w);
 }
 
 /* ---- life and looks ------------------------------------------------------------------ */
@@ -510,6 +515,7 @@ void watch_destroy(struct watch **watch)
 	watch_lives_free(w->lives);
 	watch_requests_free(w->requests);
 	free(w->asked);
+	free(w->relays);
 	free(w->watchers);
 	free(w->progress);
 	watch_voices_free(w->voices);

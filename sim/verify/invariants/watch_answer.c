@@ -1,7 +1,7 @@
 /* A CallManager responds once to each request of a CTIManager, unless their link fails first. The
  * CTIManager's timers would otherwise hide a missing response. It also reports each registration of a
  * device, and its end, only once and only to those who have the device open. */
-#include "sim/verify/invariants/watch_private.h"
+#include "sim/verify/invariants/watch_view.h"
 
 #include <string.h>
 
@@ -15,20 +15,34 @@ static bool is_of_device(uint16_t signal)
 	return signal == SIG_CtiDeviceOpenDeviceReq || signal == SIG_CtiDeviceCloseDeviceReq;
 }
 
+/* Each response has the number after that of its request. */
+static bool is_asked(uint16_t signal)
+{
+	switch (signal) {
+#define CTI_REQUEST(request, callmanager, subject) case SIG_##callmanager##Req:
+#include "common/msg/cti_relay.def"
+	case SIG_CtiLineOpenLineReq:
+	case SIG_CtiLineCloseLineReq:
+	case SIG_CtiOwnerCheckReq:
+		return true;
+	default:
+		return is_of_device(signal);
+	}
+}
+
 static bool is_request(const struct sdl_record_entry *e)
 {
 	/* For a phone, CTIRegistrar responds and the station only gets a copy. */
 	if (is_of_device(e->number))
 		return e->to.type == CM_CTI_REGISTRAR || e->to.type == CM_CTI_STATION_D;
-	return e->number == SIG_CtiLineOpenLineReq || e->number == SIG_CtiLineCallInitiateReq ||
-	       e->number == SIG_CtiOwnerCheckReq;
+	return is_asked(e->number) &&
+	       (e->from.app == SDL_APP_CTIMANAGER || e->number == SIG_CtiOwnerCheckReq);
 }
 
-static bool is_response(uint16_t signal)
+static bool is_response(const struct sdl_record_entry *e)
 {
-	return signal == SIG_CtiDeviceOpenDeviceRes || signal == SIG_CtiDeviceCloseDeviceRes ||
-	       signal == SIG_CtiLineOpenLineRes || signal == SIG_CtiLineCallInitiateRes ||
-	       signal == SIG_CtiOwnerCheckRes;
+	return is_asked(e->number - 1) &&
+	       (e->to.app == SDL_APP_CTIMANAGER || e->number == SIG_CtiOwnerCheckRes);
 }
 
 static struct watch_asked read_asked(const struct sdl_record_entry *e, struct sdl_pid asker)
@@ -120,16 +134,21 @@ void watch_answer_entry(struct watch *w, const struct sdl_record_entry *e)
 	if (e->kind == SDL_REC_LINK && e->to.app == SDL_APP_CTIMANAGER) {
 		watch_answer_gone(w, e->node, e->to.node);
 		w->unlinked[e->node][e->to.node] = !e->state;
-	} else if ((sent || e->kind == SDL_REC_LOST) && is_response(e->number)) {
+	} else if ((sent || e->kind == SDL_REC_LOST) && is_response(e)) {
 		responded(w, read_asked(e, e->to));
 	} else if (e->kind == SDL_REC_STALE && is_request(e)) {
 		update(w, read_asked(e, e->from)); /* the device is gone, which is reported */
+	} else if (e->kind == SDL_REC_STOPPED) {   /* likewise */
+		for (size_t i = 0; i < w->asked_n; i++)
+			w->asked[i].due &= !sdl_pid_equal(w->asked[i].station, e->to) ||
+					   w->asked[i].signal == SIG_CtiLineOpenLineReq;
 	} else if (e->kind == SDL_REC_IN && is_request(e)) {
 		struct watch_asked asked = read_asked(e, e->from);
 
 		/* A request that is saved or relayed can be handled after its link has failed. */
 		asked.due =
 			e->from.app != SDL_APP_CTIMANAGER || !w->unlinked[e->node][e->from.node];
+		asked.station = watch_is_station(e->to) ? e->to : (struct sdl_pid){ 0 };
 		update(w, asked); /* a relayed request is logged again */
 		if (!is_of_device(e->number) || e->to.type == CM_CTI_REGISTRAR)
 			add(w, asked);

@@ -1,5 +1,5 @@
 /* What applications ask, and what they are answered: the signals that CtiApplication handles. */
-#include "sim/verify/invariants/watch_app_private.h"
+#include "sim/verify/invariants/watch_view.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -25,16 +25,6 @@ static void take_settings(struct app_request *r, const ProtobufCMessage *m)
 	} else if (r->signal == SIG_LineAutoAcceptChange) {
 		r->auto_accept = ((const LineAutoAcceptChange *)m)->auto_accept;
 	}
-}
-
-static struct app_line *line_by_handle(struct watch_app *a, uint64_t handle, struct app_device **d)
-{
-	for (*d = a->devices; *d && *d < a->devices + a->devices_n; ++*d)
-		for (size_t k = 0; k < (*d)->lines_n; k++)
-			if ((*d)->lines[k].handle == handle)
-				return &(*d)->lines[k];
-	*d = NULL;
-	return NULL;
 }
 
 static void note_use(struct watch *w, struct watch_app *a, const struct app_request *r)
@@ -84,7 +74,7 @@ static void take_request(struct watch *w, struct watch_app *a, uint16_t signal,
 			r.provider = ((const ClientProviderOpen *)m)->provider;
 		if (sdl_field_int(m, "device_handle", &handle) < 0 &&
 		    sdl_field_int(m, "line_handle", &handle) < 0)
-			sdl_field_int(m, "call_handle", &handle);
+			r.of_call = sdl_field_int(m, "call_handle", &handle) == 0;
 		r.handle = (uint64_t)handle;
 		take_settings(&r, m);
 	}
@@ -92,6 +82,8 @@ static void take_request(struct watch *w, struct watch_app *a, uint16_t signal,
 		r.provider = ((const ClientProviderOpen *)m)->provider;
 		a->provider_asked = true;
 		a->extended = ((const ClientProviderOpen *)m)->filter & CTI_FILTER_EXTENDED;
+		a->sees_remote = ((const ClientProviderOpen *)m)->filter &
+				 (CTI_FILTER_EXTENDED | CTI_FILTER_REMOTE);
 		watch_login_asked(w, a, (const ClientProviderOpen *)m);
 	}
 	a->requests = watch_more(a->requests, a->requests_n, sizeof(r));
@@ -163,17 +155,20 @@ static void open_answered(struct watch *w, struct watch_app *a, const struct app
 		d->open = true;
 		d->registered = r->registers;
 		d->media = r->media;
+		d->registered_ns = w->now_ns;
 		d->handle = m->device_handle;
 	}
 }
 
-static void register_answered(struct watch_app *a, const struct app_request *r, const Response *m)
+static void register_answered(const struct watch *w, struct watch_app *a,
+			      const struct app_request *r, const Response *m)
 {
 	struct app_device *d = watch_device_by_handle(a, r->handle);
 
 	if (d && (!m->result || m->result == CTIERR_PROTOCOL_TIMEOUT)) {
 		d->registered = r->registers;
 		d->media = r->media;
+		d->registered_ns = w->now_ns;
 		d->uncertain = m->result != 0;
 	}
 }
@@ -199,7 +194,7 @@ static void line_request_answered(struct watch_app *a, const struct app_request 
 				  const Response *m)
 {
 	struct app_device *d;
-	struct app_line *l = line_by_handle(a, r->handle, &d);
+	struct app_line *l = watch_line_by_handle(a, r->handle, &d);
 
 	if (l && r->signal == SIG_LineClose && !m->result)
 		watch_drop_line(a, d, l);
@@ -241,11 +236,8 @@ static void answered(struct watch *w, struct watch_app *a, const Response *m, bo
 		    (unsigned)m->result);
 	r = a->requests[i];
 	a->requests[i] = a->requests[--a->requests_n];
-	/* A SIP phone without a matching dial rule responds only when its dial timer expires. */
-	if (!w->split && r.signal != SIG_ClientProviderOpen && r.signal != SIG_LineCallInitiate)
-		watch_check(w, WATCH_NO_TIMEOUT,
-			    m->result != CTIERR_TIMEOUT && m->result != CTIERR_PROTOCOL_TIMEOUT,
-			    "%s: %s timed out", a->name, signal_def(r.signal)->name);
+	if (w->strict)
+		watch_result(w, a, &r, m);
 	/* After a freeze, a second close can reach the library before the first has been handled. */
 	if (r.signal == SIG_ClientProviderClose && !w->split)
 		watch_check(w, WATCH_ANSWER_CODE, m->result != CTIERR_PROVIDER_CLOSED,
@@ -253,7 +245,7 @@ static void answered(struct watch *w, struct watch_app *a, const Response *m, bo
 	if (r.signal == SIG_ClientDeviceOpen)
 		open_answered(w, a, &r, m);
 	else if (r.signal == SIG_DeviceRegister)
-		register_answered(a, &r, m);
+		register_answered(w, a, &r, m);
 	else if (r.signal == SIG_LineOpen)
 		line_open_answered(a, &r, m);
 	else if (r.signal == SIG_LineClose || r.signal == SIG_LineAutoAcceptChange)
@@ -392,6 +384,8 @@ void watch_app_entry(struct watch *w, const struct sdl_record_entry *e)
 	else if (a->respells)
 		sim_topology_respell(w->topology, sdl_field_device(m));
 	handled(w, a, e->number, m, sdl_pid_equal(e->from, e->to));
+	if (w->strict)
+		watch_event_told(w, a, e, m);
 	if (a->shipped)
 		watch_shipped_told(w, a, e->number, m);
 	sdl_fields_free(&m);

@@ -17,6 +17,11 @@ struct app_line {
 	bool open;	   /* the open was answered */
 	bool snapshot_due; /* it is in service, and ExistingCallCompleted has not come */
 	bool auto_accept;
+	int64_t served_ns; /* when it last came into service */
+	uint32_t refusal;  /* of a request since then, as if it were not in service; 0 = none */
+	bool forward_known;
+	char forward[52];
+	bool found;	/* by the comparison that is in progress */
 	bool uncertain; /* a change of auto_accept has failed, and may have taken effect */
 };
 
@@ -33,6 +38,7 @@ struct app_device {
 	bool closing;
 	bool registered;
 	struct app_media media; /* if it is registered */
+	int64_t registered_ns;	/* when that was confirmed */
 	int64_t served_ns;	/* when it last came into service */
 	bool uncertain;		/* a DeviceRegister has timed out, and may have taken effect */
 	bool line_barred; /* a LineOpen was refused because the line is restricted or removed */
@@ -48,6 +54,7 @@ struct app_request {
 	uint16_t signal;
 	char name[52]; /* device or number */
 	uint64_t handle;
+	bool of_call; /* the handle is a call's */
 	int64_t asked_ns;
 	bool registers; /* DeviceOpen, DeviceRegister */
 	struct app_media media;
@@ -59,6 +66,7 @@ struct app_request {
 struct app_filter {
 	uint32_t asked; /* at most that */
 	uint32_t granted;
+	bool parks;	/* its user may monitor park numbers */
 	bool uncertain; /* a change of it was not answered */
 };
 
@@ -92,6 +100,31 @@ struct app_call {
 	size_t told; /* states so far */
 };
 
+struct app_stream {
+	bool known; /* a snapshot does not report streams */
+	bool on;
+	uint32_t ip, port;
+};
+
+/* All that the events have said about a call, which may be one of another device of the line. */
+struct app_view {
+	CallEvent *last; /* owned */
+	int64_t told_ns;
+	bool new_gci;	  /* its parties are reported next, even if they are the same */
+	uint32_t refusal; /* of a request since then, for no visible reason; 0 = none */
+	struct app_stream reception, transmission;
+};
+
+/* Something that has happened at a device, and whose event has not come yet. */
+struct app_due {
+	uint16_t event;
+	struct sdl_tag tag; /* the event has the same */
+	int64_t at_ns;
+	uint8_t node;
+	char device[16];
+	char dn[52]; /* "" = unknown */
+};
+
 struct watch_app {
 	uint8_t node;
 	char name[SIM_NAME_SIZE];
@@ -99,6 +132,13 @@ struct watch_app {
 	bool provider_asked;
 	bool respells; /* it has opened a device by its name in another case */
 	bool extended;
+	bool sees_remote; /* calls */
+	int64_t heard_ns; /* the last heartbeat of a CTIManager */
+	int64_t ended_ns; /* when it last saw a call end */
+	struct app_view *views;
+	size_t views_n;
+	struct app_due *dues;
+	size_t dues_n;
 	/* Providers by number, as bits; there may be two when an impatient user opens one more. */
 	uint64_t in_service;
 	struct app_device *devices;
@@ -127,6 +167,8 @@ struct app_call *watch_call_of(struct watch_app *a, uint64_t handle);
 /* dn NULL: on any line. */
 const struct app_call *watch_any_call(const struct watch_app *a, const char *device,
 				      const char *dn);
+struct app_line *watch_line_by_handle(struct watch_app *a, uint64_t handle, struct app_device **d);
+struct app_view *watch_view_of(const struct watch_app *a, uint64_t call);
 const char *watch_call_state_name(CtiCallState state);
 /* With all that is on them. The last one of the list takes the place. */
 void watch_drop_device(struct watch *w, struct watch_app *a, struct app_device *d);
@@ -165,6 +207,8 @@ void watch_filter_asked(struct watch_app *a, const struct app_request *r);
 void watch_filter_answered(struct watch_app *a, const struct app_request *r, uint32_t result);
 /* A provider comes, goes, or has other rights: what is parked is told anew. */
 void watch_parked_unknown(struct watch_app *a, uint32_t provider);
+struct app_parked *watch_parked_at(const struct watch_app *a, uint64_t provider, uint32_t node,
+				   const char *dn);
 void watch_filter_over(struct watch_app *a, uint32_t provider);
 void watch_told_park(struct watch *w, struct watch_app *a, const LineParkStatusEvent *m);
 void watch_provider_opened(struct watch_app *a, uint32_t provider, uint32_t capabilities);

@@ -18,6 +18,10 @@ static void app_free(struct watch_app *a)
 {
 	for (size_t i = 0; i < a->devices_n; i++)
 		free(a->devices[i].lines);
+	for (size_t i = 0; i < a->views_n; i++)
+		free(a->views[i].last);
+	free(a->views);
+	free(a->dues);
 	free(a->devices);
 	free(a->requests);
 	free(a->calls);
@@ -133,6 +137,24 @@ struct app_device *watch_device_by_handle(struct watch_app *a, uint64_t handle)
 	for (size_t i = 0; i < a->devices_n; i++)
 		if (a->devices[i].handle == handle)
 			return &a->devices[i];
+	return NULL;
+}
+
+struct app_line *watch_line_by_handle(struct watch_app *a, uint64_t handle, struct app_device **d)
+{
+	for (*d = a->devices; *d && *d < a->devices + a->devices_n; ++*d)
+		for (size_t k = 0; k < (*d)->lines_n; k++)
+			if ((*d)->lines[k].handle == handle)
+				return &(*d)->lines[k];
+	*d = NULL;
+	return NULL;
+}
+
+struct app_view *watch_view_of(const struct watch_app *a, uint64_t call)
+{
+	for (size_t i = 0; i < a->views_n; i++)
+		if (a->views[i].last->call_handle == call)
+			return &a->views[i];
 	return NULL;
 }
 

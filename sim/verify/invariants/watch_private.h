@@ -47,6 +47,7 @@ struct watch_place {
 	int64_t since_ns;
 	int64_t keyed_ns; /* when a number was last given to a SIP phone, a key or the whole */
 	struct watch_keepalive keepalive;
+	uint64_t forwards; /* the lines that it shows as forwarded, as bits by index */
 };
 
 /* What applications have ever asked of a device. */
@@ -131,7 +132,7 @@ struct watch {
 	struct watch_requests *requests;
 	struct watch_asked { /* a request without a response so far, or an open device */
 		uint8_t node;
-		struct sdl_pid asker;
+		struct sdl_pid asker, station;
 		uint16_t signal;
 		int64_t id;
 		char device[SIM_NAME_SIZE];
@@ -159,6 +160,17 @@ struct watch {
 	struct watch_predicted *predicted; /* NULL before the first prediction */
 	struct watch_replicas replicas;
 	struct watch_power power;
+	struct watch_view {
+		int64_t active_ns; /* of the last entry */
+		int64_t closed_ns; /* when a device was last closed */
+		bool changed;	   /* since the last comparison */
+	} view;
+	struct watch_relay { /* a request that is the last signal of its chain so far */
+		struct sdl_pid at;
+		struct sdl_tag tag;
+		uint16_t signal;
+	} * relays;
+	size_t relays_n;
 	struct watch_copies *copies;   /* NULL until it is needed */
 	struct watch_records *records; /* likewise */
 	struct watch_gateway *gateways; /* by instance */

@@ -64,22 +64,24 @@ static void control_all(struct watch_app *a, uint64_t bit, bool may)
 void watch_provider_opened(struct watch_app *a, uint32_t provider, uint32_t capabilities)
 {
 	control_all(a, UINT64_C(1) << provider % 64, (capabilities & MAY_ALL) != 0);
+	filter_of(a, provider)->parks = capabilities & MAY_PARK;
 }
 
 void watch_told_user(struct watch_app *a, const ProviderUserEvent *m)
 {
-	control_all(a, UINT64_C(1) << m->provider_id % 64, (m->capabilities & MAY_ALL) != 0);
+	watch_provider_opened(a, (uint32_t)m->provider_id, m->capabilities);
 	if (!(m->capabilities & MAY_PARK))
 		watch_parked_unknown(a, (uint32_t)m->provider_id);
 }
 
 /* ---- parked calls -------------------------------------------------------------------- */
 
-static struct app_parked *parked_at(const struct watch_app *a, const LineParkStatusEvent *m)
+struct app_parked *watch_parked_at(const struct watch_app *a, uint64_t provider, uint32_t node,
+				   const char *dn)
 {
 	for (size_t i = 0; i < a->parked_n; i++)
-		if (a->parked[i].provider == m->provider_id && a->parked[i].node == m->node &&
-		    !strcmp(a->parked[i].dn, m->dn))
+		if (a->parked[i].provider == provider && a->parked[i].node == node &&
+		    !strcmp(a->parked[i].dn, dn))
 			return &a->parked[i];
 	return NULL;
 }
@@ -87,7 +89,7 @@ static struct app_parked *parked_at(const struct watch_app *a, const LineParkSta
 static void park_told(struct watch *w, struct watch_app *a, const LineParkStatusEvent *m)
 {
 	const struct app_filter *f = filter_of(a, (uint32_t)m->provider_id);
-	struct app_parked *known = parked_at(a, m);
+	struct app_parked *known = watch_parked_at(a, m->provider_id, m->node, m->dn);
 	bool parks = m->status == PARK_STATUS__CALLPARK;
 
 	watch_check(w, WATCH_PARK_ORDER,

@@ -115,6 +115,9 @@ void watch_told_line(struct watch *w, struct watch_app *a, uint16_t signal, cons
 			    "%s: duplicate in-service event for line %s of %s", a->name, l->dn,
 			    d->name);
 		l->service = TOLD_IN_SERVICE;
+		l->served_ns = w->now_ns;
+		l->forward_known = false;
+		l->refusal = 0;
 	}
 }
 

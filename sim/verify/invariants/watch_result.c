@@ -1,0 +1,203 @@
+/* Each request gets its answer: no process swallows it, it does not wait while the cluster is calm, and
+ * a fault or a rule explains its refusal. */
+#include "sim/verify/invariants/watch_view.h"
+
+#include <sys/param.h>
+
+#include "common/msg/cti_relay.h"
+#include "ctimanager/process.h"
+#include "sim/host/fault/replication.h"
+#include "sim/verify/invariants/progress.h"
+
+/* ---- relays -------------------------------------------------------------------------- */
+
+static bool is_request(const struct sdl_record_entry *e)
+{
+	switch (e->number) {
+#define CTI_REQUEST(request, callmanager, subject) case SIG_##callmanager##Req:
+#include "common/msg/cti_relay.def"
+		return e->from.app == SDL_APP_CTIMANAGER;
+	default:
+		return e->app == SDL_APP_CTIMANAGER &&
+		       signal_def(e->number)->reach == REACH_CTI_REQ &&
+		       e->number != SIG_Heartbeat &&
+		       (e->to.type == CTIM_CTI_HANDLER || msg_cti_request(e->number));
+	}
+}
+
+/* Whatever a process sends while it handles a signal has the tag of that signal. */
+void watch_relay_entry(struct watch *w, const struct sdl_record_entry *e)
+{
+	const bool handled = e->kind == SDL_REC_SIGNAL || e->kind == SDL_REC_IN;
+	const bool ended = e->kind == SDL_REC_START || e->kind == SDL_REC_END;
+
+	for (size_t i = w->relays_n; i-- > 0;) {
+		struct watch_relay *r = &w->relays[i];
+
+		if (r->at.node == e->node && r->at.app == e->app &&
+		    (ended ||
+		     (e->kind >= SDL_REC_SIGNAL && e->kind <= SDL_REC_SAVED &&
+		      r->tag.seq == e->tag.seq && sdl_pid_equal(r->tag.origin, e->tag.origin))))
+			*r = w->relays[--w->relays_n];
+	}
+	/* CTIHandler itself responds to a request that has followed the close of its device. */
+	if (e->number == SIG_DeviceClose || e->number == SIG_CtiHandlerDeviceRelease ||
+	    e->number == SIG_DeviceClosed)
+		w->view.closed_ns = e->time_ns;
+	if (!handled || !is_request(e) ||
+	    (e->to.type == CTIM_CTI_DEVICE_LINE_MGR && e->time_ns == w->view.closed_ns))
+		return;
+	w->relays = watch_more(w->relays, w->relays_n, sizeof(*w->relays));
+	w->relays[w->relays_n++] = (struct watch_relay){ e->to, e->tag, e->number };
+}
+
+/* ---- results ------------------------------------------------------------------------- */
+
+/* DEV-07: a SIP phone without a matching dial rule responds only when its dial timer expires. */
+static bool dials_slowly(struct watch_app *a, const struct app_request *r)
+{
+	struct app_device *d;
+
+	return r->signal == SIG_LineCallInitiate && watch_line_by_handle(a, r->handle, &d) &&
+	       (!d->device || d->device->sip);
+}
+
+/* Whether nothing has been able to delay or lose a signal since then. */
+static bool is_calm(const struct watch *w, int64_t since_ns)
+{
+	return !w->split ||
+	       (since_ns > MAX(w->progress->unsure_ns, w->delayed_ns) && !watch_troubled(w) &&
+		!sim_host_damaged(w->host) && !watch_phones_astray(w) &&
+		since_ns > MAX(w->troubled_ns, 0) +
+				   2 * progress_timer(w, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT));
+}
+
+#define IN(state) (1u << CTI_CALL_STATE__##state)
+
+/* Whether the request suits the only call of its device. Otherwise the contracts judge its result. */
+static bool suits(const struct watch_app *a, const struct app_request *r, const CallEvent *call)
+{
+	const unsigned states = r->signal == SIG_CallAccept   ? IN(OFFERING)
+				: r->signal == SIG_CallAnswer ? IN(OFFERING) | IN(ACCEPTED)
+				: r->signal == SIG_CallHold || r->signal == SIG_CallPlayDtmf
+					? IN(CONNECTED)
+				: r->signal == SIG_CallRetrieve	  ? IN(ONHOLD)
+				: r->signal == SIG_CallDial	  ? IN(DIALTONE)
+				: r->signal == SIG_CallDisconnect ? ~(IN(DISCONNECTED) | IN(ONHOLD))
+								  : 0;
+
+	return states >> call->state & 1 && a->ended_ns < r->asked_ns && !a->requests_n;
+}
+
+/* A later event can still explain these refusals, so the subject keeps them until then. */
+static void blame(struct watch_app *a, const struct app_request *r, uint32_t result, bool missing)
+{
+	struct app_device *d;
+	struct app_line *l = watch_line_by_handle(a, r->handle, &d);
+	struct app_view *v = watch_view_of(a, r->handle);
+
+	if (r->signal == SIG_LineOpen ||
+	    (v && signal_def(r->signal)->message == &call_with_others__descriptor))
+		return;
+	if (r->of_call && v && !v->last->remote && v->told_ns < r->asked_ns &&
+	    (missing || suits(a, r, v->last)))
+		v->refusal = result;
+	if (!r->of_call && l && missing && l->served_ns < r->asked_ns)
+		l->refusal = result;
+}
+
+static const struct app_device *device_of(struct watch_app *a, const struct app_request *r)
+{
+	const struct app_view *v = r->of_call ? watch_view_of(a, r->handle) : NULL;
+	struct app_device *d = NULL;
+
+	if (v)
+		return watch_device_named(a, v->last->device);
+	return r->of_call || watch_line_by_handle(a, r->handle, &d)
+		       ? d
+		       : watch_device_by_handle(a, r->handle);
+}
+
+/* Opens are judged by their device in the topology. */
+static bool is_explained(struct watch *w, struct watch_app *a, const struct app_request *r,
+			 uint32_t result)
+{
+	const bool opens = r->signal == SIG_ClientDeviceOpen;
+	const struct app_device *d = opens ? NULL : device_of(a, r);
+	const struct sim_device *device = opens ? sim_topology_find_device(w->topology, r->name)
+					  : d	? d->device
+						: NULL;
+	const bool as_configured =
+		device && !w->changes_n && !w->administered_ns && !w->topology->from_database;
+
+	switch (result) {
+	case CTIERR_TIMEOUT:
+	case CTIERR_PROTOCOL_TIMEOUT:
+		return !is_calm(w, r->asked_ns) || r->signal == SIG_ClientProviderOpen ||
+		       dials_slowly(a, r);
+	case CTIERR_DB_ERROR:
+		return w->split || sim_host_has_replicas(w->host);
+	case CTIERR_ACCESS_TO_DEVICE_DENIED:
+		return !as_configured || !a->user || !watch_controls_now(w, a->user, device->name);
+	case CTIERR_INVALID_DEVICE_NAME:
+		return !as_configured;
+	case CTIERR_MEDIA_ALREADY_TERMINATED_NONE:
+	case CTIERR_MEDIA_ALREADY_TERMINATED_STATIC:
+	case CTIERR_MEDIA_ALREADY_TERMINATED_DYNAMIC:
+		return !device || w->ends || w->split ||
+		       w->uses[device - w->topology->devices].shared;
+	case CTIERR_RESOURCE_NOT_AVAILABLE:
+		return !d || w->throttles[d->node].since_ns || !d->registered ||
+		       d->media.type == MEDIA_REGISTRATION__NO_MEDIA || d->uncertain ||
+		       d->registered_ns >= r->asked_ns || a->requests_n;
+	case CTIERR_ILLEGAL_DEVICE_TYPE:
+	case CTIERR_CANNOT_TERMINATE_MEDIA_ON_PHONE:
+		return !device || device->kind == SIM_PHONE;
+	case CTIERR_INVALID_DTMFDIGITS:
+		return true;
+	case CTIERR_ILLEGAL_HANDLE:
+	case CTIERR_INVALID_LINE_HANDLE:
+	case CTIERR_CALLHANDLE_UNKNOWN_TO_LINECONTROL:
+	case CTIERR_PROVIDER_NOT_OPEN:
+	case CTIERR_PROVIDER_CLOSED:
+	case CTIERR_DEVICE_NOT_OPEN:
+	case CTIERR_ASSOCIATED_LINE_NOT_OPEN:
+	case CTIERR_DEVICE_OUT_OF_SERVICE:
+	case CTIERR_LINE_OUT_OF_SERVICE:
+	case CTIERR_CLUSTER_LINK_FAILURE:
+		blame(a, r, result, true);
+		return true;
+	default:
+		blame(a, r, result, false);
+		return true;
+	}
+}
+
+void watch_result(struct watch *w, struct watch_app *a, const struct app_request *r,
+		  const Response *m)
+{
+	struct app_device *d;
+	struct app_line *l = watch_line_by_handle(a, r->handle, &d);
+
+	if (l && !m->result && r->signal == SIG_LineGetForwardInfo)
+		watch_know_forward(l, m->number);
+	if (m->result)
+		watch_check(w, WATCH_REFUSAL, is_explained(w, a, r, m->result),
+			    "%s: %s %s failed with %s", a->name, signal_def(r->signal)->name,
+			    r->name, cti_error_name(m->result));
+}
+
+void watch_results_quiet(struct watch *w)
+{
+	for (const struct watch_relay *r = w->relays; r && r < w->relays + w->relays_n; r++)
+		watch_check(w, WATCH_RELAYED, !progress_running(w, r->at.node, r->at.app),
+			    "node %u has swallowed %s", r->at.node, signal_def(r->signal)->name);
+	for (struct watch_app *a = w->apps; a; a = a->next)
+		for (const struct app_request *r = a->requests;
+		     r && r < a->requests + a->requests_n; r++)
+			if (msg_cti_request(r->signal) && !dials_slowly(a, r) &&
+			    is_calm(w, r->asked_ns))
+				watch_check(w, WATCH_ANSWER_DUE, false,
+					    "%s: %s has no response although the cluster is quiet",
+					    a->name, signal_def(r->signal)->name);
+}

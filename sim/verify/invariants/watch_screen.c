@@ -1,0 +1,115 @@
+/* What a simulated phone shows, compared with its station when the cluster is quiet. */
+#include "sim/verify/invariants/watch_view.h"
+
+#include "callmanager/sip/sip_station_view.h"
+#include "callmanager/station/phone.h"
+#include "sdl/view/fields.h"
+#include "sim/phone/sccp_phone.h"
+#include "sim/phone/sip_phone.h"
+
+void watch_screen_entry(struct watch *w, const struct sdl_record_entry *e)
+{
+	struct watch_place *place;
+	ProtobufCMessage *m;
+	uint64_t bit;
+
+	if (e->number != SIG_StationForwardStat && e->number != SIG_StationRegisterAck)
+		return;
+	if (!(place = watch_place_of(w, e->to)))
+		return;
+	if (e->number == SIG_StationRegisterAck) {
+		place->forwards = 0;
+		return;
+	}
+	m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
+	bit = UINT64_C(1) << ((StationForwardStat *)m)->line % 64;
+	place->forwards =
+		((StationForwardStat *)m)->on ? place->forwards | bit : place->forwards & ~bit;
+	sdl_fields_free(&m);
+}
+
+static void expect(struct watch *w, const struct cm_station *s, const char *what, uint64_t shown,
+		   uint64_t real)
+{
+	watch_check(w, WATCH_SCREEN, shown == real,
+		    "%s: %s is %llu at the phone, but %llu at its CallManager", s->name, what,
+		    (unsigned long long)shown, (unsigned long long)real);
+}
+
+static void check_sccp(struct watch *w, const struct cm_phone *station, struct sccp_phone *phone)
+{
+	const struct cm_station *s = &station->station;
+	const struct watch_place *place = watch_place_of(w, station->pid);
+	uint64_t calls = 0, forwards = 0;
+	bool rings = false, tone = false;
+
+	for (const struct cm_station_remote *r = s->remotes; r; r = r->next)
+		calls++;
+	for (const struct cm_station_call *c = s->calls; c; c = c->next, calls++) {
+		const struct sccp_call *shown = sim_sccp_call(phone, c->ci);
+		const uint8_t state = shown ? shown->state : 0;
+
+		expect(w, s, "connected", state == STATION_CALL_STATE_VALUE__Connected,
+		       c->state == CTI_CALL_STATE__CONNECTED && !c->held);
+		expect(w, s, "held", state == STATION_CALL_STATE_VALUE__Hold,
+		       c->state == CTI_CALL_STATE__ONHOLD || c->held);
+		expect(w, s, "offered", state == STATION_CALL_STATE_VALUE__RingIn,
+		       cm_phone_call_waits(c));
+		rings |= cm_phone_call_waits(c);
+		tone |= c->state == CTI_CALL_STATE__DIALTONE || c->state == CTI_CALL_STATE__BUSY ||
+			c->state == CTI_CALL_STATE__REORDER ||
+			(c->state == CTI_CALL_STATE__RINGBACK && !c->held);
+	}
+	expect(w, s, "the ringer", phone->ringing, rings);
+	expect(w, s, "the tone", phone->tone != STATION_TONE__Silence, tone);
+	expect(w, s, "the number of calls", phone->calls_n, calls);
+	for (size_t i = 0; i < s->lines_n; i++)
+		forwards |= (uint64_t)(s->lines[i].cfa != NULL) << s->lines[i].index % 64;
+	if (place)
+		expect(w, s, "the set of forwarded lines", place->forwards, forwards);
+}
+
+static void check_sip(struct watch *w, struct sdl_process *station, struct sip_phone *phone)
+{
+	const struct cm_station *s = sdl_data(station);
+
+	for (const struct sip_call *c = phone->calls; c && c < phone->calls + phone->calls_n; c++)
+		expect(w, s, "waiting for a response",
+		       !c->try_again && (c->state == SIP_CANCELLING || c->state == SIP_HOLDING),
+		       false);
+	for (const struct cm_station_call *c = s->calls; c; c = c->next) {
+		const struct sip_call *shown =
+			sim_sip_call(phone, sip_station_call_id(station, c->ci));
+
+		if (c->state == CTI_CALL_STATE__CONNECTED || c->state == CTI_CALL_STATE__ONHOLD ||
+		    cm_phone_call_waits(c))
+			expect(w, s, "the presence of a call", shown != NULL, true);
+		if (shown && !shown->try_again)
+			expect(w, s, "held", shown->state == SIP_HELD,
+			       c->state == CTI_CALL_STATE__ONHOLD || c->held);
+	}
+}
+
+void watch_screen_check(struct watch *w, struct sdl_process *station)
+{
+	const struct cm_phone *s = sdl_data(station);
+	struct sdl_process *process;
+	const struct sim_phone *phone;
+	uint64_t lamps = 0;
+
+	if (sdl_state(station) != STATION_REGISTERED || s->station.outside || s->path_lost)
+		return;
+	process = sdl_program_process(
+		sim_host_running(w->host, sim_host_program(w->host, "phones")), s->pid);
+	phone = process ? sdl_data(process) : NULL;
+	if (!phone || !sdl_pid_equal(phone->place.station, sdl_self(station)) ||
+	    phone->connection.held)
+		return;
+	for (size_t i = 0; i < s->station.lines_n; i++)
+		lamps += s->station.lines[i].message_waiting;
+	expect(w, &s->station, "the number of lamps", phone->lamps, lamps);
+	if (sdl_self(station).type == CM_STATION_D)
+		check_sccp(w, s, sdl_data(process));
+	else
+		check_sip(w, station, sdl_data(process));
+}
