@@ -10,7 +10,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "common/base/hash.h"
 #include "common/base/quick_text.h"
 
 enum { READY = 0, LOADING = 1 };
@@ -20,8 +19,8 @@ static const struct sdl_state states[] = {
 	[LOADING] = { "loading", 0, PARAM_NONE, "the numbers from Db, which always answers" },
 };
 
-static sdl_handler on_load, on_numbers, on_digits, on_setup, on_change, on_device, on_forward_set,
-	on_forwarded, on_forward, on_check_device;
+static sdl_handler on_load, on_numbers, on_digits, on_setup, on_forward_set, on_forwarded,
+	on_forward;
 
 static const struct sdl_row rows[] = {
 	{ READY, SIG_DaLoadReq, on_load, TO(LOADING) },
@@ -43,9 +42,9 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_DaForwardReq, on_forward_set, 0 },
 	{ SDL_ANY, SIG_DaForwardInd, on_forwarded, 0 },
 	{ SDL_ANY, SIG_DbForwardRes, on_forward, 0 },
-	{ SDL_ANY, SIG_DbChangeNotify, on_change, 0 },
-	{ SDL_ANY, SIG_DaCheckDeviceInd, on_check_device, 0 },
-	{ SDL_ANY, SIG_DbDeviceRes, on_device, 0 },
+	{ SDL_ANY, SIG_DbChangeNotify, da_on_change, 0 },
+	{ SDL_ANY, SIG_DaCheckDeviceInd, da_on_check_device, 0 },
+	{ SDL_ANY, SIG_DbDeviceRes, da_on_device, 0 },
 	{ SDL_ANY, SIG_DbRetryTimer, da_on_retry, 0 },
 	{ SDL_ANY, SIG_SdlLinkInService, da_on_link_up, 0 },
 	{ SDL_ANY, SIG_SdlLinkOutOfService, da_on_link_down, 0 },
@@ -366,116 +365,6 @@ static int on_forward(struct sdl_process *self, const struct sdl_signal *sig)
 	f.css = res->css;
 	f.has_message_waiting = f.message_waiting = res->message_waiting;
 	forward_all(self, &f);
-	return sdl_state(self);
-}
-
-/* ---- changes -------------------------------------------------------------------------------- */
-
-static void ask_device(struct sdl_process *self, const char *device)
-{
-	DbDeviceReq req = DB_DEVICE_REQ__INIT;
-
-	req.name = (char *)device;
-	sdl_send(self, sdl_local(self, CM_DB), SIG_DbDeviceReq, &req);
-}
-
-/* A table of lines that is imported tells of the same device thousands of times. */
-void da_device_changed(void *arg, const char *device)
-{
-	struct sdl_process *self = arg;
-	const struct da *da = sdl_data(self);
-
-	if (cm_registry_ask(da->registry, device))
-		ask_device(self, device);
-}
-
-static size_t changed_bit(const char *name)
-{
-	return hash64(0, name, strlen(name)) % DA_CHANGED_BITS;
-}
-
-static void mark_changed(struct da *da, const char *name)
-{
-	size_t bit = changed_bit(name);
-
-	da->changed[bit / 8] |= (uint8_t)(1u << bit % 8);
-}
-
-static bool may_have_changed(const struct da *da, const char *name)
-{
-	size_t bit = changed_bit(name);
-
-	return da->changed[bit / 8] & 1u << bit % 8;
-}
-
-void da_check_config(struct sdl_process *self, const DaRegistration *d)
-{
-	const struct da *da = sdl_data(self);
-	bool stale = may_have_changed(da, d->device);
-
-	for (size_t i = 0; i < d->n_line && !stale; i++)
-		stale = may_have_changed(da, d->line[i]->dn);
-	if (stale)
-		da_device_changed(self, d->device);
-}
-
-/* A line's settings count from the next call on; what decides where a device registers waits for
- * its next registration (USR-07). One that has other lines now, or is there no longer, is sent away to
- * register anew as soon as no call is on it. */
-static int on_change(struct sdl_process *self, const struct sdl_signal *sig)
-{
-	struct da *da = sdl_data(self);
-	const DbChangeNotify *change = sig->msg;
-
-	if (!change->name)
-		return sdl_state(self);
-	mark_changed(da, change->name);
-	if (strcmp(change->table, "devicenumplanmap") == 0 ||
-	    strcmp(change->table, "device") == 0 ||
-	    strcmp(change->table, "rehomehlogdynamic") == 0 ||
-	    (strcmp(change->table, "extensionmobilitydynamic") == 0 &&
-	     !sdl_mutant(self, MUTANT_LOGIN_NOT_APPLIED))) {
-		da_device_changed(self, change->name);
-	} else if (strcmp(change->table, "callforwarddynamic") == 0 ||
-		   strcmp(change->table, "numplandynamic") == 0) {
-		cm_registry_each_partition(da->registry, change->name, da_ask_forward, self);
-	} else if (strcmp(change->table, "numplan") == 0 ||
-		   strcmp(change->table, "pickupgrouplinemap") == 0) {
-		cm_registry_each_here(da->registry, change->name, da_device_changed, self);
-	}
-	return sdl_state(self);
-}
-
-/* A CTIManager reports a change that may have been made before this program started. */
-static int on_check_device(struct sdl_process *self, const struct sdl_signal *sig)
-{
-	const DbDeviceReq *ind = sig->msg;
-
-	da_device_changed(self, ind->name);
-	return sdl_state(self);
-}
-
-static int on_device(struct sdl_process *self, const struct sdl_signal *sig)
-{
-	const struct da *da = sdl_data(self);
-	const DbDeviceRes *res = sig->msg;
-	const struct cm_registration *mine = cm_registry_here(da->registry, res->name);
-	CcConfig ind = CC_CONFIG__INIT;
-	DeviceReset gone = DEVICE_RESET__INIT;
-
-	if (!mine)
-		return sdl_state(self);
-	if (cm_registry_ask_again(da->registry, res->name)) {
-		ask_device(self, res->name);
-		return sdl_state(self);
-	}
-	da_unread_keep(self, res->result, false, res->name, NULL);
-	ind.device = res->device;
-	/* Sent away to register anew, one that has been removed finds that nobody takes it. */
-	if (res->result == DB_RESULT__DB_NOT_FOUND)
-		sdl_send(self, mine->device_pid, SIG_CcResetInd, &gone);
-	else if (res->result == DB_RESULT__DB_OK && res->device)
-		sdl_send(self, mine->device_pid, SIG_CcConfigInd, &ind);
 	return sdl_state(self);
 }
 

@@ -14,6 +14,10 @@ struct da {
 	bool up[SDL_NODES_MAX + 1];
 	/* A bit per hash of the device names and numbers that were changed since the start. */
 	uint8_t changed[DA_CHANGED_BITS / 8];
+	struct da_update {
+		uint64_t row, name; /* hashes */
+		bool known;	    /* the name is a number of the registry */
+	} last_update;		    /* zero if the last change was not an update */
 };
 
 /* A device registers with a configuration that was read earlier, so it can miss a change. Reads the
@@ -26,6 +30,9 @@ void da_ask_forward(void *arg, const char *dn, const char *partition);
 
 /* To the Da of every other node that can be reached. */
 void da_tell_others(struct sdl_process *self, uint16_t number, const void *msg);
+
+/* ---- changes (da_changes.c) ------------------------------------------------------------------ */
+sdl_handler da_on_change, da_on_check_device, da_on_device;
 
 /* ---- loading (da_load.c) --------------------------------------------------------------------- */
 void da_load_keep(struct da *da, const struct sdl_signal *page);
