@@ -461,6 +461,10 @@ void cm_trunk_plan_facts(const struct cm_trunk_plan *plan, struct sdl_facts *f)
 	for (unsigned i = 0; i < sizeof(tables) / sizeof(tables[0]); i++)
 		for (uint32_t at = 0; (entry = roster_next(&by_name, tables[i], &at));)
 			SDL_FACT(f, LOADED, entry->config, "%s in route table %u", entry->name, i);
+	for (uint32_t at = 0; (entry = roster_next(&by_name, &t->trunks, &at));)
+		if (entry->trunk->runs_here)
+			SDL_FACT(f, LOCAL, NULL, "%s at node %u: down %u", entry->name, plan->node,
+				 entry->trunk->down);
 	for (uint32_t at = 0; (entry = roster_next(&by_name, &plan->turns, &at));)
 		SDL_FACT(f, SHARED, entry->config, "turn of route group %s", entry->name);
 }

@@ -29,6 +29,7 @@ int sim_admin_run(const char *cluster, const char *const *words, size_t n, sim_a
 		  struct sim_error *err);
 
 struct db;
+struct prng;
 struct sim_host;
 struct sim_topology;
 /* One line that adds, changes or removes ("add phone SEP000000000009 --model 7960"), done on a database
@@ -36,6 +37,8 @@ struct sim_topology;
 int sim_admin_line(struct db *db, const char *line, struct sim_error *err);
 /* The same on the database of a host, which also gets the changes; see sim/host/change.h. */
 int sim_admin_host_line(struct sim_host *host, const char *line, struct sim_error *err);
+/* Adds, changes or removes a random object, and tells the programs. It may find nothing to do. */
+void sim_admin_random_change(struct sim_host *host, struct prng *dice);
 /* Suppresses or restores the warnings that sim_admin_line prints, for the whole process. */
 void sim_admin_quiet(bool on);
 /* Can it be understood? What it adds is known in the topology from then on. */

@@ -1,4 +1,5 @@
 /* Verbs that strike programs and the lines between them. */
+#include "sim/admin/admin.h"
 #include "sim/verb/verb.h"
 
 #include <stdlib.h>
@@ -296,7 +297,8 @@ int sim_do_term(struct sim_call *call)
 
 int sim_do_rest(struct sim_call *call)
 {
-	return rest_check(call->host, call->args[0] != NULL, call->args[1] != NULL, call->err);
+	return rest_check(call->host, call->args[0] != NULL, call->args[1] != NULL,
+			  sim_admin_random_change, call->err);
 }
 
 /* ---- lines --------------------------------------------------------------------------- */

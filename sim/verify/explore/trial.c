@@ -11,6 +11,7 @@
 
 #include "common/db/db_bulk.h"
 #include "common/db/db_recycle.h"
+#include "sim/admin/admin.h"
 #include "sim/base/output.h"
 #include "sim/state/mesh.h"
 #include "sim/verify/invariants/proof.h"
@@ -201,7 +202,7 @@ static void live(struct running *r)
 		return;
 	if (!explains(r))
 		return;
-	proof_run(r->host, r->watch);
+	proof_run(r->host, r->watch, sim_admin_random_change);
 	if (plan_seed_model(p->seed) == PLAN_REPLICATION)
 		watch_check(r->watch, WATCH_REST_REPLICAS, fcntl(unused, F_GETFD) < 0,
 			    "the image of a replica is still open");

@@ -10,7 +10,7 @@
 #include "sdl/view/text.h"
 #include "sim/base/grow.h"
 
-#define TEXT_SIZE 400
+#define TEXT_SIZE 1000
 
 struct reading {
 	struct sdl_facts sink;
@@ -111,14 +111,17 @@ static void read_process(void *arg, struct sdl_process *process)
 {
 	struct reading *r = arg;
 	const struct sdl_type *type = sdl_process_type(process);
+	const char *label = sdl_process_label(process);
+	/* A provider does not return to its first CTIManager, and a gateway need not (GWY-03). */
+	const bool moves = r->program->app == SDL_APP_CTIMANAGER || type == &cm_mgcpd;
 
 	if (type->facts)
 		type->facts(process, &r->sink);
-	if (r->how & FACTS_LOCAL && type->states)
-		SDL_FACT(&r->sink, LOCAL, NULL, "%s %s: %s", type->name, sdl_process_label(process),
-			 type->states[sdl_state(process)].name);
+	if (*label && type->states)
+		SDL_FACT(&r->sink, LOCAL, NULL, "%s %s at node %u: %s", type->name, label,
+			 moves ? 0 : r->program->node, type->states[sdl_state(process)].name);
 	if (type == &cm_station_d || type == &cm_sip_station_d || type == &cm_cti_station_d)
-		read_device(r, sdl_process_label(process));
+		read_device(r, label);
 }
 
 static int by_key(const void *a, const void *b)

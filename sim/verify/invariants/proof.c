@@ -68,7 +68,7 @@ static void close_provider(struct watch *w, struct sim_program *p)
 	free(shared);
 }
 
-void proof_run(struct sim_host *host, struct watch *w)
+void proof_run(struct sim_host *host, struct watch *w, fresh_change *change)
 {
 	size_t n;
 	struct sim_program *p = sim_host_programs(host, &n);
@@ -83,9 +83,11 @@ void proof_run(struct sim_host *host, struct watch *w)
 	w->partial = false;
 	if (!w->breach.broken && quiesce(w))
 		call_lines(w, NULL);
-	for (size_t i = 0; i < n && !w->breach.broken; i++)
+	for (size_t i = 0; i < n && !w->breach.broken && !w->fresh; i++)
 		if (p[i].app == SDL_APP_CTI)
 			close_provider(w, &p[i]);
 	watch_reasons(w);
 	watch_records_rest(w);
+	if (w->fresh && !w->breach.broken)
+		fresh_check(w, change);
 }

@@ -415,7 +415,8 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 	}
 }
 
-int rest_check(struct sim_host *host, bool prove, bool why, struct sim_error *err)
+int rest_check(struct sim_host *host, bool prove, bool why, fresh_change *change,
+	       struct sim_error *err)
 {
 	struct watch *w = watch_new(host, NULL);
 	const struct watch_breach *b = watch_breach(w);
@@ -433,7 +434,7 @@ int rest_check(struct sim_host *host, bool prove, bool why, struct sim_error *er
 	    !sim_host_options(host)->busy_ns)
 		proof_services(w);
 	else if (!b->broken && prove)
-		proof_run(host, w);
+		proof_run(host, w, change);
 	else if (!b->broken)
 		rest_run(host, w, sim_host_now(host) + rest_bound(sim_host_options(host)->speed));
 	if (b->broken)

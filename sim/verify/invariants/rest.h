@@ -6,7 +6,7 @@
 
 #include <stdio.h>
 
-#include "sim/verify/invariants/watch.h"
+#include "sim/verify/invariants/fresh.h"
 #include "sim/host/host.h"
 
 /* Heals, thaws and starts whatever was struck, has all users hang up, and waits until all is as it
@@ -16,7 +16,8 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns);
 void rest_hang_up(struct sim_host *host, const struct watch *w);
 /* Checks the invariants over the run so far, then calls rest_run, or proof_run with a strict watch.
  * Returns -1 on a violation. */
-int rest_check(struct sim_host *host, bool prove, bool why, struct sim_error *err);
+int rest_check(struct sim_host *host, bool prove, bool why, fresh_change *change,
+	       struct sim_error *err);
 /* The longest that this may take with the timers of that speed. */
 int64_t rest_bound(int speed);
 /* Who waits for what: program, process, state, label, timers. */

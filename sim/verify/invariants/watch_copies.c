@@ -44,6 +44,17 @@ static const char *owner(const struct fact *f)
 	return f->program ? f->program->name : "the database";
 }
 
+/* Long values are shown from the first word that differs. */
+static void describe(const struct fact *a, const struct fact *b, char *why, size_t size)
+{
+	int same = 0;
+
+	for (int i = 0; a->text[i] && a->text[i] == b->text[i]; i++)
+		same = a->text[i] == ' ' ? i : same;
+	snprintf(why, size, "%.*s ... %s has '%.100s', but %s has '%.100s'", MIN(same, 80), a->text,
+		 owner(a), a->text + same, owner(b), b->text + same);
+}
+
 /* Judges the facts with one key. `why` may be NULL, and needs their text otherwise. */
 static bool agree(const struct watch *w, const struct fact *f, const struct fact *end, char *why,
 		  size_t size)
@@ -58,8 +69,7 @@ static bool agree(const struct watch *w, const struct fact *f, const struct fact
 		return true;
 	if (f->value != end[-1].value) {
 		if (why)
-			snprintf(why, size, "%s has '%s', but %s has '%s'", owner(f), f->text,
-				 owner(end - 1), end[-1].text);
+			describe(f, end - 1, why, size);
 		return false;
 	}
 	if (kinds & 1u << SDL_FACT_FOR_CTIMANAGERS)
@@ -101,29 +111,35 @@ bool watch_copies_agree(const struct watch *w, char *why, size_t size)
 
 /* ---- when to compare ------------------------------------------------------------------------ */
 
-/* Whether each server is ready or down, and its links show which. */
+/* Whether the link from a running server is up, or rightly down because the peer is. */
+static bool is_settled(const struct watch *w, const struct sim_program *from,
+		       const struct sim_program *to)
+{
+	const bool linked = sdl_program_linked(sim_host_running(w->host, from), to->node, to->app);
+
+	return fact_set_covers(to)
+		       ? linked && progress_path(w, from, to->node, to->app) == PROGRESS_WORKS
+		       : !linked;
+}
+
 static bool is_undisturbed(const struct watch *w)
 {
 	size_t n;
 	const struct sim_program *p = sim_host_programs(w->host, &n);
 
-	if (sim_host_now(w->host) < MAX(w->delayed_ns, w->progress->unsure_ns) ||
-	    sim_host_damaged(w->host))
-		return false;
 	for (const struct sim_program *a = p; a < p + n; a++) {
 		if (!fact_set_covers(a))
 			continue;
 		if (!progress_running(w, a->node, a->app) || a->overload_ms)
 			return false;
 		for (const struct sim_program *b = p; b < p + n; b++)
-			if (a != b && b->node <= SDL_NODES_MAX &&
+			if (a != b && b->node <= SDL_NODES_MAX && b->app <= SDL_APP_CTIMANAGER &&
 			    (a->app == SDL_APP_CALLMANAGER || b->app == SDL_APP_CALLMANAGER) &&
-			    b->app <= SDL_APP_CTIMANAGER &&
-			    sdl_program_linked(sim_host_running(w->host, a), b->node, b->app) !=
-				    fact_set_covers(b))
+			    !is_settled(w, a, b))
 				return false;
 	}
-	return !watch_troubled(w);
+	return sim_host_now(w->host) >= MAX(w->delayed_ns, w->progress->unsure_ns) &&
+	       !sim_host_damaged(w->host);
 }
 
 void watch_copies_look(struct watch *w)

@@ -93,6 +93,10 @@ static void on_note(struct watch *w, const struct sim_fault *f)
 		w->faults_stay_ns = w->now_ns;
 		return;
 	}
+	if (!fnmatch("* " FRESH_ITEM, f->a, 0)) {
+		w->fresh = true;
+		return;
+	}
 	snprintf(text, sizeof(text), "%s", f->a);
 	if (!w->predicted)
 		w->predicted = checked_calloc(1, sizeof(*w->predicted));

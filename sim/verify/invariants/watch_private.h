@@ -104,6 +104,7 @@ struct watch {
 	struct watch_place *places; /* by device of the topology */
 	struct watch_use *uses;	    /* likewise */
 	bool strict;
+	bool fresh;		  /* the proof ends with fresh_check() */
 	bool partial;		  /* servers that are down stay down while the cluster quiesces */
 	bool reset;		  /* an administrator has reset a device */
 	bool guessed;		  /* a wrong password may have been tried */

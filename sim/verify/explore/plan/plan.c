@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/verify/invariants/fresh.h"
+
 /* ---- dice ---------------------------------------------------------------------------- */
 
 unsigned plan_roll(struct prng *dice, unsigned below)
@@ -92,7 +94,7 @@ static void draw_apps(struct plan_drawn *d)
 
 /* ---- all of it ----------------------------------------------------------------------- */
 
-int plan_draw(struct plan *plan, uint64_t seed, struct sim_error *err)
+static int draw(struct plan *plan, uint64_t seed, struct sim_error *err)
 {
 	static const int speeds[] = { 1, 4, 10, 10, 20 };
 	struct plan_drawn d = { .plan = plan };
@@ -122,6 +124,20 @@ int plan_draw(struct plan *plan, uint64_t seed, struct sim_error *err)
 	if (plan->topology->realistic)
 		plan_spread(plan);
 	plan_leave_quiet(plan);
+	return 0;
+}
+
+int plan_draw(struct plan *plan, uint64_t seed, struct sim_error *err)
+{
+	struct prng dice;
+
+	if (draw(plan, seed, err) < 0)
+		return -1;
+	prng_key(&dice, seed, "explore", "restart");
+	if (plan_chance(&dice, 33) && plan->steps_n < PLAN_STEPS_MAX)
+		plan->steps[plan->steps_n++] =
+			(struct plan_step){ .verb = sim_verb(SIM_ON_CLUSTER, "predicted"),
+					    .args = { "FRESH", FRESH_ITEM } };
 	return 0;
 }
 
