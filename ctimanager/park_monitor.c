@@ -174,6 +174,11 @@ static int on_monitor(struct sdl_process *self, const struct sdl_signal *sig)
 	return WATCHING;
 }
 
+size_t ctim_park_monitor_watchers(struct sdl_process *self)
+{
+	return ((const struct park_monitor *)sdl_data(self))->watchers.n;
+}
+
 static void stop(struct sdl_process *self)
 {
 	struct park_monitor *m = sdl_data(self);

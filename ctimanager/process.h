@@ -19,4 +19,7 @@ extern const struct sdl_type ctim_park_monitor;
 extern const struct sdl_type ctim_directory;
 extern const struct sdl_type ctim_cti_db_access;
 
+/* How many CTIHandlers that ParkMonitor reports to. */
+size_t ctim_park_monitor_watchers(struct sdl_process *self);
+
 #endif

@@ -47,6 +47,22 @@ static void check_acquired(struct census *c, const struct watch_app *a, const st
 	}
 }
 
+/* USR-04, SUP-02 */
+static void check_list(struct census *c, const struct watch_app *a, const struct cti_handler *h)
+{
+	const struct sim_topology *t = c->watch->topology;
+
+	for (size_t i = 0; a->has_list && i < t->devices_n && i < 64; i++) {
+		const char *name = t->devices[i].name;
+		const bool has = name_list_has(&h->control.known, name) ||
+				 name_list_has(&h->control.acquired, name);
+
+		census_expect(c, WATCH_VIEW, has == (a->listed >> i & 1),
+			      "%s was not told that it has %s %s", a->name, has ? "gained" : "lost",
+			      name);
+	}
+}
+
 /* With several providers, it is not known which one a CTIHandler serves. */
 static void check_provider(struct census *c, const struct watch_app *a, const struct cti_handler *h)
 {
@@ -62,6 +78,7 @@ static void check_provider(struct census *c, const struct watch_app *a, const st
 		      "%s has %zu devices open, but its CTIManager has %u", a->name, devices,
 		      h->provider.devices.n);
 	check_acquired(c, a, h);
+	check_list(c, a, h);
 	census_expect(c, WATCH_REST_ANSWERS, !h->provider.pending.n,
 		      "%s: a request is pending at its CTIManager", a->name);
 	census_expect(c, WATCH_REST_SETTINGS,
@@ -75,7 +92,7 @@ static void check_provider(struct census *c, const struct watch_app *a, const st
 
 void census_providers(struct census *c, const struct sim_program *p)
 {
-	size_t connections = 0, ready = 0, in_service = 0;
+	size_t connections = 0, ready = 0, in_service = 0, monitors = 0, first = 0;
 	struct sdl_process *process;
 
 	for (size_t at = 0; (process = census_next(c, &at, p->node, p->app, CTIM_CTI_HANDLER));) {
@@ -87,6 +104,7 @@ void census_providers(struct census *c, const struct sim_program *p)
 		if (!a)
 			continue;
 		check_provider(c, a, h);
+		monitors += h->monitors;
 		census_expect(c, WATCH_HEARTBEATS,
 			      sdl_timer_running(process, SIG_CtiHeartbeatTimer) &&
 				      sdl_timer_running(process, SIG_CtiServerHeartbeatTimer),
@@ -98,5 +116,9 @@ void census_providers(struct census *c, const struct sim_program *p)
 	census_expect(c, WATCH_REST_OPENS, ready == in_service,
 		      "%s has %zu providers, but %zu are in service there", p->name, ready,
 		      in_service);
+	process = census_next(c, &first, p->node, p->app, CTIM_PARK_MONITOR);
+	census_expect(c, WATCH_REST_SETTINGS, ctim_park_monitor_watchers(process) == monitors,
+		      "%s does not report parked calls to exactly the %zu providers that want them",
+		      p->name, monitors);
 	census_count(c, p, COUNTER_CTI_CONNECTION_ACTIVE, connections);
 }

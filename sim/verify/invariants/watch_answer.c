@@ -15,8 +15,7 @@ static bool is_of_device(uint16_t signal)
 	return signal == SIG_CtiDeviceOpenDeviceReq || signal == SIG_CtiDeviceCloseDeviceReq;
 }
 
-/* Each response has the number after that of its request. */
-static bool is_asked(uint16_t signal)
+bool watch_is_asked(uint16_t signal)
 {
 	switch (signal) {
 #define CTI_REQUEST(request, callmanager, subject) case SIG_##callmanager##Req:
@@ -35,13 +34,13 @@ static bool is_request(const struct sdl_record_entry *e)
 	/* For a phone, CTIRegistrar responds and the station only gets a copy. */
 	if (is_of_device(e->number))
 		return e->to.type == CM_CTI_REGISTRAR || e->to.type == CM_CTI_STATION_D;
-	return is_asked(e->number) &&
+	return watch_is_asked(e->number) &&
 	       (e->from.app == SDL_APP_CTIMANAGER || e->number == SIG_CtiOwnerCheckReq);
 }
 
 static bool is_response(const struct sdl_record_entry *e)
 {
-	return is_asked(e->number - 1) &&
+	return watch_is_asked(e->number - 1) &&
 	       (e->to.app == SDL_APP_CTIMANAGER || e->number == SIG_CtiOwnerCheckRes);
 }
 

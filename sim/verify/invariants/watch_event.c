@@ -9,7 +9,7 @@
 #include "common/base/same_text.h"
 #include "common/msg/clone.h"
 #include "common/msg/cti_relay.h"
-#include "ctimanager/process.h"
+#include "ctimanager/client/client.h"
 #include "sdl/view/fields.h"
 
 /* ---- what happens -------------------------------------------------------------------- */
@@ -225,6 +225,29 @@ void watch_know_forward(struct app_line *l, const char *number)
 	snprintf(l->forward, sizeof(l->forward), "%s", number ? number : "");
 }
 
+/* The calls of other devices end before their line goes, too, unless the CTIManager is lost. */
+static void told_line(struct watch *w, struct watch_app *a, const LineEvent *m)
+{
+	for (size_t i = a->views_n; i-- > 0;) {
+		if (a->views[i].last->line_handle != m->line_handle)
+			continue;
+		watch_check(w, WATCH_OOS_ORDER,
+			    !m->has_cause || m->cause == OUT_OF_SERVICE_CAUSE__CTIMANAGER_FAILURE,
+			    "%s: line %s of %s is out of service, but still has a call", a->name,
+			    m->dn, m->device);
+		forget(a, &a->views[i]);
+	}
+}
+
+void watch_know_control(const struct watch *w, struct watch_app *a, const char *name, bool controls)
+{
+	const struct sim_device *d = sim_topology_device(w->topology, name);
+	const uint64_t bit =
+		d && d - w->topology->devices < 64 ? UINT64_C(1) << (d - w->topology->devices) : 0;
+
+	a->listed = controls ? a->listed | bit : a->listed & ~bit;
+}
+
 void watch_event_told(struct watch *w, struct watch_app *a, const struct sdl_record_entry *e,
 		      const ProtobufCMessage *m)
 {
@@ -232,9 +255,17 @@ void watch_event_told(struct watch *w, struct watch_app *a, const struct sdl_rec
 	const bool caused = msg_cti_event_told(event) && take_due(a, e, sdl_field_device(m));
 	bool news = true;
 
-	for (size_t i = a->views_n; event == SIG_LineInService && i-- > 0;)
-		if (a->views[i].last->line_handle == ((const LineEvent *)m)->line_handle)
+	if (event == SIG_ProviderDeviceConfigurationChanged)
+		watch_know_control(w, a, sdl_field_device(m),
+				   ((const ProviderDeviceEvent *)m)->change !=
+					   DEVICE_CHANGE__REMOVED);
+	a->has_list &= event != SIG_ProviderClosed;
+	for (size_t i = a->views_n; event == SIG_ProviderClosed && i-- > 0;)
+		if (cti_handle_provider(a->views[i].last->call_handle) ==
+		    ((const ProviderEvent *)m)->provider_id)
 			forget(a, &a->views[i]);
+	if (event == SIG_LineInService || event == SIG_LineOutOfService)
+		told_line(w, a, (const LineEvent *)m);
 	if (m->descriptor == &call_event__descriptor)
 		news = told_call(w, a, event, (const CallEvent *)m);
 	else if (event == SIG_LineForward)

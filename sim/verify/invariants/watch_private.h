@@ -166,10 +166,11 @@ struct watch {
 		int64_t closed_ns; /* when a device was last closed */
 		bool changed;	   /* since the last comparison */
 	} view;
-	struct watch_relay { /* a request that is the last signal of its chain so far */
+	struct watch_relay { /* a signal that has not been passed on so far */
 		struct sdl_pid at;
 		struct sdl_tag tag;
 		uint16_t signal;
+		uint8_t follower;
 	} * relays;
 	size_t relays_n;
 	struct watch_copies *copies;   /* NULL until it is needed */

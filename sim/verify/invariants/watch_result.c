@@ -1,57 +1,12 @@
-/* Each request gets its answer: no process swallows it, it does not wait while the cluster is calm, and
+/* Each request gets its answer: it does not wait while the cluster is calm, and
  * a fault or a rule explains its refusal. */
 #include "sim/verify/invariants/watch_view.h"
 
 #include <sys/param.h>
 
 #include "common/msg/cti_relay.h"
-#include "ctimanager/process.h"
 #include "sim/host/fault/replication.h"
 #include "sim/verify/invariants/progress.h"
-
-/* ---- relays -------------------------------------------------------------------------- */
-
-static bool is_request(const struct sdl_record_entry *e)
-{
-	switch (e->number) {
-#define CTI_REQUEST(request, callmanager, subject) case SIG_##callmanager##Req:
-#include "common/msg/cti_relay.def"
-		return e->from.app == SDL_APP_CTIMANAGER;
-	default:
-		return e->app == SDL_APP_CTIMANAGER &&
-		       signal_def(e->number)->reach == REACH_CTI_REQ &&
-		       e->number != SIG_Heartbeat &&
-		       (e->to.type == CTIM_CTI_HANDLER || msg_cti_request(e->number));
-	}
-}
-
-/* Whatever a process sends while it handles a signal has the tag of that signal. */
-void watch_relay_entry(struct watch *w, const struct sdl_record_entry *e)
-{
-	const bool handled = e->kind == SDL_REC_SIGNAL || e->kind == SDL_REC_IN;
-	const bool ended = e->kind == SDL_REC_START || e->kind == SDL_REC_END;
-
-	for (size_t i = w->relays_n; i-- > 0;) {
-		struct watch_relay *r = &w->relays[i];
-
-		if (r->at.node == e->node && r->at.app == e->app &&
-		    (ended ||
-		     (e->kind >= SDL_REC_SIGNAL && e->kind <= SDL_REC_SAVED &&
-		      r->tag.seq == e->tag.seq && sdl_pid_equal(r->tag.origin, e->tag.origin))))
-			*r = w->relays[--w->relays_n];
-	}
-	/* CTIHandler itself responds to a request that has followed the close of its device. */
-	if (e->number == SIG_DeviceClose || e->number == SIG_CtiHandlerDeviceRelease ||
-	    e->number == SIG_DeviceClosed)
-		w->view.closed_ns = e->time_ns;
-	if (!handled || !is_request(e) ||
-	    (e->to.type == CTIM_CTI_DEVICE_LINE_MGR && e->time_ns == w->view.closed_ns))
-		return;
-	w->relays = watch_more(w->relays, w->relays_n, sizeof(*w->relays));
-	w->relays[w->relays_n++] = (struct watch_relay){ e->to, e->tag, e->number };
-}
-
-/* ---- results ------------------------------------------------------------------------- */
 
 /* DEV-07: a SIP phone without a matching dial rule responds only when its dial timer expires. */
 static bool dials_slowly(struct watch_app *a, const struct app_request *r)
@@ -181,6 +136,13 @@ void watch_result(struct watch *w, struct watch_app *a, const struct app_request
 
 	if (l && !m->result && r->signal == SIG_LineGetForwardInfo)
 		watch_know_forward(l, m->number);
+	if (r->signal == SIG_ClientGetDeviceInfo && !m->result && !a->has_list && !m->more &&
+	    !a->shipped) {
+		a->has_list = true;
+		a->listed = a->acquired;
+		for (size_t i = 0; i < m->n_device; i++)
+			watch_know_control(w, a, m->device[i], true);
+	}
 	if (m->result)
 		watch_check(w, WATCH_REFUSAL, is_explained(w, a, r, m->result),
 			    "%s: %s %s failed with %s", a->name, signal_def(r->signal)->name,
@@ -189,9 +151,6 @@ void watch_result(struct watch *w, struct watch_app *a, const struct app_request
 
 void watch_results_quiet(struct watch *w)
 {
-	for (const struct watch_relay *r = w->relays; r && r < w->relays + w->relays_n; r++)
-		watch_check(w, WATCH_RELAYED, !progress_running(w, r->at.node, r->at.app),
-			    "node %u has swallowed %s", r->at.node, signal_def(r->signal)->name);
 	for (struct watch_app *a = w->apps; a; a = a->next)
 		for (const struct app_request *r = a->requests;
 		     r && r < a->requests + a->requests_n; r++)

@@ -55,6 +55,10 @@ static void check_sccp(struct watch *w, const struct cm_phone *station, struct s
 		       c->state == CTI_CALL_STATE__ONHOLD || c->held);
 		expect(w, s, "offered", state == STATION_CALL_STATE_VALUE__RingIn,
 		       cm_phone_call_waits(c));
+		if (phone->base.voice.call == c->ci) {
+			expect(w, s, "receiving", phone->base.voice.receiving, c->media.open);
+			expect(w, s, "sending", phone->base.voice.transmitting, c->media.sending);
+		}
 		rings |= cm_phone_call_waits(c);
 		tone |= c->state == CTI_CALL_STATE__DIALTONE || c->state == CTI_CALL_STATE__BUSY ||
 			c->state == CTI_CALL_STATE__REORDER ||
@@ -95,7 +99,7 @@ void watch_screen_check(struct watch *w, struct sdl_process *station)
 	const struct cm_phone *s = sdl_data(station);
 	struct sdl_process *process;
 	const struct sim_phone *phone;
-	uint64_t lamps = 0;
+	unsigned lamps = 0, active = 0;
 
 	if (sdl_state(station) != STATION_REGISTERED || s->station.outside || s->path_lost)
 		return;
@@ -105,6 +109,11 @@ void watch_screen_check(struct watch *w, struct sdl_process *station)
 	if (!phone || !sdl_pid_equal(phone->place.station, sdl_self(station)) ||
 	    phone->connection.held)
 		return;
+	for (const struct cm_station_call *c = s->station.calls; c; c = c->next)
+		active += !cm_phone_call_waits(c) && c->state != CTI_CALL_STATE__ONHOLD &&
+			  !c->held && !c->preserved;
+	watch_check(w, WATCH_SCREEN, active <= 1, "%s has %u active calls", s->station.name,
+		    active);
 	for (size_t i = 0; i < s->station.lines_n; i++)
 		lamps += s->station.lines[i].message_waiting;
 	expect(w, &s->station, "the number of lamps", phone->lamps, lamps);

@@ -8,6 +8,7 @@
 #include "common/base/same_text.h"
 #include "common/msg/cti_relay.h"
 #include "ctimanager/client/program.h"
+#include "ctimanager/device.h"
 #include "ctimanager/handler.h"
 #include "sdl/view/fields.h"
 #include "sim/host/barrier.h"
@@ -121,6 +122,36 @@ static void check_call(const struct viewer *v, const CtiCallNotify *is, const ch
 		     own->media.far_port);
 }
 
+/* The CTIManager's record of the device, if the line reports to that. */
+static const struct device *watcher_of(const struct viewer *v, const struct cm_station_line *line)
+{
+	for (uint32_t i = 0; line && i < line->watchers.n; i++) {
+		const struct sdl_pid pid = cm_pids_at(&line->watchers, i);
+		struct sdl_process *p =
+			pid.node == v->ctimanager->node
+				? sdl_program_process(sim_host_running(v->w->host, v->ctimanager),
+						      pid)
+				: NULL;
+
+		if (p)
+			return sdl_data(p);
+	}
+	return NULL;
+}
+
+/* The next application that opens the line is told what the CTIManager has. */
+static void check_snapshot(const struct viewer *v, const struct cm_station_call *is,
+			   const CtiCallNotify *now)
+{
+	const struct call *c = ctim_device_call(watcher_of(v, is->line), is->ci);
+
+	watch_check(v->w, WATCH_VIEW,
+		    c && c->state == is->state && c->gci == is->gci &&
+			    c->preserved == is->preserved && !msg_parties_change(&c->parties, now),
+		    "%s would tell a new application something else about call %u on %s",
+		    v->ctimanager->name, is->ci, now->device);
+}
+
 static void check_line(const struct viewer *v, struct cm_station *s,
 		       const struct cm_station_line *is, const struct app_line *l)
 {
@@ -132,6 +163,7 @@ static void check_line(const struct viewer *v, struct cm_station *s,
 			const CtiCallNotify now = cm_station_describe(s, c);
 
 			check_call(v, &now, s->name, c, !s->calls->next);
+			check_snapshot(v, c, &now);
 			calls++;
 		}
 	for (const struct cm_appearance *a = s->appearances; a && v->app->sees_remote; a = a->next)
@@ -158,14 +190,6 @@ static void check_line(const struct viewer *v, struct cm_station *s,
 
 /* ---- devices and park numbers -------------------------------------------------------- */
 
-static bool reports_to(const struct cm_station_line *line, uint8_t ctimanager)
-{
-	for (uint32_t i = 0; line && i < line->watchers.n; i++)
-		if (cm_pids_at(&line->watchers, i).node == ctimanager)
-			return true;
-	return false;
-}
-
 static void check_station(const struct viewer *v, struct cm_station *s)
 {
 	struct app_device *d = s->name ? watch_device_named(v->app, s->name) : NULL;
@@ -174,7 +198,7 @@ static void check_station(const struct viewer *v, struct cm_station *s)
 		struct app_line *l = &d->lines[i];
 		const struct cm_station_line *is = cm_station_line(s, l->dn, NULL);
 
-		if (l->service != TOLD_IN_SERVICE || !reports_to(is, v->ctimanager->node))
+		if (l->service != TOLD_IN_SERVICE || !watcher_of(v, is))
 			continue;
 		check_line(v, s, is, l);
 		l->found = true;
@@ -266,6 +290,7 @@ void watch_view_look(struct watch *w)
 	    !sim_host_is_virtual(w->host) || sim_host_options(w->host)->busy_ns)
 		return;
 	w->view.changed = false;
+	watch_relays_quiet(w);
 	watch_results_quiet(w);
 	/* The log does not say which of several providers a request went to. */
 	for (struct watch_app *a = w->apps; a; a = a->next)

@@ -25,6 +25,8 @@ void watch_event_told(struct watch *w, struct watch_app *a, const struct sdl_rec
 /* The application has received all that was sent for the device. */
 void watch_event_drained(struct watch *w, struct watch_app *a, const struct app_device *d);
 void watch_know_forward(struct app_line *l, const char *number);
+void watch_know_control(const struct watch *w, struct watch_app *a, const char *name,
+			bool controls);
 /* Whether two reports of a call agree, apart from handles and from what caused them. */
 bool watch_same_call(const CallEvent *a, const CallEvent *b);
 
@@ -32,8 +34,14 @@ bool watch_same_call(const CallEvent *a, const CallEvent *b);
 void watch_screen_entry(struct watch *w, const struct sdl_record_entry *e);
 void watch_screen_check(struct watch *w, struct sdl_process *station);
 
-/* watch_result.c: each request gets its answer. */
+/* watch_answer.c: whether it is a request to a CallManager. Its response has the next number. */
+bool watch_is_asked(uint16_t signal);
+
+/* watch_relay.c */
 void watch_relay_entry(struct watch *w, const struct sdl_record_entry *e);
+void watch_relays_quiet(struct watch *w);
+
+/* watch_result.c: each request gets its answer. */
 void watch_result(struct watch *w, struct watch_app *a, const struct app_request *r,
 		  const Response *m);
 void watch_results_quiet(struct watch *w);

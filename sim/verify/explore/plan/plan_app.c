@@ -97,12 +97,13 @@ void plan_app_begin(struct plan_steps *s, const struct plan_app *a)
 	const struct sim_user *u = sim_topology_user(s->d->plan->topology, a->user);
 
 	add_filter(s, a, u);
-
 	for (size_t k = 0; k < u->devices_n; k++)
 		if (plan_chance(&s->dice, 70))
 			plan_app_opens(s, a, u->devices[k]);
 	if (plan_chance(&s->dice, 50))
 		add_auto(s, a, "SEP");
+	if (plan_chance(&s->dice, 70))
+		plan_add(s, SIM_ON_APP, a->name, "devices", NULL);
 }
 
 void plan_app_open(struct plan_steps *s)
