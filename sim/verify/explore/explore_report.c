@@ -39,9 +39,23 @@ static unsigned times_taken(const struct watch_coverage *c, unsigned app,
 	return n;
 }
 
-enum listing { LIST_NOTHING, LIST_NEVER, LIST_RARE, LIST_PROCESSES };
+enum listing { LIST_NOTHING, LIST_FAILURES, LIST_NEVER, LIST_RARE, LIST_PROCESSES };
 
 static const char *const programs[APPS] = { "callmanager", "ctimanager", "phones", "application" };
+
+/* Whether the signal is a timer, or reports a loss, an unregistration or a reset. */
+static bool is_failure(uint16_t signal)
+{
+	static const char *const words[] = { "Timer",  "Lost",	       "OutOfService", "Down",
+					     "Closed", "CmStatus",     "Unplug",       "Unregister",
+					     "Leave",  "Duplicate",    "Replaced",     "Rehome",
+					     "Reset",  "DeviceRelease" };
+
+	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++)
+		if (strstr(signal_def(signal)->name, words[i]))
+			return true;
+	return false;
+}
 
 /* Returns how many of the type's rows were taken. */
 static unsigned count_type(const struct watch_coverage *c, unsigned app,
@@ -53,10 +67,17 @@ static unsigned count_type(const struct watch_coverage *c, unsigned app,
 		unsigned n = times_taken(c, app, type, row);
 
 		taken += n > 0;
-		if (listing == (n ? LIST_RARE : LIST_NEVER) && n < WATCH_RARE)
-			printf("  %-12s %-18s %-24s %s\n", programs[app], type->name,
-			       row->state == SDL_ANY ? "*" : type->states[row->state].name,
-			       signal_def(row->signal)->name);
+		if (n >= WATCH_RARE || listing == LIST_NOTHING ||
+		    listing != (n			  ? LIST_RARE
+				: is_failure(row->signal) ? LIST_FAILURES
+							  : LIST_NEVER))
+			continue;
+		printf("  %-12s %-18s %-24s %s%s\n", programs[app], type->name,
+		       row->state == SDL_ANY ? "*" : type->states[row->state].name,
+		       signal_def(row->signal)->name,
+		       row->handler == sdl_ignore ? " (ignored)"
+		       : row->handler == sdl_save ? " (saved)"
+						  : "");
 	}
 	if (listing == LIST_PROCESSES)
 		printf("  %-12s %-18s %3u of %u\n", programs[app], type->name, taken, type->rows_n);
@@ -196,7 +217,10 @@ void explore_report(const struct explore *x, int64_t began_ns, const struct sim_
 	if (sim_command_value(command, "coverage"))
 		explore_print_cells(s);
 	if (rows) {
-		printf("\ntransitions never taken:\n");
+		printf("\ntransitions never taken, for a timer, a loss, an unregistration or a "
+		       "reset:\n");
+		count_rows(&s->coverage, &all, &taken, LIST_FAILURES);
+		printf("\nother transitions never taken:\n");
 		count_rows(&s->coverage, &all, &taken, LIST_NEVER);
 		printf("\ntransitions taken fewer than %d times:\n", WATCH_RARE);
 		count_rows(&s->coverage, &all, &taken, LIST_RARE);
