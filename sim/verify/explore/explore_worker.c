@@ -15,6 +15,8 @@
 #define STEER_AFTER    200 /* seeds; until then, most transitions are rare */
 #define STEER_PATIENCE 8   /* variations in a row without a rare transition */
 #define SWEEP_ONE_IN   10  /* seeds; it gets one variation */
+#define RACES_ONE_IN   2   /* the same among seeds of races, whose variations are all aimed */
+#define AIM_ONE_IN     3   /* of the other variations */
 #define STEER_MAX      100 /* variations of one seed */
 
 int64_t explore_now(void)
@@ -44,22 +46,29 @@ static void run_variation(struct explore_job *job, struct trial *t)
 	job->varied_n = 0;
 }
 
-/* Interrupts a recovery of the plan at one of its signals. If that fails, it replaces the plan and its
- * breach replaces that of the trial. */
-static void interrupt(struct explore *x, struct explore_job *job, struct plan *plan,
-		      struct trial *trial, struct prng *dice)
+static bool add_interruption(const struct sweep *s, struct plan *plan, struct prng *dice)
 {
-	const struct sweep *s = trial->sweep;
 	const size_t point = sweep_draw(s, dice);
 	const enum sweep_fault fault = (enum sweep_fault)prng_below(dice, SWEEP_FAULTS);
 	const unsigned victim = fault != SWEEP_CUT && prng_chance(dice, 1, 2)
 					? s->points[point].program
 					: (unsigned)prng_below(dice, s->programs_n);
+
+	return sweep_vary(s, plan, point, victim, fault);
+}
+
+/* Interrupts a recovery of the plan at one of its signals, or its transient states. If that fails, it
+ * replaces the plan and its breach replaces that of the trial. */
+static void interrupt(struct explore *x, struct explore_job *job, struct plan *plan,
+		      struct trial *trial, struct prng *dice)
+{
+	const struct sweep *s = trial->sweep;
 	struct plan *varied = checked_malloc(sizeof(*varied));
 	struct trial t = { .plan = varied, .coverage = trial->coverage };
 
 	*varied = *plan;
-	if (sweep_vary(s, varied, point, victim, fault)) {
+	if (s->aim ? aim_vary(s->aim, varied, dice)
+		   : s->points_n && add_interruption(s, varied, dice)) {
 		run_variation(job, &t);
 		atomic_fetch_add(&x->shared->interruptions, 1);
 	}
@@ -100,6 +109,20 @@ static void steer(struct explore *x, struct explore_job *job, struct plan *plan,
 	free(varied);
 }
 
+/* What to record for a second run of the seed; NULL if it gets none. */
+static struct sweep *new_sweep(const struct explore *x, const struct plan *plan, struct prng *dice)
+{
+	const bool again = prng_chance(dice, 1, plan->races ? RACES_ONE_IN : SWEEP_ONE_IN);
+	struct sweep *s;
+
+	if (plan_seed_model(plan->seed) || !((again && !plan->history) || x->steer))
+		return NULL;
+	s = checked_calloc(1, sizeof(*s));
+	if (plan->races || (!plan->history && prng_chance(dice, 1, AIM_ONE_IN)))
+		s->aim = aim_new();
+	return s;
+}
+
 /* Draws, lives, writes the result; a breach leaves its bundle. */
 static void live(struct explore *x, struct explore_job *job, struct plan *plan)
 {
@@ -116,14 +139,13 @@ static void live(struct explore *x, struct explore_job *job, struct plan *plan)
 		trial.breach = (struct watch_breach){ .broken = true, .rule = WATCH_UP };
 		snprintf(trial.breach.text, sizeof(trial.breach.text), "%.390s", err.text);
 	} else {
-		if (((prng_chance(&dice, 1, SWEEP_ONE_IN) && !plan->history) || x->steer) &&
-		    !plan_seed_model(seed))
-			trial.sweep = checked_calloc(1, sizeof(*trial.sweep));
+		trial.sweep = new_sweep(x, plan, &dice);
 		trial_run(&trial);
 	}
 	pairs = explore_count_cells(x->shared, &trial);
-	if (trial.sweep && trial.sweep->points_n && !trial.breach.broken)
+	if (trial.sweep && !trial.breach.broken)
 		interrupt(x, job, plan, &trial, &dice);
+	free(trial.sweep ? trial.sweep->aim : NULL);
 	free(trial.sweep);
 	if (x->steer && !trial.breach.broken && trial.rare_after && !plan_seed_model(seed) &&
 	    atomic_load(&x->shared->done) >= STEER_AFTER)

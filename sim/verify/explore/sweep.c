@@ -25,8 +25,10 @@ static void take(void *arg, const struct sdl_record_entry *e)
 	const struct sim_program *p;
 	struct sweep_point point = { s->steps, e->time_ns - s->step_ns, 0, e->number, 1 };
 
-	if (s->steps >= s->recovery_ends || s->points_n == SWEEP_POINTS_MAX || !is_point(e) ||
-	    !(p = sim_host_program_at(s->host, e->node, e->app)))
+	if (s->aim)
+		aim_record(s->aim, e, s->steps, s->step_ns);
+	if (s->aim || s->steps >= s->recovery_ends || s->points_n == SWEEP_POINTS_MAX ||
+	    !is_point(e) || !(p = sim_host_program_at(s->host, e->node, e->app)))
 		return;
 	while (point.program < s->programs_n && strcmp(s->programs[point.program], p->name) != 0)
 		point.program++;
@@ -77,16 +79,6 @@ size_t sweep_draw(const struct sweep *s, struct prng *dice)
 	return chosen;
 }
 
-static struct plan_step *insert(struct plan *p, size_t at, const char *verb, const char *target)
-{
-	struct plan_step *step = &p->steps[at];
-
-	memmove(step + 1, step, (p->steps_n++ - at) * sizeof(*step));
-	*step = (struct plan_step){ .verb = sim_verb(SIM_ON_CLUSTER, verb) };
-	snprintf(step->args[0], PLAN_ARG_SIZE, "%s", target);
-	return step;
-}
-
 bool sweep_vary(const struct sweep *s, struct plan *p, size_t point, unsigned victim,
 		enum sweep_fault fault)
 {
@@ -103,7 +95,7 @@ bool sweep_vary(const struct sweep *s, struct plan *p, size_t point, unsigned vi
 	     n++)
 		wait_ns = 2 * MS_NS;
 	p->steps_n = n;
-	step = insert(p, at->steps, "at", program);
+	step = plan_insert(p, at->steps, "at", program);
 	snprintf(step->args[1], PLAN_ARG_SIZE, "%s", signal_def(at->signal)->name);
 	if (fault == SWEEP_CUT)
 		snprintf(step->args[2], PLAN_ARG_SIZE, "cut %.28s %.28s", program, name);
@@ -113,7 +105,7 @@ bool sweep_vary(const struct sweep *s, struct plan *p, size_t point, unsigned vi
 	snprintf(step->args[3], PLAN_ARG_SIZE, "%u", at->nth);
 	p->rest_ns = (wait_ns / MS_NS + 1) * MS_NS + (fault == SWEEP_PAUSE ? 0 : plan_quiet_ns(p));
 	if (fault == SWEEP_PAUSE || fault == SWEEP_FREEZE) {
-		step = insert(p, p->steps_n, "thaw", name);
+		step = plan_insert(p, p->steps_n, "thaw", name);
 		snprintf(step->args[2], PLAN_ARG_SIZE, "true");
 		step->after_ns = p->rest_ns;
 		p->rest_ns = 0;

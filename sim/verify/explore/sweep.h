@@ -7,7 +7,7 @@
 #ifndef SIM_EXPLORE_SWEEP_H
 #define SIM_EXPLORE_SWEEP_H
 
-#include "sim/verify/explore/plan/plan.h"
+#include "sim/verify/explore/aim.h"
 
 #define SWEEP_POINTS_MAX   1024
 #define SWEEP_PROGRAMS_MAX 16
@@ -28,6 +28,7 @@ struct sweep {
 	size_t points_n;
 	char programs[SWEEP_PROGRAMS_MAX][32]; /* that handled those signals */
 	unsigned programs_n;
+	struct aim *aim; /* if set, it gets all entries instead */
 	/* While recording. */
 	struct sim_host *host;
 	struct sim_reader *reader;

@@ -41,6 +41,7 @@ struct plan {
 	uint64_t seed;
 	int speed;
 	bool history; /* see plan_history.c */
+	bool races;   /* see plan_race.c */
 	char *source; /* of the topology */
 	struct sim_topology *topology;
 	struct plan_app apps[PLAN_APPS_MAX];
@@ -55,6 +56,8 @@ int plan_draw(struct plan *plan, uint64_t seed, struct sim_error *err);
 /* Changes a few of the steps shortly before that many are done: their waits and order, and which
  * other steps of the plan come between them. */
 void plan_vary(struct plan *plan, size_t after, struct prng *dice);
+/* Inserts a cluster command without a wait. A plan that is full loses its last step. */
+struct plan_step *plan_insert(struct plan *plan, size_t at, const char *verb, const char *target);
 /* Fills only the steps, with faults and repairs of those nodes and of the application's links. They
  * begin with a pair of faults. active: which of the nodes have its CallManager and its CTIManager. */
 void plan_draw_outages(struct plan *plan, uint64_t seed, const struct sim_node *const *nodes,

@@ -60,3 +60,14 @@ void plan_vary(struct plan *plan, size_t after, struct prng *dice)
 			swap(&plan->steps[at - 1], &plan->steps[at]);
 	}
 }
+
+struct plan_step *plan_insert(struct plan *p, size_t at, const char *verb, const char *target)
+{
+	struct plan_step *step = &p->steps[at];
+
+	p->steps_n += p->steps_n < PLAN_STEPS_MAX;
+	memmove(step + 1, step, (p->steps_n - 1 - at) * sizeof(*step));
+	*step = (struct plan_step){ .verb = sim_verb(SIM_ON_CLUSTER, verb) };
+	snprintf(step->args[0], PLAN_ARG_SIZE, "%s", target);
+	return step;
+}
