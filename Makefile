@@ -86,7 +86,7 @@ SRC_callmanager := $(filter-out %/main.c,$(wildcard callmanager/*.c callmanager/
 SRC_ctimanager  := $(filter-out %/main.c,$(wildcard ctimanager/*.c))
 SRC_cti         := $(wildcard ctimanager/client/*.c)
 SRC_tapi        := $(wildcard ctimanager/client/tapi/*.c)
-SRC_sim         := $(filter-out %/main.c sim/clock/preload.c,$(call in_sim,*.c))
+SRC_sim         := $(filter-out %/main.c sim/clock/preload.c sim/verify/explore/pool.c,$(call in_sim,*.c))
 
 obj = $(patsubst %.c,$B/obj/%.o,$(1))
 LIB_common      := $B/librehome-common.a
@@ -184,6 +184,12 @@ $B/webdialer $B/management: LIBS += $(XMLLIBS)
 $B/management: $B/obj/sim/manage/main.o $(call plain,$(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client)) $(PLAIN_BASE)
 $B/rehome: $B/obj/sim/cli/main.o $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(BASE)
 $B/rehome $B/phones: LIBS += $(XMLLIBS)
+# See sim/verify/explore/pool.h. A sanitizer must see each allocation.
+POOL_LD := -Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc,--wrap=free,--wrap=protobuf_c_message_free_unpacked
+ifeq ($(findstring -fsanitize,$(SAN) $(CFLAGS)),)
+$B/rehome: $B/obj/sim/verify/explore/pool.o
+$B/rehome: private LIBS += $(POOL_LD)
+endif
 $B/softphone: LIBS += $(CURSESLIBS)
 $(PROGRAMS):
 	$(LINK) $(PROGRAM_LD) -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LIBS)

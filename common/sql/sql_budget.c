@@ -18,7 +18,7 @@ struct budget {
 
 /* Every allocation reads this. In a shared library, the default model would call a function. */
 static _Thread_local struct budget budget __attribute__((tls_model("initial-exec")));
-static sqlite3_mem_methods heap; /* SQLite's own; constant once main() runs */
+static sqlite3_mem_methods heap; /* constant once main() runs */
 
 static int64_t now_ms(void)
 {
@@ -85,6 +85,11 @@ static void release(void *block)
  * of the time of a sanitizer run, so CI checks them in a sample of the test programs. */
 void *plain_realloc(void *block, size_t size) __asm__("__libc_realloc");
 void plain_free(void *block) __asm__("__libc_free");
+#else
+/* Unlike SQLite's own calls, these reach the pool of `rehome explore`. */
+#define plain_realloc realloc
+#define plain_free    free
+#endif
 
 static void *unchecked_reallocate(void *block, int bytes)
 {
@@ -111,23 +116,24 @@ static int unchecked_size(void *block)
 {
 	return (int)((int64_t *)block)[-1];
 }
-#endif
 
 /* The allocator can be replaced only before SQLite's first use. */
 __attribute__((constructor(101))) static void wrap_allocator(void)
 {
 	sqlite3_mem_methods wrapped;
+	bool replace = true;
 
 	if (sqlite3_config(SQLITE_CONFIG_GETMALLOC, &heap))
 		abort();
 #ifdef REHOME_SANITIZED
-	if (getenv("REHOME_TEST_UNCHECKED_SQLITE")) {
+	replace = getenv("REHOME_TEST_UNCHECKED_SQLITE");
+#endif
+	if (replace) {
 		heap.xMalloc = unchecked_allocate;
 		heap.xRealloc = unchecked_reallocate;
 		heap.xFree = unchecked_release;
 		heap.xSize = unchecked_size;
 	}
-#endif
 	wrapped = heap;
 	wrapped.xMalloc = allocate;
 	wrapped.xRealloc = reallocate;

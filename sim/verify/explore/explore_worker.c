@@ -5,12 +5,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "common/base/checked.h"
 #include "sim/base/job.h"
+#include "sim/verify/explore/pool.h"
 
 #define STEER_AFTER    200 /* seeds; until then, most transitions are rare */
 #define STEER_PATIENCE 8   /* variations in a row without a rare transition */
@@ -18,6 +20,8 @@
 #define RACES_ONE_IN   2   /* the same among seeds of races, whose variations are all aimed */
 #define AIM_ONE_IN     3   /* of the other variations */
 #define STEER_MAX      100 /* variations of one seed */
+
+char *pool_memory;
 
 int64_t explore_now(void)
 {
@@ -39,7 +43,7 @@ struct watch_breach explore_death(int status)
 
 static void run_variation(struct explore_job *job, struct trial *t)
 {
-	memcpy(job->varied, t->plan->steps, sizeof(job->varied));
+	memcpy(job->varied, t->plan->steps, t->plan->steps_n * sizeof(*job->varied));
 	job->varied_n = t->plan->steps_n;
 	job->varied_rest_ns = t->plan->rest_ns;
 	trial_run(t);
@@ -66,7 +70,7 @@ static void interrupt(struct explore *x, struct explore_job *job, struct plan *p
 	struct plan *varied = checked_malloc(sizeof(*varied));
 	struct trial t = { .plan = varied, .coverage = trial->coverage };
 
-	*varied = *plan;
+	memcpy(varied, plan, offsetof(struct plan, steps) + plan->steps_n * sizeof(*plan->steps));
 	if (s->aim ? aim_vary(s->aim, varied, dice)
 		   : s->points_n && add_interruption(s, varied, dice)) {
 		run_variation(job, &t);
@@ -189,11 +193,23 @@ static void work(struct explore *x, struct explore_job *job,
 	atomic_store(&job->doing, EXPLORE_NOTHING);
 }
 
+static void start_pool(void)
+{
+	void *memory = mmap(NULL, POOL_SIZE, PROT_READ | PROT_WRITE,
+			    MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+
+	if (memory == MAP_FAILED)
+		return;
+	madvise(memory, POOL_SIZE, MADV_HUGEPAGE);
+	pool_memory = memory;
+}
+
 void explore_worker(struct explore *x, unsigned number)
 {
 	struct explore_shared *s = x->shared;
 	struct explore_job *job = &s->job[number];
 
+	start_pool();
 	if (atomic_load(&job->doing) == EXPLORE_INHERITS)
 		work(x, job, inherit);
 	while (!atomic_load(&s->stop) && !*sim_job_signal) {

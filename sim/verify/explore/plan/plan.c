@@ -100,7 +100,7 @@ static int draw(struct plan *plan, uint64_t seed, struct sim_error *err)
 	struct plan_drawn d = { .plan = plan };
 	struct prng dice;
 
-	memset(plan, 0, sizeof(*plan));
+	memset(plan, 0, offsetof(struct plan, steps));
 	plan->seed = seed;
 	if (plan_seed_model(seed))
 		return plan_modeled(&d, err);

@@ -46,9 +46,9 @@ struct plan {
 	struct sim_topology *topology;
 	struct plan_app apps[PLAN_APPS_MAX];
 	size_t apps_n;
-	struct plan_step steps[PLAN_STEPS_MAX];
 	size_t steps_n;
 	int64_t rest_ns; /* passes between the last step and rest */
+	struct plan_step steps[PLAN_STEPS_MAX]; /* last, because the unused ones are not cleared */
 };
 
 /* 0, or -1 with what is wrong with the cluster that was drawn: a mistake here. */
