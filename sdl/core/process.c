@@ -2,6 +2,7 @@
  * same however many there are, and walking them goes by age. */
 #include "sdl/core/core.h"
 
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,29 +15,62 @@ static void *must_calloc(size_t n, size_t size)
 	return p;
 }
 
-void type_index_init(struct type_index *t, struct sdl_program *p, const struct sdl_type *def)
+/* Depends only on the states and signals of the rows, so all programs of the process share it. */
+struct shared_index {
+	struct shared_index *next;
+	uint64_t key;
+	uint16_t columns;
+	uint8_t column[SIGNAL_COUNT];
+	uint16_t row[];
+};
+
+static struct shared_index *build_index(const struct sdl_type *def, uint64_t key)
 {
+	struct shared_index head = { .key = key }, *x;
 	size_t cells;
 
-	*t = (struct type_index){ .def = def, .program = p };
-	t->column = must_calloc(SIGNAL_COUNT, 1);
-	t->taken = must_calloc(def->rows_n, sizeof *t->taken);
 	for (uint16_t i = 0; i < def->rows_n; i++)
-		if (!t->column[def->rows[i].signal])
-			t->column[def->rows[i].signal] = (uint8_t)++t->columns;
-	t->columns++;
-	cells = (size_t)def->states_n * t->columns;
-	t->row = must_calloc(cells, sizeof *t->row);
+		if (!head.column[def->rows[i].signal])
+			head.column[def->rows[i].signal] = (uint8_t)++head.columns;
+	head.columns++;
+	cells = (size_t)def->states_n * head.columns;
+	x = must_calloc(1, sizeof *x + cells * sizeof *x->row);
+	*x = head;
 	for (uint16_t i = 0; i < def->rows_n; i++) {
 		const struct sdl_row *r = &def->rows[i];
-		uint16_t *column = &t->row[t->column[r->signal]];
+		uint16_t *column = &x->row[x->column[r->signal]];
 
 		if (r->state < def->states_n)
-			column[(size_t)r->state * t->columns] = (uint16_t)(i + 1);
-		for (size_t cell = 0; r->state == SDL_ANY && cell < cells; cell += t->columns)
+			column[(size_t)r->state * x->columns] = (uint16_t)(i + 1);
+		for (size_t cell = 0; r->state == SDL_ANY && cell < cells; cell += x->columns)
 			if (!column[cell])
 				column[cell] = (uint16_t)(i + 1);
 	}
+	return x;
+}
+
+void type_index_init(struct type_index *t, struct sdl_program *p, const struct sdl_type *def)
+{
+	static _Atomic(struct shared_index *) buckets[64];
+	_Atomic(struct shared_index *) *bucket;
+	struct shared_index *x;
+	uint64_t key = def->states_n;
+
+	for (uint16_t i = 0; i < def->rows_n; i++)
+		key = (key ^ key >> 32 ^ (uint64_t)def->rows[i].state << 16 ^ def->rows[i].signal) *
+		      UINT64_C(0x9E3779B97F4A7C15);
+	bucket = &buckets[key >> 58];
+	for (x = atomic_load(bucket); x && x->key != key;)
+		x = x->next;
+	if (!x) {
+		x = build_index(def, key);
+		while (!atomic_compare_exchange_weak(bucket, &x->next, x))
+			;
+	}
+	*t = (struct type_index){
+		.def = def, .program = p, .column = x->column, .row = x->row, .columns = x->columns
+	};
+	t->taken = must_calloc(def->rows_n, sizeof *t->taken);
 }
 
 void type_index_free(struct type_index *t)
@@ -44,8 +78,6 @@ void type_index_free(struct type_index *t)
 	for (uint32_t i = 0; i < t->pages_n; i++)
 		free(t->pages[i]);
 	free(t->pages);
-	free(t->column);
-	free(t->row);
 	free(t->taken);
 }
 
