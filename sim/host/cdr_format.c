@@ -10,8 +10,9 @@
 static const struct {
 	const char *name;
 	unsigned size;
+	const char *varchar;
 } columns[] = {
-#define C(name, size) { #name, size },
+#define C(name, size) { #name, size, "VARCHAR(" #size ")," },
 #include "common/msg/cdr_column.def"
 };
 
@@ -20,13 +21,12 @@ size_t cdr_format_heading(char lines[CDR_LINE_MAX])
 	char *at = lines;
 
 	for (int i = 0; i < CDR_COLUMNS; i++)
-		at += sprintf(at, "\"%s\",", columns[i].name);
+		at = stpcpy(stpcpy(stpcpy(at, "\""), columns[i].name), "\",");
 	at[-1] = '\n';
 	for (int i = 0; i < CDR_COLUMNS; i++)
-		if (columns[i].size && i != CDR_pkid)
-			at += sprintf(at, "VARCHAR(%u),", columns[i].size);
-		else
-			at = stpcpy(at, i == CDR_pkid ? "UNIQUEIDENTIFIER," : "INTEGER,");
+		at = stpcpy(at, i == CDR_pkid	  ? "UNIQUEIDENTIFIER,"
+				: columns[i].size ? columns[i].varchar
+						  : "INTEGER,");
 	at[-1] = '\n';
 	return (size_t)(at - lines);
 }
