@@ -580,8 +580,8 @@ static int on_initiate_gone(struct sdl_process *self, const struct sdl_signal *s
 
 static int on_gone(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	(void)self;
 	(void)sig;
+	cm_station_hand_over_writes(self, sdl_data(self));
 	return SDL_STOP;
 }
 

@@ -329,10 +329,9 @@ static void forward_all(struct sdl_process *self, const DaForward *f)
 }
 
 /* A user or an application has set it here (USR-02). */
-static int on_forward_set(struct sdl_process *self, const struct sdl_signal *sig)
+static void announce_forward(struct sdl_process *self, const DaForward *f)
 {
 	struct da *da = sdl_data(self);
-	const DaForward *f = sig->msg;
 	DaForward ind = DA_FORWARD__INIT;
 
 	cm_registry_mark_forward(da->registry, f->dn, f->partition);
@@ -340,14 +339,26 @@ static int on_forward_set(struct sdl_process *self, const struct sdl_signal *sig
 	ind.dn = f->dn;
 	ind.partition = f->partition;
 	da_tell_others(self, SIG_DaForwardInd, &ind);
+}
+
+static int on_forward_set(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	announce_forward(self, sig->msg);
 	return sdl_state(self);
 }
 
+/* From another node, or from a station that has stopped during its write. The database answers in
+ * order, so the other nodes are told only when that write is done. */
 static int on_forwarded(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	const DaForward *ind = sig->msg;
+	DbForwardReq req = DB_FORWARD_REQ__INIT;
 
-	da_ask_forward(self, ind->dn, ind->partition);
+	req.dn = ind->dn;
+	req.partition = ind->partition;
+	req.has_asker = sig->from.node == sdl_self(self).node;
+	req.asker = sdl_pid_pack(sig->from);
+	sdl_send(self, sdl_local(self, CM_DB), SIG_DbForwardReq, &req);
 	return sdl_state(self);
 }
 
@@ -364,7 +375,10 @@ static int on_forward(struct sdl_process *self, const struct sdl_signal *sig)
 	f.number = res->number;
 	f.css = res->css;
 	f.has_message_waiting = f.message_waiting = res->message_waiting;
-	forward_all(self, &f);
+	if (res->has_asker)
+		announce_forward(self, &f);
+	else
+		forward_all(self, &f);
 	return sdl_state(self);
 }
 

@@ -159,6 +159,8 @@ void cm_station_free(struct cm_station *s)
 	free(s->lines);
 	cm_station_free_remotes(s);
 	cm_appearance_free_all(s);
+	while (s->writes)
+		cm_station_drop_write(s);
 	while (s->calls) {
 		struct cm_station_call *call = s->calls;
 

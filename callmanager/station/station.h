@@ -107,6 +107,7 @@ struct cm_station {
 	struct cm_station_call *calls;
 	struct cm_station_remote *remotes;
 	struct cm_appearance *appearances;
+	struct cm_station_write *writes; /* that the database has not answered, oldest first */
 	struct sdl_pid awaits_idle; /* gets SipBindingCheck when the last call ends; may be none */
 	uint32_t lines_n;
 	uint32_t answers; /* of lines, still to come on the way out */
@@ -127,6 +128,11 @@ struct cm_station {
 void cm_station_setup(struct sdl_process *self, struct cm_station *s, const DeviceConfig *config,
 		      uint32_t generation);
 void cm_station_free(struct cm_station *s);
+/* Call it before the process stops: digit analysis then announces the forwards and lamps whose
+ * answers the station will miss. */
+void cm_station_hand_over_writes(struct sdl_process *self, const struct cm_station *s);
+/* Forgets the oldest of those, if there is one. */
+void cm_station_drop_write(struct cm_station *s);
 /* What a device process says of itself at the door: its calls. */
 void cm_station_about(struct sdl_process *self, const struct cm_station *s, struct sdl_text *text);
 void cm_station_facts(struct sdl_process *self, bool orphan, struct sdl_facts *f);

@@ -6,7 +6,9 @@
 #include "callmanager/station/phone.h"
 
 #include <string.h>
+#include <utlist.h>
 
+#include "common/base/checked.h"
 #include "common/base/e164.h"
 #include "common/base/same_text.h"
 
@@ -62,6 +64,45 @@ static uint32_t check(const struct sdl_process *self, const struct cm_station_li
 	return CTIERR_SUCCESS;
 }
 
+struct cm_station_write {
+	char *dn, *partition;
+	struct cm_station_write *next;
+};
+
+static void send_write(struct sdl_process *self, const DbForwardReq *req)
+{
+	struct cm_station *s = sdl_data(self);
+	struct cm_station_write *w = checked_calloc(1, sizeof(*w));
+
+	w->dn = checked_strdup(req->dn);
+	w->partition = req->partition ? checked_strdup(req->partition) : NULL;
+	LL_APPEND(s->writes, w);
+	sdl_send(self, sdl_local(self, CM_DB), SIG_DbForwardReq, req);
+}
+
+void cm_station_drop_write(struct cm_station *s)
+{
+	struct cm_station_write *w = s->writes;
+
+	if (!w)
+		return;
+	s->writes = w->next;
+	free(w->dn);
+	free(w->partition);
+	free(w);
+}
+
+void cm_station_hand_over_writes(struct sdl_process *self, const struct cm_station *s)
+{
+	for (const struct cm_station_write *w = s->writes; w; w = w->next) {
+		DaForward f = DA_FORWARD__INIT;
+
+		f.dn = w->dn;
+		f.partition = w->partition;
+		sdl_send(self, sdl_local(self, CM_DA), SIG_DaForwardInd, &f);
+	}
+}
+
 static void write(struct sdl_process *self, const struct cm_station_line *line, const char *number,
 		  struct sdl_pid asker, uint32_t async)
 {
@@ -74,7 +115,7 @@ static void write(struct sdl_process *self, const struct cm_station_line *line, 
 	req.has_asker = req.has_async_response = true;
 	req.asker = sdl_pid_pack(asker);
 	req.async_response = async;
-	sdl_send(self, sdl_local(self, CM_DB), SIG_DbForwardReq, &req);
+	send_write(self, &req);
 }
 
 int cm_station_on_set_forward(struct sdl_process *self, const struct sdl_signal *sig)
@@ -134,6 +175,7 @@ int cm_station_on_forward_res(struct sdl_process *self, const struct sdl_signal 
 	CtiLineCallRes answer = CTI_LINE_CALL_RES__INIT;
 	DaForward f = DA_FORWARD__INIT;
 
+	cm_station_drop_write(s);
 	f.dn = res->dn;
 	f.partition = res->partition;
 	f.number = res->number;
@@ -205,6 +247,6 @@ int cm_station_on_set_message_waiting(struct sdl_process *self, const struct sdl
 	set.message_waiting = req->on;
 	set.asker = sdl_pid_pack(sig->from);
 	set.async_response = req->async_response;
-	sdl_send(self, sdl_local(self, CM_DB), SIG_DbForwardReq, &set);
+	send_write(self, &set);
 	return sdl_state(self);
 }

@@ -80,6 +80,8 @@ static enum cm_leaving left(struct sdl_process *self, struct cm_station *s)
 		return CM_LEAVING;
 	for (size_t i = 0; i < s->lines_n; i++)
 		sdl_send(self, s->lines[i].control, SIG_CcLineEndInd, NULL);
+	if (cm_is_phone(s->kind)) /* a port or route point waits for CTIRegistrar first */
+		cm_station_hand_over_writes(self, s);
 	return CM_LEFT;
 }
 
