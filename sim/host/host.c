@@ -344,6 +344,9 @@ void sim_host_state(struct sim_host *host, struct sim_program *program, enum sim
 	if (program->state == SIM_DOWN && state != SIM_DOWN &&
 	    program->app == SDL_APP_CALLMANAGER && host->cdr->nodes[program->node].open)
 		sim_cdr_close(host, program->node);
+	/* It may have written a forward without telling the others. A simulation does not poll. */
+	host->unpolled |= state == SIM_DOWN && program->app == SDL_APP_CALLMANAGER &&
+			  sim_host_is_virtual(host) && host->options.timing == MSG_TIMING_UNIFORM;
 	program->state = state;
 	if (state == SIM_READY)
 		sim_host_set_server(host, program->node, true);

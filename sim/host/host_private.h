@@ -225,6 +225,7 @@ struct sim_host {
 	bool separate; /* a point has been set at a signal that a mass failover would combine */
 	unsigned damage;
 	bool noisy; /* see sim_host_noise */
+	bool unpolled; /* the programs must look at the database soon */
 };
 
 /* Fills what both hosts share; declares the programs of the topology. */

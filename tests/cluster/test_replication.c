@@ -141,6 +141,19 @@ START_TEST(rep_04_a_forward_reaches_only_connected_nodes)
 }
 END_TEST
 
+START_TEST(usr_02_other_nodes_learn_a_forward_whose_node_has_crashed_after_writing_it)
+{
+	scenario_passes("local c = cluster [[ " TOPOLOGY(
+		"") " ]]\n"
+		    "c:at('sub:callmanager', 'DbForwardRes', 'kill sub:callmanager', "
+		    "{ moment = 'before_handled' })\n"
+		    "c:phone('2001'):forward('1002') advance '5s'\n"
+		    "c:phone('1001'):call('2001')\n"
+		    "expect(c:phone('1002'), 'StationCallState', { state = 'RingIn' }, within "
+		    "'1s')");
+}
+END_TEST
+
 START_TEST(rep_04_replicas_that_were_made_together_are_independent)
 {
 	verbs_up_as(SIMULATED);
@@ -368,6 +381,9 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(rep_04_the_last_forward_wins_after_a_split, scenario_set_up,
 				scenario_tear_down),
 		SUITE_CASE(rep_04_a_forward_reaches_only_connected_nodes),
+		SUITE_CASE_WITH(
+			usr_02_other_nodes_learn_a_forward_whose_node_has_crashed_after_writing_it,
+			scenario_set_up, scenario_tear_down),
 		SUITE_CASE(rep_04_replicas_that_were_made_together_are_independent),
 		SUITE_CASE(rep_01_rep_02_a_node_is_stale_while_its_wan_is_down),
 		SUITE_CASE(rep_05_a_removed_node_leaves_no_replica),

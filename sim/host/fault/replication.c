@@ -363,7 +363,8 @@ int sim_host_replicate(struct sim_host *host, struct sim_error *err)
 		r->undelivered = false;
 	} else {
 		tell = sim_forwards_exchange(host);
-		tell |= catch_up_all(host);
+		tell |= catch_up_all(host) || host->unpolled;
+		host->unpolled = false;
 	}
 	if (tell)
 		sim_host_poke(host);
