@@ -559,6 +559,15 @@ static void stop(struct sdl_process *self)
 }
 
 /* For rehome why, and for the RIS collector. */
+static void facts(struct sdl_process *self, struct sdl_facts *f)
+{
+	const struct device *d = sdl_data(self);
+
+	if (sdl_state(self) == IN_SERVICE)
+		SDL_FACT(f, COPY, NULL, "%s at node %u is process %u", d->name, d->node,
+			 d->pid.inst);
+}
+
 static void about(struct sdl_process *self, struct sdl_text *text)
 {
 	const struct device *d = sdl_data(self);
@@ -594,4 +603,5 @@ const struct sdl_type ctim_cti_device_line_mgr = {
 	.rows_n = sizeof(rows) / sizeof(rows[0]),
 	.stop = stop,
 	.about = about,
+	.facts = facts,
 };

@@ -4,8 +4,10 @@
 
 #include "callmanager/base/process.h"
 
-#define CM_FACT_DEVICE                                                                             \
-	"%s at node %u: process %u, generation %u, orphan %u, dormant %u, group %u %u %u"
+#define CM_FACT_DEVICE	    "%s at node %u: generation %u, orphan %u, dormant %u, group %u %u %u"
+#define CM_FACT_PROCESS	    "%s at node %u is process %u" /* CTIManager has it too */
+#define CM_FACT_SIPD	    "SIPD of %s at node %u: %u destinations, UDP %u, ping %u"
+#define CM_FACT_DESTINATION "destination %u of %s: %u port %u"
 #define CM_FACT_LINE	"%s/%s of %s at node %u: process %u"
 #define CM_FACT_FORWARD "forward of %s/%s: %s"
 #define CM_FACT_LINES	"lines of %s: %u"

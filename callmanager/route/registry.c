@@ -301,9 +301,11 @@ void cm_registry_facts(const struct cm_registry *r, struct sdl_facts *f)
 		for (const struct place *p = *row; p; p = p->next) {
 			const struct cm_registration *is = &p->is;
 
+			SDL_FACT(f, COPY, NULL, CM_FACT_PROCESS, is->device, is->node,
+				 is->device_pid.inst);
 			SDL_FACT(f, COPY, NULL, CM_FACT_DEVICE, is->device, is->node,
-				 is->device_pid.inst, is->generation, is->orphan, is->dormant,
-				 is->group[0], is->group[1], is->group[2]);
+				 is->generation, is->orphan, is->dormant, is->group[0],
+				 is->group[1], is->group[2]);
 			for (const struct line *l = p->lines; l < p->lines + is->lines_n; l++)
 				SDL_FACT(f, COPY, NULL, CM_FACT_LINE, l->number->dn,
 					 registry_partition_name(r, l->number->partition),

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "callmanager/route/facts.h"
 #include "common/base/checked.h"
 #include "common/base/gateway_timer.h"
 #include "common/base/same_text.h"
@@ -452,6 +453,19 @@ const CcRouteStep *cm_trunk_plan_next_turn(const struct cm_trunk_plan *plan, uin
 	return entry ? (const CcRouteStep *)entry->config : NULL;
 }
 
+static void trunk_facts(const struct cm_trunk *t, uint8_t node, struct sdl_facts *f)
+{
+	const TrunkConfig *c = t->config;
+
+	SDL_FACT(f, SETTING, NULL, CM_FACT_SIPD, c->name, node, (unsigned)t->destinations_n, c->udp,
+		 c->ping);
+	for (unsigned i = 0; i < t->destinations_n; i++)
+		SDL_FACT(f, LOADED, NULL, CM_FACT_DESTINATION, i, c->name, t->destination[i].ip,
+			 t->destination[i].port);
+	if (t->runs_here)
+		SDL_FACT(f, LOCAL, NULL, "%s at node %u: down %u", c->name, node, t->down);
+}
+
 void cm_trunk_plan_facts(const struct cm_trunk_plan *plan, struct sdl_facts *f)
 {
 	const struct tables *t = &plan->now;
@@ -462,9 +476,7 @@ void cm_trunk_plan_facts(const struct cm_trunk_plan *plan, struct sdl_facts *f)
 		for (uint32_t at = 0; (entry = roster_next(&by_name, tables[i], &at));)
 			SDL_FACT(f, LOADED, entry->config, "%s in route table %u", entry->name, i);
 	for (uint32_t at = 0; (entry = roster_next(&by_name, &t->trunks, &at));)
-		if (entry->trunk->runs_here)
-			SDL_FACT(f, LOCAL, NULL, "%s at node %u: down %u", entry->name, plan->node,
-				 entry->trunk->down);
+		trunk_facts(entry->trunk, plan->node, f);
 	for (uint32_t at = 0; (entry = roster_next(&by_name, &plan->turns, &at));)
 		SDL_FACT(f, SHARED, entry->config, "turn of route group %s", entry->name);
 }

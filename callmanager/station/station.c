@@ -124,8 +124,9 @@ void cm_station_facts(struct sdl_process *self, bool orphan, struct sdl_facts *f
 	const struct cm_station *s = sdl_data(self);
 	const struct sdl_pid pid = sdl_self(self);
 
-	SDL_FACT(f, FOR_CALLMANAGERS, NULL, CM_FACT_DEVICE, s->name, pid.node, pid.inst,
-		 s->generation, orphan, s->dormant, s->group[0], s->group[1], s->group[2]);
+	SDL_FACT(f, FOR_CALLMANAGERS, NULL, CM_FACT_PROCESS, s->name, pid.node, pid.inst);
+	SDL_FACT(f, FOR_CALLMANAGERS, NULL, CM_FACT_DEVICE, s->name, pid.node, s->generation,
+		 orphan, s->dormant, s->group[0], s->group[1], s->group[2]);
 	if (!orphan) /* which gets other lines when it is opened again */
 		SDL_FACT(f, SETTING, NULL, CM_FACT_LINES, s->name, s->lines_n);
 	for (const struct cm_station_line *l = s->lines; l < s->lines + s->lines_n; l++) {

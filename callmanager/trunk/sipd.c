@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "callmanager/route/facts.h"
 #include "callmanager/route/trunk_plan.h"
 #include "callmanager/trunk/sip_cdpc.h"
 #include "callmanager/wire/wire.h"
@@ -129,6 +130,17 @@ static void put_reason(struct sdl_text *text, const struct destination *to)
 		sdl_text_put(text, " no connection");
 	else
 		sdl_text_put(text, " responds with %u", to->reason);
+}
+
+static void facts(struct sdl_process *self, struct sdl_facts *f)
+{
+	const struct sipd *d = sdl_data(self);
+
+	SDL_FACT(f, SETTING, NULL, CM_FACT_SIPD, d->name, sdl_self(self).node, (unsigned)d->n,
+		 d->udp, d->ping);
+	for (unsigned i = 0; i < d->n; i++)
+		SDL_FACT(f, SETTING, NULL, CM_FACT_DESTINATION, i, d->name,
+			 d->destination[i].address.ip, d->destination[i].address.port);
 }
 
 static void about(struct sdl_process *self, struct sdl_text *text)
@@ -433,4 +445,5 @@ const struct sdl_type cm_sipd = {
 	.rows = rows,
 	.rows_n = sizeof(rows) / sizeof(rows[0]),
 	.about = about,
+	.facts = facts,
 };
