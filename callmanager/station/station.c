@@ -139,8 +139,11 @@ void cm_station_facts(struct sdl_process *self, bool orphan, struct sdl_facts *f
 		SDL_FACT(f, SETTING, NULL, CM_FACT_OPTIONS, l->dn, l->partition, s->name,
 			 l->cti_allowed, l->auto_answer, l->headset, l->pickup_group,
 			 l->css_n ? l->css[0] : "", l->css_n > 1 ? l->css[1] : "");
-		SDL_FACT(f, LOCAL, NULL, "use of %s on %s: dormant %u, watched %u, auto-accept %u",
-			 l->dn, s->name, s->dormant, l->watchers.n > 0, l->auto_accept != 0);
+		if (!orphan) /* a restart ends its wait for its owners */
+			SDL_FACT(f, LOCAL, NULL,
+				 "%s of %s at node %u: dormant %u, watched %u, auto-accept %u",
+				 l->dn, s->name, pid.node, s->dormant, l->watchers.n > 0,
+				 l->auto_accept != 0);
 		if (cm_is_phone(s->kind))
 			SDL_FACT(f, SETTING, NULL, CM_FACT_LAMP, l->dn, l->partition,
 				 l->message_waiting);

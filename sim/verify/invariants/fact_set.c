@@ -112,15 +112,18 @@ static void read_process(void *arg, struct sdl_process *process)
 	struct reading *r = arg;
 	const struct sdl_type *type = sdl_process_type(process);
 	const char *label = sdl_process_label(process);
+	const bool is_device =
+		type == &cm_station_d || type == &cm_sip_station_d || type == &cm_cti_station_d;
 	/* A provider does not return to its first CTIManager, and a gateway need not (GWY-03). */
 	const bool moves = r->program->app == SDL_APP_CTIMANAGER || type == &cm_mgcpd;
 
 	if (type->facts)
 		type->facts(process, &r->sink);
-	if (*label && type->states)
+	/* A device describes itself and its lines. */
+	if (*label && type->states && !is_device && type != &cm_line_control)
 		SDL_FACT(&r->sink, LOCAL, NULL, "%s %s at node %u: %s", type->name, label,
 			 moves ? 0 : r->program->node, type->states[sdl_state(process)].name);
-	if (type == &cm_station_d || type == &cm_sip_station_d || type == &cm_cti_station_d)
+	if (is_device)
 		read_device(r, label);
 }
 
