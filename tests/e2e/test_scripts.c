@@ -634,6 +634,7 @@ static const struct {
 	{ "--seeds none --suite --unreached", "--unreached needs seeds", 2 },
 	{ "--scratch \"$ROOT\"/scratch", "must be outside the source tree", 2 },
 	{ "--in callmanager/reg", "no mutation in callmanager/reg; the areas are", 1 },
+	{ "--omissions --suite", "--omissions cannot be used with --suite", 2 },
 	{ "--jobs 0", "--jobs: expected a positive number", 2 },
 	{ "--count 0", "--count: expected a positive number", 2 },
 	{ "--count -1", "--count: expected a positive number", 2 },
@@ -737,6 +738,49 @@ START_TEST(mutate_explores_each_mutation_with_the_seeds_that_reach_it)
 }
 END_TEST
 
+/* The same explorer with a runtime. Its process sends Needed and Spare while it handles Asked. */
+static const char *const signaling_tree[][2] = {
+	{ "common/msg/address.h",
+	  "enum { SDL_APP_CALLMANAGER = 100, SDL_APP_CTIMANAGER = 200 };\n" },
+	{ "sdl/core/core.h",
+	  "#pragma once\n#include <stdbool.h>\n#include <stdint.h>\n#define SIGNAL_COUNT 4\n"
+	  "struct named { const char *name; };\n"
+	  "struct sdl_process { struct { int app; } pid; struct { struct named *def; } *type; };\n"
+	  "static struct named names[] = { \"Line\", \"Asked\", \"Needed\", \"Spare\" };\n"
+	  "#define signal_def(n) (names + (n))\n" },
+	{ "sdl/core/send.c",
+	  "#include \"sdl/core/core.h\"\nint sent;\n"
+	  "void send_packed(struct sdl_process *self, int number) { sent += number == 2; }\n" },
+	{ "sdl/core/program.c",
+	  "#include \"sdl/core/core.h\"\nextern int sent;\nstruct sig { int number; };\n"
+	  "void send_packed(struct sdl_process *, int);\n"
+	  "static struct named *def = names;\n"
+	  "static struct sdl_process line = { { 100 }, (void *)&def };\n"
+	  "void run(struct sig *sig) { send_packed(&line, 2); send_packed(&line, 3); }\n"
+	  "int f(int seed) { sent = 0; if (seed > 1) run(&(struct sig){ 1 });\n"
+	  "  return seed > 1 && !sent ? -1 : seed % 3; }\n" },
+	{ "Makefile", "build/rehome: main.c sdl/core/*.c sim/verify/explore/explore_result.c\n"
+		      "\t$(CC) -w -I. -o $@ $^\n"
+		      "lint-flags:\n" },
+};
+
+START_TEST(mutate_draws_the_omissions_that_seeds_reach)
+{
+	ck_assert_int_eq(run("mkdir -p sim/verify/explore sdl/core common/msg"), 0);
+	for (size_t i = 0; i < sizeof(mutated_tree) / sizeof(mutated_tree[0]); i++)
+		write_file(mutated_tree[i][0], mutated_tree[i][1]);
+	for (size_t i = 0; i < sizeof(signaling_tree) / sizeof(signaling_tree[0]); i++)
+		write_file(signaling_tree[i][0], signaling_tree[i][1]);
+	ck_assert_int_eq(run("mkdir tree && mv .git [!t]* tests tree"), 0);
+	ck_assert_int_eq(run(MUTATE "--omissions 2>/dev/null | sed 's/^ *. of 2 //' | sort"), 0);
+	ck_assert_str_eq(output,
+			 "2 mutations, 0 equivalent; of the others, exploration detects 1 (50%), "
+			 "and 1 survives\n"
+			 "explore    callmanager/Line/Asked/Needed  [WRONG in seed 2]\n"
+			 "survived   callmanager/Line/Asked/Spare  [reached by 2 of the seeds]\n");
+}
+END_TEST
+
 START_TEST(mutate_fails_if_its_scope_names_code_that_is_gone)
 {
 	write_file("callmanager/f.c", mutated_tree[0][1]);
@@ -783,6 +827,7 @@ int main(int argc, char **argv)
 		SUITE_LOOP(mutate_rejects_bad_options_before_it_builds, 0,
 			   sizeof(bad_mutate) / sizeof(bad_mutate[0])),
 		SUITE_CASE(mutate_explores_each_mutation_with_the_seeds_that_reach_it),
+		SUITE_CASE(mutate_draws_the_omissions_that_seeds_reach),
 		SUITE_CASE(mutate_fails_if_its_scope_names_code_that_is_gone),
 		SUITE_CASE(lua_is_found_under_each_name_but_only_in_version_5_4),
 		SUITE_CASE(lint_selects_new_files_with_and_without_git),
