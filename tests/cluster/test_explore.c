@@ -129,11 +129,12 @@ END_TEST
 
 START_TEST(the_first_seeds_check_the_state_of_all_programs_and_call_the_open_lines)
 {
-	static const enum watch_rule rules[] = { WATCH_TRUE_CAUSE,    WATCH_EVENT_NAMES,
-						 WATCH_PROVIDER_LOST, WATCH_HEARTBEATS,
-						 WATCH_REST_OPENS,    WATCH_REST_SETTINGS,
-						 WATCH_PROOF_OFFERED, WATCH_PROOF_MEDIA,
-						 WATCH_SIGNAL_FIELDS, WATCH_SIGNAL_ASKED };
+	static const enum watch_rule rules[] = {
+		WATCH_TRUE_CAUSE,    WATCH_EVENT_NAMES,	  WATCH_PROVIDER_LOST, WATCH_HEARTBEATS,
+		WATCH_REST_OPENS,    WATCH_REST_SETTINGS, WATCH_PROOF_OFFERED, WATCH_PROOF_MEDIA,
+		WATCH_SIGNAL_FIELDS, WATCH_SIGNAL_ASKED,  WATCH_VIEW,	       WATCH_EVENT_ONCE,
+		WATCH_EVENT_DUE,     WATCH_SCREEN,	  WATCH_REFUSAL
+	};
 
 	for (uint64_t seed = 1; seed <= 10; seed++) {
 		struct trial t = { .plan = &plan, .coverage = &coverage };

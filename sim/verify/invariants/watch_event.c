@@ -53,7 +53,9 @@ static bool is_transient(uint16_t event)
 
 void watch_event_entry(struct watch *w, const struct sdl_record_entry *e)
 {
-	const bool notifies = e->kind == SDL_REC_IN && e->app == SDL_APP_CTIMANAGER;
+	const bool notifies = e->number == SIG_CtiDeviceDataPassThroughNotify
+				      ? e->app == SDL_APP_CALLMANAGER
+				      : e->kind == SDL_REC_IN && e->app == SDL_APP_CTIMANAGER;
 	const struct cti_relay *as = notifies ? msg_cti_event(e->number) : NULL;
 	ProtobufCMessage *m;
 
@@ -81,8 +83,8 @@ static bool take_due(struct watch_app *a, const struct sdl_record_entry *e, cons
 	for (size_t i = 0; i < a->dues_n; i++) {
 		struct app_due *due = &a->dues[i];
 
-		if (due->event == e->number && due->tag.seq == e->tag.seq &&
-		    sdl_pid_equal(due->tag.origin, e->tag.origin) && !strcmp(due->device, device)) {
+		if (due->event == e->number && watch_same_tag(due->tag, e->tag) &&
+		    !strcmp(due->device, device)) {
 			*due = a->dues[--a->dues_n];
 			return true;
 		}
@@ -154,8 +156,7 @@ static void forget(struct watch_app *a, struct app_view *v)
 	*v = a->views[--a->views_n];
 }
 
-static bool told_call(const struct watch *w, struct watch_app *a, uint16_t event,
-		      const CallEvent *m)
+static bool told_call(struct watch *w, struct watch_app *a, uint16_t event, const CallEvent *m)
 {
 	struct app_view *v = watch_view_of(a, m->call_handle);
 	bool news = !v || v->new_gci || v->last->line_handle != m->line_handle ||
@@ -176,6 +177,11 @@ static bool told_call(const struct watch *w, struct watch_app *a, uint16_t event
 		v->new_gci = true;
 		return news;
 	}
+	if (v && !m->remote && !v->last->remote && event != SIG_ExistingCall &&
+	    event != SIG_NewCall)
+		watch_check(w, WATCH_EVENT_DUE,
+			    v->last->global_call_handle == m->global_call_handle,
+			    "%s got no GlobalCallHandleChanged for %s", a->name, m->device);
 	if (!v) {
 		a->views = watch_more(a->views, a->views_n, sizeof(*v));
 		v = &a->views[a->views_n++];
@@ -189,7 +195,9 @@ static bool told_call(const struct watch *w, struct watch_app *a, uint16_t event
 	v->told_ns = w->now_ns;
 	v->refusal = 0;
 	v->new_gci = false;
-	return news || event == SIG_ExistingCall;
+	/* A run with the timing of a release has its repeated reports of parties. */
+	return news || event == SIG_ExistingCall ||
+	       sim_host_options(w->host)->timing != MSG_TIMING_UNIFORM;
 }
 
 static bool told_stream(struct watch_app *a, uint16_t event, const MediaEvent *m)

@@ -47,6 +47,8 @@ struct watch_place {
 	int64_t since_ns;
 	int64_t keyed_ns; /* when a number was last given to a SIP phone, a key or the whole */
 	struct watch_keepalive keepalive;
+	uint32_t shown_call; /* the last one whose parties it was sent, and their hash */
+	uint64_t shown_parties;
 	uint64_t forwards; /* the lines that it shows as forwarded, as bits by index */
 };
 
@@ -169,8 +171,7 @@ struct watch {
 	struct watch_relay { /* a signal that has not been passed on so far */
 		struct sdl_pid at;
 		struct sdl_tag tag;
-		uint16_t signal;
-		uint8_t follower;
+		uint16_t signal, follower;
 	} * relays;
 	size_t relays_n;
 	struct watch_copies *copies;   /* NULL until it is needed */

@@ -3,28 +3,36 @@
 
 #include "callmanager/sip/sip_station_view.h"
 #include "callmanager/station/phone.h"
+#include "common/base/hash.h"
 #include "sdl/view/fields.h"
 #include "sim/phone/sccp_phone.h"
 #include "sim/phone/sip_phone.h"
 
+static uint64_t parties(const char *calling, const char *called)
+{
+	return hash64_text(hash64_text(0, calling ? calling : ""), called ? called : "");
+}
+
+/* A simulated phone keeps neither forwards nor parties. */
 void watch_screen_entry(struct watch *w, const struct sdl_record_entry *e)
 {
-	struct watch_place *place;
-	ProtobufCMessage *m;
-	uint64_t bit;
+	const bool shown = e->number == SIG_StationForwardStat ||
+			   e->number == SIG_StationCallInfo || e->number == SIG_StationRegisterAck;
+	struct watch_place *place = shown ? watch_place_of(w, e->to) : NULL;
+	ProtobufCMessage *m =
+		place ? sdl_fields_unpack(e->number, e->payload, e->payload_len) : NULL;
+	const StationForwardStat *forward = (StationForwardStat *)m;
+	const StationCallInfo *info = (StationCallInfo *)m;
 
-	if (e->number != SIG_StationForwardStat && e->number != SIG_StationRegisterAck)
-		return;
-	if (!(place = watch_place_of(w, e->to)))
-		return;
-	if (e->number == SIG_StationRegisterAck) {
+	if (m && e->number == SIG_StationForwardStat) {
+		place->forwards &= ~(UINT64_C(1) << forward->line % 64);
+		place->forwards |= (uint64_t) !!forward->on << forward->line % 64;
+	} else if (m && e->number == SIG_StationCallInfo) {
+		place->shown_call = info->call_reference;
+		place->shown_parties = parties(info->calling_party, info->called_party);
+	} else if (m) {
 		place->forwards = 0;
-		return;
 	}
-	m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
-	bit = UINT64_C(1) << ((StationForwardStat *)m)->line % 64;
-	place->forwards =
-		((StationForwardStat *)m)->on ? place->forwards | bit : place->forwards & ~bit;
 	sdl_fields_free(&m);
 }
 
@@ -59,6 +67,14 @@ static void check_sccp(struct watch *w, const struct cm_phone *station, struct s
 			expect(w, s, "receiving", phone->base.voice.receiving, c->media.open);
 			expect(w, s, "sending", phone->base.voice.transmitting, c->media.sending);
 		}
+		if (place &&
+		    (state == STATION_CALL_STATE_VALUE__Connected || cm_phone_call_waits(c)))
+			expect(w, s, "having the right parties",
+			       place->shown_call == c->ci
+				       ? place->shown_parties ==
+						 parties(c->parties.calling, c->parties.called)
+				       : place->shown_call != 0,
+			       true);
 		rings |= cm_phone_call_waits(c);
 		tone |= c->state == CTI_CALL_STATE__DIALTONE || c->state == CTI_CALL_STATE__BUSY ||
 			c->state == CTI_CALL_STATE__REORDER ||
@@ -88,6 +104,8 @@ static void check_sip(struct watch *w, struct sdl_process *station, struct sip_p
 		if (c->state == CTI_CALL_STATE__CONNECTED || c->state == CTI_CALL_STATE__ONHOLD ||
 		    cm_phone_call_waits(c))
 			expect(w, s, "the presence of a call", shown != NULL, true);
+		if (shown && shown->state == SIP_RINGING)
+			expect(w, s, "ringing", true, c->state == CTI_CALL_STATE__ACCEPTED);
 		if (shown && !shown->try_again)
 			expect(w, s, "held", shown->state == SIP_HELD,
 			       c->state == CTI_CALL_STATE__ONHOLD || c->held);

@@ -11,6 +11,11 @@
 #include "callmanager/station/station.h"
 #include "sim/verify/invariants/watch_app_private.h"
 
+static inline bool watch_same_tag(struct sdl_tag a, struct sdl_tag b)
+{
+	return a.seq == b.seq && sdl_pid_equal(a.origin, b.origin);
+}
+
 /* watch_view.c */
 void watch_view_entry(struct watch *w, const struct sdl_record_entry *e);
 void watch_view_look(struct watch *w);
