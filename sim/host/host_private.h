@@ -224,7 +224,7 @@ struct sim_host {
 	bool standing;
 	bool separate; /* a point has been set at a signal that a mass failover would combine */
 	unsigned damage;
-	bool noisy; /* see sim_host_noise */
+	bool noisy;    /* see sim_host_noise */
 	bool unpolled; /* the programs must look at the database soon */
 };
 

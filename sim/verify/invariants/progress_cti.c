@@ -267,7 +267,7 @@ static bool is_idle(const struct watch *w, const struct sim_device *d)
 }
 
 /* EXM-21: a profile's lines are refused until the phone restarts. A call delays that, and so can a
- * tone or a broken path that the CallManager does not know of. REST_LOGINS requires the restart. */
+ * tone or a broken path that the CallManager does not know of. PEERS requires the restart. */
 static bool awaits_restart(const struct watch *w, const struct sim_device *d)
 {
 	if (!d->extension_mobility)
