@@ -78,18 +78,18 @@ void watch_event_entry(struct watch *w, const struct sdl_record_entry *e)
 	sdl_fields_free(&m);
 }
 
+/* Takes the newest that fits, because an older one may precede the opening of the line. */
 static bool take_due(struct watch_app *a, const struct sdl_record_entry *e, const char *device)
 {
-	for (size_t i = 0; i < a->dues_n; i++) {
-		struct app_due *due = &a->dues[i];
+	struct app_due *newest = NULL;
 
+	for (struct app_due *due = a->dues; due && due < a->dues + a->dues_n; due++)
 		if (due->event == e->number && watch_same_tag(due->tag, e->tag) &&
-		    !strcmp(due->device, device)) {
-			*due = a->dues[--a->dues_n];
-			return true;
-		}
-	}
-	return false;
+		    !strcmp(due->device, device) && (!newest || due->at_ns > newest->at_ns))
+			newest = due;
+	if (newest)
+		*newest = a->dues[--a->dues_n];
+	return newest != NULL;
 }
 
 static bool was_watching(const struct app_device *d, const struct app_due *due)

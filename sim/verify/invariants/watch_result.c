@@ -8,6 +8,8 @@
 #include "sim/host/fault/replication.h"
 #include "sim/verify/invariants/progress.h"
 
+#define LATENCY_NS INT64_C(1000000)
+
 /* DEV-07: a SIP phone without a matching dial rule responds only when its dial timer expires. */
 static bool dials_slowly(struct watch_app *a, const struct app_request *r)
 {
@@ -51,7 +53,7 @@ static void blame(struct watch_app *a, const struct app_request *r, uint32_t res
 	struct app_line *l = watch_line_by_handle(a, r->handle, &d);
 	struct app_view *v = watch_view_of(a, r->handle);
 
-	if (r->signal == SIG_LineOpen ||
+	if (!r->handle || r->signal == SIG_LineOpen ||
 	    (v && signal_def(r->signal)->message == &call_with_others__descriptor))
 		return;
 	if (r->of_call && v && !v->last->remote && v->told_ns < r->asked_ns &&
@@ -78,7 +80,7 @@ static bool is_explained(struct watch *w, struct watch_app *a, const struct app_
 			 uint32_t result)
 {
 	const bool opens = r->signal == SIG_ClientDeviceOpen;
-	const struct app_device *d = opens ? NULL : device_of(a, r);
+	const struct app_device *d = opens || !r->handle ? NULL : device_of(a, r);
 	const struct sim_device *device = opens ? sim_topology_find_device(w->topology, r->name)
 					  : d	? d->device
 						: NULL;
@@ -119,9 +121,11 @@ static bool is_explained(struct watch *w, struct watch_app *a, const struct app_
 	case CTIERR_ASSOCIATED_LINE_NOT_OPEN:
 	case CTIERR_DEVICE_OUT_OF_SERVICE:
 	case CTIERR_LINE_OUT_OF_SERVICE:
-	case CTIERR_CLUSTER_LINK_FAILURE:
 		blame(a, r, result, true);
 		return true;
+	case CTIERR_CLUSTER_LINK_FAILURE:
+		return w->split ||
+		       MAX(w->progress->link_ns, w->progress->fault_ns) >= r->asked_ns - LATENCY_NS;
 	default:
 		blame(a, r, result, false);
 		return true;
