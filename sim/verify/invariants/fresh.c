@@ -113,6 +113,8 @@ static bool settle(struct watch *w, enum watch_rule rule, unsigned how,
 	while (!ok && sim_host_now(w->host) < end_ns) {
 		if (!pass(w, ROUND_NS))
 			return false;
+		if (!all_ready(w)) /* a crash point may still have been set */
+			sim_host_revive(w->host, true);
 		ok = all_ready(w) && (!before || is_same(w, how, before, NULL, 0)) &&
 		     watch_copies_agree(w, why, sizeof(why));
 	}
