@@ -136,7 +136,9 @@ static bool wants_provider(const struct watch *w, const struct watch_app *a)
 	for (const struct app_login *l = a->login; a->shipped && l < a->login + WATCH_PROVIDERS;
 	     l++)
 		may |= l->user && !l->wrong && !l->another &&
-		       watch_in_user_group_now(w, l->user, ENABLED_GROUP);
+		       watch_in_user_group_now(w, l->user, ENABLED_GROUP) &&
+		       (l->encrypted || !secure(w) ||
+			!watch_in_user_group_now(w, l->user, SECURE_GROUP));
 	return a->provider_asked || may;
 }
 
