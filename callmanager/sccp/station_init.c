@@ -1,4 +1,5 @@
 /* StationInit: the door for SCCP phones. */
+#include "callmanager/route/admission.h"
 #include "callmanager/station/phone_door.h"
 
 enum { READY = 0 };
@@ -40,6 +41,7 @@ static void token(struct sdl_process *self, struct sdl_pid phone, bool granted)
 	StationRegisterTokenReject rej = STATION_REGISTER_TOKEN_REJECT__INIT;
 
 	rej.wait_s = (uint32_t)param_value(sdl_params(self), PARAM_STATION_RETRY_INTERVAL);
+	rej.has_full = rej.full = !cm_admission_room(self);
 	if (granted)
 		sdl_send(self, phone, SIG_StationRegisterTokenAck, NULL);
 	else

@@ -1,4 +1,5 @@
 /* SIPStationInit: the registrar for SIP phones: whom it admits, it makes a SIPStationD for. */
+#include "callmanager/route/admission.h"
 #include "callmanager/station/phone_door.h"
 
 enum { READY = 0 };
@@ -48,6 +49,7 @@ static void fail(struct sdl_process *self, struct sdl_pid phone, uint16_t number
 		failure.group = device->group;
 		failure.n_group = device->n_group;
 	}
+	failure.has_full = failure.full = number == SIG_SipTokenFailure && !cm_admission_room(self);
 	sdl_send(self, phone, number, &failure);
 }
 

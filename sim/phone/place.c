@@ -203,7 +203,7 @@ void sim_place_registered(struct sdl_process *self, struct phone_place *p, struc
 	p->station = station;
 	if (!srst_is_router(station.node))
 		sdl_timer_stop(self, SIG_StationRebootTimer);
-	p->missed = p->denials = 0;
+	p->missed = 0;
 	p->keepalive_s = keepalive_s > 0 ? keepalive_s : 1;
 	sim_place_done(self, p, false);
 	sim_connection_supervise(self);

@@ -10,8 +10,6 @@
 #include "common/msg/messages.h"
 #include "sim/phone/phone.h"
 
-#define PHONE_DENIALS_MAX 3
-
 struct phone_place {
 	uint8_t group_n;
 	uint8_t group[PHONE_GROUP_MAX]; /* first = primary */
@@ -26,7 +24,6 @@ struct phone_place {
 	bool booting;			/* does so */
 	uint8_t missed;			/* keepalives without an answer */
 	uint8_t regroups;		/* responses in a row that gave it another group */
-	uint8_t denials; /* tokens that it was refused in SRST, up to PHONE_DENIALS_MAX */
 	uint32_t keepalive_s;
 
 	/* The group that it reads when it boots; 0 = no member. */

@@ -208,18 +208,18 @@ int sim_phone_on_token(struct sdl_process *self, const struct sdl_signal *sig)
 	return phone->protocol->idle(self) ? unregister(self, true) : sim_phone_drop_target(self);
 }
 
-int sim_phone_token_refused(struct sdl_process *self, const struct sdl_signal *sig, uint32_t wait_s)
+int sim_phone_token_refused(struct sdl_process *self, const struct sdl_signal *sig, uint32_t wait_s,
+			    bool full)
 {
 	struct sim_phone *phone = sdl_data(self);
 
 	if (sig->from.node != phone->place.target)
 		return PHONE_TOKEN;
-	/* WAN-08: a member that keeps refusing is not just busy, and another one may have room. */
-	if (phone->place.denials == PHONE_DENIALS_MAX) {
+	/* WAN-08: another member may have room. */
+	if (full && sim_srst_active(self)) {
 		phone->place.refused |= PHONE_NODE_BIT(phone->place.target);
 		return sim_phone_settle_in(self, sim_phone_drop_target(self));
 	}
-	phone->place.denials += sim_srst_active(self);
 	sim_place_stay(self, &phone->place, (int64_t)wait_s * NS_PER_S / sdl_params(self)->speed);
 	return PHONE_REGISTERED;
 }

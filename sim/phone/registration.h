@@ -112,8 +112,8 @@ int sim_phone_registered(struct sdl_process *self, struct sdl_pid station, const
 int sim_phone_rejected(struct sdl_process *self, const char *why, const uint32_t *group,
 		       size_t group_n);
 /* While in TOKEN: the better member does not want it before that. */
-int sim_phone_token_refused(struct sdl_process *self, const struct sdl_signal *sig,
-			    uint32_t wait_s);
+int sim_phone_token_refused(struct sdl_process *self, const struct sdl_signal *sig, uint32_t wait_s,
+			    bool full);
 /* While UNREGISTERING: it is, and registers where it wanted to. */
 int sim_phone_unregistered(struct sdl_process *self);
 /* While UNREGISTERING: a call was quicker; the end of that brings us back here. */

@@ -170,7 +170,7 @@ static int on_token_reject(struct sdl_process *self, const struct sdl_signal *si
 {
 	const StationRegisterTokenReject *reject = sig->msg;
 
-	return sim_phone_token_refused(self, sig, reject->wait_s);
+	return sim_phone_token_refused(self, sig, reject->wait_s, reject->full);
 }
 
 static int on_unregister_ack(struct sdl_process *self, const struct sdl_signal *sig)

@@ -203,7 +203,7 @@ static int on_token_failure(struct sdl_process *self, const struct sdl_signal *s
 {
 	const SipRegisterFailure *failure = sig->msg;
 
-	return sim_phone_token_refused(self, sig, failure->retry_after_s);
+	return sim_phone_token_refused(self, sig, failure->retry_after_s, failure->full);
 }
 
 static int on_notify(struct sdl_process *self, const struct sdl_signal *sig)
