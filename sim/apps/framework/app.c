@@ -62,7 +62,7 @@ static void remove_device(struct sim_app *app, struct app_device *device, bool r
 static void on_device_answer(struct sim_app *app, struct app_device *device,
 			     const struct cti_event *e)
 {
-	bool closed = device->closing && !e->result;
+	bool closed = !e->result && (device->closing || !strcmp(e->request, "DeviceClose"));
 	bool refused = !device->closing && e->result;
 
 	if (closed || (refused && !device->handle))
@@ -84,7 +84,8 @@ static void on_register_answer(const struct app_asked *asked, const struct cti_e
 
 static void on_line_answer(struct sim_app *app, struct app_line *line, const struct cti_event *e)
 {
-	bool closed = line->closing && !e->result;
+	/* A second close is refused at once, which ends `closing` before the first is answered. */
+	bool closed = !e->result && (line->closing || !strcmp(e->request, "LineClose"));
 	bool refused = !line->closing && e->result;
 
 	if (e->result == CTIERR_LINE_ALREADY_OPENED)
