@@ -209,6 +209,7 @@ void explore_worker(struct explore *x, unsigned number)
 	struct explore_shared *s = x->shared;
 	struct explore_job *job = &s->job[number];
 
+	trial_prepare_heap();
 	start_pool();
 	if (atomic_load(&job->doing) == EXPLORE_INHERITS)
 		work(x, job, inherit);

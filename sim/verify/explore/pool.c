@@ -1,6 +1,7 @@
 #include "sim/verify/explore/pool.h"
 
 #include <protobuf-c/protobuf-c.h>
+#include <pthread.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
@@ -8,6 +9,7 @@
 
 #define FINE_MAX  512 /* sizes are multiples of 16 up to this, and then of 256 */
 #define BLOCK_MAX 8192
+#define HUGE_PAGE (2 << 20)
 #define CHUNK	  32768 /* holds blocks of one size */
 
 void *libc_malloc(size_t size) __asm__("__real_malloc");
@@ -29,12 +31,21 @@ static struct spare {
 	const void *mark; /* `spares`, to detect a double free or a write after free */
 } * spares[BLOCK_MAX / 16 + 1];
 static uint16_t sizes[POOL_SIZE / CHUNK];
-static size_t chunks;
+static size_t chunks, inherited;
+
+/* A child uses new pages, because a write to an inherited one copies it. */
+static void leave_inherited(void)
+{
+	inherited = chunks += HUGE_PAGE / CHUNK - chunks % (HUGE_PAGE / CHUNK);
+	memset(spares, 0, sizeof(spares));
+}
 
 static bool add_chunk(size_t size)
 {
-	if (chunks == POOL_SIZE / CHUNK)
+	if (chunks >= POOL_SIZE / CHUNK)
 		return false;
+	if (!chunks)
+		pthread_atfork(NULL, NULL, leave_inherited);
 	sizes[chunks] = (uint16_t)size;
 	for (size_t i = CHUNK / size; i--;) {
 		struct spare *s = (void *)(pool_memory + chunks * CHUNK + i * size);
@@ -82,6 +93,8 @@ void pool_free(void *block)
 	}
 	if (s->mark == spares)
 		abort();
+	if ((char *)block < pool_memory + inherited * CHUNK)
+		return;
 	*s = (struct spare){ spares[size / 16], spares };
 	spares[size / 16] = s;
 }

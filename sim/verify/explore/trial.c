@@ -232,7 +232,7 @@ static void count_whole(struct watch *watch)
 
 /* Keeps freed memory, above all the event log, or each seed faults its pages in again. So does each
  * seed that follows a fork, unless they are huge pages. */
-static void prepare_heap(void)
+void trial_prepare_heap(void)
 {
 	static bool prepared;
 	char *from;
@@ -256,7 +256,7 @@ void trial_run(struct trial *trial)
 	struct sim_error err = { 0 };
 	bool begun;
 
-	prepare_heap();
+	trial_prepare_heap();
 	setitimer(ITIMER_PROF, &(struct itimerval){ .it_value.tv_sec = TRIAL_S }, NULL);
 	trial->rare_after = 0;
 	trial->waited_ns = -1;

@@ -36,5 +36,7 @@ struct trial {
 
 /* What takes two minutes hangs: SIGALRM ends the process. */
 void trial_run(struct trial *trial);
+/* trial_run() calls this. An earlier call also covers what is allocated meanwhile. */
+void trial_prepare_heap(void);
 
 #endif
