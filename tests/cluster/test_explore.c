@@ -230,10 +230,14 @@ static void leave(void)
 	ck_assert_ptr_nonnull(mkdtemp(place));
 	snprintf(base, sizeof(base), "%s/breach", place);
 	snprintf(scenario, sizeof(scenario), "%s.lua", base);
-	while (seed <= SEEDS && !fails(seed, MISTAKE, &breach))
-		seed++;
+	for (; seed <= SEEDS; seed++) {
+		if (!fails(seed, MISTAKE, &breach))
+			continue;
+		if (!strcmp(watch_rule_clause(breach.rule), "CMF-06"))
+			break;
+		plan_free(&plan); /* it has violated another invariant first */
+	}
 	ck_assert_uint_le(seed, SEEDS);
-	ck_assert_str_eq(watch_rule_clause(breach.rule), "CMF-06");
 	steps_n = plan.steps_n;
 	ck_assert(explore_leave(&plan, &breach, MISTAKE, true, base, &unsaved));
 }
