@@ -202,8 +202,10 @@ static void on_fault(struct watch *w, const struct sim_fault *f)
 	progress_step(w, &g->fault_ns);
 	if (!w->phone_params.speed)
 		return;
-	if (sim_fault_def(f->kind)->target == FAULT_ON_DATABASE)
+	if (sim_fault_def(f->kind)->target == FAULT_ON_DATABASE) {
 		unsure_ns = 2 * progress_timer(w, PARAM_DATABASE_POLL_INTERVAL);
+		g->database_ns = w->now_ns;
+	}
 	/* Only a later heartbeat reveals a frame that was lost with its connection. */
 	if (sim_fault_has(f, FAULT_DISCONNECTS))
 		unsure_ns = detection_ns(w);

@@ -279,14 +279,16 @@ static bool awaits_restart(const struct watch *w, const struct sim_device *d)
 }
 
 /* CMF-07: a CallManager releases a device only to a member that it has a link to. A member that has
- * refused it is not asked again (CMF-11), and a new group applies to the next registration (USR-07). */
+ * refused it is not asked again (CMF-11), and a new group applies to the next registration (USR-07)
+ * at which the database can be read. */
 static bool may_move(const struct watch *w, const struct app_device *d, uint8_t to)
 {
 	const struct sim_program *from = progress_running(w, (uint8_t)d->node, SDL_APP_CALLMANAGER);
+	const int64_t since_ns = watch_registered(w, d->device, d->node);
 
 	return is_idle(w, d->device) && (!from || d->node == to || reaches(w, from, to)) &&
 	       !watch_was_full(w, to) &&
-	       !watch_regrouped_since(w, watch_registered(w, d->device, d->node));
+	       !watch_regrouped_since(w, w->progress->database_ns >= since_ns ? 0 : since_ns);
 }
 
 static void check_device(const struct subject *s, const struct app_device *d)
@@ -295,6 +297,7 @@ static void check_device(const struct subject *s, const struct app_device *d)
 	const bool phone = d->device->kind == SIM_PHONE;
 	const uint8_t best = phone ? place_of_phone(s, d->device) : place_of_port(s, d->device);
 	bool serves = d->service == TOLD_IN_SERVICE;
+	uint8_t members[SIM_TOPOLOGY_MEMBERS] = { 0 };
 
 	/* MED-07: otherwise it depends on the registrations of other applications. */
 	if (!best ||
@@ -302,10 +305,12 @@ static void check_device(const struct subject *s, const struct app_device *d)
 		return;
 	for (size_t i = 0; i < d->lines_n; i++)
 		serves &= d->lines[i].service == TOLD_IN_SERVICE || awaits_restart(w, d->device);
-	/* A registration with calls stays where it is, even out of the CTIManager's reach. */
+	/* A registration with calls stays where it is, even out of the CTIManager's reach or its group. */
+	watch_members(w, d->device, members);
 	for (const struct watch_station *t = w->stations; t && t < w->stations + w->stations_n; t++)
 		if (!serves && t->device == d->device && watch_calls_at(w->calls, t->pid) &&
-		    !reaches(w, s->ctimanager, t->pid.node))
+		    (!reaches(w, s->ctimanager, t->pid.node) ||
+		     !memchr(members, t->pid.node, sizeof(members))))
 			return;
 	if (!progress_due(w, serves && d->node == best, s->since_ns, s->timers_ns))
 		return;

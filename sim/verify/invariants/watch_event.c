@@ -79,13 +79,16 @@ void watch_event_entry(struct watch *w, const struct sdl_record_entry *e)
 }
 
 /* Takes the newest that fits, because an older one may precede the opening of the line. */
-static bool take_due(struct watch_app *a, const struct sdl_record_entry *e, const char *device)
+static bool take_due(struct watch_app *a, const struct sdl_record_entry *e,
+		     const ProtobufCMessage *m)
 {
 	struct app_due *newest = NULL;
 
 	for (struct app_due *due = a->dues; due && due < a->dues + a->dues_n; due++)
 		if (due->event == e->number && watch_same_tag(due->tag, e->tag) &&
-		    !strcmp(due->device, device) && (!newest || due->at_ns > newest->at_ns))
+		    !strcmp(due->device, sdl_field_device(m)) &&
+		    (!*due->dn || sdl_field_is(m, "dn", due->dn)) &&
+		    (!newest || due->at_ns > newest->at_ns))
 			newest = due;
 	if (newest)
 		*newest = a->dues[--a->dues_n];
@@ -260,7 +263,7 @@ void watch_event_told(struct watch *w, struct watch_app *a, const struct sdl_rec
 		      const ProtobufCMessage *m)
 {
 	const uint16_t event = e->number;
-	const bool caused = msg_cti_event_told(event) && take_due(a, e, sdl_field_device(m));
+	const bool caused = msg_cti_event_told(event) && take_due(a, e, m);
 	bool news = true;
 
 	if (event == SIG_ProviderDeviceConfigurationChanged)

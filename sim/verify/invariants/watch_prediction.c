@@ -13,6 +13,7 @@
 #include "sim/state/calls_place.h"
 #include "sim/topology/trunk_place.h"
 
+#define SETTLE_NS   INT64_C(3000000)
 #define LOOK_NS	    INT64_C(2000000000)
 #define RESULT_SIZE 8192
 
@@ -256,6 +257,9 @@ void watch_prediction(struct watch *w)
 
 	if (!w->story || w->breach.broken || !x.order.caller || (hash >> 8) % 5 > 1 ||
 	    !choose_any_number(w, hash, x.number))
+		return;
+	/* A request of the last step could otherwise make a call that is taken for this one. */
+	if (sim_host_until(w->host, is_broken, w, sim_host_now(w->host) + SETTLE_NS) == SIM_DONE)
 		return;
 	said = sim_host_in_copy(w->host, predict, &x, RESULT_SIZE, &err);
 	if (!said)
