@@ -462,8 +462,6 @@ static void trunk_facts(const struct cm_trunk *t, uint8_t node, struct sdl_facts
 	for (unsigned i = 0; i < t->destinations_n; i++)
 		SDL_FACT(f, LOADED, NULL, CM_FACT_DESTINATION, i, c->name, t->destination[i].ip,
 			 t->destination[i].port);
-	if (t->runs_here)
-		SDL_FACT(f, LOCAL, NULL, "%s at node %u: down %u", c->name, node, t->down);
 }
 
 void cm_trunk_plan_facts(const struct cm_trunk_plan *plan, struct sdl_facts *f)

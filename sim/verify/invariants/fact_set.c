@@ -3,6 +3,7 @@
 #include <stdarg.h>
 
 #include "callmanager/route/facts.h"
+#include "callmanager/wire/wire.h"
 #include "common/base/hash.h"
 #include "common/base/srst.h"
 #include "common/db/db_message.h"
@@ -119,8 +120,9 @@ static void read_process(void *arg, struct sdl_process *process)
 
 	if (type->facts)
 		type->facts(process, &r->sink);
-	/* A device describes itself and its lines. */
-	if (*label && type->states && !is_device && type != &cm_line_control)
+	/* A device describes itself and its lines, and SIP's exchanges end by their own timers. */
+	if (*label && type->states && !is_device && type != &cm_line_control &&
+	    type != &wire_dialog && type != &wire_transaction)
 		SDL_FACT(&r->sink, LOCAL, NULL, "%s %s at node %u: %s", type->name, label,
 			 moves ? 0 : r->program->node, type->states[sdl_state(process)].name);
 	if (is_device)
