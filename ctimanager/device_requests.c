@@ -524,7 +524,7 @@ int ctim_device_on_remote_call(struct sdl_process *self, const struct sdl_signal
 	if (!c)
 		return sdl_state(self);
 	c->remote = true;
-	c->new_gci = false;
+	c->new_gci = event == SIG_GlobalCallHandleChanged;
 	if (is_watched(self, c) && !repeated)
 		ctim_device_tell_call(self, CTI_TO_ALL, event, c, &now);
 	return sdl_state(self);
