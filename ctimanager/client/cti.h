@@ -532,7 +532,8 @@ CTI_API int cti_line_get_forward_info(struct cti *cti, uint64_t line_handle);
 /* Turns the message waiting lamp of any directory number that the line can call on or off. */
 CTI_API int cti_line_set_message_waiting(struct cti *cti, uint64_t line_handle,
 					 const char *destination, bool on);
-/* Ports and route points: new calls are accepted by themselves, or no longer (USR-02). */
+/* Ports and route points: a line accepts new calls by itself while an application that has it open wants
+ * that (USR-02). */
 CTI_API int cti_line_auto_accept_change(struct cti *cti, uint64_t line_handle, bool auto_accept);
 /* At most CTI_DATA_MAX bytes, to a phone that can (DEV-12). For an extended provider, the response
  * has the phone's XML reply in data. */
