@@ -193,11 +193,11 @@ static bool told_call(struct watch *w, struct watch_app *a, uint16_t event, cons
 		v->reception = v->transmission =
 			(struct app_stream){ .known = event == SIG_NewCall &&
 						      m->state != CTI_CALL_STATE__CONNECTED };
+	v->new_gci = v->last && v->last->global_call_handle != m->global_call_handle;
 	free(v->last);
 	v->last = msg_clone(m);
 	v->told_ns = w->now_ns;
 	v->refusal = 0;
-	v->new_gci = event == SIG_GlobalCallHandleChanged;
 	/* A run with the timing of a release has its repeated reports of parties. */
 	return news || event == SIG_ExistingCall ||
 	       sim_host_options(w->host)->timing != MSG_TIMING_UNIFORM;
