@@ -1,5 +1,6 @@
 /* Random changes for `rehome explore`, drawn from the table of kinds and the present objects. */
 #include "sim/admin/admin.h"
+#include "sim/admin/user.h"
 
 #include "common/base/prng.h"
 #include "sdl/view/text.h"
@@ -80,6 +81,9 @@ static bool draw(struct drawing *d, const struct admin_kind *kind, struct sdl_te
 
 	if (kind->can != ADMIN_CAN_ALL)
 		return false;
+	/* Hashing a password would take as long as a whole seed, and no server keeps a copy of it. */
+	if (what == 0 && admin_column(kind, "password", 8) >= 0)
+		return false;
 	if (what == 0) {
 		sdl_text_put(line, "add %s", kind->name);
 		for (size_t i = 0; i < n; i++)
@@ -89,8 +93,8 @@ static bool draw(struct drawing *d, const struct admin_kind *kind, struct sdl_te
 				sdl_text_put(line, " --%s '%s'", c[i].name, value(d, kind, i));
 		return true;
 	}
-	if (what > 1 &&
-	    (c[column].type == ADMIN_SHOWN || c[column].how & (ADMIN_FIXED | ADMIN_UNSIMULATED)))
+	if (what > 1 && (admin_is_password(&c[column]) || c[column].type == ADMIN_SHOWN ||
+			 c[column].how & (ADMIN_FIXED | ADMIN_UNSIMULATED)))
 		return false;
 	d->rows = 0;
 	if (admin_list_objects(&d->admin, kind, NULL, choose_object, d, &ignored) < 0 || !d->rows)

@@ -241,7 +241,8 @@ static char *views_of(const char *cluster)
 static const char audit[] = "audit() {\n"
 			    "  \"$program\" audit \"$1\" --json --no-report --jobs 1 |\n"
 			    "  sed -E '/^  \"(configuration|source)\":/d; s/ --database t.db//;"
-			    " s/(rehome audit) [a-z][a-z-]*/\\1/' >\"$2\"\n"
+			    " s/(rehome audit) [a-z][a-z-]*/\\1/;"
+			    " s/= cluster\\([^,]*,//' >\"$2\"\n"
 			    "  grep -q findings \"$2\"\n"
 			    "}\n";
 

@@ -49,6 +49,7 @@ static void take_request(struct watch *w, struct watch_app *a, uint16_t signal,
 	struct app_request r = { .signal = signal, .asked_ns = w->now_ns };
 	const ClientDeviceOpen *open = (const ClientDeviceOpen *)m;
 	int64_t seq = 0, handle = 0;
+	struct app_device *d;
 
 	if (signal == SIG_ClientDeviceOpen) {
 		r.seq = open->open->seq;
@@ -76,6 +77,9 @@ static void take_request(struct watch *w, struct watch_app *a, uint16_t signal,
 		    sdl_field_int(m, "line_handle", &handle) < 0)
 			r.of_call = sdl_field_int(m, "call_handle", &handle) == 0;
 		r.handle = (uint64_t)handle;
+		r.dials_slowly = signal == SIG_LineCallInitiate &&
+				 watch_line_by_handle(a, r.handle, &d) &&
+				 (!d->device || d->device->sip);
 		take_settings(&r, m);
 	}
 	if (signal == SIG_ClientProviderOpen) {

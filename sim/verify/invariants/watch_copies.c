@@ -16,6 +16,7 @@ struct watch_copies {
 	uint64_t next_signals;
 	uint64_t suspect; /* the key of a difference, or 0 */
 	int64_t since_ns; /* when it was found */
+	bool urgent;	  /* watch_copies_check() waits for the result */
 	bool compared;	  /* at the last look */
 };
 
@@ -152,7 +153,10 @@ void watch_copies_look(struct watch *w)
 
 	if (now_ns < c->next_ns || sim_host_signals(w->host) < c->next_signals)
 		return;
-	c->next_ns = now_ns + LOOK_NS;
+	/* A difference counts only from the last fault on, and most are gone a moment after it. */
+	if (!c->urgent && now_ns < w->faulted_ns + LOOK_NS)
+		return;
+	c->next_ns = now_ns + (c->urgent || c->suspect ? LOOK_NS : LASTS_NS);
 	c->compared = is_undisturbed(w);
 	found = c->compared ? compare(w, 0, c->suspect, NULL, 0) : 0;
 	if (found != c->suspect || w->faulted_ns > c->since_ns)
@@ -179,6 +183,7 @@ int64_t watch_copies_check(struct watch *w, bool waits)
 
 	c->next_ns = 0;
 	c->next_signals = 0;
+	c->urgent = true;
 	while (!is_broken(w) && sim_host_now(w->host) - began_ns < WAIT_NS &&
 	       !sim_host_interrupted(w->host) && (c->suspect || (waits && !c->compared)))
 		if (sim_host_until(w->host, is_broken, w, c->next_ns) == SIM_BROKEN) {
@@ -186,6 +191,7 @@ int64_t watch_copies_check(struct watch *w, bool waits)
 
 			watch_break(w, WATCH_ENDED, "%s %s", p->name, p->end);
 		}
+	c->urgent = false;
 	return sim_host_now(w->host) - began_ns;
 }
 

@@ -247,7 +247,7 @@ static const char *choose_caller(const struct watch *w, uint64_t dice)
 	return NULL;
 }
 
-/* In two seeds of five. */
+/* In one seed of five, because the copy costs a quarter of a seed. */
 void watch_prediction(struct watch *w)
 {
 	const uint64_t hash = sim_host_trace_hash(w->host);
@@ -255,7 +255,7 @@ void watch_prediction(struct watch *w)
 	struct sim_error err;
 	json_t *said;
 
-	if (!w->story || w->breach.broken || !x.order.caller || (hash >> 8) % 5 > 1 ||
+	if (!w->story || w->breach.broken || !x.order.caller || (hash >> 8) % 5 ||
 	    !choose_any_number(w, hash, x.number))
 		return;
 	/* A request of the last step could otherwise make a call that is taken for this one. */

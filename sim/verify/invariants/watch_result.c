@@ -10,15 +10,6 @@
 
 #define LATENCY_NS INT64_C(1000000)
 
-/* DEV-07: a SIP phone without a matching dial rule responds only when its dial timer expires. */
-static bool dials_slowly(struct watch_app *a, const struct app_request *r)
-{
-	struct app_device *d;
-
-	return r->signal == SIG_LineCallInitiate && watch_line_by_handle(a, r->handle, &d) &&
-	       (!d->device || d->device->sip);
-}
-
 /* Whether nothing has been able to delay or lose a signal since then. */
 static bool is_calm(const struct watch *w, int64_t since_ns)
 {
@@ -91,7 +82,7 @@ static bool is_explained(struct watch *w, struct watch_app *a, const struct app_
 	case CTIERR_TIMEOUT:
 	case CTIERR_PROTOCOL_TIMEOUT:
 		return !is_calm(w, r->asked_ns) || r->signal == SIG_ClientProviderOpen ||
-		       dials_slowly(a, r);
+		       r->dials_slowly;
 	case CTIERR_DB_ERROR:
 		return w->split || sim_host_has_replicas(w->host);
 	case CTIERR_ACCESS_TO_DEVICE_DENIED:
@@ -158,7 +149,7 @@ void watch_results_quiet(struct watch *w)
 	for (struct watch_app *a = w->apps; a; a = a->next)
 		for (const struct app_request *r = a->requests;
 		     r && r < a->requests + a->requests_n; r++)
-			if (msg_cti_request(r->signal) && !dials_slowly(a, r) &&
+			if (msg_cti_request(r->signal) && !r->dials_slowly &&
 			    is_calm(w, r->asked_ns))
 				watch_check(w, WATCH_ANSWER_DUE, false,
 					    "%s: %s has no response although the cluster is quiet",

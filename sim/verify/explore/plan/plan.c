@@ -134,7 +134,7 @@ int plan_draw(struct plan *plan, uint64_t seed, struct sim_error *err)
 	if (draw(plan, seed, err) < 0)
 		return -1;
 	prng_key(&dice, seed, "explore", "restart");
-	if (plan_chance(&dice, 33) && plan->steps_n < PLAN_STEPS_MAX)
+	if (plan_chance(&dice, 25) && plan->steps_n < PLAN_STEPS_MAX)
 		plan->steps[plan->steps_n++] =
 			(struct plan_step){ .verb = sim_verb(SIM_ON_CLUSTER, "predicted"),
 					    .args = { "FRESH", FRESH_ITEM } };
