@@ -17,7 +17,7 @@
 #define STEER_AFTER    200 /* seeds; until then, most transitions are rare */
 #define STEER_PATIENCE 8   /* variations in a row without a rare transition */
 #define SWEEP_ONE_IN   10  /* seeds; it gets one variation */
-#define RACES_ONE_IN   2   /* the same among seeds of races, whose variations are all aimed */
+#define RACES_ONE_IN   3   /* the same among seeds of races, whose variations are all aimed */
 #define AIM_ONE_IN     3   /* of the other variations */
 #define STEER_MAX      100 /* variations of one seed */
 

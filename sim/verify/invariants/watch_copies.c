@@ -16,6 +16,7 @@ struct watch_copies {
 	uint64_t next_signals;
 	uint64_t suspect; /* the key of a difference, or 0 */
 	int64_t since_ns; /* when it was found */
+	int64_t agreed_ns; /* at the end of watch_copies_check() */
 	bool urgent;	  /* watch_copies_check() waits for the result */
 	bool compared;	  /* at the last look */
 };
@@ -181,6 +182,8 @@ int64_t watch_copies_check(struct watch *w, bool waits)
 	struct watch_copies *c = w->copies;
 	const int64_t began_ns = sim_host_now(w->host);
 
+	if (c->agreed_ns > w->faulted_ns && !watch_troubled(w))
+		return 0;
 	c->next_ns = 0;
 	c->next_signals = 0;
 	c->urgent = true;
@@ -192,6 +195,8 @@ int64_t watch_copies_check(struct watch *w, bool waits)
 			watch_break(w, WATCH_ENDED, "%s %s", p->name, p->end);
 		}
 	c->urgent = false;
+	if (c->compared && !c->suspect)
+		c->agreed_ns = sim_host_now(w->host);
 	return sim_host_now(w->host) - began_ns;
 }
 
