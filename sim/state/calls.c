@@ -6,6 +6,7 @@
 #include <string.h>
 #include <utlist.h>
 
+#include "common/base/same_text.h"
 #include "common/base/checked.h"
 #include "common/base/phone_model.h"
 #include "common/base/quick_text.h"
@@ -304,13 +305,20 @@ bool call_step_is_obstacle(const struct call_step *step)
 	}
 }
 
+/* A gateway that one node lacked is no reason if the call reached it through another. */
+static bool found_gateway(const struct call *c, const struct call_step *step)
+{
+	return step->note->kind == NOTED(GATEWAY_ABSENT) && !step->fault &&
+	       same_text(call_route(c).gateway, step->note->device);
+}
+
 const struct call_step *call_reason(const struct call *c)
 {
 	const bool failed = c->outcome == CALL_FAILED || c->outcome == CALL_DROPPED;
 	const struct call_step *reason = NULL;
 
 	for (const struct call_step *step = c->steps; step; step = step->next)
-		if (call_step_is_obstacle(step) ||
+		if ((call_step_is_obstacle(step) && !found_gateway(c, step)) ||
 		    (!failed &&
 		     (step->note->kind == NOTED(HUNG_UP) || step->note->old_gci ||
 		      step->note->kind == NOTED(LEFT) || step->note->kind == NOTED(STREAM_LOST))))
