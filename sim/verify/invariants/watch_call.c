@@ -312,7 +312,7 @@ static void app_lost(struct watch *w, const struct sdl_record_entry *e, struct w
 
 	leg->app_lost = e->state != LEG_REDIRECT_REQUEST;
 	/* A close causes it at once or, if the CallManager froze in between, at the thaw. */
-	if (s)
+	if (s && e->state != LEG_RELEASE_REQUEST)
 		watch_check(w, WATCH_CALLS_GO_ON,
 			    s->state != CTI_STATION_OWNER_ALIVE ||
 				    watch_same_instant(w, e->node, e->app, s->closed_ns),

@@ -139,7 +139,9 @@ static bool fits(const struct written_record *r, const struct leg_view *v)
 	const bool forward = c->reason >= FEATURE_REASON__FORWARDNOANSWER &&
 			     c->reason <= FEATURE_REASON__FORWARDALL;
 
-	if (c->state == (r->orig ? CTI_CALL_STATE__ACCEPTED : CTI_CALL_STATE__RINGBACK))
+	/* A bridge is always the destination, even if it waits for a party to answer. */
+	if (c->state == (r->orig ? CTI_CALL_STATE__ACCEPTED : CTI_CALL_STATE__RINGBACK) &&
+	    (r->orig || strcmp(c->called, "Conference") != 0))
 		return false;
 	return forward || c->reason == v[-1].ind->call->reason ||
 	       !strcmp(c->last_redirecting, v[-1].ind->call->last_redirecting);

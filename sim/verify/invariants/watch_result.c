@@ -2,6 +2,7 @@
  * a fault or a rule explains its refusal. */
 #include "sim/verify/invariants/watch_view.h"
 
+#include <string.h>
 #include <sys/param.h>
 
 #include "common/msg/cti_relay.h"
@@ -33,8 +34,12 @@ static bool suits(const struct watch_app *a, const struct app_request *r, const 
 				: r->signal == SIG_CallDial	  ? IN(DIALTONE)
 				: r->signal == SIG_CallDisconnect ? ~(IN(DISCONNECTED) | IN(ONHOLD))
 								  : 0;
+	size_t calls = 0;
 
-	return states >> call->state & 1 && a->ended_ns < r->asked_ns && !a->requests_n;
+	for (size_t i = 0; i < a->views_n; i++)
+		calls += !strcmp(a->views[i].last->device, call->device);
+	return calls == 1 && states >> call->state & 1 && a->ended_ns < r->asked_ns &&
+	       !a->requests_n;
 }
 
 /* A later event can still explain these refusals, so the subject keeps them until then. */
