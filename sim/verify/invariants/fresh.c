@@ -113,8 +113,6 @@ static bool settle(struct watch *w, enum watch_rule rule, unsigned how,
 	while (!ok && sim_host_now(w->host) < end_ns) {
 		if (!pass(w, ROUND_NS))
 			return false;
-		if (!all_ready(w)) /* a crash point may still have been set */
-			sim_host_revive(w->host, true);
 		ok = all_ready(w) && (!before || is_same(w, how, before, NULL, 0)) &&
 		     watch_copies_agree(w, why, sizeof(why));
 	}
@@ -137,6 +135,7 @@ void fresh_check(struct watch *w, fresh_change *change)
 	 * only to the next registration or open (USR-06, USR-07). */
 	if (prng_chance(&dice, 1, 2) && !watch_crowded(w) && !w->changes_n) {
 		how = FACTS_LOCAL;
+		sim_host_end_faults(w->host); /* a crash point may still be set */
 	} else {
 		reconfigure(w, &dice, change);
 		if (!settle(w, WATCH_PEERS, how, NULL))

@@ -248,8 +248,9 @@ static const char *unrecorded(const struct watch_records *all, const struct leg_
 	if (!leg->records || !end)
 		return NULL;
 	EACH_OF (v, leg->views) {
-		const bool moved = STATE(v) == CTI_CALL_STATE__PROCEEDING && v > leg->views &&
-				   STATE(v - 1) >= CTI_CALL_STATE__CONNECTED;
+		const bool moved = v->ind->taken ||
+				   (STATE(v) == CTI_CALL_STATE__PROCEEDING && v > leg->views &&
+				    STATE(v - 1) >= CTI_CALL_STATE__CONNECTED);
 
 		if (v > end || v->ind->call->reason != FEATURE_REASON__NORMAL || moved)
 			break;
