@@ -58,7 +58,7 @@ static const struct plan_kind kinds[] = {
 	{ "recover",       PLAN_RECOVERY, 12, NULL,          plan_fault_recover },
 	{ "shipped-called", PLAN_WORK,    20, plan_has_shipped, plan_shipped_called },
 	{ "shipped-used",  PLAN_WORK,     20, plan_has_shipped, plan_shipped_used },
-	{ "shipped-abandoned", PLAN_WORK,  4, plan_has_shipped, plan_shipped_abandoned },
+	{ "shipped-abandoned", PLAN_WORK, 16, plan_has_shipped, plan_shipped_abandoned },
 	{ "shipped-revoked", PLAN_CHANGE,  4, plan_has_shipped, plan_shipped_revoked },
 	{ "shipped-fails", PLAN_FAULT,     2, plan_has_shipped, plan_fault_shipped },
 	{ "app-redirect-held", PLAN_WORK,  2, plan_has_apps, plan_app_redirect_held },
