@@ -129,6 +129,8 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CtiLineCallRetrieveRes, sdl_ignore, 0 }, /* of a conference */
 };
 
+#define REOPEN_NS INT64_C(1000000000)
+
 static void about(struct sdl_process *self, struct sdl_text *text)
 {
 	const struct cti_station_d *d = sdl_data(self);
@@ -286,6 +288,7 @@ static int on_open(struct sdl_process *self, const struct sdl_signal *sig)
 		/* Where it had been taken while nobody had it open here: digit analysis says so again
 		 * if that still counts (CMF-17). */
 		d->target = 0;
+		d->reopened_ns = sdl_now(self);
 		cm_station_register(self, s, false);
 		/* A reset or a change of lines has waited while the device had no owner. */
 		return d->ordered && !s->calls ? begin_move(self) : CTI_STATION_REGISTERED;
@@ -595,6 +598,17 @@ static int on_preserved(struct sdl_process *self, const struct sdl_signal *sig)
 	return sdl_state(self);
 }
 
+/* Auto-accept outlasts the loss of a CTIManager until its application has had time to open the line
+ * again. The application may also have closed the line meanwhile. */
+static bool accepts_by_itself(struct sdl_process *self, const struct cm_station_line *line)
+{
+	const struct cti_station_d *d = sdl_data(self);
+
+	return line->auto_accept &&
+	       (line->watchers.n || sdl_state(self) == CTI_STATION_OWNER_ALIVE ||
+		(d->reopened_ns && sdl_now(self) - d->reopened_ns < REOPEN_NS));
+}
+
 static int on_call(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cti_station_d *d = sdl_data(self);
@@ -616,7 +630,7 @@ static int on_call(struct sdl_process *self, const struct sdl_signal *sig)
 		sdl_send(self, call->leg, SIG_CcAppLostInd, NULL);
 	else if (cm_station_answers_pickup(self, call) && cti_station_has_media(d))
 		cm_station_request(self, call, SIG_CtiLineCallAnswerReq);
-	else if (!call->outgoing && call->line->auto_accept)
+	else if (!call->outgoing && accepts_by_itself(self, call->line))
 		cm_station_request(self, call, SIG_CtiLineCallAcceptReq);
 	return state;
 }

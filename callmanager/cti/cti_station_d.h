@@ -26,6 +26,7 @@ struct cti_station_d {
 	uint8_t target; /* node to move to when idle, 0 = none */
 	int ordered; /* to register anew when idle: enum cause of UNREG; 0 = nobody has said so */
 	OutOfServiceCause cause;
+	int64_t reopened_ns; /* when it last got an opener after it had none; 0 = never */
 	bool vacant;
 	bool open_saved; /* while it is leaving */
 };

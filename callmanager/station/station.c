@@ -143,7 +143,7 @@ void cm_station_facts(struct sdl_process *self, bool orphan, struct sdl_facts *f
 			SDL_FACT(f, LOCAL, NULL,
 				 "%s of %s at node %u: dormant %u, watched %u, auto-accept %u",
 				 l->dn, s->name, pid.node, s->dormant, l->watchers.n > 0,
-				 l->auto_accept != 0);
+				 l->watchers.n && l->auto_accept);
 		if (cm_is_phone(s->kind))
 			SDL_FACT(f, SETTING, NULL, CM_FACT_LAMP, l->dn, l->partition,
 				 l->message_waiting);
