@@ -269,6 +269,8 @@ static void put_released_field(void *arg, const char *field, const char *text)
 		{ &sip_register_ok__descriptor, 6, MSG_TIMING_FORMAT_1 },
 		{ &response__descriptor, 17, MSG_TIMING_FORMAT_2 },
 		{ &device_event__descriptor, 5, MSG_TIMING_FORMAT_2 },
+		{ &station_register_token_reject__descriptor, 1, MSG_TIMING_FORMAT_2 },
+		{ &sip_register_failure__descriptor, 4, MSG_TIMING_FORMAT_2 },
 	};
 	const struct shown *s = arg;
 	uint32_t id = protobuf_c_message_descriptor_get_field_by_name(s->type, field)->id;

@@ -19,10 +19,10 @@
 
 struct watch_progress {
 	/* When these last happened. */
-	int64_t fault_ns;   /* a fault, a repair or a change of the configuration */
-	int64_t dropped_ns; /* drop_link for an application */
+	int64_t fault_ns;    /* a fault, a repair or a change of the configuration */
+	int64_t dropped_ns;  /* drop_link for an application */
 	int64_t database_ns; /* a fault or repair of the database */
-	int64_t link_ns;    /* an SDL link went up or down */
+	int64_t link_ns;     /* an SDL link went up or down */
 	int64_t device_ns; /* something that can rightly keep a device out of service for a moment */
 	int64_t retry_ns;  /* a CTIManager tried again to open a device */
 	/* By application node: a limit refused its login, or one of its providers ended. */

@@ -55,7 +55,7 @@ struct app_request {
 	char name[52]; /* device or number */
 	uint64_t handle;
 	bool dials_slowly; /* DEV-07: a SIP phone may respond only when its dial timer expires */
-	bool of_call; /* the handle is a call's */
+	bool of_call;	   /* the handle is a call's */
 	int64_t asked_ns;
 	bool registers; /* DeviceOpen, DeviceRegister */
 	struct app_media media;

@@ -14,11 +14,11 @@
 struct watch_copies {
 	int64_t next_ns;
 	uint64_t next_signals;
-	uint64_t suspect; /* the key of a difference, or 0 */
-	int64_t since_ns; /* when it was found */
+	uint64_t suspect;  /* the key of a difference, or 0 */
+	int64_t since_ns;  /* when it was found */
 	int64_t agreed_ns; /* at the end of watch_copies_check() */
-	bool urgent;	  /* watch_copies_check() waits for the result */
-	bool compared;	  /* at the last look */
+	bool urgent;	   /* watch_copies_check() waits for the result */
+	bool compared;	   /* at the last look */
 };
 
 /* ---- comparing ------------------------------------------------------------------------------ */

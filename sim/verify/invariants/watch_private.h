@@ -54,8 +54,8 @@ struct watch_place {
 
 /* What applications have ever asked of a device. */
 struct watch_use {
-	uint8_t opener; /* the node of the last one; 0 = none */
-	bool shared;	/* another one has asked for it too */
+	uint8_t opener;	     /* the node of the last one; 0 = none */
+	bool shared;	     /* another one has asked for it too */
 	bool register_asked; /* with DeviceRegister */
 	int64_t closed_ns;   /* when one of them last gave it up or lost it; 0 = never */
 	int64_t rehomed_ns;  /* when it last left for a better member */
@@ -174,8 +174,8 @@ struct watch {
 		uint16_t signal, follower;
 	} * relays;
 	size_t relays_n;
-	struct watch_copies *copies;   /* NULL until it is needed */
-	struct watch_records *records; /* likewise */
+	struct watch_copies *copies;	/* NULL until it is needed */
+	struct watch_records *records;	/* likewise */
 	struct watch_gateway *gateways; /* by instance */
 	size_t gateways_n;
 	struct watch_media_use *media_uses;

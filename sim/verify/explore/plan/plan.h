@@ -47,7 +47,7 @@ struct plan {
 	struct plan_app apps[PLAN_APPS_MAX];
 	size_t apps_n;
 	size_t steps_n;
-	int64_t rest_ns; /* passes between the last step and rest */
+	int64_t rest_ns;			/* passes between the last step and rest */
 	struct plan_step steps[PLAN_STEPS_MAX]; /* last, because the unused ones are not cleared */
 };
 
