@@ -132,8 +132,10 @@ void fresh_check(struct watch *w, fresh_change *change)
 
 	prng_key(&dice, sim_host_options(w->host)->seed, "explore", "fresh");
 	/* Registrations depend on the past with a limit (CMF-11), and after a change, which may apply
-	 * only to the next registration or open (USR-06, USR-07). */
-	if (prng_chance(&dice, 1, 2) && !watch_crowded(w) && !w->changes_n) {
+	 * only to the next registration or open (USR-06, USR-07). After a fault, an outside phone may
+	 * still be waiting to retry a standby. */
+	if (prng_chance(&dice, 1, 2) && !watch_crowded(w) && !w->changes_n &&
+	    !(w->outside.listeners_n && w->faulted_ns)) {
 		how = FACTS_LOCAL;
 		sim_host_end_faults(w->host); /* a crash point may still be set */
 	} else {

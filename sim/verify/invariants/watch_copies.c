@@ -8,6 +8,7 @@
 
 #define LOOK_NS	     INT64_C(500000000)
 #define LOOK_SIGNALS 200 /* between two comparisons, unless the first has found a difference */
+#define LASTS_LOOKS  3	 /* two can each fall between a change and its announcement */
 #define LASTS_NS     INT64_C(3000000000)  /* a failed read of the database is repeated after 1 s */
 #define WAIT_NS	     INT64_C(20000000000) /* for programs to start and links to come up */
 
@@ -16,6 +17,7 @@ struct watch_copies {
 	uint64_t next_signals;
 	uint64_t suspect;  /* the key of a difference, or 0 */
 	int64_t since_ns;  /* when it was found */
+	unsigned looks;	   /* that have found it */
 	int64_t agreed_ns; /* at the end of watch_copies_check() */
 	bool urgent;	   /* watch_copies_check() waits for the result */
 	bool compared;	   /* at the last look */
@@ -157,16 +159,18 @@ void watch_copies_look(struct watch *w)
 	/* A difference counts only from the last fault on, and most are gone a moment after it. */
 	if (!c->urgent && now_ns < w->faulted_ns + LOOK_NS)
 		return;
-	c->next_ns = now_ns + (c->urgent || c->suspect ? LOOK_NS : LASTS_NS);
 	c->compared = is_undisturbed(w);
 	found = c->compared ? compare(w, 0, c->suspect, NULL, 0) : 0;
-	if (found != c->suspect || w->faulted_ns > c->since_ns)
+	if (found != c->suspect || w->faulted_ns > c->since_ns) {
 		c->since_ns = now_ns;
+		c->looks = 0;
+	}
 	c->suspect = found;
+	c->next_ns = now_ns + (c->urgent || found ? LOOK_NS : LASTS_NS);
 	if (!c->compared)
 		return;
 	c->next_signals = found ? 0 : sim_host_signals(w->host) + LOOK_SIGNALS;
-	if (found && now_ns - c->since_ns >= LASTS_NS)
+	if (found && ++c->looks >= LASTS_LOOKS && now_ns - c->since_ns >= LASTS_NS)
 		compare(w, 0, found, why, sizeof(why));
 	watch_check(w, WATCH_PEERS, !*why, "%s", why);
 }
