@@ -136,6 +136,7 @@ struct watch_app {
 	bool sees_remote; /* calls */
 	int64_t heard_ns; /* the last heartbeat of a CTIManager */
 	int64_t ended_ns; /* when it last saw a call end */
+	int64_t answered_ns; /* the last response to a request for a call */
 	bool has_list;	  /* of its user's devices */
 	uint64_t listed;  /* that list and the changes since; bits as in `acquired` */
 	struct app_view *views;

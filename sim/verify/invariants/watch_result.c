@@ -21,12 +21,28 @@ static bool is_calm(const struct watch *w, int64_t since_ns)
 				   2 * progress_timer(w, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT));
 }
 
+/* Whether no other request for a call, of any application, has overlapped this one. */
+static bool is_alone(const struct watch *w, const struct app_request *r)
+{
+	for (const struct watch_app *a = w->apps; a; a = a->next) {
+		if (a->answered_ns >= r->asked_ns)
+			return false;
+		for (size_t i = 0; i < a->requests_n; i++)
+			if (a->requests[i].of_call)
+				return false;
+	}
+	return true;
+}
+
 #define IN(state) (1u << CTI_CALL_STATE__##state)
 
 /* Whether the request suits the only call of its device. Otherwise the contracts judge its result. */
-static bool suits(const struct watch_app *a, const struct app_request *r, const CallEvent *call)
+static bool suits(struct watch_app *a, const struct app_request *r, const CallEvent *call)
 {
-	const unsigned states = r->signal == SIG_CallAccept   ? IN(OFFERING)
+	/* A phone accepts its calls itself, even if it is unplugged and they stay offered. */
+	const struct app_device *d = watch_device_named(a, call->device);
+	const bool accepts = d && d->device && d->device->kind != SIM_PHONE;
+	const unsigned states = r->signal == SIG_CallAccept   ? (accepts ? IN(OFFERING) : 0)
 				: r->signal == SIG_CallAnswer ? IN(OFFERING) | IN(ACCEPTED)
 				: r->signal == SIG_CallHold || r->signal == SIG_CallPlayDtmf
 					? IN(CONNECTED)
@@ -43,7 +59,8 @@ static bool suits(const struct watch_app *a, const struct app_request *r, const 
 }
 
 /* A later event can still explain these refusals, so the subject keeps them until then. */
-static void blame(struct watch_app *a, const struct app_request *r, uint32_t result, bool missing)
+static void blame(const struct watch *w, struct watch_app *a, const struct app_request *r,
+		  uint32_t result, bool missing)
 {
 	struct app_device *d;
 	struct app_line *l = watch_line_by_handle(a, r->handle, &d);
@@ -53,7 +70,7 @@ static void blame(struct watch_app *a, const struct app_request *r, uint32_t res
 	    (v && signal_def(r->signal)->message == &call_with_others__descriptor))
 		return;
 	if (r->of_call && v && !v->last->remote && v->told_ns < r->asked_ns &&
-	    (missing || suits(a, r, v->last)))
+	    (missing || (suits(a, r, v->last) && is_alone(w, r))))
 		v->refusal = result;
 	if (!r->of_call && l && missing && l->served_ns < r->asked_ns)
 		l->refusal = result;
@@ -117,13 +134,13 @@ static bool is_explained(struct watch *w, struct watch_app *a, const struct app_
 	case CTIERR_ASSOCIATED_LINE_NOT_OPEN:
 	case CTIERR_DEVICE_OUT_OF_SERVICE:
 	case CTIERR_LINE_OUT_OF_SERVICE:
-		blame(a, r, result, true);
+		blame(w, a, r, result, true);
 		return true;
 	case CTIERR_CLUSTER_LINK_FAILURE:
 		return w->split ||
 		       MAX(w->progress->link_ns, w->progress->fault_ns) >= r->asked_ns - LATENCY_NS;
 	default:
-		blame(a, r, result, false);
+		blame(w, a, r, result, false);
 		return true;
 	}
 }
@@ -147,6 +164,8 @@ void watch_result(struct watch *w, struct watch_app *a, const struct app_request
 		watch_check(w, WATCH_REFUSAL, is_explained(w, a, r, m->result),
 			    "%s: %s %s failed with %s", a->name, signal_def(r->signal)->name,
 			    r->name, cti_error_name(m->result));
+	if (r->of_call)
+		a->answered_ns = w->now_ns;
 }
 
 void watch_results_quiet(struct watch *w)
