@@ -8,6 +8,7 @@
 #include "callmanager/call/throttle.h"
 #include "callmanager/route/facts.h"
 #include "callmanager/route/hunt_plan.h"
+#include "callmanager/route/registry.h"
 #include "common/base/checked.h"
 
 enum { INITIAL = 0, READY = 1, LOCKED = 2, CLOSED = 3 };
@@ -505,8 +506,11 @@ static void facts(struct sdl_process *self, struct sdl_facts *f)
 {
 	const struct line_control *line = sdl_data(self);
 	CcLineInit *is = cc_line_init__unpack(NULL, line->init_len, line->init);
+	const struct cm_registration *at =
+		is ? cm_registry_here(cm_context(self)->registry, is->device) : NULL;
 
-	if (is && sdl_state(self) == READY)
+	/* The settings of a device without an owner are checked when it is opened again. */
+	if (is && sdl_state(self) == READY && !(at && at->orphan))
 		cm_line_facts(is->device, is->line, f);
 	cc_line_init__free_unpacked(is, NULL);
 }

@@ -8,6 +8,7 @@
 #include "callmanager/route/admission.h"
 #include "callmanager/route/registry.h"
 #include "common/base/same_text.h"
+#include "common/msg/hash.h"
 
 static const struct sdl_state states[] = {
 	[CTI_STATION_INITIAL] = { "initial", 0, PARAM_NONE,
@@ -248,6 +249,22 @@ static void take_over_media(struct sdl_process *self, struct sdl_pid by)
 			cti_station_ask_where(self, call);
 }
 
+/* The settings came with the first open, perhaps from a stale node whose CTIManager has failed
+ * since. If another open disagrees, this node's database decides. */
+static void compare_settings(struct sdl_process *self, const DeviceConfig *config)
+{
+	struct cti_station_d *d = sdl_data(self);
+	DbDeviceReq ind = DB_DEVICE_REQ__INIT;
+	uint64_t settings = 1;
+
+	for (size_t i = 0; i < config->n_line; i++)
+		settings = msg_hash(settings, &config->line[i]->base);
+	ind.name = d->station.name;
+	if (d->settings && d->settings != settings)
+		sdl_send(self, sdl_local(self, CM_DA), SIG_DaCheckDeviceInd, &ind);
+	d->settings = settings;
+}
+
 static int begin_move(struct sdl_process *self);
 
 static int on_open(struct sdl_process *self, const struct sdl_signal *sig)
@@ -284,6 +301,7 @@ static int on_open(struct sdl_process *self, const struct sdl_signal *sig)
 	sdl_send(self, sig->from, SIG_CtiDeviceOpenDeviceRes, &res);
 	cti_station_update(self);
 	take_over_media(self, sig->from);
+	compare_settings(self, req->device);
 	if (sdl_state(self) == CTI_STATION_OWNER_ALIVE && d->openers.pids.n) {
 		/* Where it had been taken while nobody had it open here: digit analysis says so again
 		 * if that still counts (CMF-17). */

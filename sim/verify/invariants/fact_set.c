@@ -7,6 +7,7 @@
 #include "common/base/hash.h"
 #include "common/base/srst.h"
 #include "common/db/db_message.h"
+#include "common/msg/hash.h"
 #include "sdl/view/fields.h"
 #include "sdl/view/text.h"
 #include "sim/base/grow.h"
@@ -21,25 +22,13 @@ struct reading {
 	const struct sim_program *program;
 };
 
-struct hashing {
-	ProtobufCBuffer buffer;
-	uint64_t hash;
-};
-
-static void hash_bytes(ProtobufCBuffer *buffer, size_t len, const uint8_t *bytes)
-{
-	struct hashing *h = (struct hashing *)buffer;
-
-	h->hash = hash64(h->hash, bytes, len);
-}
-
 /* The arguments are hashed as they are, because printing them would take most of the time. */
 __attribute__((format(printf, 4, 5))) static void
 add(struct sdl_facts *sink, enum sdl_fact_kind kind, const void *message, const char *format, ...)
 {
 	struct reading *r = (struct reading *)sink;
 	const size_t key_len = strcspn(format, ":");
-	struct hashing value = { { hash_bytes }, 0 };
+	uint64_t value = 0;
 	uint64_t key = hash64(0, format, key_len);
 	const bool prints = r->how & FACTS_WITH_TEXT;
 	char line[TEXT_SIZE], fields[TEXT_SIZE] = "";
@@ -51,7 +40,7 @@ add(struct sdl_facts *sink, enum sdl_fact_kind kind, const void *message, const 
 		return;
 	va_start(ap, format);
 	for (const char *c; (c = strchr(at, '%')); at = c + (c[1] == 'l' ? 4 : 2)) {
-		uint64_t *hash = c < format + key_len ? &key : &value.hash;
+		uint64_t *hash = c < format + key_len ? &key : &value;
 		const char *s = c[1] == 's' ? va_arg(ap, const char *) : NULL;
 		const unsigned long long n = c[1] == 'l'   ? va_arg(ap, unsigned long long)
 					     : c[1] == 'u' ? va_arg(ap, unsigned)
@@ -65,15 +54,14 @@ add(struct sdl_facts *sink, enum sdl_fact_kind kind, const void *message, const 
 	}
 	va_end(ap);
 	if (message)
-		protobuf_c_message_pack_to_buffer(message, &value.buffer);
+		value = msg_hash(value, message);
 	if (prints && message)
 		sdl_fields_print(message, fields, sizeof(fields));
 	if (prints)
 		sdl_text_put(&text, "%s%s%s", at, message ? " " : "", fields);
 	r->set.facts = sim_grow(r->set.facts, r->set.n, sizeof(struct fact));
 	r->set.facts[r->set.n++] =
-		(struct fact){ key, value.hash, prints ? checked_strdup(line) : NULL, r->program,
-			       kind };
+		(struct fact){ key, value, prints ? checked_strdup(line) : NULL, r->program, kind };
 }
 
 /* What cm_station_facts() and the device's lines must say. */
