@@ -137,7 +137,7 @@ START_TEST(the_first_seeds_check_the_state_of_all_programs_and_call_the_open_lin
 		WATCH_REFUSAL
 	};
 
-	for (uint64_t seed = 1; seed <= 10; seed++) {
+	for (uint64_t seed = 1; seed <= 20; seed++) {
 		struct trial t = { .plan = &plan, .coverage = &coverage };
 
 		draw(&plan, seed);

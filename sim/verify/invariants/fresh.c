@@ -135,6 +135,7 @@ void fresh_check(struct watch *w, fresh_change *change)
 	 * only to the next registration or open (USR-06, USR-07). After a fault, an outside phone may
 	 * still be waiting to retry a standby. */
 	if (prng_chance(&dice, 1, 2) && !watch_crowded(w) && !w->changes_n &&
+	    !watch_parameter(w, "Maximum CTI Connections", 0) &&
 	    !(w->outside.listeners_n && w->faulted_ns)) {
 		how = FACTS_LOCAL;
 		sim_host_end_faults(w->host); /* a crash point may still be set */

@@ -110,14 +110,15 @@ static int64_t turn_ns(const struct subject *s)
 	return rate ? scaled_ns(s, phones) / rate + answer_ns(s) : 0;
 }
 
-/* What was left of the Station Failed Node Avoid Time of the best member when the deadline began. */
+/* What was left of the Station Failed Node Avoid Time of the best member when the deadline began;
+ * negative if it had ended. */
 static int64_t avoid_ns(const struct subject *s)
 {
 	const unsigned rank = sim_place_rank(&s->phone->place, s->best);
 	const int64_t left_ns = s->phone->connection.avoid_until_ns[rank] -
 				watch_own_ns(s->w, sdl_self(s->process), s->since_ns);
 
-	return MAX(0, MIN(left_ns, progress_timer(s->w, PARAM_STATION_AVOID_TIME)));
+	return MIN(left_ns, progress_timer(s->w, PARAM_STATION_AVOID_TIME));
 }
 
 /* ---- invariants ---------------------------------------------------------------------- */
@@ -154,9 +155,9 @@ static void check_fallback(const struct subject *s)
 	const bool met = sim_place_rank(&phone->place, phone->place.at) <=
 			 sim_place_rank(&phone->place, s->best);
 	const bool srst = srst_is_router(phone->place.at);
-	int64_t timers_ns = avoid_ns(s);
+	int64_t timers_ns = MAX(0, avoid_ns(s));
 
-	if (s->independent || srst || timers_ns || phone->connection.down)
+	if (s->independent || srst || avoid_ns(s) > -poll_ns(s) || phone->connection.down)
 		timers_ns += poll_ns(s);
 	/* A poll may have started it. */
 	if (sdl_timer_running(s->process, SIG_StationTokenTimer))

@@ -377,8 +377,10 @@ static void make_call(struct proof_call *c)
 
 	for (a = c->watch->apps; a; a = a->next)
 		for (size_t i = 0; i < a->devices_n && !a->shipped; i++)
-			if (watch_line_named(&a->devices[i], c->dn))
+			if (watch_line_named(&a->devices[i], c->dn)) {
 				command(c, a, "auto", a->devices[i].name, "off");
+				command(c, a, "media", NULL, "auto");
+			}
 	caller_acts(c, "call", "call", c->dn);
 	if (!await(c, is_offered, DIALED_NS, WATCH_PROOF_OFFERED, "is not offered"))
 		return;

@@ -21,7 +21,8 @@ static bool is_calm(const struct watch *w, int64_t since_ns)
 				   2 * progress_timer(w, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT));
 }
 
-/* Whether no other request for a call, of any application, has overlapped this one. */
+/* Whether no other request for a call, of any application, has overlapped this one. A forward
+ * can also occupy the call, but for long only during a fault. */
 static bool is_alone(const struct watch *w, const struct app_request *r)
 {
 	for (const struct watch_app *a = w->apps; a; a = a->next) {
@@ -31,7 +32,7 @@ static bool is_alone(const struct watch *w, const struct app_request *r)
 			if (a->requests[i].of_call)
 				return false;
 	}
-	return true;
+	return is_calm(w, r->asked_ns);
 }
 
 #define IN(state) (1u << CTI_CALL_STATE__##state)

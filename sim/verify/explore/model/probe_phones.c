@@ -182,10 +182,13 @@ static void lose_network(struct phones *m)
 		return;
 	}
 	check(m, m->resend_ms - MARGIN_MS);
-	/* A phone whose keepalive was on its way does not retransmit it, and leaves as after a hang. */
+	/* A phone whose keepalive was on its way does not retransmit it, and leaves as after a hang.
+	 * If the response was on its way, the node finds the phone unreachable. */
 	for (unsigned i = 0; i < m->n; i++)
 		leaves(m, A, ANY_PHONE, ANY_TIME,
-		       overtaken && !i ? "duplicateRegistration" : "[dk]*");
+		       overtaken && !i ? "duplicateRegistration"
+		       : i + 1 < m->n  ? "[dk]*"
+				       : "[cdk]*");
 	check(m, MAX(m->period_ms, m->hang_ms - m->resend_ms) + MARGIN_MS +
 			 all_enter(m, B, 0, ANY_TIME));
 	isolate(m, false, false);
