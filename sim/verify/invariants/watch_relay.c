@@ -104,9 +104,11 @@ static bool is_cti_request(struct watch *w, const struct sdl_record_entry *e)
 		w->view.closed_ns = e->time_ns;
 	if (signal_def(e->number)->reach != REACH_CTI_REQ || e->number == SIG_Heartbeat)
 		return false;
-	/* CTIHandler itself responds to a request that has followed the close of its device. */
+	/* CTIHandler itself responds to a request that has followed the close of its device. A
+	 * freeze can separate the two until the thaw. */
 	return e->to.type == CTIM_CTI_HANDLER ||
-	       (msg_cti_request(e->number) && e->time_ns != w->view.closed_ns);
+	       (msg_cti_request(e->number) && e->time_ns != w->view.closed_ns &&
+		w->now_ns != w->faulted_ns);
 }
 
 static bool follows(const struct watch_relay *r, const struct sdl_record_entry *e)

@@ -170,7 +170,10 @@ bool watch_shipped_rests(const struct watch *w, uint8_t app_node, struct sdl_pro
 			return false;
 		}
 	*rule = WATCH_REST_SERVED;
-	/* Without its provider or a CallManager, it cannot know that a call has ended. */
+	/* Without its provider or a CallManager that has room, it cannot know that a call has ended. */
+	for (size_t i = 0; i < a->devices_n; i++)
+		if (a->devices[i].service != TOLD_IN_SERVICE && watch_crowded(w))
+			return true;
 	left = a->in_service && !w->partial ? sim_app_left(app) : NULL;
 	if (left)
 		snprintf(why, why_size, "%s still has %s", a->name, left);
