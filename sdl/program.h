@@ -79,6 +79,12 @@ struct sdl_world {
 	bool (*is_untimed)(void *w, const void *frame, size_t len);
 };
 
+/* The dispatch tables that have been built. They are never changed or freed, and any programs and
+ * threads may share them. Begin with zeros. */
+struct sdl_indexes {
+	struct sdl_index *_Atomic buckets[64];
+};
+
 struct sdl_config {
 	uint8_t node;
 	uint16_t app;
@@ -99,6 +105,7 @@ struct sdl_config {
 	struct sdl_record *record; /* borrowed */
 	const struct sdl_world *world;
 	void *world_data;
+	struct sdl_indexes *indexes; /* NULL: the program builds and frees its own */
 	bool real_time;	 /* see sdl_shares_network() */
 	bool repeated;	 /* in a replay, where signals to unrecorded processes are dropped */
 	bool released;	 /* see sdl_released_timing() */

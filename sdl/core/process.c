@@ -15,18 +15,18 @@ static void *must_calloc(size_t n, size_t size)
 	return p;
 }
 
-/* Depends only on the states and signals of the rows, so all programs of the process share it. */
-struct shared_index {
-	struct shared_index *next;
+/* Depends only on the states and signals of the rows, so programs can share it. */
+struct sdl_index {
+	struct sdl_index *next;
 	uint64_t key;
 	uint16_t columns;
 	uint8_t column[SIGNAL_COUNT];
 	uint16_t row[];
 };
 
-static struct shared_index *build_index(const struct sdl_type *def, uint64_t key)
+static struct sdl_index *build_index(const struct sdl_type *def, uint64_t key)
 {
-	struct shared_index head = { .key = key }, *x;
+	struct sdl_index head = { .key = key }, *x;
 	size_t cells;
 
 	for (uint16_t i = 0; i < def->rows_n; i++)
@@ -49,17 +49,16 @@ static struct shared_index *build_index(const struct sdl_type *def, uint64_t key
 	return x;
 }
 
-void type_index_init(struct type_index *t, struct sdl_program *p, const struct sdl_type *def)
+static struct sdl_index *share_index(struct sdl_indexes *all, const struct sdl_type *def)
 {
-	static _Atomic(struct shared_index *) buckets[64];
-	_Atomic(struct shared_index *) *bucket;
-	struct shared_index *x;
+	_Atomic(struct sdl_index *) *bucket;
+	struct sdl_index *x;
 	uint64_t key = def->states_n;
 
 	for (uint16_t i = 0; i < def->rows_n; i++)
 		key = (key ^ key >> 32 ^ (uint64_t)def->rows[i].state << 16 ^ def->rows[i].signal) *
 		      UINT64_C(0x9E3779B97F4A7C15);
-	bucket = &buckets[key >> 58];
+	bucket = &all->buckets[key >> 58];
 	for (x = atomic_load(bucket); x && x->key != key;)
 		x = x->next;
 	if (!x) {
@@ -67,9 +66,18 @@ void type_index_init(struct type_index *t, struct sdl_program *p, const struct s
 		while (!atomic_compare_exchange_weak(bucket, &x->next, x))
 			;
 	}
+	return x;
+}
+
+void type_index_init(struct type_index *t, struct sdl_program *p, const struct sdl_type *def)
+{
+	struct sdl_index *x =
+		p->config.indexes ? share_index(p->config.indexes, def) : build_index(def, 0);
+
 	*t = (struct type_index){
 		.def = def, .program = p, .column = x->column, .row = x->row, .columns = x->columns
 	};
+	t->own = p->config.indexes ? NULL : x;
 	t->taken = must_calloc(def->rows_n, sizeof *t->taken);
 }
 
@@ -78,6 +86,7 @@ void type_index_free(struct type_index *t)
 	for (uint32_t i = 0; i < t->pages_n; i++)
 		free(t->pages[i]);
 	free(t->pages);
+	free(t->own);
 	free(t->taken);
 }
 

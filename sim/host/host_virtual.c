@@ -108,9 +108,11 @@ static void make_app(struct maker *m, struct sdl_config *config)
 
 static void make(void *arg, struct sdl_config *config)
 {
+	static struct sdl_indexes indexes; /* saves building them in each run */
 	struct maker *m = arg;
 	struct phones_context *phones;
 
+	config->indexes = &indexes;
 	switch (m->program->app) {
 	case SDL_APP_CALLMANAGER:
 		cm_program(config, checked_calloc(1, sizeof(struct cm_context)));
