@@ -82,7 +82,11 @@ int ctim_handler_on_device_list(struct sdl_process *self, const struct sdl_signa
 	res.has_more = true;
 	res.more = list->more;
 	sdl_send(self, h->app, SIG_Response, &res);
-	return READY;
+	/* Catch up with this list at once, or a device that leaves it meanwhile is never reported. */
+	if (!sdl_timer_running(self, SIG_CtiUserRetryTimer))
+		return READY;
+	sdl_timer_stop(self, SIG_CtiUserRetryTimer);
+	return ctim_handler_on_user_retry(self, sig);
 }
 
 /* ---- the directory --------------------------------------------------------------------------- */
