@@ -57,6 +57,9 @@ static void check_sccp(struct watch *w, const struct cm_phone *station, struct s
 		const struct sccp_call *shown = sim_sccp_call(phone, c->ci);
 		const uint8_t state = shown ? shown->state : 0;
 
+		/* The user has hung up, but a fault can keep the leg waiting for its peer. */
+		if (w->split && state == CALL_RELEASING)
+			return;
 		expect(w, s, "connected", state == STATION_CALL_STATE_VALUE__Connected,
 		       c->state == CTI_CALL_STATE__CONNECTED && !c->held);
 		expect(w, s, "held", state == STATION_CALL_STATE_VALUE__Hold,
