@@ -442,7 +442,8 @@ const CcRouteStep *cm_trunk_plan_used(struct cm_trunk_plan *plan, const CcRouteS
 	if (last)
 		roster_remove(&by_name, &plan->turns, find(&plan->turns, turn.group));
 	free((void *)last);
-	add(&plan->turns, copy->group, &copy->base);
+	roster_add(&by_name, &plan->turns,
+		   &(struct entry){ .name = copy->group, .config = &copy->base });
 	return copy;
 }
 

@@ -130,12 +130,12 @@ void watch_records_entry(struct watch *w, const struct sdl_record_entry *e)
 	}
 }
 
-void watch_records_free(struct watch_records *all)
+void watch_records_free(struct watch_records *records)
 {
-	if (!all)
+	if (!records)
 		return;
-	for (size_t i = 0; i < all->legs_n; i++) {
-		struct leg_history *leg = &all->legs[i];
+	for (size_t i = 0; i < records->legs_n; i++) {
+		struct leg_history *leg = &records->legs[i];
 
 		while (leg->views_n)
 			sdl_fields_free(
@@ -143,9 +143,10 @@ void watch_records_free(struct watch_records *all)
 		free(leg->views);
 		free(leg->talks);
 	}
-	while (all->records_n)
-		sdl_fields_free(&(ProtobufCMessage *){ &all->records[--all->records_n].msg->base });
-	free(all->legs);
-	free(all->records);
-	free(all);
+	while (records->records_n)
+		sdl_fields_free(
+			&(ProtobufCMessage *){ &records->records[--records->records_n].msg->base });
+	free(records->legs);
+	free(records->records);
+	free(records);
 }

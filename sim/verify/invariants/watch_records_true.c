@@ -11,10 +11,11 @@
 #include "sim/host/cdr.h"
 #include "sim/host/host_private.h"
 
-#define SECOND_NS	  INT64_C(1000000000)
-#define STATE(v)	  ((v)->ind->call->state)
-#define OF(orig, column)  ((orig) ? CDR_orig##column : CDR_dest##column)
-#define EACH_OF(at, list) for (__typeof__(&*(list)) at = (list); at != (list) + list##_n; at++)
+#define SECOND_NS	 INT64_C(1000000000)
+#define STATE(v)	 ((v)->ind->call->state)
+#define OF(orig, column) ((orig) ? CDR_orig##column : CDR_dest##column)
+#define EACH_OF(at, list)                                                                          \
+	for (__typeof__ (&*(list))(at) = (list); (at) != (list) + list##_n; (at)++)
 
 /* The view that ends the call, or NULL if the leg's node has died before. */
 static const struct leg_view *end_of(const struct leg_history *leg)

@@ -92,9 +92,10 @@ static void check_call(const struct viewer *v, const CtiCallNotify *is, const ch
 	CallEvent e = CALL_EVENT__INIT;
 	char told[150], real[150];
 
-	if (!watch_check(v->w, WATCH_VIEW, c != NULL,
-			 "%s does not know call %llx on %s, which is %s", v->app->name,
-			 (unsigned long long)handle, device, watch_call_state_name(is->state)))
+	watch_check(v->w, WATCH_VIEW, c != NULL, "%s does not know call %llx on %s, which is %s",
+		    v->app->name, (unsigned long long)handle, device,
+		    watch_call_state_name(is->state));
+	if (!c)
 		return;
 	msg_carry(is, &e);
 	msg_put_details(&e, is);
