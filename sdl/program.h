@@ -106,7 +106,7 @@ struct sdl_config {
 	const struct sdl_world *world;
 	void *world_data;
 	struct sdl_indexes *indexes; /* NULL: the program builds and frees its own */
-	bool real_time;	 /* see sdl_shares_network() */
+	bool real_time;		     /* see sdl_shares_network() */
 	bool repeated;	 /* in a replay, where signals to unrecorded processes are dropped */
 	bool released;	 /* see sdl_released_timing() */
 	uint8_t cluster; /* c of 127.c.0.n; 0 = 1 */

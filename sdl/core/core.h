@@ -157,7 +157,7 @@ struct type_index {
 	const struct sdl_type *def;
 	struct sdl_program *program;
 	struct sdl_index *own; /* holds column and row; NULL if they are shared */
-	uint8_t *column; /* [SIGNAL_COUNT], 0 = unknown */
+	uint8_t *column;       /* [SIGNAL_COUNT], 0 = unknown */
 	uint16_t *row;
 	uint16_t columns;
 	struct page **pages;
