@@ -133,12 +133,12 @@ struct watch_app {
 	bool provider_asked;
 	bool respells; /* it has opened a device by its name in another case */
 	bool extended;
-	bool sees_remote; /* calls */
-	int64_t heard_ns; /* the last heartbeat of a CTIManager */
-	int64_t ended_ns; /* when it last saw a call end */
+	bool sees_remote;    /* calls */
+	int64_t heard_ns;    /* the last heartbeat of a CTIManager */
+	int64_t ended_ns;    /* when it last saw a call end */
 	int64_t answered_ns; /* the last response to a request for a call */
-	bool has_list;	  /* of its user's devices */
-	uint64_t listed;  /* that list and the changes since; bits as in `acquired` */
+	bool has_list;	     /* of its user's devices */
+	uint64_t listed;     /* that list and the changes since; bits as in `acquired` */
 	struct app_view *views;
 	size_t views_n;
 	struct app_due *dues;
