@@ -90,8 +90,8 @@ static bool may_affect_any_line(struct da *da, const DbChangeNotify *change)
 }
 
 /* A line's settings count from the next call on; what decides where a device registers waits for
- * its next registration (USR-07). One that has other lines now, or is there no longer, is sent away to
- * register anew as soon as no call is on it. */
+ * its next registration (USR-07). A device whose lines have changed, or that was removed, is reset
+ * as soon as it has no call. */
 int da_on_change(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct da *da = sdl_data(self);
@@ -144,7 +144,7 @@ int da_on_device(struct sdl_process *self, const struct sdl_signal *sig)
 	}
 	da_unread_keep(self, res->result, false, res->name, NULL);
 	ind.device = res->device;
-	/* Sent away to register anew, one that has been removed finds that nobody takes it. */
+	/* A removed device is reset, and its next registration is then refused. */
 	if (res->result == DB_RESULT__DB_NOT_FOUND)
 		sdl_send(self, mine->device_pid, SIG_CcResetInd, &gone);
 	else if (res->result == DB_RESULT__DB_OK && res->device)

@@ -32,7 +32,7 @@ struct sip_call {
 	uint8_t state;	      /* enum sip_call_state */
 	bool try_again;	      /* hold or resume met a request of the other side */
 	bool offered;	      /* in the last 200: the ACK to it answers */
-	bool ringout;	      /* the CallManager has sent it on to who has not answered yet */
+	bool ringout;	      /* redirected, and the new party has not answered yet */
 	bool done;	      /* what hold or resume asks for: an application was faster */
 	struct sim_peer peer; /* where to send, as last agreed; port 0 = nowhere */
 };
