@@ -79,8 +79,11 @@ static void check_provider(struct census *c, const struct watch_app *a, const st
 		      h->provider.devices.n);
 	check_acquired(c, a, h);
 	check_list(c, a, h);
-	census_expect(c, WATCH_REST_ANSWERS, !h->provider.pending.n,
-		      "%s: a request is pending at its CTIManager", a->name);
+	census_expect(c, WATCH_REST_ANSWERS, !h->provider.pending.n && !h->control.busy,
+		      "%s: a request or a change of its user is pending at its CTIManager",
+		      a->name);
+	census_expect(c, WATCH_VIEW, h->capabilities == f->capabilities,
+		      "%s was not told that its capabilities are %u", a->name, h->capabilities);
 	census_expect(c, WATCH_REST_SETTINGS,
 		      h->extended == a->extended &&
 			      (f->uncertain || a->shipped ||

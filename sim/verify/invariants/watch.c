@@ -516,6 +516,7 @@ void watch_destroy(struct watch **watch)
 	watch_requests_free(w->requests);
 	free(w->asked);
 	free(w->relays);
+	free(w->excuses);
 	free(w->watchers);
 	free(w->progress);
 	watch_voices_free(w->voices);

@@ -67,8 +67,9 @@ struct app_request {
 struct app_filter {
 	uint32_t asked; /* at most that */
 	uint32_t granted;
-	bool parks;	/* its user may monitor park numbers */
-	bool uncertain; /* a change of it was not answered */
+	bool parks;	       /* its user may monitor park numbers */
+	uint32_t capabilities; /* as last told */
+	bool uncertain;	       /* a change of it was not answered */
 };
 
 /* What a provider was asked for with, and where it is. */

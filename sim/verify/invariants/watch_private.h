@@ -167,6 +167,10 @@ struct watch {
 		int64_t active_ns; /* of the last entry */
 		int64_t closed_ns; /* when a device was last closed */
 		bool changed;	   /* since the last comparison */
+		struct sdl_pid
+			server;	  /* the last process with a client that has handled a signal */
+		uint16_t handled; /* that signal */
+		bool announced;	  /* it has since told its client of a new state */
 	} view;
 	struct watch_relay { /* a signal that has not been passed on so far */
 		struct sdl_pid at;
@@ -174,6 +178,11 @@ struct watch {
 		uint16_t signal, follower;
 	} * relays;
 	size_t relays_n;
+	struct watch_excuse { /* a process that is exempt from some of those for now */
+		struct sdl_pid at;
+		unsigned why;
+	} * excuses;
+	size_t excuses_n;
 	struct watch_copies *copies;	/* NULL until it is needed */
 	struct watch_records *records;	/* likewise */
 	struct watch_gateway *gateways; /* by instance */

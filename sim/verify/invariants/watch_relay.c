@@ -7,6 +7,7 @@
 #include "callmanager/station/phone.h"
 #include "callmanager/wire/dialog.h"
 #include "common/msg/cti_relay.h"
+#include "ctimanager/handler.h"
 #include "ctimanager/process.h"
 #include "sdl/view/fields.h"
 #include "sim/verify/invariants/progress.h"
@@ -18,10 +19,17 @@ enum place {
 	PHONE = SCCP | SIP,
 	TRUNK = 4,
 	DIALOG = 8,
-	HANDLER = 16
+	HANDLER = 16,
+	GATEWAY = 32
+};
+enum excuse {
+	NEVER,
+	HUNG_UP, /* the far end has left a SIP dialog, and the leg has yet to end */
+	PROBING, /* the station knows that its phone is unreachable */
+	WAITING, /* the leg has saved a request to hold or end it */
 };
 /* Besides a certain signal, these can be required to follow. */
-enum { EFFECT = SIGNAL_COUNT, TO_USER };
+enum { EFFECT = SIGNAL_COUNT, TO_USER, NOTHING };
 
 typedef bool condition(const struct sdl_record_entry *e, const ProtobufCMessage *m);
 
@@ -46,37 +54,63 @@ static bool from_phone(const struct sdl_record_entry *e, const ProtobufCMessage 
 	return e->from.app == SDL_APP_PHONES;
 }
 
+static bool is_first(const struct sdl_record_entry *e, const ProtobufCMessage *m)
+{
+	return from_phone(e, m) && ((const SipInvite *)m)->has_line;
+}
+
+static bool accepted(const struct sdl_record_entry *e, const ProtobufCMessage *m)
+{
+	(void)e;
+	return ((const SipReferRes *)m)->status == 202;
+}
+
 static const struct duty {
 	uint16_t signal, follower;
 	enum place places;
 	condition *applies; /* NULL: always */
+	enum excuse unless;
 } duties[] = {
-	{ SIG_ProviderClose, SIG_Response, HANDLER, NULL },
-	{ SIG_CtiLoginTimer, SIG_Response, HANDLER, NULL },
+	{ SIG_ProviderClose, SIG_Response, HANDLER, NULL, NEVER },
+	{ SIG_CtiLoginTimer, SIG_Response, HANDLER, NULL, NEVER },
 	/* A key has an effect or is refused. */
-	{ SIG_StationSoftKeyEvent, EFFECT, PHONE, acts },
-	{ SIG_SipRefer, EFFECT, PHONE, acts },
-	{ SIG_StationDeviceToUserData, EFFECT, PHONE, NULL },
+	{ SIG_StationSoftKeyEvent, EFFECT, PHONE, acts, NEVER },
+	{ SIG_SipRefer, EFFECT, PHONE, acts, NEVER },
+	{ SIG_StationDeviceToUserData, EFFECT, PHONE, NULL, NEVER },
 	/* The user learns of its failure, and of what others do. */
-	{ SIG_CtiLineCallTransferSetupRes, TO_USER, PHONE, failed },
-	{ SIG_CtiLineCallTransferCompleteRes, TO_USER, PHONE, failed },
-	{ SIG_CtiLineCallTransferDirectRes, TO_USER, PHONE, failed },
-	{ SIG_CtiLineCallConferenceSetupRes, TO_USER, PHONE, failed },
-	{ SIG_CtiLineCallConferenceCompleteRes, TO_USER, PHONE, failed },
-	{ SIG_CtiLineCallJoinRes, TO_USER, PHONE, failed },
-	{ SIG_CtiLineCallParkRes, TO_USER, PHONE, failed },
-	{ SIG_CtiLineCallPickupRes, TO_USER, PHONE, failed },
-	{ SIG_DbForwardRes, TO_USER, PHONE, failed },
-	{ SIG_CcParkedInd, TO_USER, PHONE, NULL },
-	{ SIG_CcDtmfInd, TO_USER, SCCP, NULL },
+	{ SIG_CtiLineCallTransferSetupRes, TO_USER, PHONE, failed, NEVER },
+	{ SIG_CtiLineCallTransferCompleteRes, TO_USER, PHONE, failed, NEVER },
+	{ SIG_CtiLineCallTransferDirectRes, TO_USER, PHONE, failed, NEVER },
+	{ SIG_CtiLineCallConferenceSetupRes, TO_USER, PHONE, failed, NEVER },
+	{ SIG_CtiLineCallConferenceCompleteRes, TO_USER, PHONE, failed, NEVER },
+	{ SIG_CtiLineCallJoinRes, TO_USER, PHONE, failed, NEVER },
+	{ SIG_CtiLineCallParkRes, TO_USER, PHONE, failed, NEVER },
+	{ SIG_CtiLineCallPickupRes, TO_USER, PHONE, failed, NEVER },
+	{ SIG_DbForwardRes, TO_USER, PHONE, failed, NEVER },
+	{ SIG_CcParkedInd, SIG_StationDisplayPromptStatus, SCCP, NULL, NEVER },
+	{ SIG_CcParkedInd, SIG_SipNotify, SIP, NULL, NEVER },
+	/* Digits and the control of media pass through. */
+	{ SIG_CcDtmfInd, TO_USER, SCCP, NULL, NEVER },
+	{ SIG_CcDtmfInd, SIG_SipInfo, SIP | TRUNK, NULL, HUNG_UP },
+	{ SIG_SipInfo, SIG_CtiLineCallPlayDtmfReq, TRUNK, NULL, HUNG_UP },
+	{ SIG_CcMediaSendStopReq, SIG_GatewayStopMedia, GATEWAY, NULL, NEVER },
+	{ SIG_CcMediaCloseReq, SIG_GatewayCloseMedia, GATEWAY, NULL, NEVER },
+	/* The lines learn whether their phone can be reached. */
+	{ SIG_StationPathLost, SIG_StationPathProbe, PHONE, from_phone, PROBING },
+	{ SIG_StationPathLost, SIG_StationPathLost, PHONE, from_phone, PROBING },
+	{ SIG_StationPathAck, SIG_StationPathAck, PHONE, from_phone, NEVER },
 	/* A SIP request gets a response, and that reaches the wire. */
-	{ SIG_SipBye, TO_USER, SIP, from_phone },
-	{ SIG_CtiLineCallHoldRes, TO_USER, TRUNK, NULL },
-	{ SIG_CtiLineCallRetrieveRes, TO_USER, TRUNK, failed },
-	{ SIG_SipRefer, SIG_SipReferRes, SIP | TRUNK, NULL },
-	{ SIG_SipRinging, EFFECT, DIALOG, NULL },
-	{ SIG_SipReferRes, EFFECT, DIALOG, NULL },
-	{ SIG_SipWireRespond, EFFECT, DIALOG, NULL },
+	{ SIG_SipBye, TO_USER, SIP, from_phone, NEVER },
+	{ SIG_SipInvite, SIG_SipTrying, SIP, is_first, NEVER },
+	{ SIG_CtiLineCallHoldRes, TO_USER, TRUNK, NULL, HUNG_UP },
+	{ SIG_CtiLineCallRetrieveRes, TO_USER, TRUNK, failed, HUNG_UP },
+	{ SIG_SipRefer, SIG_SipReferRes, SIP | TRUNK, NULL, NEVER },
+	{ SIG_SipRinging, EFFECT, DIALOG, NULL, NEVER },
+	{ SIG_SipReferRes, EFFECT, DIALOG, NULL, NEVER },
+	{ SIG_SipWireRespond, EFFECT, DIALOG, NULL, NEVER },
+	/* RFC 3515: the sender of a REFER learns that the transfer has begun, and how it has ended. */
+	{ SIG_SipReferRes, SIG_SipNotify, DIALOG, accepted, NEVER },
+	{ SIG_CtiLineCallTransferBlindRes, SIG_SipNotify, TRUNK, NULL, HUNG_UP },
 };
 
 static enum place place_of(const struct sdl_record_entry *e)
@@ -89,6 +123,8 @@ static enum place place_of(const struct sdl_record_entry *e)
 		return e->state != STATION_REGISTERED ? ELSEWHERE
 		       : e->to.type == CM_STATION_D   ? SCCP
 						      : SIP;
+	if (e->to.type == CM_GATEWAY_CDPC)
+		return GATEWAY;
 	return e->to.type == CM_SIP_CDPC ? TRUNK : ELSEWHERE;
 }
 
@@ -119,17 +155,98 @@ static bool follows(const struct watch_relay *r, const struct sdl_record_entry *
 		       !memcmp(e->payload, CM_KEY_REFUSED, strlen(CM_KEY_REFUSED));
 	if (e->kind < SDL_REC_SIGNAL || e->kind > SDL_REC_SAVED || !watch_same_tag(r->tag, e->tag))
 		return e->kind == SDL_REC_START || e->kind == SDL_REC_END;
-	if (e->kind == SDL_REC_SAVED || e->number == r->follower)
+	if (e->kind == SDL_REC_SAVED || e->number == r->follower ||
+	    (r->follower == SIG_SipTrying && e->number == SIG_SipFailure))
 		return true;
 	if (r->follower == TO_USER)
 		return e->to.app == SDL_APP_PHONES || e->to.type == WIRE_DIALOG;
 	return r->follower == EFFECT && e->number != SIG_SipReferRes;
 }
 
-static void require(struct watch *w, const struct sdl_record_entry *e, uint16_t follower)
+static void require(struct watch *w, const struct sdl_record_entry *e, uint16_t signal,
+		    uint16_t follower)
 {
 	w->relays = watch_more(w->relays, w->relays_n, sizeof(*w->relays));
-	w->relays[w->relays_n++] = (struct watch_relay){ e->to, e->tag, e->number, follower };
+	w->relays[w->relays_n++] = (struct watch_relay){ e->to, e->tag, signal, follower };
+}
+
+static bool is_excused(const struct watch *w, struct sdl_pid at, enum excuse why)
+{
+	for (size_t i = 0; i < w->excuses_n; i++)
+		if (w->excuses[i].why == why && sdl_pid_equal(w->excuses[i].at, at))
+			return true;
+	return false;
+}
+
+bool watch_leg_waits(const struct watch *w, struct sdl_pid leg)
+{
+	return is_excused(w, leg, WAITING);
+}
+
+static void excuse(struct watch *w, struct sdl_pid at, enum excuse why, bool on)
+{
+	for (size_t i = w->excuses_n; i-- > 0;)
+		if (w->excuses[i].why == why && sdl_pid_equal(w->excuses[i].at, at))
+			w->excuses[i] = w->excuses[--w->excuses_n];
+	if (!on)
+		return;
+	w->excuses = watch_more(w->excuses, w->excuses_n, sizeof(*w->excuses));
+	w->excuses[w->excuses_n++] = (struct watch_excuse){ at, why };
+}
+
+static void follow_excuses(struct watch *w, const struct sdl_record_entry *e)
+{
+	if (e->number == SIG_SipBye || e->number == SIG_SipCancel || e->number == SIG_SipFailure) {
+		if (e->to.app == SDL_APP_CALLMANAGER)
+			excuse(w, e->to, HUNG_UP, true);
+	} else if (e->number == SIG_CcCallClosedAck) {
+		excuse(w, e->from, HUNG_UP, false);
+	} else if (e->number == SIG_StationPathProbe && e->to.app == SDL_APP_PHONES) {
+		excuse(w, e->from, PROBING, true);
+	} else if (e->number == SIG_StationPathAck && e->from.app == SDL_APP_PHONES) {
+		excuse(w, e->to, PROBING, false);
+	} else if (e->number == SIG_CtiLineCallHoldReq ||
+		   e->number == SIG_CtiLineCallDisconnectReq) {
+		excuse(w, e->to, WAITING, e->kind == SDL_REC_SAVED);
+	}
+}
+
+/* Whether the step opens a provider, or gives up a client that may still be listening. */
+static bool needs_announcement(const struct watch *w, const struct sdl_record_entry *e)
+{
+	const uint16_t cause = w->view.handled;
+
+	if (e->app == SDL_APP_CTIMANAGER)
+		return e->kind == SDL_REC_STOPPED ? cause != SIG_SdlConnDown : e->state == READY;
+	if (cause != SIG_StationKeepAliveTimer)
+		return cause == SIG_StationRetransmitTimer || cause == SIG_GatewaySilenceTimer;
+	/* Only an independent phone has a connection of its own. */
+	for (size_t i = 0; i < w->stations_n; i++)
+		if (sdl_pid_equal(w->stations[i].pid, e->to) && w->stations[i].device)
+			return sim_device_simulated(w->stations[i].device) &&
+			       param_value(&w->phone_params, PARAM_STATION_OWN_KEEPALIVES);
+	return false;
+}
+
+static void follow_announcements(struct watch *w, const struct sdl_record_entry *e)
+{
+	if (e->kind == SDL_REC_SIGNAL || e->kind == SDL_REC_IN) {
+		if (!place_of(e) && (e->app != SDL_APP_CALLMANAGER || e->to.type != CM_MGCPD))
+			return;
+		w->view.server = e->to;
+		w->view.handled = e->number;
+		w->view.announced = false;
+	} else if (e->kind == SDL_REC_OUT || e->kind == SDL_REC_LOST) {
+		w->view.announced |=
+			e->number == SIG_ProviderOpenCompleted || e->number == SIG_ProviderClosed ||
+			e->number == SIG_StationClosed || e->number == SIG_GatewayClosed ||
+			e->number == SIG_GatewayRelease;
+	} else if ((e->kind == SDL_REC_STOPPED || e->kind == SDL_REC_STATE) &&
+		   sdl_pid_equal(e->to, w->view.server) && needs_announcement(w, e)) {
+		w->view.server = (struct sdl_pid){ 0 };
+		if (!w->view.announced) /* excused if the whole program is ending */
+			require(w, e, w->view.handled, NOTHING);
+	}
 }
 
 void watch_relay_entry(struct watch *w, const struct sdl_record_entry *e)
@@ -140,20 +257,26 @@ void watch_relay_entry(struct watch *w, const struct sdl_record_entry *e)
 		if (w->relays[i].at.node == e->node && w->relays[i].at.app == e->app &&
 		    follows(&w->relays[i], e))
 			w->relays[i] = w->relays[--w->relays_n];
-	if ((e->kind != SDL_REC_SIGNAL && e->kind != SDL_REC_IN) || e->app > SDL_APP_CTIMANAGER)
+	if (e->app > SDL_APP_CTIMANAGER)
+		return;
+	follow_announcements(w, e);
+	if (e->kind >= SDL_REC_SIGNAL && e->kind <= SDL_REC_SAVED)
+		follow_excuses(w, e);
+	if (e->kind != SDL_REC_SIGNAL && e->kind != SDL_REC_IN)
 		return;
 	if (is_cti_request(w, e))
-		require(w, e, EFFECT);
+		require(w, e, e->number, EFFECT);
 	place = place_of(e);
 	for (const struct duty *d = duties; place && d < duties + sizeof(duties) / sizeof(*d);
 	     d++) {
 		ProtobufCMessage *m;
 
-		if (d->signal != e->number || !(d->places & place))
+		if (d->signal != e->number || !(d->places & place) ||
+		    is_excused(w, e->to, d->unless))
 			continue;
 		m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
 		if (!d->applies || d->applies(e, m))
-			require(w, e, d->follower);
+			require(w, e, e->number, d->follower);
 		sdl_fields_free(&m);
 	}
 }
@@ -162,5 +285,6 @@ void watch_relays_quiet(struct watch *w)
 {
 	for (const struct watch_relay *r = w->relays; r && r < w->relays + w->relays_n; r++)
 		watch_check(w, WATCH_RELAYED, !progress_running(w, r->at.node, r->at.app),
-			    "node %u has swallowed %s", r->at.node, signal_def(r->signal)->name);
+			    "node %u has swallowed %s%s", r->at.node, signal_def(r->signal)->name,
+			    r->follower == NOTHING ? ": its client was not told" : "");
 }

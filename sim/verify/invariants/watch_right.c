@@ -65,6 +65,7 @@ void watch_provider_opened(struct watch_app *a, uint32_t provider, uint32_t capa
 {
 	control_all(a, UINT64_C(1) << provider % 64, (capabilities & MAY_ALL) != 0);
 	filter_of(a, provider)->parks = capabilities & MAY_PARK;
+	filter_of(a, provider)->capabilities = capabilities;
 }
 
 void watch_told_user(struct watch_app *a, const ProviderUserEvent *m)

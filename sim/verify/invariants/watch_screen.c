@@ -96,6 +96,8 @@ static void check_sip(struct watch *w, struct sdl_process *station, struct sip_p
 {
 	const struct cm_station *s = sdl_data(station);
 
+	expect(w, s, "the hold of another device", phone->remote_hold,
+	       cm_station_remote_held(s, 0) != NULL);
 	for (const struct sip_call *c = phone->calls; c && c < phone->calls + phone->calls_n; c++)
 		expect(w, s, "waiting for a response",
 		       !c->try_again && (c->state == SIP_CANCELLING || c->state == SIP_HOLDING),
@@ -109,6 +111,8 @@ static void check_sip(struct watch *w, struct sdl_process *station, struct sip_p
 			expect(w, s, "the presence of a call", shown != NULL, true);
 		if (shown && shown->state == SIP_RINGING)
 			expect(w, s, "ringing", true, c->state == CTI_CALL_STATE__ACCEPTED);
+		if (shown && shown->state == SIP_CALLING)
+			expect(w, s, "ringback", false, c->state == CTI_CALL_STATE__RINGBACK);
 		if (shown && !shown->try_again)
 			expect(w, s, "held", shown->state == SIP_HELD,
 			       c->state == CTI_CALL_STATE__ONHOLD || c->held);
@@ -132,7 +136,7 @@ void watch_screen_check(struct watch *w, struct sdl_process *station)
 		return;
 	for (const struct cm_station_call *c = s->station.calls; c; c = c->next)
 		active += !cm_phone_call_waits(c) && c->state != CTI_CALL_STATE__ONHOLD &&
-			  !c->held && !c->preserved;
+			  !c->held && !c->preserved && !watch_leg_waits(w, c->leg);
 	watch_check(w, WATCH_SCREEN, active <= 1, "%s has %u active calls", s->station.name,
 		    active);
 	for (size_t i = 0; i < s->station.lines_n; i++)

@@ -63,6 +63,10 @@ void watch_told_device(struct watch *w, struct watch_app *a, uint16_t signal, co
 		    "%s: %s for %s has another handle", a->name, signal_def(signal)->name, d->name);
 	if (signal == SIG_DeviceClosed)
 		watch_cause_of_close(w, a, d, m->reason);
+	for (size_t i = 0; signal == SIG_DeviceClosed && i < d->lines_n; i++)
+		watch_check(w, WATCH_OOS_ORDER, !d->lines[i].open,
+			    "%s: %s is closed before its line %s", a->name, d->name,
+			    d->lines[i].dn);
 	if (signal == SIG_DeviceInService)
 		device_in(w, a, d, m->node);
 	else if (signal == SIG_DeviceOutOfService)

@@ -135,6 +135,11 @@ void watch_told_call(struct watch *w, struct watch_app *a, uint16_t signal, cons
 			 (unsigned long long)m->call_handle, m->device,
 			 first ? "already exists" : "does not exist"))
 		return;
+	if (signal == SIG_CallClosed)
+		watch_check(w, WATCH_CALL_ORDER, c->state == CTI_CALL_STATE__IDLE || m->remote,
+			    "%s: call %llx on %s is closed while it is %s", a->name,
+			    (unsigned long long)c->handle, c->device,
+			    watch_call_state_name(c->state));
 	if (first) {
 		/* A call that is resumed from another device may have had this handle before. */
 		c = begin_call(a, m,

@@ -195,6 +195,15 @@ static void check_station(const struct viewer *v, struct cm_station *s)
 {
 	struct app_device *d = s->name ? watch_device_named(v->app, s->name) : NULL;
 
+	for (size_t i = 0; d && i < s->lines_n; i++) {
+		const struct device *watcher = watcher_of(v, &s->lines[i]);
+
+		watch_check(v->w, WATCH_VIEW,
+			    !watcher || ctim_device_line(watcher, s->lines[i].dn,
+							 s->lines[i].partition),
+			    "line %s of %s still reports to %s, which has closed it",
+			    s->lines[i].dn, s->name, v->ctimanager->name);
+	}
 	for (size_t i = 0; d && d->node == v->callmanager->node && i < d->lines_n; i++) {
 		struct app_line *l = &d->lines[i];
 		const struct cm_station_line *is = cm_station_line(s, l->dn, NULL);
@@ -270,6 +279,12 @@ static void check_app(struct watch *w, struct watch_app *a)
 	if (!is_drained(w, progress_running(w, a->node, SDL_APP_CTI), v.ctimanager,
 			MAX(login->served_ns, a->heard_ns)))
 		return;
+	for (const struct app_device *d = a->devices; d && d < a->devices + a->devices_n; d++)
+		for (size_t i = 0; d->service == TOLD_OUT_OF_SERVICE && i < d->lines_n; i++)
+			watch_check(w, WATCH_VIEW,
+				    !d->lines[i].open || d->lines[i].service != UNTOLD,
+				    "%s was not told that line %s of %s is out of service", a->name,
+				    d->lines[i].dn, d->name);
 	for (uint8_t node = 1; node <= w->topology->nodes_n; node++) {
 		v.callmanager = progress_running(w, node, SDL_APP_CALLMANAGER);
 		if (is_drained(w, v.ctimanager, v.callmanager, 0))
