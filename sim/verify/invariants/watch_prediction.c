@@ -22,6 +22,7 @@ struct check {
 	struct call_order order;
 	char number[DB_DN];
 	unsigned calls_before, ringing_before, connected_before;
+	int64_t pressed_ns;
 	bool alone, rang;
 };
 
@@ -107,6 +108,18 @@ static bool is_broken(void *w)
 	return ((struct watch *)w)->breach.broken;
 }
 
+/* A call that has ended for its caller can still reach a phone over a slow link. */
+static bool has_straggler(const struct check *x)
+{
+	for (unsigned n = x->calls_before; n; n--) {
+		const struct call *c = calls_numbered(x->w->story->calls, n);
+
+		if (c && c->steps && c->steps->prev->at_ns >= x->pressed_ns)
+			return true;
+	}
+	return false;
+}
+
 static bool pass(struct check *x, const json_t *moment)
 {
 	const int64_t at_ns = json_integer_value(json_object_get(moment, "at"));
@@ -120,7 +133,7 @@ static bool pass(struct check *x, const json_t *moment)
 		    x->w->breach.broken)
 			return false;
 		x->rang |= x->alone && x->w->story->calls->made == x->calls_before + 1 &&
-			   placed(x) &&
+			   placed(x) && !has_straggler(x) &&
 			   count(host, NULL, DISPLAY_RINGING, DISPLAY_SILENT) > x->ringing_before;
 	}
 	sim_host_until(host, NULL, NULL, at_ns);
@@ -174,6 +187,7 @@ static void call(struct check *x, const json_t *said)
 	x->alone = !x->w->story->calls->live;
 	x->ringing_before = count(host, NULL, DISPLAY_RINGING, DISPLAY_SILENT);
 	x->connected_before = count(host, x->order.caller, DISPLAY_CONNECTED, DISPLAY_HEARD);
+	x->pressed_ns = sim_host_now(host);
 	call_press(host, x->order.caller, "call", x->number, 0);
 	json_array_foreach(json_object_get(said, "answers"), i, answer)
 	{

@@ -24,7 +24,7 @@ enum place {
 };
 enum excuse {
 	NEVER,
-	HUNG_UP, /* the far end has left a SIP dialog, and the leg has yet to end */
+	HUNG_UP, /* a SIP dialog has ended, but its leg has yet to */
 	PROBING, /* the station knows that its phone is unreachable */
 	WAITING, /* the leg has saved a request to hold or end it */
 };
@@ -57,6 +57,12 @@ static bool from_phone(const struct sdl_record_entry *e, const ProtobufCMessage 
 static bool is_first(const struct sdl_record_entry *e, const ProtobufCMessage *m)
 {
 	return from_phone(e, m) && ((const SipInvite *)m)->has_line;
+}
+
+static bool closes(const struct sdl_record_entry *e, const ProtobufCMessage *m)
+{
+	(void)e;
+	return ((const CcCallInd *)m)->kind == CALL_IND_KIND__CALL_CLOSED;
 }
 
 static bool accepted(const struct sdl_record_entry *e, const ProtobufCMessage *m)
@@ -102,6 +108,7 @@ static const struct duty {
 	/* A SIP request gets a response, and that reaches the wire. */
 	{ SIG_SipBye, TO_USER, SIP, from_phone, NEVER },
 	{ SIG_SipInvite, SIG_SipTrying, SIP, is_first, NEVER },
+	{ SIG_CcCallInd, TO_USER, TRUNK, closes, HUNG_UP },
 	{ SIG_CtiLineCallHoldRes, TO_USER, TRUNK, NULL, HUNG_UP },
 	{ SIG_CtiLineCallRetrieveRes, TO_USER, TRUNK, failed, HUNG_UP },
 	{ SIG_SipRefer, SIG_SipReferRes, SIP | TRUNK, NULL, NEVER },
@@ -199,8 +206,8 @@ static void follow_excuses(struct watch *w, const struct sdl_record_entry *e)
 	if (e->number == SIG_SipBye || e->number == SIG_SipCancel || e->number == SIG_SipFailure) {
 		if (e->to.app == SDL_APP_CALLMANAGER)
 			excuse(w, e->to, HUNG_UP, true);
-	} else if (e->number == SIG_CcCallClosedAck) {
-		excuse(w, e->from, HUNG_UP, false);
+	} else if (e->number == SIG_CcDeviceReleaseReq || e->number == SIG_CcCallClosedAck) {
+		excuse(w, e->from, HUNG_UP, e->number == SIG_CcDeviceReleaseReq);
 	} else if (e->number == SIG_StationPathProbe && e->to.app == SDL_APP_PHONES) {
 		excuse(w, e->from, PROBING, true);
 	} else if (e->number == SIG_StationPathAck && e->from.app == SDL_APP_PHONES) {
@@ -281,10 +288,29 @@ void watch_relay_entry(struct watch *w, const struct sdl_record_entry *e)
 	}
 }
 
+/* Whether the follower is meant for the lines of a phone that has none. */
+static bool has_no_receiver(const struct watch *w, const struct sim_program *p,
+			    const struct watch_relay *r)
+{
+	struct sdl_process *station;
+
+	if (r->follower != SIG_StationPathLost && r->follower != SIG_StationPathAck)
+		return false;
+	station = sdl_program_process(sim_host_running(w->host, p), r->at);
+	return !station || !((const struct cm_station *)sdl_data(station))->lines_n;
+}
+
 void watch_relays_quiet(struct watch *w)
 {
-	for (const struct watch_relay *r = w->relays; r && r < w->relays + w->relays_n; r++)
-		watch_check(w, WATCH_RELAYED, !progress_running(w, r->at.node, r->at.app),
-			    "node %u has swallowed %s%s", r->at.node, signal_def(r->signal)->name,
-			    r->follower == NOTHING ? ": its client was not told" : "");
+	for (size_t i = w->relays_n; i-- > 0;) {
+		const struct watch_relay *r = &w->relays[i];
+		const struct sim_program *p = progress_running(w, r->at.node, r->at.app);
+
+		if (p && has_no_receiver(w, p, r))
+			w->relays[i] = w->relays[--w->relays_n];
+		else
+			watch_check(w, WATCH_RELAYED, !p, "node %u has swallowed %s%s", r->at.node,
+				    signal_def(r->signal)->name,
+				    r->follower == NOTHING ? ": its client was not told" : "");
+	}
 }
