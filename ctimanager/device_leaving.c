@@ -53,9 +53,13 @@ void ctim_device_leave(struct sdl_process *self, OutOfServiceCause cause, uint32
 		o->may_have |= o->registering;
 		o->registered = o->registering = false;
 		/* They come into service with the device, as if they had been asked for a moment later. */
-		for (struct line_user *u = o->lines; u; u = u->next)
-			if (!u->answered)
-				ctim_device_answer_line(self, o, u, CTIERR_SUCCESS);
+		for (struct line_user *u = o->lines; u; u = u->next) {
+			if (u->answered)
+				continue;
+			ctim_device_answer_line(self, o, u, CTIERR_SUCCESS);
+			if (o->told) /* the device's event is not repeated */
+				ctim_device_tell_line_out_of_service(self, o, u);
+		}
 	}
 	ctim_device_end_calls(self, call_cause);
 	for (struct line *l = d->lines; l; l = l->next)
