@@ -6,6 +6,7 @@
 #include "sim/host/fault/replication.h"
 #include "sim/verify/invariants/fact_set.h"
 #include "sim/verify/invariants/rest.h"
+#include "sim/verify/invariants/watch_app_private.h"
 #include "sim/verify/invariants/watch_copies.h"
 
 #define ROUND_NS INT64_C(2000000000)
@@ -122,6 +123,20 @@ static bool settle(struct watch *w, enum watch_rule rule, unsigned how,
 			   why);
 }
 
+/* A request that has timed out may have taken effect, but the application does not repeat it. */
+static bool has_uncertain_request(const struct watch *w)
+{
+	bool any = false;
+
+	for (const struct watch_app *a = w->apps; a; a = a->next)
+		for (size_t i = 0; i < a->devices_n; i++) {
+			any |= a->devices[i].uncertain;
+			for (size_t k = 0; k < a->devices[i].lines_n; k++)
+				any |= a->devices[i].lines[k].uncertain;
+		}
+	return any;
+}
+
 void fresh_check(struct watch *w, fresh_change *change)
 {
 	struct sim_program *p, *ctimanager;
@@ -135,7 +150,7 @@ void fresh_check(struct watch *w, fresh_change *change)
 	 * only to the next registration or open (USR-06, USR-07). After a fault, an outside phone may
 	 * still be waiting to retry a standby. */
 	if (prng_chance(&dice, 1, 2) && !watch_crowded(w) && !w->changes_n &&
-	    !watch_parameter(w, "Maximum CTI Connections", 0) &&
+	    !has_uncertain_request(w) && !watch_parameter(w, "Maximum CTI Connections", 0) &&
 	    !(w->outside.listeners_n && w->faulted_ns)) {
 		how = FACTS_LOCAL;
 		sim_host_end_faults(w->host); /* a crash point may still be set */

@@ -95,12 +95,16 @@ static void check_sccp(struct watch *w, const struct cm_phone *station, struct s
 static void check_sip(struct watch *w, struct sdl_process *station, struct sip_phone *phone)
 {
 	const struct cm_station *s = sdl_data(station);
+	bool waits = false;
 
+	for (const struct cm_station_call *c = s->calls; c; c = c->next)
+		waits |= watch_leg_waits(w, c->leg);
 	expect(w, s, "the hold of another device", phone->remote_hold,
 	       cm_station_remote_held(s, 0) != NULL);
 	for (const struct sip_call *c = phone->calls; c && c < phone->calls + phone->calls_n; c++)
 		expect(w, s, "waiting for a response",
-		       !c->try_again && (c->state == SIP_CANCELLING || c->state == SIP_HOLDING),
+		       !waits && !c->try_again &&
+			       (c->state == SIP_CANCELLING || c->state == SIP_HOLDING),
 		       false);
 	for (const struct cm_station_call *c = s->calls; c; c = c->next) {
 		const struct sip_call *shown =
