@@ -90,12 +90,14 @@ void leg_record_routed(struct sdl_process *self, const CcSetupAck *ack, uint8_t 
 		/* A move within a shared line must not bring back a party that was replaced. */
 		const bool replaced =
 			r && asked == FEATURE_REASON__NORMAL && features[r->join].replaces;
+		/* After a transfer, the leg that had the record may be the trunk that has failed. */
+		const FeatureReason join = r || asked ? asked : known(leg->reason);
 		const FeatureReason first =
-			r && features[r->first].reason && !replaced ? r->first : asked;
+			r && features[r->first].reason && !replaced ? r->first : join;
 
 		leg_record_split(self, asked);
 		/* A call that is resumed on another device keeps its direction. */
-		r = leg_record_open(self, asked, asked != FEATURE_REASON__NORMAL || leg->outgoing);
+		r = leg_record_open(self, join, asked != FEATURE_REASON__NORMAL || leg->outgoing);
 		if (r)
 			r->first = first;
 	}
