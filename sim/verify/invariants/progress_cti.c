@@ -279,12 +279,14 @@ static bool awaits_restart(const struct watch *w, const struct sim_device *d)
 }
 
 /* CMF-07: a CallManager releases a device only to a member that it has a link to. A member that has
- * refused it is not asked again (CMF-11), and a new group applies to the next registration (USR-07)
- * at which the database can be read. */
+ * refused it is not asked again (CMF-11), and a new group applies to the next round of attempts
+ * (USR-07) before which the database can be read. */
 static bool may_move(const struct watch *w, const struct app_device *d, uint8_t to)
 {
 	const struct sim_program *from = progress_running(w, (uint8_t)d->node, SDL_APP_CALLMANAGER);
-	const int64_t since_ns = watch_registered(w, d->device, d->node);
+	const int64_t registered_ns = watch_registered(w, d->device, d->node);
+	const int64_t since_ns =
+		d->lost_ns && d->lost_ns < registered_ns ? d->lost_ns : registered_ns;
 
 	return is_idle(w, d->device) && (!from || d->node == to || reaches(w, from, to)) &&
 	       !watch_was_full(w, to) &&

@@ -40,6 +40,7 @@ struct app_device {
 	struct app_media media; /* if it is registered */
 	int64_t registered_ns;	/* when that was confirmed */
 	int64_t served_ns;	/* when it last came into service */
+	int64_t lost_ns;	/* when it last left service; 0 = never */
 	bool uncertain;		/* a DeviceRegister has timed out, and may have taken effect */
 	bool line_barred; /* a LineOpen was refused because the line is restricted or removed */
 	enum app_service service;
@@ -138,6 +139,7 @@ struct watch_app {
 	int64_t heard_ns;    /* the last heartbeat of a CTIManager */
 	int64_t ended_ns;    /* when it last saw a call end */
 	int64_t answered_ns; /* the last response to a request for a call */
+	bool abandoned;	     /* a request has timed out in the library */
 	bool has_list;	     /* of its user's devices */
 	uint64_t listed;     /* that list and the changes since; bits as in `acquired` */
 	struct app_view *views;

@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/verify/invariants/progress.h"
+
 void watch_each_call(const struct watch *w, uint8_t app_node,
 		     void (*call)(void *arg, const char *device, uint64_t handle), void *arg)
 {
@@ -133,6 +135,12 @@ bool watch_app_rests(const struct watch *w, uint8_t app_node, enum watch_rule *r
 	if (a->requests_n) {
 		snprintf(why, why_size, "%s: %s (%s) has no response", a->name,
 			 signal_def(a->requests[0].signal)->name, a->requests[0].name);
+		return false;
+	}
+	/* A connection that was cut delivers what it holds with the next heartbeat. */
+	if (a->abandoned && a->in_service && w->progress && a->heard_ns <= w->progress->unsure_ns) {
+		snprintf(why, why_size, "%s: a request that has timed out may still arrive",
+			 a->name);
 		return false;
 	}
 	*rule = WATCH_REST_CALLS;

@@ -23,10 +23,11 @@ enum place {
 	GATEWAY = 32
 };
 enum excuse {
-	NEVER,
-	HUNG_UP, /* a SIP dialog has ended, but its leg has yet to */
-	PROBING, /* the station knows that its phone is unreachable */
-	WAITING, /* the leg has saved a request to hold or end it */
+	NEVER = 0,
+	HUNG_UP = 1, /* a SIP dialog has ended, but its leg has yet to */
+	UNASKED = 2, /* no INVITE of the far end awaits a response */
+	PROBING = 4, /* the station knows that its phone is unreachable */
+	WAITING = 8, /* the leg has saved a request to hold or end it */
 };
 /* Besides a certain signal, these can be required to follow. */
 enum { EFFECT = SIGNAL_COUNT, TO_USER, NOTHING };
@@ -109,8 +110,8 @@ static const struct duty {
 	{ SIG_SipBye, TO_USER, SIP, from_phone, NEVER },
 	{ SIG_SipInvite, SIG_SipTrying, SIP, is_first, NEVER },
 	{ SIG_CcCallInd, TO_USER, TRUNK, closes, HUNG_UP },
-	{ SIG_CtiLineCallHoldRes, TO_USER, TRUNK, NULL, HUNG_UP },
-	{ SIG_CtiLineCallRetrieveRes, TO_USER, TRUNK, failed, HUNG_UP },
+	{ SIG_CtiLineCallHoldRes, TO_USER, TRUNK, NULL, HUNG_UP | UNASKED },
+	{ SIG_CtiLineCallRetrieveRes, TO_USER, TRUNK, failed, HUNG_UP | UNASKED },
 	{ SIG_SipRefer, SIG_SipReferRes, SIP | TRUNK, NULL, NEVER },
 	{ SIG_SipRinging, EFFECT, DIALOG, NULL, NEVER },
 	{ SIG_SipReferRes, EFFECT, DIALOG, NULL, NEVER },
@@ -180,7 +181,7 @@ static void require(struct watch *w, const struct sdl_record_entry *e, uint16_t 
 static bool is_excused(const struct watch *w, struct sdl_pid at, enum excuse why)
 {
 	for (size_t i = 0; i < w->excuses_n; i++)
-		if (w->excuses[i].why == why && sdl_pid_equal(w->excuses[i].at, at))
+		if (w->excuses[i].why & why && sdl_pid_equal(w->excuses[i].at, at))
 			return true;
 	return false;
 }
@@ -206,8 +207,13 @@ static void follow_excuses(struct watch *w, const struct sdl_record_entry *e)
 	if (e->number == SIG_SipBye || e->number == SIG_SipCancel || e->number == SIG_SipFailure) {
 		if (e->to.app == SDL_APP_CALLMANAGER)
 			excuse(w, e->to, HUNG_UP, true);
+	} else if (e->number == SIG_SipOk || e->number == SIG_SipAck ||
+		   e->number == SIG_SipInvite) {
+		if (e->to.type == CM_SIP_CDPC)
+			excuse(w, e->to, UNASKED, e->number != SIG_SipInvite);
 	} else if (e->number == SIG_CcDeviceReleaseReq || e->number == SIG_CcCallClosedAck) {
 		excuse(w, e->from, HUNG_UP, e->number == SIG_CcDeviceReleaseReq);
+		excuse(w, e->from, UNASKED, false);
 	} else if (e->number == SIG_StationPathProbe && e->to.app == SDL_APP_PHONES) {
 		excuse(w, e->from, PROBING, true);
 	} else if (e->number == SIG_StationPathAck && e->from.app == SDL_APP_PHONES) {

@@ -167,6 +167,8 @@ void watch_result(struct watch *w, struct watch_app *a, const struct app_request
 			    r->name, cti_error_name(m->result));
 	if (r->of_call)
 		a->answered_ns = w->now_ns;
+	if (m->result == CTIERR_PROTOCOL_TIMEOUT)
+		a->abandoned = true;
 }
 
 void watch_results_quiet(struct watch *w)

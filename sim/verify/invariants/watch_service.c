@@ -33,6 +33,8 @@ static void device_out(struct watch *w, struct watch_app *a, struct app_device *
 			    "%s: %s out of service before its line %s", a->name, d->name,
 			    d->lines[i].dn);
 	watch_cause_of_outage(w, a, d, cause);
+	if (d->service == TOLD_IN_SERVICE)
+		d->lost_ns = w->now_ns;
 	d->service = TOLD_OUT_OF_SERVICE;
 	d->cause = cause;
 }
