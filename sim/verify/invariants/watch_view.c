@@ -102,6 +102,8 @@ static void check_call(const struct viewer *v, const CtiCallNotify *is, const ch
 	e.global_call_handle = is->gci;
 	e.remote = !own;
 	e.consult_of = is->has_consult_of ? is->consult_of : 0;
+	if (!e.consult_of && !watch_view_of(v->app, c->last->consult_of))
+		e.consult_of = c->last->consult_of; /* it knows that that call has ended */
 	if (!v->app->extended) { /* it gets the members only with other changes */
 		e.n_members = c->last->n_members;
 		e.members = c->last->members;
