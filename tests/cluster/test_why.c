@@ -540,6 +540,21 @@ START_TEST(a_prediction_first_says_that_an_unplugged_phone_fails)
 }
 END_TEST
 
+START_TEST(an_unplug_ends_when_its_phone_is_removed)
+{
+	verbs_up();
+	administer("add phone SEP000000002001 --pool devices --dn 2001");
+	done(SIM_ON_PHONE, "unplug", "2001", NULL);
+	administer("remove line SEP000000002001 1");
+	administer("remove phone SEP000000002001");
+	verbs_advance(1);
+	administer("add phone SEP000000002001 --pool devices --dn 2001");
+	verbs_advance(1);
+	verb_typed(SIM_ON_CLUSTER, "why", "", "name", "2001", "from", "1006", NULL);
+	verb_says("Audio flows in both directions");
+}
+END_TEST
+
 START_TEST(why_names_the_members_of_a_group_that_has_failed)
 {
 	verbs_up();
@@ -790,6 +805,7 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(why_gives_no_fix_for_a_call_from_before_a_change, NULL, verbs_down),
 		SUITE_CASE_WITH(a_prediction_first_says_that_an_unplugged_phone_fails, NULL,
 				verbs_down),
+		SUITE_CASE_WITH(an_unplug_ends_when_its_phone_is_removed, NULL, verbs_down),
 		SUITE_CASE_WITH(why_names_the_members_of_a_group_that_has_failed, NULL, verbs_down),
 		SUITE_CASE_WITH(why_names_the_empty_group_of_a_new_phone, NULL, verbs_down),
 		SUITE_CASE_WITH(why_names_what_keeps_an_application_from_a_registered_device,

@@ -50,7 +50,8 @@ void sim_wiring_begin(struct sim_host *host, struct sim_program *phones);
 void sim_wiring_paths_changed(struct sim_host *host);
 /* The node's conference bridge stops all its streams without a message. */
 void sim_wiring_power_off_bridge(struct sim_host *host, uint8_t node);
-/* The phone was removed from the configuration. */
+/* The device was removed from the configuration. If it was unplugged, the log gets the end of that
+ * fault, which would otherwise be blamed for the calls of a new device with the same name. */
 void sim_wiring_forget(struct sim_host *host, const char *phone);
 void sim_wiring_free(struct sim_host *host);
 
