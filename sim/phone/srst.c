@@ -69,6 +69,7 @@ uint8_t sim_srst_choose(struct sdl_process *self)
 		return srst->node;
 	/* The router is not polled, so the phone simply tries again. */
 	phone->connection.down &= ~router;
+	phone->place.refused &= ~router;
 	sdl_timer_start_param(self, SIG_StationSrstTimer, PARAM_STATION_RETRY_INTERVAL);
 	return 0;
 }
