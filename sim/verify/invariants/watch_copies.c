@@ -88,7 +88,8 @@ static bool agree(const struct watch *w, const struct fact *f, const struct fact
 	return false;
 }
 
-/* The key of a difference, preferably `suspect`; 0 if there is none. */
+/* Identifies a difference, preferably `suspect`; 0 if there is none. It includes the values, because
+ * each look can catch another update of a row on its way. */
 static uint64_t compare(const struct watch *w, unsigned how, uint64_t suspect, char *why,
 			size_t size)
 {
@@ -97,12 +98,14 @@ static uint64_t compare(const struct watch *w, unsigned how, uint64_t suspect, c
 
 	for (size_t i = 0, end = 0; i < set.n; i = end) {
 		const uint64_t key = set.facts[i].key;
+		uint64_t id;
 
 		while (end < set.n && set.facts[end].key == key)
 			end++;
-		if ((!found || key == suspect) &&
+		id = key ^ (set.facts[i].value + 3 * set.facts[end - 1].value);
+		if ((!found || id == suspect) &&
 		    !agree(w, &set.facts[i], &set.facts[end], why, size))
-			found = key;
+			found = id;
 	}
 	fact_set_free(&set);
 	return found;
