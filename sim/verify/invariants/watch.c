@@ -249,8 +249,10 @@ static void skewed(struct watch *w, const char *name, long long ppm)
 	p->clock.true_base = w->now_ns;
 	p->clock.ppm = (int32_t)ppm;
 	/* A frozen program's new rate applies from its last turn, so current intervals are inexact. */
-	for (size_t i = 0; p->app == SDL_APP_PHONES && i < w->topology->devices_n; i++)
+	for (size_t i = 0; p->app == SDL_APP_PHONES && i < w->topology->devices_n; i++) {
 		w->places[i].keepalive.sent_ns = w->places[i].keepalive.polled_ns = 0;
+		w->places[i].keepalive.hung = 0;
+	}
 }
 
 int64_t watch_own_ns(struct watch *w, struct sdl_pid pid, int64_t ns)
