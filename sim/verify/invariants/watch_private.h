@@ -165,8 +165,9 @@ struct watch {
 	struct watch_power power;
 	struct watch_view {
 		int64_t active_ns; /* of the last entry */
-		int64_t closed_ns; /* when a device was last closed */
-		bool changed;	   /* since the last comparison */
+		/* When each CTIManager last closed a device. */
+		int64_t closed_ns[SDL_NODES_MAX + 1];
+		bool changed; /* since the last comparison */
 		struct sdl_pid
 			server;	  /* the last process with a client that has handled a signal */
 		uint16_t handled; /* that signal */

@@ -145,13 +145,13 @@ static bool is_cti_request(struct watch *w, const struct sdl_record_entry *e)
 		       signal_def(e->number + 1)->message == &cti_line_call_res__descriptor;
 	if (e->number == SIG_DeviceClose || e->number == SIG_CtiHandlerDeviceRelease ||
 	    e->number == SIG_DeviceClosed)
-		w->view.closed_ns = e->time_ns;
+		w->view.closed_ns[e->node] = e->time_ns;
 	if (signal_def(e->number)->reach != REACH_CTI_REQ || e->number == SIG_Heartbeat)
 		return false;
 	/* CTIHandler itself responds to a request that has followed the close of its device. A
 	 * freeze can separate the two until the thaw. */
 	return e->to.type == CTIM_CTI_HANDLER ||
-	       (msg_cti_request(e->number) && e->time_ns != w->view.closed_ns &&
+	       (msg_cti_request(e->number) && e->time_ns != w->view.closed_ns[e->node] &&
 		w->now_ns != w->faulted_ns);
 }
 
