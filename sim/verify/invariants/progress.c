@@ -125,7 +125,9 @@ static void check_link(struct watch *w, const struct sim_program *p, const struc
 	if (works && !met)
 		timers_ns = is_linked(w, peer, p) ? detection_ns(w) : (1 + w->split) * HELLO_NS;
 	/* After a cut in one direction, the sender still hears hellos, or has heard them lately. */
-	if (path == PROGRESS_SILENT && !met && (is_running(peer) || peer->state == SIM_STARTING) &&
+	if (path == PROGRESS_SILENT && !met &&
+	    (is_running(peer) ||
+	     (peer->state == SIM_STARTING && sim_host_running(w->host, peer))) &&
 	    !is_linked(w, peer, p) && !sim_host_is_blocked(w->host, peer, p))
 		timers_ns *= HALF_OPEN_TIMEOUTS;
 	if (path == PROGRESS_SILENT && retry_ns &&
