@@ -334,7 +334,7 @@ static void on_media(struct sdl_process *self, struct sip_call *call, const stru
 	if (sig->number == SIG_CcMediaOpenReq) {
 		call->asked = ((const CcMediaOpen *)sig->msg)->open;
 		call->media = SIP_MEDIA_ASKED;
-		call->holding = false;
+		call->holding = call->stream_lost = false;
 	} else if (sig->number == SIG_CcMediaCloseReq) {
 		call->media = SIP_MEDIA_CLOSED;
 	} else if (sig->number == SIG_CcMediaSendReq) {
@@ -444,6 +444,10 @@ void sip_call_signal(struct sdl_process *self, struct sip_call *call, const stru
 		send_digits(self, call, ((const CcDtmf *)sig->msg)->digits);
 		break;
 	case SIG_CtiLineCallHoldRes:
+		/* The phone has given its audio to another call before the leg could refuse. */
+		if (call->stream_lost &&
+		    res->result == CTIERR_OPERATION_NOT_AVAILABLE_IN_CURRENT_STATE)
+			sdl_send(self, call->leg, SIG_CcStreamLostInd, NULL);
 		sip_call_on_hold_res(self, call, res->result);
 		break;
 	case SIG_CtiLineCallRetrieveRes:

@@ -113,6 +113,7 @@ struct sip_call {
 	bool fresh;	   /* own comes from an answer that the leg has not seen */
 	bool wants_offers; /* the far end refuses a re-INVITE without an offer */
 	bool transferring;
+	bool stream_lost; /* a simulated phone has reported that since media was last opened */
 	struct cm_media_end own;    /* where the far end listens */
 	struct cm_media_end before; /* own, if its offer is refused */
 	struct cm_media_end agreed; /* where it was last told to send */

@@ -67,15 +67,17 @@ int sip_station_on_notify(struct sdl_process *self, const struct sdl_signal *sig
 {
 	struct sip_station_d *d = sdl_data(self);
 	const SipNotify *notify = sig->msg;
-	const struct sip_call *dialog =
+	struct sip_call *dialog =
 		notify->has_call_id ? sip_station_dialog(d, notify->call_id) : NULL;
 	const struct cm_station_call *call =
 		dialog ? cm_station_call(&d->phone.station, dialog->ci) : NULL;
 
-	if (notify->event == SIP_EVENT__SIP_MEDIA_FAILURE && call)
+	if (notify->event == SIP_EVENT__SIP_MEDIA_FAILURE && call) {
+		dialog->stream_lost = true;
 		sdl_send(self, call->leg, SIG_CcStreamLostInd, NULL);
-	else if (notify->event == SIP_EVENT__SIP_DEVICE_DATA && notify->has_body && !d->udp)
+	} else if (notify->event == SIP_EVENT__SIP_DEVICE_DATA && notify->has_body && !d->udp) {
 		cm_phone_tell_data(self, &notify->body, notify->transaction);
+	}
 	return sdl_state(self);
 }
 
