@@ -87,7 +87,7 @@ static const struct duty {
 	/* The user learns of its failure, and of what others do. */
 	{ SIG_CtiLineCallTransferSetupRes, TO_USER, PHONE, failed, NEVER },
 	{ SIG_CtiLineCallTransferCompleteRes, TO_USER, PHONE, failed, NEVER },
-	{ SIG_CtiLineCallTransferDirectRes, TO_USER, PHONE, failed, NEVER },
+	{ SIG_CtiLineCallTransferDirectRes, TO_USER, SCCP, failed, NEVER },
 	{ SIG_CtiLineCallConferenceSetupRes, TO_USER, PHONE, failed, NEVER },
 	{ SIG_CtiLineCallConferenceCompleteRes, TO_USER, PHONE, failed, NEVER },
 	{ SIG_CtiLineCallJoinRes, TO_USER, PHONE, failed, NEVER },
