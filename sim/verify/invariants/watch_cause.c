@@ -56,7 +56,8 @@ static bool lacks_members(const struct watch *w, uint8_t ctimanager, const struc
 	int64_t reached_ns;
 
 	sim_host_params(w->host, ctimanager, &params);
-	reached_ns = param_ns(&params, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT);
+	reached_ns = param_ns(&params, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT) +
+		     param_ns(&params, PARAM_STATION_RETRY_INTERVAL);
 	if (started_within(w, ctimanager, NOTICED_NS))
 		return true;
 	if (started_within(w, ctimanager, reached_ns + NOTICED_NS))
