@@ -285,8 +285,7 @@ static bool may_move(const struct watch *w, const struct app_device *d, uint8_t 
 {
 	const struct sim_program *from = progress_running(w, (uint8_t)d->node, SDL_APP_CALLMANAGER);
 	const int64_t registered_ns = watch_registered(w, d->device, d->node);
-	const int64_t since_ns =
-		d->lost_ns && d->lost_ns < registered_ns ? d->lost_ns : registered_ns;
+	const int64_t since_ns = d->lost_ns < registered_ns ? d->lost_ns : registered_ns;
 
 	return is_idle(w, d->device) && (!from || d->node == to || reaches(w, from, to)) &&
 	       !watch_was_full(w, to) &&

@@ -106,6 +106,7 @@ static void asked(struct watch *w, struct watch_app *a, uint16_t signal, const P
 		d = &a->devices[a->devices_n++];
 		snprintf(d->name, sizeof(d->name), "%.15s", r->name);
 		d->device = sim_topology_device(w->topology, r->name);
+		d->lost_ns = w->now_ns;
 	}
 	d = r ? watch_device_by_handle(a, r->handle) : NULL;
 	if (d && signal == SIG_LineOpen && !watch_line_named(d, r->name)) {

@@ -40,7 +40,7 @@ struct app_device {
 	struct app_media media; /* if it is registered */
 	int64_t registered_ns;	/* when that was confirmed */
 	int64_t served_ns;	/* when it last came into service */
-	int64_t lost_ns;	/* when it last left service; 0 = never */
+	int64_t lost_ns;	/* when it was opened, or last left service */
 	bool uncertain;		/* a DeviceRegister has timed out, and may have taken effect */
 	bool line_barred; /* a LineOpen was refused because the line is restricted or removed */
 	enum app_service service;

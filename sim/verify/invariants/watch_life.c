@@ -22,7 +22,7 @@ struct program {
 };
 
 /* A link as one side holds it. */
-#define LATEST 32 /* more is never relayed in one moment */
+#define LATEST 64 /* more is never relayed in one moment */
 
 struct link {
 	uint8_t node, peer_node;

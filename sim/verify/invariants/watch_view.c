@@ -58,6 +58,9 @@ static bool is_drained(const struct watch *w, const struct sim_program *a,
 
 	if (!a || !b || progress_path(w, a, b->node, b->app) != PROGRESS_WORKS)
 		return false;
+	if (a->app == SDL_APP_CTIMANAGER && /* it may have just started */
+	    !sdl_program_linked(sim_host_running(w->host, a), b->node, b->app))
+		return false;
 	if (!w->split)
 		return true;
 	since_ns = MAX(since_ns, sim_host_path_since(w->host, a, b));
