@@ -22,7 +22,7 @@ struct program {
 };
 
 /* A link as one side holds it. */
-#define LATEST 64 /* more is never relayed in one moment */
+#define LATEST 64 /* enough for the longest batch of requests */
 
 struct link {
 	uint8_t node, peer_node;
