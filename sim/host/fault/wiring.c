@@ -114,20 +114,20 @@ void sim_wiring_power_off_bridge(struct sim_host *host, uint8_t node)
 		sim_host_post(host, p, PHONES_PHONE_INIT, SIG_PhoneWiring, &m, &unread);
 }
 
-static void forget(struct sim_host *host, struct unplugged *u)
+static void forget(struct sim_host *host, const char *name)
 {
-	HASH_DEL(host->wiring->unplugged, u);
+	struct unplugged *u = find(host, name);
+
+	if (u)
+		HASH_DEL(host->wiring->unplugged, u);
 	free(u);
 }
 
 void sim_wiring_forget(struct sim_host *host, const char *phone)
 {
-	struct unplugged *u = find(host, phone);
-
-	if (!u)
-		return;
-	sim_fault_log(host, FAULT_PLUG, .a = phone);
-	forget(host, u);
+	if (find(host, phone))
+		sim_fault_log(host, FAULT_PLUG, .a = phone);
+	forget(host, phone);
 }
 
 static int set_unplugged(struct sim_host *host, const char *name, bool unplugged,
@@ -146,7 +146,7 @@ static int set_unplugged(struct sim_host *host, const char *name, bool unplugged
 		wiring_of(host);
 		HASH_ADD_KEYPTR(hh, host->wiring->unplugged, u->name, (unsigned)len, u);
 	} else {
-		forget(host, find(host, name));
+		forget(host, name);
 	}
 	return 0;
 }
@@ -272,7 +272,7 @@ void sim_wiring_begin(struct sim_host *host, struct sim_program *phones)
 void sim_wiring_free(struct sim_host *host)
 {
 	while (host->wiring && host->wiring->unplugged)
-		forget(host, host->wiring->unplugged);
+		forget(host, host->wiring->unplugged->name);
 	free(host->wiring);
 	host->wiring = NULL;
 }
