@@ -179,7 +179,7 @@ struct watch {
 		uint16_t signal, follower;
 	} * relays;
 	size_t relays_n;
-	struct watch_excuse { /* a process that is exempt from some of those for now */
+	struct watch_excuse { /* a state of a process in which some of those do not apply */
 		struct sdl_pid at;
 		unsigned why;
 	} * excuses;
