@@ -9,6 +9,7 @@
 #include "common/base/cause.h"
 #include "common/base/checked.h"
 #include "common/base/media_type.h"
+#include "common/base/phone_address.h"
 #include "common/db/db.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
@@ -103,7 +104,7 @@ void collector_device_alarm(struct collector_node *node, const struct alarm_line
 	else if (r->status != SIM_REGISTERED) /* a refused attempt leaves a registration in place */
 		set_status(r, SIM_REJECTED, reason_of(alarm, CAUSE_REGFAIL), time_ns);
 	if (address && strcmp(address, "0.0.0.0") != 0)
-		snprintf(r->address, sizeof(r->address), "%s", address);
+		phone_address_text(name, address, r->address);
 	if (model)
 		r->model = (int)strtol(model, NULL, 10);
 	r->sip = protocol && !strcmp(protocol, "SIP");
@@ -154,8 +155,10 @@ static void confirm(struct sim_collector *c, struct collector_node *node,
 		set_status(r, SIM_REGISTERED, 0, process->born_ns);
 	set_station(node, r, sdl_pid_pack(process->pid));
 	device = sim_topology_device(sim_host_options(c->host)->topology, r->name);
-	if (state_protocol_of(process->pid) != VIA_CTI && !(device && device->outside))
+	if (state_protocol_of(process->pid) != VIA_CTI && !(device && device->outside)) {
 		sim_host_address(c->host, SIM_NODE_PHONES, r->address);
+		phone_address_text(r->name, r->address, r->address);
+	}
 	if (!r->model && state_configured(sim_host_options(c->host)->db, r->name, &d)) {
 		r->model = d.model;
 		db_device_free(&d);

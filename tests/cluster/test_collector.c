@@ -125,7 +125,7 @@ START_TEST(the_servers_are_asked_when_the_log_has_overflowed)
 	start_application();
 	managed_wait(live, 3600000);
 	check();
-	result = live_table(live->host, "devices", "{\"model\":7,\"addresses\":[\"127.1.0.101\"]}");
+	result = live_table(live->host, "devices", "{\"model\":7,\"addresses\":[\"127.1.2.*\"]}");
 	ck_assert_uint_eq(json_array_size(json_object_get(result, "rows")), 8);
 	json_decref(result);
 	live_do("app", "ivr", "lineclose", "{\"device\":\"CTIP_6001\",\"dn\":\"6001\"}");

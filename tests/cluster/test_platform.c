@@ -85,7 +85,7 @@ START_TEST(risdb_has_what_is_registered_on_the_node)
 	open_two();
 	at("ccm1", "show risdb query phone");
 	verb_says("\n8, 8, 8, 0, 0\n\nDeviceName, Descr, ");
-	verb_says("\nSEP000000000001, , 127.1.0.101, 000000000001, reg, SCCP, 7, , ");
+	verb_says("\nSEP000000000001, , 127.1.2.1, 000000000001, reg, SCCP, 7, , ");
 	verb_says("\nTotal count in phone table = 8\n");
 	at("ccm2", "show risdb query phone");
 	verb_says("Total count in phone table = 0\n");

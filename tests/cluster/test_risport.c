@@ -63,7 +63,7 @@ START_TEST(a_registered_phone_is_described)
 	LIVE_IS("concat(//DeviceClass, //Model, //Protocol, //RegistrationAttempts)",
 		"Phone7SCCP1");
 	LIVE_IS("//IsCtiControllable", "true");
-	LIVE_IS("//IP", "127.1.0.101");
+	LIVE_IS("//IP", "127.1.2.1");
 	LIVE_IS("//TimeStamp", "36000");
 }
 END_TEST
@@ -85,7 +85,7 @@ START_TEST(criteria_select_devices)
 		{ BY("DirNumber", "5000"), "1" },
 		{ BY("DirNumber", "9"), "0" },
 		{ BY("Description", "a, *"), "1" },
-		{ BY("IPV4Address", "127.1.0.101"), "8" },
+		{ BY("IPV4Address", "127.1.2.3"), "1" },
 		{ BY("IPV4Address", "127.*"), "10" },
 		{ BY("IPV6Address", "::1"), "0" },
 		{ "<DeviceClass>Cti</DeviceClass>", "2" },

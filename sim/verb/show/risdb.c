@@ -11,6 +11,7 @@
 
 #include "common/base/checked.h"
 #include "common/base/media_type.h"
+#include "common/base/phone_address.h"
 #include "common/db/db.h"
 #include "sim/host/fault/replication.h"
 
@@ -116,6 +117,7 @@ static void phone_row(struct query *q, const struct state_process *process)
 		outside_address(q, process, address);
 	else
 		platform_address(q->p, SIM_NODE_PHONES, address);
+	phone_address_text(process->label, address, address);
 	put(q, d.name, ", ");
 	put(q, d.description, ", ");
 	fprintf(q->p->out, "%s, %s, %s, %s, %d, %s, %lld\n", address,
