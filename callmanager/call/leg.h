@@ -63,16 +63,21 @@ struct leg_media {
 	bool deferred; /* the device needs the peer's address first */
 	bool adopted;  /* the peer uses RTP, and has been told the device's formats */
 	struct cm_rtp rtp, peer_rtp;
-	uint8_t mtp; /* enum mtp_use; MTP_NONE once it is clear that the call does without */
-	bool mtp_asked;
+	uint8_t mtp;				      /* enum mtp_use */
+	bool mtp_asked, mtp_configured, relay_failed; /* of the relay for digits */
 	bool detects;	   /* the application has asked for digits as events only */
 	MtpStreams at_mtp; /* ports 0: it has not answered */
 	CcMedia *offer;	   /* an outside caller's, until the call is answered; own copy */
 	MediaResource *resources[MEDIA_TYPES]; /* own copies */
-	uint8_t tried;			       /* a bit for each type that it has asked for */
-	uint8_t codecs, peer_codecs;	       /* as in CcMedia */
-	char *peer_list, *peer_device;	       /* own copies */
-	bool plain;	   /* it lacks an MTP, and therefore supplementary services */
+	uint8_t tried, noted; /* a bit for each type that it has asked for, or has logged */
+	MediaType required;   /* the type that serves as its device's required MTP, or 0 */
+	bool alarmed;	      /* it has reported at setup that there is none */
+	bool connected;	      /* its resources know both ends of the audio */
+	bool peer_mtp;
+	bool no_digits;		     /* it lacks the MTP for the peer's digits */
+	uint8_t codecs, peer_codecs; /* as in CcMedia */
+	char *peer_device;	     /* own copy */
+	bool plain;		     /* it lacks an MTP, and therefore supplementary services */
 	bool hold_refused; /* for that reason, so another call can take the phone's audio from it */
 };
 
@@ -178,6 +183,12 @@ bool leg_number_valid(const char *number);
 static inline bool leg_is_phone(const struct leg *leg)
 {
 	return cm_is_phone(leg->is->kind);
+}
+
+static inline bool leg_is_cti(const struct leg *leg)
+{
+	return leg->is->kind == DEVICE_KIND__DEVICE_CTI_PORT ||
+	       leg->is->kind == DEVICE_KIND__DEVICE_ROUTE_POINT;
 }
 
 static inline bool leg_is_trunk(const struct leg *leg)
@@ -421,13 +432,19 @@ sdl_handler leg_on_remote_hold;
 sdl_handler leg_on_remote_retrieve;
 
 /* ---- media resources (leg_resource.c) --------------------------------------------------------- */
+/* The call is being set up: takes the MTP that the device requires. */
+void leg_resources_reserve(struct sdl_process *self);
 /* Notes the device's codecs, and puts them into a message for the peer. */
 void leg_resources_offer(struct sdl_process *self, const CcMediaOpened *opened);
 void leg_resources_describe(struct sdl_process *self, CcMedia *media);
 /* Both addresses are known, or one has changed. */
 void leg_resources_connect(struct sdl_process *self);
+/* Takes an MTP for the peer's RFC 4733 digits, unless the call has one. Returns whether it has one now. */
+bool leg_resources_for_digits(struct sdl_process *self);
 void leg_resources_held(struct sdl_process *self);
-/* kept: the audio may go on without the leg. */
+/* The audio has stopped: releases all but the required MTP. */
+void leg_resources_disconnect(struct sdl_process *self);
+/* Releases all. kept: the audio may go on without the leg. */
 void leg_resources_release(struct sdl_process *self, bool kept);
 sdl_handler leg_on_resource;
 

@@ -172,7 +172,8 @@ int leg_on_dtmf(struct sdl_process *self, const struct sdl_signal *sig)
 	struct leg *leg = sdl_data(self);
 	CcDtmf dtmf = *(const CcDtmf *)sig->msg;
 
-	if (!leg_from_peer(leg, sig) && !(sig->from.app == SDL_APP_PHONES && leg->media.mtp_asked))
+	if (sig->from.app == SDL_APP_PHONES ? !leg->media.mtp_asked || !leg->media.mtp
+					    : !leg_from_peer(leg, sig) || leg->media.no_digits)
 		return sdl_state(self);
 	dtmf.has_ci = true;
 	dtmf.ci = leg->ci;

@@ -39,6 +39,7 @@ int leg_clear(struct sdl_process *self, uint32_t cause)
 		leg->media.sending = false;
 		leg->media.rx = LEG_RX_CLOSED;
 	}
+	leg_resources_release(self, false);
 	leg_media_stop(self);
 	leg_answer_redirect(self, CTIERR_CALL_DROPPED);
 	leg_answer_unpark(self, CTIERR_CALL_UNPARK_FAILED);
@@ -77,6 +78,7 @@ int leg_fail(struct sdl_process *self, uint32_t cause)
 	    (leg->is->kind == DEVICE_KIND__DEVICE_SIP_PHONE &&
 	     !sdl_mutant(self, MUTANT_SIP_REORDER_KEEPS_CALL)))
 		return leg_clear(self, cause);
+	leg_resources_release(self, false);
 	leg_media_stop(self);
 	leg_answer_unpark(self, CTIERR_CALL_UNPARK_FAILED);
 	leg_tell(self, busy ? CTI_CALL_STATE__BUSY : CTI_CALL_STATE__REORDER, cause);

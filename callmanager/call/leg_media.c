@@ -4,19 +4,16 @@
 
 #include <string.h>
 
+#include "callmanager/base/relay.h"
+#include "callmanager/route/media_plan.h"
 #include "common/msg/cti_relay.h"
 #include "sdl/socket.h"
 
 /* Simulated phones, bridges and built-in applications have nodes from here on. */
 #define FIRST_SIMULATED_NODE 101
-#define MTP_TIMEOUT_NS	     1000000000
 
 static void ask_mtp(struct sdl_process *self, struct leg_media *m, uint16_t number)
 {
-	const struct sdl_pid mtp = { .node = FIRST_SIMULATED_NODE,
-				     .app = SDL_APP_PHONES,
-				     .type = PHONES_PHONE_INIT,
-				     .inst = 1 };
 	MtpStreams req = MTP_STREAMS__INIT;
 
 	req.outside_ip = m->peer_ip;
@@ -24,12 +21,15 @@ static void ask_mtp(struct sdl_process *self, struct leg_media *m, uint16_t numb
 	req.app_ip = m->ip;
 	req.app_port = m->port;
 	req.open = m->open;
-	req.drop_events = m->detects || m->mtp == MTP_REPLACE ||
-			  param_value(sdl_params(self), PARAM_CTI_DIGITS_MTP) == MTP_REPLACE;
-	*sdl_tally(self, COUNTER_OF_CALLMANAGER, "", "MTPResourceActive") +=
-		(number == SIG_MtpOpen) - m->mtp_asked;
+	req.drop_events =
+		m->mtp && (m->detects || m->mtp == MTP_REPLACE ||
+			   param_value(sdl_params(self), PARAM_CTI_DIGITS_MTP) == MTP_REPLACE);
+	req.has_configured = req.configured = m->mtp_configured;
+	if (!m->mtp_configured)
+		*sdl_tally(self, COUNTER_OF_CALLMANAGER, "", "MTPResourceActive") +=
+			(number == SIG_MtpOpen) - m->mtp_asked;
 	m->mtp_asked = number == SIG_MtpOpen;
-	sdl_send(self, mtp, number, &req);
+	sdl_send(self, CM_PHONE_INIT, number, &req);
 }
 
 bool leg_media_established(const struct leg *leg)
@@ -52,7 +52,7 @@ void leg_media_start(struct sdl_process *self)
 
 	if (m->rx != LEG_RX_CLOSED || m->local_hold || m->remote_hold)
 		return;
-	leg_resources_release(self, false); /* its music */
+	leg_resources_disconnect(self); /* its music */
 	m->rx = LEG_RX_OPENING;
 	open.ci = leg->ci;
 	open.open = ++m->open;
@@ -74,10 +74,10 @@ void leg_media_stop(struct sdl_process *self)
 		sdl_send(self, leg->device, SIG_CcMediaCloseReq, &end);
 	if (m->mtp_asked)
 		ask_mtp(self, m, SIG_MtpClose);
-	leg_resources_release(self, false);
+	leg_resources_disconnect(self);
 	sdl_timer_stop(self, SIG_MediaExchangeTimer);
 	m->rx = LEG_RX_CLOSED;
-	m->sending = m->peer_known = m->deferred = m->adopted = false;
+	m->sending = m->peer_known = m->deferred = m->adopted = m->no_digits = false;
 }
 
 void leg_media_set_offer(struct leg *leg, const CcMedia *offer)
@@ -115,17 +115,29 @@ static struct sdl_address seen_from_outside(const struct sdl_process *self, uint
 	return (struct sdl_address){ ip, (uint16_t)port };
 }
 
-/* An application gets digits in signaling, so it needs an MTP for a peer that sends them in RTP. */
+/* An application gets digits in signaling, so it needs an MTP for a peer that sends them in RTP. Only a
+ * relay can report them, or make the audio depend on a configured MTP. */
+static bool needs_relay(struct sdl_process *self, struct leg_media *m)
+{
+	if (!m->peer_rtp.event_payload || m->relay_failed || !leg_is_cti(sdl_data(self)) ||
+	    param_value(sdl_params(self), PARAM_CTI_DIGITS_MTP) == MTP_NONE)
+		return false;
+	m->mtp_configured = cm_media_has_mtps(self);
+	if (!m->mtp_configured)
+		return m->mtp;
+	if (leg_resources_for_digits(self))
+		return m->mtp || !m->peer_mtp;
+	m->no_digits = true;
+	m->peer_rtp.event_payload = 0;
+	return false;
+}
+
 static bool awaits_mtp(struct sdl_process *self, struct leg_media *m)
 {
-	if (m->mtp && !m->mtp_asked && m->peer_rtp.event_payload &&
-	    param_value(sdl_params(self), PARAM_CTI_DIGITS_MTP) != MTP_NONE) {
+	if (!m->mtp_asked && needs_relay(self, m)) {
 		m->at_mtp.app_port = 0;
 		ask_mtp(self, m, SIG_MtpOpen);
-		sdl_timer_start(self, SIG_MediaExchangeTimer,
-				sdl_link_up(self, FIRST_SIMULATED_NODE, SDL_APP_PHONES)
-					? MTP_TIMEOUT_NS
-					: 0);
+		cm_relay_await(self);
 	}
 	return m->mtp_asked && !m->at_mtp.app_port;
 }
@@ -241,6 +253,7 @@ int leg_on_media_open(struct sdl_process *self, const struct sdl_signal *sig)
 	m->codec = res->has_codec ? res->codec : CM_CODEC_DEFAULT;
 	m->rtp = formats_of(leg, res);
 	m->mtp = (uint8_t)res->mtp;
+	m->relay_failed = false;
 	leg_resources_offer(self, res);
 	CM_SRTP_TAKE(&srtp, res);
 	m->keyed = srtp.keyed;
@@ -312,7 +325,7 @@ int leg_on_media_timeout(struct sdl_process *self, const struct sdl_signal *sig)
 		return leg_end(self, NOTED(NO_MEDIA), CAUSE_CALL_RECOVERYONTIMEREXPIRY);
 	sdl_info(self, "no MTP is available, so RFC 4733 digits cause no events");
 	++*sdl_tally(self, COUNTER_OF_CALLMANAGER, "", "MTPOutOfResources");
-	leg->media.mtp = MTP_NONE;
+	leg->media.relay_failed = true;
 	ask_mtp(self, &leg->media, SIG_MtpClose);
 	return send_when_known(self);
 }
@@ -331,8 +344,7 @@ int leg_on_media_ind(struct sdl_process *self, const struct sdl_signal *sig)
 	CM_SRTP_TAKE(&m->peer_srtp, ind);
 	m->peer_rtp = cm_rtp_of(ind->rtp);
 	m->peer_codecs = (uint8_t)ind->codecs;
-	free(m->peer_list);
-	m->peer_list = ind->media_list ? strdup(ind->media_list) : NULL;
+	m->peer_mtp = ind->mtp;
 	free(m->peer_device);
 	m->peer_device = ind->media_device ? strdup(ind->media_device) : NULL;
 	m->peer_known = true;

@@ -381,6 +381,10 @@ int leg_on_setup_rej(struct sdl_process *self, const struct sdl_signal *sig)
 	leg_watch(self);
 	if (rej->would_take)
 		return leg_clear(self, 0);
+	if (leg->route && rej->cause == CAUSE_CALL_RESOURCESNAVAIL) {
+		leg->route->has_cause = true;
+		leg->route->cause = rej->cause;
+	}
 	if (leg->route)
 		return leg_try_trunk(self);
 	if (!rej->forward || leg->pickup)
@@ -408,6 +412,8 @@ int leg_on_setup_ack(struct sdl_process *self, const struct sdl_signal *sig)
 	leg_forget_route(leg);
 	leg_forget_undo(leg);
 	leg_set_peer(self, sig->from);
+	if (!leg_is_trunk(leg))
+		leg_resources_reserve(self);
 	leg_count(self, true); /* as the caller of whom it was sent to */
 	leg->peer_consults = false;
 	leg->told_consults = leg->setup_consults;

@@ -49,6 +49,8 @@ static void tell(struct sdl_process *self, CallIndKind kind, CtiCallState state,
 	ind.call = &call;
 	ind.line_call = leg->line_call.id ? &leg->line_call : NULL;
 	ind.offer = kind == CALL_IND_KIND__CALL_NEW ? leg->media.offer : NULL;
+	ind.has_mtp = ind.mtp = kind == CALL_IND_KIND__CALL_NEW && leg->media.required &&
+				leg_is_trunk(leg) && leg->is->outside;
 	ind.has_taken = ind.taken = leg->taken;
 	ind.has_held = ind.held = leg->stays_held;
 	if (leg->consult && leg->consult->held_ci) {

@@ -338,7 +338,6 @@ static void stop(struct sdl_process *self)
 	leg_set_members(leg, NULL, 0);
 	for (size_t i = 0; i < MEDIA_TYPES; i++)
 		free(leg->media.resources[i]);
-	free(leg->media.peer_list);
 	free(leg->media.peer_device);
 	free(leg->transfer);
 	free(leg->record);
@@ -369,6 +368,8 @@ void leg_begin_outgoing(struct sdl_process *self)
 	sdl_count(self, COUNTER_CALLS_ATTEMPTED, 1);
 	leg_count(self, true);
 	leg_record_open(self, FEATURE_REASON__REASON_NONE, true);
+	if (leg_is_trunk(leg))
+		leg_resources_reserve(self);
 	leg_tell(self, CTI_CALL_STATE__DIALTONE, 0);
 }
 

@@ -137,11 +137,12 @@ static struct sdl_pid make_on_resource(struct sdl_process *self, const CcConfere
 {
 	CallNote why_not;
 	const MediaResource *r =
-		cm_media_choose(self, MEDIA_TYPE__MEDIA_BRIDGE,
-				cm_media_device(self, req->name)->list, req->parties, &why_not);
+		cm_media_choose(self, MEDIA_TYPE__MEDIA_BRIDGE, cm_media_device(self, req->name),
+				req->parties, &why_not);
 
 	if (r)
 		return make(self, r);
+	cm_media_exhausted(self, &why_not);
 	why_not.calling = req->name;
 	cm_note(self, (uint64_t)sdl_self(self).node << 32 | req->ci, &why_not);
 	return (struct sdl_pid){ 0 };

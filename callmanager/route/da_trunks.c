@@ -1,6 +1,7 @@
 /* Da's part in SIP trunks and gateways: it loads them, and hands calls to those of its node. */
 #include "callmanager/route/da.h"
 
+#include "callmanager/route/media_plan.h"
 #include "callmanager/route/trunk_plan.h"
 
 void da_trunks_loaded(struct sdl_process *self)
@@ -29,6 +30,23 @@ void da_trunks_loaded(struct sdl_process *self)
 	}
 }
 
+/* Whether the trunk cannot take the call for lack of an MTP. If so, `note` becomes the reason. */
+static bool lacks_mtp(struct sdl_process *self, const CcSetup *setup, CallNote *note)
+{
+	const MediaConfig *trunk = cm_media_device(self, note->device);
+	CallNote why_not;
+
+	if (!trunk->mtp_required || !param_value(sdl_params(self), PARAM_FAIL_CALL_WITHOUT_MTP) ||
+	    cm_media_choose(self, MEDIA_TYPE__MEDIA_MTP, trunk, CM_MTP_STREAMS, &why_not))
+		return false;
+	if (!setup->trial)
+		cm_media_exhausted(self, &why_not);
+	why_not.device = note->device;
+	why_not.device_kind = note->device_kind;
+	*note = why_not;
+	return true;
+}
+
 int da_on_trunk_setup(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cm_trunk_plan *plan = cm_context(self)->trunk_plan;
@@ -40,17 +58,18 @@ int da_on_trunk_setup(struct sdl_process *self, const struct sdl_signal *sig)
 			.number = setup->called,
 			.device = step ? step->trunk : NULL,
 			.device_kind = DEVICE_KIND__DEVICE_SIP_TRUNK };
+	const bool lacks = available && lacks_mtp(self, setup, &is);
 	CcSetupRej rej = CC_SETUP_REJ__INIT;
 
 	if (trunk && !available)
 		is.kind = trunk->config->gateway    ? NOTED(GATEWAY_ABSENT)
 			  : cm_trunk_started(trunk) ? NOTED(TRUNK_DOWN)
 						    : NOTED(TRUNK_STOPPED);
-	if (!available || setup->trial) {
+	if (!available || lacks || setup->trial) {
 		cm_note(self, setup->gci, &is);
-		rej.has_would_take = rej.would_take = available;
+		rej.has_would_take = rej.would_take = available && !lacks;
 		rej.setup = setup->setup;
-		rej.cause = CAUSE_CALL_TEMPORARYFAILURE;
+		rej.cause = lacks ? CAUSE_CALL_RESOURCESNAVAIL : CAUSE_CALL_TEMPORARYFAILURE;
 		sdl_send(self, sig->from, SIG_CcSetupRej, &rej);
 		return sdl_state(self);
 	}

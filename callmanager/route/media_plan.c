@@ -7,6 +7,7 @@
 
 #include "common/base/checked.h"
 #include "common/base/media_type.h"
+#include "common/base/same_text.h"
 
 struct row {
 	MediaConfig *is;
@@ -106,6 +107,12 @@ bool cm_media_configured(const struct sdl_process *self)
 bool cm_media_declared(const struct sdl_process *self, MediaType type)
 {
 	return cm_context(self)->media_plan->declared >> type & 1;
+}
+
+bool cm_media_has_mtps(const struct sdl_process *self)
+{
+	return cm_media_declared(self, MEDIA_TYPE__MEDIA_MTP) ||
+	       cm_media_declared(self, MEDIA_TYPE__MEDIA_TRANSCODER);
 }
 
 const MediaConfig *cm_media_device(const struct sdl_process *self, const char *name)
@@ -264,35 +271,38 @@ uint32_t cm_media_free_streams(const struct sdl_process *self, const MediaResour
 	return used < resource->capacity ? resource->capacity - used : 0;
 }
 
-enum { UNGROUPED = UINT16_MAX, UNAVAILABLE };
+enum { OF_POOL = 10000, UNGROUPED = 2 * OF_POOL, UNAVAILABLE };
 
-static uint32_t rank_of(const struct cm_media_plan *plan, const char *list, const char *name)
+static uint32_t rank_of(const struct cm_media_plan *plan, const MediaConfig *owner,
+			const char *name)
 {
 	uint32_t rank = UNAVAILABLE;
 	bool grouped = false;
 
 	for (const struct row *r = plan->members; r; r = r->next) {
+		uint32_t here = UNAVAILABLE;
+
 		if (strcmp(r->is->name, name) != 0)
 			continue;
 		grouped = true;
-		if (list && r->is->list && !strcmp(r->is->list, list) && r->is->value < rank)
-			rank = r->is->value;
+		if (r->is->list && same_text(r->is->list, owner->list))
+			here = r->is->value;
+		else if (r->is->list && same_text(r->is->list, owner->pool_list))
+			here = OF_POOL + r->is->value;
+		rank = here < rank ? here : rank;
 	}
 	return grouped ? rank : UNGROUPED;
 }
 
-const MediaResource *cm_media_choose(struct sdl_process *self, MediaType type, char *list,
-				     uint32_t streams, CallNote *why_not)
+const MediaResource *cm_media_choose(struct sdl_process *self, MediaType type,
+				     const MediaConfig *owner, uint32_t streams, CallNote *why_not)
 {
 	const struct cm_media_plan *plan = cm_context(self)->media_plan;
-	const struct alarm_param params[] = {
-		{ "MediaResourceType", media_type(type, true)->noun },
-		{ "MediaResourceListName", list ? list : "NULL_LIST" },
-	};
 	const MediaResource *best = NULL;
 	uint32_t best_rank = UINT32_MAX, best_used = 0;
 
-	*why_not = *CM_NOTE_OF(NO_RESOURCE, .group = list, .value = type);
+	*why_not = *CM_NOTE_OF(NO_RESOURCE, .group = owner->list, .pool_list = owner->pool_list,
+			       .value = type);
 	for (const struct registration *r = plan->registrations; r; r = r->next) {
 		const bool stands_in = type == MEDIA_TYPE__MEDIA_MTP &&
 				       r->is->type == MEDIA_TYPE__MEDIA_TRANSCODER;
@@ -300,9 +310,9 @@ const MediaResource *cm_media_choose(struct sdl_process *self, MediaType type, c
 
 		if (r->is->type != type && !stands_in)
 			continue;
-		rank = 2 * rank_of(plan, list, r->is->name) + stands_in;
+		rank = rank_of(plan, owner, r->is->name);
 		used = used_streams(self, r->is);
-		if (rank / 2 == UNAVAILABLE) {
+		if (rank == UNAVAILABLE) {
 			why_not->to = r->is->name;
 		} else if (used + (stands_in ? 1 : streams) > r->is->capacity &&
 			   !sdl_mutant(self, MUTANT_RESOURCE_OVERBOOKED)) {
@@ -313,12 +323,20 @@ const MediaResource *cm_media_choose(struct sdl_process *self, MediaType type, c
 			best_used = used;
 		}
 	}
-	if (best)
-		return best;
+	return best;
+}
+
+void cm_media_exhausted(struct sdl_process *self, const CallNote *why_not)
+{
+	const MediaType type = why_not->value;
+	const struct alarm_param params[] = {
+		{ "MediaResourceType", media_type(type, true)->noun },
+		{ "MediaResourceListName", why_not->group ? why_not->group : "NULL_LIST" },
+	};
+
 	if (type != MEDIA_TYPE__MEDIA_BRIDGE) /* MediaResourceManager counts those */
 		++*counter(self, type, true, "OutOfResources");
 	sdl_alarm(self, ALARM_MediaResourceListExhausted, params, 2);
-	return NULL;
 }
 
 void cm_media_use(struct sdl_process *self, const MediaResource *resource, MediaUse use)

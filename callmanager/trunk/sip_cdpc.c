@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "callmanager/call/throttle.h"
-#include "callmanager/sip/sip_call.h"
 #include "callmanager/station/station.h"
+#include "callmanager/trunk/sip_mtp.h"
 #include "callmanager/trunk/trunk.h"
 #include "callmanager/trunk/trunk_call.h"
 #include "callmanager/wire/wire.h"
@@ -32,7 +32,7 @@ static const struct sdl_state states[] = {
 };
 
 static sdl_handler on_setup, on_incoming, on_invite, on_abandoned, on_leg_created, on_leg,
-	on_invite_in_call, on_late_invite, on_expired, on_other;
+	on_invite_in_call, on_late_invite, on_expired, on_mtp, on_other;
 
 static const struct sdl_row rows[] = {
 	{ INITIAL, SIG_CcSetupReq, on_setup, TO(AWAITING_LEG) },
@@ -45,6 +45,8 @@ static const struct sdl_row rows[] = {
 	{ IN_CALL, SIG_CcCallInd, on_leg, TO(ENDED) | TO_STOP },
 	{ IN_CALL, SIG_SipInvite, on_invite_in_call, 0 },
 	{ IN_CALL, SIG_SipExpiresTimer, on_expired, 0 },
+	{ IN_CALL, SIG_MtpOpened, on_mtp, 0 },
+	{ IN_CALL, SIG_MediaExchangeTimer, on_mtp, 0 },
 	{ IN_CALL, SIG_CcFeatureInd, sdl_ignore, 0 }, /* it is meant for applications */
 #define SIP_CALL_ROW(signal) { IN_CALL, signal, on_other, 0 },
 #include "callmanager/sip/sip_call_rows.def"
@@ -57,6 +59,7 @@ static const struct sdl_row rows[] = {
 	{ AWAITING_LEG, SIG_SipDialogCheck, sdl_save, 0 },
 	{ ENDED, SIG_SipInvite, on_late_invite, 0 },
 	{ ENDED, SIG_SipExpiresTimer, on_abandoned, TO_STOP },
+	{ ENDED, SIG_MtpOpened, sdl_ignore, 0 },
 	{ ENDED, SIG_CcFeatureInd, sdl_ignore, 0 },
 #define SIP_CALL_ROW(signal) { ENDED, signal, sdl_ignore, 0 },
 #include "callmanager/sip/sip_call_rows.def"
@@ -64,6 +67,7 @@ static const struct sdl_row rows[] = {
 
 struct sip_cdpc {
 	struct sip_call call;
+	struct sip_mtp mtp;
 	const char *trunk; /* the label */
 	struct cm_trunk_tallies tallies;
 	struct sdl_pid sipd;
@@ -218,7 +222,7 @@ static void dial(struct sdl_process *self, const struct wire_target *target)
 	}
 	invite.from = c->call.party;
 	invite.to = c->number;
-	sip_call_offer(self, &c->call, &invite, setup->offer, &sdp);
+	sip_mtp_offer(self, &c->mtp, &c->call, &invite, setup->offer, &sdp);
 	c->call.pid = wire_dial(self, target, &invite, &head);
 	sdl_timer_start_param(self, SIG_SipExpiresTimer, PARAM_SIP_EXPIRES_TIMER);
 }
@@ -289,9 +293,16 @@ static bool refused(struct sdl_process *self, struct sip_call *call, const SipRe
 
 /* ---- handlers ------------------------------------------------------------------------------- */
 
+static void listening(struct sdl_process *self, struct sip_call *call, CcMediaOpened *res)
+{
+	sip_mtp_listening(self, &((struct sip_cdpc *)sdl_data(self))->mtp, call, res);
+}
+
 static int start(struct sdl_process *self)
 {
-	static const struct sip_call_owner owner = { .refused = refused, .transfer = transfer };
+	static const struct sip_call_owner owner = { .listening = listening,
+						     .refused = refused,
+						     .transfer = transfer };
 	struct sip_cdpc *c = sdl_data(self);
 
 	sip_call_init(&c->call, &owner, true);
@@ -389,12 +400,10 @@ static int on_abandoned(struct sdl_process *self, const struct sdl_signal *sig)
 	return SDL_STOP;
 }
 
-static int on_leg_created(struct sdl_process *self, const struct sdl_signal *sig)
+static void begin(struct sdl_process *self)
 {
 	struct sip_cdpc *c = sdl_data(self);
 
-	c->gci = ((const CcCallInd *)sig->msg)->call->gci;
-	sip_call_signal(self, &c->call, sig);
 	if (c->incoming) {
 		const struct cm_trunk *trunk =
 			cm_trunk_plan_find(cm_context(self)->trunk_plan, c->trunk);
@@ -402,13 +411,33 @@ static int on_leg_created(struct sdl_process *self, const struct sdl_signal *sig
 		if (trunk && trunk->resetting) /* the reset came before the call was listed */
 			drop(self, c->call.leg);
 		else
-			sip_call_dial(self, &c->call, c->incoming->called);
+			sip_mtp_dial(self, &c->mtp, &c->call, c->incoming->called);
 		free(c->incoming);
 		c->incoming = NULL;
-	} else if (!try_destination(self)) {
+	} else if (c->setup && !try_destination(self)) {
 		give_up(self, CAUSE_CALL_TEMPORARYFAILURE, REROUTE_ALWAYS);
 	}
 	list_as(self, c->call.id);
+}
+
+static int on_leg_created(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct sip_cdpc *c = sdl_data(self);
+	const CcCallInd *ind = sig->msg;
+
+	c->gci = ind->call->gci;
+	sip_call_signal(self, &c->call, sig);
+	if (ind->mtp)
+		sip_mtp_open(self, &c->mtp);
+	else
+		begin(self);
+	return IN_CALL;
+}
+
+static int on_mtp(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	if (sip_mtp_opened(self, &((struct sip_cdpc *)sdl_data(self))->mtp, sig))
+		begin(self);
 	return IN_CALL;
 }
 
@@ -428,6 +457,7 @@ static int on_leg(struct sdl_process *self, const struct sdl_signal *sig)
 	if (ind->kind != CALL_IND_KIND__CALL_CLOSED)
 		return IN_CALL;
 	list_as(self, 0);
+	sip_mtp_close(self, &c->mtp);
 	if (!cm_trunks_exist(self)) /* the last call has outlived the last trunk */
 		sdl_send(self, cm_context(self)->sip_registrar, SIG_SipPortCheck, NULL);
 	sdl_send(self, sig->from, SIG_CcCallClosedAck, NULL);
@@ -481,7 +511,7 @@ static int on_other(struct sdl_process *self, const struct sdl_signal *sig)
 	if (sig->number == SIG_SipRinging && sdl_pid_equal(sig->from, c->call.pid) &&
 	    ((const SipResponse *)sig->msg)->sdp)
 		c->negotiating = true;
-	sip_call_signal(self, &c->call, sig);
+	sip_mtp_signal(self, &c->mtp, &c->call, sig);
 	return IN_CALL;
 }
 

@@ -24,6 +24,7 @@ int db_each_media_page(struct db *db, void (*each)(void *arg, const DbNumbersRes
 		m.list = (char *)db_column_text(stmt, 2);
 		m.value = (uint32_t)sqlite3_column_int(stmt, 3);
 		m.mtp_required = db_column_flag(stmt, 4);
+		m.pool_list = (char *)db_column_text(stmt, 5);
 		page.media = &m;
 		db_page_send(&s, &page);
 	}

@@ -517,13 +517,16 @@
 	X(MEDIA_CONFIG,                                                                            \
 	  "WITH member AS (SELECT d.name, m.fkmediaresourcegroup AS owner"                         \
 	  " FROM mediaresourcegroupmember AS m JOIN device AS d ON d.pkid = m.fkdevice)"           \
-	  " SELECT DISTINCT 1, '', NULL, mediatype, 'f' FROM device WHERE mediatype NOT NULL"      \
-	  " UNION ALL SELECT DISTINCT 2, name, NULL, 0, 'f' FROM member"                           \
-	  " UNION ALL SELECT 3, member.name, l.name, min(max(m.sortorder, 0), 9999), 'f' FROM "    \
-	  "member"                                                                                 \
+	  " SELECT DISTINCT 1, '', NULL, mediatype, 'f', NULL FROM device"                         \
+	  " WHERE mediatype NOT NULL"                                                              \
+	  " UNION ALL SELECT DISTINCT 2, name, NULL, 0, 'f', NULL FROM member"                     \
+	  " UNION ALL SELECT 3, member.name, l.name, min(max(m.sortorder, 0), 9999), 'f', NULL"    \
+	  " FROM member"                                                                           \
 	  " JOIN mediaresourcelistmember AS m ON m.fkmediaresourcegroup = member.owner"            \
 	  " JOIN mediaresourcelist AS l ON l.pkid = m.fkmediaresourcelist"                         \
-	  " UNION ALL SELECT 4, d.name, l.name, d.codecs - 1, d.mtprequired FROM device AS d"      \
+	  " UNION ALL SELECT 4, d.name, l.name, d.codecs - 1, d.mtprequired,"                      \
+	  " (SELECT name FROM mediaresourcelist WHERE pkid = p.fkmediaresourcelist"                \
+	  " AND pkid <> l.pkid) FROM device AS d"                                                  \
 	  " LEFT JOIN devicepool AS p ON p.pkid = d.fkdevicepool LEFT JOIN mediaresourcelist AS l" \
 	  " ON l.pkid = coalesce(d.fkmediaresourcelist, p.fkmediaresourcelist)"                    \
 	  " WHERE d.codecs > 1 OR d.mtprequired = 't' OR (l.name NOT NULL AND " DB_ANY_MEDIA ")"   \

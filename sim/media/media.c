@@ -446,6 +446,8 @@ static int on_use(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	if (((const MediaUse *)sig->msg)->resource)
 		media_paths_set(&((struct media *)sdl_data(self))->paths, sig);
+	else if (((const MediaUse *)sig->msg)->has_relayed)
+		media_paths_idle(((struct media *)sdl_data(self))->paths, sig->msg);
 	review_paths(self);
 	return sdl_state(self);
 }

@@ -7,6 +7,7 @@
 #include "common/base/checked.h"
 #include "common/msg/address.h"
 #include "common/msg/clone.h"
+#include "sdl/socket.h"
 
 static void drop(struct media_path **paths, struct media_path *p)
 {
@@ -29,12 +30,21 @@ void media_paths_set(struct media_path **paths, const struct sdl_signal *sig)
 	} else if (!use->has_blocked) {
 		blocked = p->is->blocked;
 	}
+	p->changed = p->is && (p->is->port != use->port || p->is->peer_port != use->peer_port);
 	free(p->is);
 	p->is = msg_clone(use);
 	p->is->blocked = blocked;
 	p->resource = sig->from;
 	if (use->has_blocked && !blocked) /* the engine keeps only the others */
 		drop(paths, p);
+}
+
+void media_paths_idle(struct media_path *paths, const MediaUse *relay)
+{
+	for (struct media_path *p = paths; p; p = p->next)
+		if (p->is->port == relay->peer_port || p->is->peer_port == relay->peer_port ||
+		    p->is->port == relay->port || p->is->peer_port == relay->port)
+			p->is->relayed = false;
 }
 
 static bool joins(const MediaUse *u, uint32_t port, uint32_t to_ip, uint32_t to_port)
@@ -61,11 +71,18 @@ static bool is_cut_off(const MediaUse *u, uint32_t port, const struct stream *st
 	if (!s || !s->transmitting || !joins(u, port, s->to_ip, s->to_port))
 		return false;
 	*flows = true;
-	/* The site of an outside peer is not known here. The network drops its packets at a failed WAN. */
-	return sim_isolation_separates(network, u->resource->site, s->site) ||
-	       (s->to_ip != s->ip && sim_media_is_simulated(s->ip, s->to_ip) &&
-		sim_isolation_separates(network, u->resource->site,
-					network->site[(uint8_t)s->to_ip]));
+	return sim_isolation_separates(network, u->resource->site, s->site);
+}
+
+/* Whether that end is an application that the WAN separates from the resource. The site of an outside
+ * peer is not known here. */
+static bool is_remote(struct sdl_process *self, const MediaUse *u, uint32_t ip,
+		      const struct sim_isolation *network)
+{
+	const uint32_t own = sdl_loopback_address(self, sdl_self(self).node, 0).ip;
+
+	return ip != own && sim_media_is_simulated(own, ip) &&
+	       sim_isolation_separates(network, u->resource->site, network->site[(uint8_t)ip]);
 }
 
 static void note_silence(struct sdl_process *self, const MediaUse *u)
@@ -90,9 +107,14 @@ void media_paths_review(struct sdl_process *self, struct media_path **paths,
 
 	LL_FOREACH_SAFE(*paths, p, next)
 	{
-		bool flows = false, blocked = p->is->resource->off;
+		bool flows = p->is->relayed, blocked = p->is->resource->off;
 		MediaUse m = *p->is;
 
+		blocked |= is_remote(self, &m, m.ip, network) ||
+			   is_remote(self, &m, m.peer_ip, network);
+		/* An MTP is also held while a call rings or is on hold. */
+		blocked &= m.port || m.type == MEDIA_TYPE__MEDIA_BRIDGE ||
+			   m.type == MEDIA_TYPE__MEDIA_MUSIC;
 		blocked |= is_cut_off(&m, m.port, streams, network, &flows);
 		blocked |= is_cut_off(&m, m.peer_port, streams, network, &flows);
 		m.resource = NULL;
@@ -104,9 +126,10 @@ void media_paths_review(struct sdl_process *self, struct media_path **paths,
 		m.blocked = blocked && m.streams;
 		if (m.blocked && !p->is->blocked)
 			note_silence(self, p->is);
-		if (m.blocked != p->is->blocked)
+		if (m.blocked != p->is->blocked || (m.blocked && p->changed))
 			sdl_send(self, sdl_local(self, ENDPOINT_RTP), SIG_MediaUseInd, &m);
 		p->is->blocked = m.blocked;
+		p->changed = false;
 		if (!m.streams)
 			drop(paths, p);
 	}

@@ -11,11 +11,14 @@
 struct media_path {
 	MediaUse *is; /* own copy */
 	struct sdl_pid resource;
+	bool changed; /* since the last review */
 	struct media_path *next;
 };
 
 /* Applies a MediaUseInd. */
 void media_paths_set(struct media_path **paths, const struct sdl_signal *sig);
+/* Applies one without a resource, which is from a relay. */
+void media_paths_idle(struct media_path *paths, const MediaUse *relay);
 /* For Media, after a path, a stream or the network has changed. */
 void media_paths_review(struct sdl_process *self, struct media_path **paths,
 			const struct stream *streams, const struct sim_isolation *network);

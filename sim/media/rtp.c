@@ -346,14 +346,20 @@ static bool accepts(struct rtp_session *s, struct sdl_address from, int64_t now)
 	return true;
 }
 
-static void relay(struct sdl_process *self, const RtpStream *config, const SocketEvent *event,
+/* Returns false if a media resource blocks either side. */
+static bool relay(struct sdl_process *self, const struct rtp_session *in, const SocketEvent *event,
 		  const struct rtp_packet *packet)
 {
-	const struct rtp_session *out = rtp_end_at(self, config->ip, config->relay)->session;
+	struct rtp_session *out = rtp_end_at(self, in->config.ip, in->config.relay)->session;
 
-	if (out && out->flow.socket && out->flow.remote.port && !is_blocked(self, out) &&
-	    !(config->drop_events && packet->type >= RTP_FIRST_DYNAMIC_TYPE))
+	if (is_blocked(self, in) || (out && is_blocked(self, out)))
+		return false;
+	if (out && out->flow.socket && out->flow.remote.port &&
+	    !(in->config.drop_events && packet->type >= RTP_FIRST_DYNAMIC_TYPE)) {
 		sdl_socket_send(self, &out->flow, event->bytes.data, event->bytes.len);
+		out->unrefused++;
+	}
+	return true;
 }
 
 static int on_data(struct sdl_process *self, const struct sdl_signal *sig)
@@ -361,17 +367,19 @@ static int on_data(struct sdl_process *self, const struct sdl_signal *sig)
 	const SocketEvent *event = sig->msg;
 	struct rtp_end *end = end_of_socket(self, event);
 	struct rtp_packet packet;
+	bool passes;
 	char digit;
 
-	if (!end || end->session->closing || is_blocked(self, end->session) ||
+	/* A blocked relay still has to know that its parties send. */
+	if (!end || end->session->closing ||
+	    (!end->session->config.relay && is_blocked(self, end->session)) ||
 	    !rtp_parse(&packet, event->bytes.data, event->bytes.len) ||
 	    !accepts(end->session, sdl_flow_of(event).remote, now_ms(self)))
 		return READY;
-	if (end->session->config.relay)
-		relay(self, &end->session->config, event, &packet);
+	passes = !end->session->config.relay || relay(self, end->session, event, &packet);
 	digit = rtp_receiver_take(&end->session->receiver, &packet, now_ms(self));
 	supervise(self, end);
-	if (digit)
+	if (digit && passes)
 		hear_digit(self, end, digit);
 	return READY;
 }
@@ -426,7 +434,8 @@ static bool sends(struct sdl_process *self, const struct rtp_session *s)
 {
 	const bool gone = s->reported && s->state == RTP_PEER_STATE__RTP_GONE;
 
-	return s->config.send && s->flow.socket && s->flow.remote.port && !is_blocked(self, s) &&
+	return s->config.send && !s->config.relay && s->flow.socket && s->flow.remote.port &&
+	       !is_blocked(self, s) &&
 	       (!gone || s->frames < PROBE_AFTER_FRAMES || s->frames % PROBE_EVERY_FRAMES == 0);
 }
 

@@ -59,5 +59,7 @@ void sim_phone_result(struct sdl_process *self, struct sdl_pid to, const char *v
 
 /* mtp.c */
 sdl_handler sim_mtp_on_request, sim_mtp_on_digit, sim_mtp_on_peer;
+/* Whether one end of a kept use is a relay at which audio arrives. If so, Media is told when that ends. */
+bool sim_mtp_follow(struct sdl_process *self, const MediaUse *use, bool dead);
 
 #endif

@@ -43,7 +43,11 @@ struct phones_context {
 	struct sim_isolation network; /* PhoneInit writes it */
 	struct mtp_call {
 		struct sdl_pid leg; /* none: free */
-		bool heard[2];
+		MtpStreams parties;
+		/* By side: the outside party, then the application. */
+		bool heard[2], was_heard[2], shut[2];
+		bool dead;     /* its configured MTP has lost power */
+		bool followed; /* Media waits to learn that it is idle */
 		int64_t changed_ns;
 	} mtp[MTP_CALLS_MAX];			 /* see mtp.c */
 	bool bridge_port_used[ALL_BRIDGE_PORTS]; /* ConferenceBridge */

@@ -144,6 +144,7 @@ static void tell_media(struct sdl_process *self, const struct use *u)
 	resource.has_off = true;
 	resource.off = u->dead;
 	m.resource = &resource;
+	m.has_relayed = m.relayed = m.kept && sim_mtp_follow(self, &m, u->dead);
 	sdl_send(self, sdl_local(self, ENDPOINT_MEDIA), SIG_MediaUseInd, &m);
 }
 

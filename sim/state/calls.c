@@ -212,10 +212,10 @@ void calls_end(struct calls *all, struct call *c)
 static CallNote *keep_note(const CallNote *note)
 {
 	CallNote whole = *note;
-	char **const strings[] = { &whole.number,	   &whole.pattern, &whole.partition,
-				   &whole.device,	   &whole.group,   &whole.to,
-				   &whole.calling,	   &whole.keys,	   &whole.hidden,
-				   &whole.hidden_partition };
+	char **const strings[] = { &whole.number,	    &whole.pattern,  &whole.partition,
+				   &whole.device,	    &whole.group,    &whole.to,
+				   &whole.calling,	    &whole.keys,     &whole.hidden,
+				   &whole.hidden_partition, &whole.pool_list };
 
 	whole.base = (ProtobufCMessage)PROTOBUF_C_MESSAGE_INIT(&call_note__descriptor);
 	for (size_t i = 0; i < sizeof(strings) / sizeof(strings[0]); i++)
@@ -297,6 +297,7 @@ bool call_step_is_obstacle(const struct call_step *step)
 	case NOTED(RESOURCE_USED):
 	case NOTED(RESOURCE_REQUIRED): /* the step before it has the reason */
 	case NOTED(NO_FEATURES):
+	case NOTED(NO_DIGITS):
 		return false;
 	case NOTED(MEMBER):
 		return !step->note->value;

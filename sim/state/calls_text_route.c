@@ -92,7 +92,9 @@ static void put_no_resource(const struct telling *t, const char *noun)
 
 	PUT("%s %s no registered %s with free streams ", NODE(t->step->node),
 	    TENSE("found", "finds"), noun);
-	if (*n->group)
+	if (*n->pool_list)
+		PUT("in the lists %s and %s, or outside all groups", n->group, n->pool_list);
+	else if (*n->group)
 		PUT("in the list %s or outside all groups", n->group);
 	else
 		PUT("outside the groups, and %s has no media resource group list",

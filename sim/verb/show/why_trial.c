@@ -151,8 +151,9 @@ static void tell(struct sim_why *w, const struct call *c, const char *caller, co
 		sim_why_followed(w, passes ? REACH_CALLMANAGER : REACH_END, NULL);
 	}
 	if (resources)
-		sim_why_say(w, "Not checked: an MTP or transcoder, which is chosen only when a "
-			       "call is answered.");
+		sim_why_say(w, "Not checked: an MTP or transcoder, which %s.",
+			    because ? "only a real call takes"
+				    : "is chosen only when a call is answered");
 }
 
 int sim_why_trial(struct sim_why *w, const struct sim_caller *caller, const char *because)

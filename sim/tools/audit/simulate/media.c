@@ -30,11 +30,13 @@ static void read_resource(struct audit *a, struct audit_resource *r)
 	};
 }
 
-/* The resources of list ?1, and those in no group. */
+/* The resources in the lists of device ?1 and of its pool, and those in no group. */
 static const char usable_sql[] =
-	"SELECT d.name FROM mediaresourcelist l JOIN mediaresourcelistmember m "
-	"ON m.fkmediaresourcelist = l.pkid JOIN mediaresourcegroupmember g "
-	"USING (fkmediaresourcegroup) JOIN device d ON d.pkid = g.fkdevice WHERE l.name = ?1 "
+	"SELECT d.name FROM device o JOIN devicepool p ON p.pkid = o.fkdevicepool "
+	"JOIN mediaresourcelistmember m "
+	"ON m.fkmediaresourcelist IN (o.fkmediaresourcelist, p.fkmediaresourcelist) "
+	"JOIN mediaresourcegroupmember g USING (fkmediaresourcegroup) "
+	"JOIN device d ON d.pkid = g.fkdevice WHERE o.name = ?1 "
 	"UNION SELECT name FROM device WHERE mediatype NOT NULL AND pkid NOT IN "
 	"(SELECT fkdevice FROM mediaresourcegroupmember)";
 
@@ -44,20 +46,22 @@ struct reader {
 	size_t ends_n;
 };
 
-static const struct audit_end *shared_end(struct audit *a, struct reader *r, struct audit_end like)
+static const struct audit_end *shared_end(struct audit *a, struct reader *r, struct audit_end like,
+					  const char *device, const char *pool_list)
 {
-	char key[DB_NAME + 16];
+	char key[2 * DB_NAME + 16];
 	struct audit_end *end;
 	size_t n = 0;
 
-	snprintf(key, sizeof(key), "%d %d %s", like.mtp, (int)like.codecs, like.list);
+	snprintf(key, sizeof(key), "%d %d %s\n%s", like.mtp, (int)like.codecs, like.list,
+		 pool_list);
 	if (r->ends && json_object_get(r->known, key))
 		return r->ends[json_integer_value(json_object_get(r->known, key))];
 	json_object_set_new_nocheck(r->known, key, json_integer((json_int_t)r->ends_n));
 	r->ends = (struct audit_end **)audit_grow(a, (void *)r->ends, r->ends_n,
 						  sizeof(struct audit_end *));
 	*(end = r->ends[r->ends_n++] = audit_alloc(a, 0, sizeof(*end))) = like;
-	for (const char **row = audit_query(a, usable_sql, like.list, &n); n--; row++)
+	for (const char **row = audit_query(a, usable_sql, device, &n); n--; row++)
 		audit_add_index(a, &end->usable,
 				(size_t)json_integer_value(json_object_get(r->resources, *row)));
 	return end;
@@ -67,17 +71,18 @@ static const struct audit_end *shared_end(struct audit *a, struct reader *r, str
  * if something else has only G.729. */
 void audit_read_media(struct audit *a)
 {
-	enum { NAME, LIST, MTP, CODECS, COLUMNS };
+	enum { NAME, LIST, MTP, CODECS, POOL_LIST, COLUMNS };
 	struct reader r = { audit_json_scratch(a, json_object()),
 			    .known = audit_json_scratch(a, json_object()) };
 	const bool known = !audit_unchecked(a, "feature", "media resources");
 	size_t n, g729;
-	const char **row = audit_query(
-		a,
-		"SELECT d.name, l.name, d.mtprequired, d.codecs FROM device d JOIN devicepool p "
-		"ON p.pkid = d.fkdevicepool LEFT JOIN mediaresourcelist l "
-		"ON l.pkid = coalesce(d.fkmediaresourcelist, p.fkmediaresourcelist)",
-		NULL, &n);
+	const char **row =
+		audit_query(a,
+			    "SELECT d.name, l.name, d.mtprequired, d.codecs, p.fkmediaresourcelist "
+			    "FROM device d JOIN devicepool p ON p.pkid = d.fkdevicepool LEFT JOIN "
+			    "mediaresourcelist l "
+			    "ON l.pkid = coalesce(d.fkmediaresourcelist, p.fkmediaresourcelist)",
+			    NULL, &n);
 
 	audit_query(a, "SELECT 1 FROM device WHERE codecs = 3 LIMIT 1", NULL, &g729);
 	a->resources = audit_alloc(a, a->topology->media_resources_n, sizeof(*a->resources));
@@ -98,12 +103,11 @@ void audit_read_media(struct audit *a)
 			like.codecs = resource || (d && (d->is->outside || d->is->kind == SIM_PORT))
 					      ? DB_CODECS_G711
 					      : (enum db_codecs)(*row[CODECS] - '0');
-		if (d)
-			d->end = shared_end(a, &r, like);
-		else if (way)
-			a->ways[way - a->ways].end = shared_end(a, &r, like);
-		else if (resource)
-			a->resources[json_integer_value(resource)].end = shared_end(a, &r, like);
+		if (d || way || resource)
+			*(d	? &d->end
+			  : way ? &a->ways[way - a->ways].end
+				: &a->resources[json_integer_value(resource)].end) =
+				shared_end(a, &r, like, row[NAME], row[POOL_LIST]);
 	}
 }
 
@@ -159,6 +163,14 @@ struct party {
 	const struct audit_end *end; /* NULL if it is not known */
 };
 
+bool audit_way_lacks_mtp(const struct audit *a, const struct audit_failure *f, unsigned node,
+			 const struct audit_way *way)
+{
+	return way->end && way->end->mtp && audit_mtp_is_vital(a, node) &&
+	       !audit_find_resource(a, f, f->wan && audit_has(f->wan->nodes, node), way->end,
+				    DB_MEDIA_MTP);
+}
+
 /* A G.729 party gets a transcoder from the list of the other, and then needs no MTP. */
 static void judge_party(const struct audit *a, const struct audit_failure *f, unsigned node,
 			struct party own, struct party other, struct audit_call *call)
@@ -198,8 +210,13 @@ void audit_judge_media(const struct audit *a, const struct audit_failure *f, uns
 
 	call->lacks = 0;
 	call->needy = NULL;
-	AUDIT_EACH_WAY (way, a, call)
-		judge_pair(a, f, node, from, (struct party){ way->name, way->end }, call);
+	AUDIT_EACH_WAY (way, a, call) {
+		const struct party to = { way->name, way->end };
+
+		/* It needs its MTP before the codecs are known. */
+		judge_party(a, f, node, to, (struct party){ 0 }, call);
+		judge_pair(a, f, node, from, to, call);
+	}
 	if (call->ringing_n == 1)
 		judge_pair(a, f, node, from, party_of(&a->devices[call->ringing[0]]), call);
 }

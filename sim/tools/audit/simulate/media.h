@@ -21,7 +21,7 @@ struct audit_resource {
 
 /* The media settings of a device, gateway or trunk. Equal settings share one object. */
 struct audit_end {
-	const char *list; /* its media resource group list, or "" */
+	const char *list; /* the media resource group list that is searched first, or "" */
 	bool mtp;
 	enum db_codecs codecs;
 	struct audit_indexes usable; /* in audit.resources */
@@ -41,6 +41,9 @@ const struct audit_resource *audit_find_resource(const struct audit *a,
 						 enum db_media_type type);
 /* Whether a call at that node fails if it gets no MTP. Otherwise it only loses its features. */
 bool audit_mtp_is_vital(const struct audit *a, unsigned node);
+/* Whether the way refuses a call at that node for that reason, so that the route goes on. */
+bool audit_way_lacks_mtp(const struct audit *a, const struct audit_failure *f, unsigned node,
+			 const struct audit_way *way);
 /* Sets `needs_media`, `lacks` and `needy` for a call at that node. The caller may be NULL. */
 void audit_judge_media(const struct audit *a, const struct audit_failure *f, unsigned node,
 		       const struct audit_caller *caller, struct audit_call *call);

@@ -10,6 +10,7 @@
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/tools/audit/simulate/gateway.h"
+#include "sim/tools/audit/simulate/media.h"
 #include "sim/topology/trunk_place.h"
 
 #define CALLER "audit.caller"
@@ -112,6 +113,7 @@ static void on_route(struct test_call *t, const CcRoute *route)
 {
 	const struct audit *a = t->cluster->audit;
 	struct audit_call *r = t->result;
+	const struct audit_way *needy = NULL;
 	const char *circle = NULL;
 
 	for (size_t i = 0; i < route->n_step; i++) {
@@ -124,6 +126,11 @@ static void on_route(struct test_call *t, const CcRoute *route)
 		if (!way || (way->trunk && !way->trunk->destinations_n && !way->unchecked))
 			continue;
 		taken = try_step(t, step, way);
+		if (taken &&
+		    audit_way_lacks_mtp(a, t->cluster->failure, t->callmanager->node, way)) {
+			needy = needy || taken < 0 ? needy : way;
+			continue;
+		}
 		if (taken < 0 && !r->way)
 			note_timeout(t, way);
 		if (taken > 0) {
@@ -131,6 +138,7 @@ static void on_route(struct test_call *t, const CcRoute *route)
 			circle = step->group;
 		}
 	}
+	r->way = r->way ? r->way : needy; /* audit_judge_media() then reports what it lacks */
 	/* Its unknown destination may be the one that has failed. */
 	if (r->way && t->cluster->failure->host && !r->unchecked)
 		r->unchecked = r->way->unchecked;
