@@ -11,6 +11,7 @@ enum {
 	REPLAY_AFTER_MS = 100,
 	CARRIED_OVER_MS = 100,
 	STALE_MS = 200,
+	BEHIND_MAX_SAMPLES = 10 * RTP_FRAME_SAMPLES,
 };
 
 enum order { NEWEST, LATE, DUPLICATE };
@@ -112,6 +113,8 @@ static void buffer(struct rtp_receiver *r, const struct rtp_packet *p, const int
 		r->next_timestamp = p->timestamp - RTP_DELAY_SAMPLES;
 		r->playing = true;
 	}
+	if (order == NEWEST)
+		r->newest_timestamp = p->timestamp;
 	for (uint32_t i = 0; i < p->payload_len; i++)
 		r->buffer[(p->timestamp + i) % RTP_BUFFER_SAMPLES] = samples[i];
 }
@@ -157,6 +160,14 @@ void rtp_receiver_read(struct rtp_receiver *r, int16_t samples[RTP_FRAME_SAMPLES
 		samples[i] = *at;
 		*at = 0;
 	}
+}
+
+void rtp_receiver_catch_up(struct rtp_receiver *r)
+{
+	if (!r->playing || (int32_t)(r->newest_timestamp - r->next_timestamp) <= BEHIND_MAX_SAMPLES)
+		return;
+	while (r->newest_timestamp - r->next_timestamp > RTP_DELAY_SAMPLES)
+		r->buffer[r->next_timestamp++ % RTP_BUFFER_SAMPLES] = 0;
 }
 
 void rtp_receiver_flush(struct rtp_receiver *r)

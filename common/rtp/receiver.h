@@ -41,6 +41,7 @@ struct rtp_receiver {
 
 	bool playing;
 	uint32_t next_timestamp; /* of the next sample to be read */
+	uint32_t newest_timestamp;
 	int16_t buffer[RTP_BUFFER_SAMPLES];
 
 	int64_t audio_ms;
@@ -53,6 +54,8 @@ char rtp_receiver_take(struct rtp_receiver *receiver, const struct rtp_packet *p
 		       int64_t now_ms);
 /* Takes the next frame out of the jitter buffer. Missing audio is silence. */
 void rtp_receiver_read(struct rtp_receiver *receiver, int16_t samples[RTP_FRAME_SAMPLES]);
+/* Skips ahead if a stall or a slower clock has left the reader more than 200 ms behind. */
+void rtp_receiver_catch_up(struct rtp_receiver *receiver);
 /* Empties the jitter buffer, for a reader that starts in the middle of a stream. */
 void rtp_receiver_flush(struct rtp_receiver *receiver);
 /* What arrived last; nothing if no audio has arrived for 200 ms. */

@@ -150,7 +150,7 @@ static void send_tick(struct sdl_process *self, struct stream *s, bool last)
 	tick.number = s->next++;
 	tick.has_last = last;
 	tick.last = last;
-	tick.has_mixed = tick.mixed = s->rtp.room && s->rtp.beside_ticks;
+	tick.has_mixed = tick.mixed = s->rtp.live || (s->rtp.room && s->rtp.beside_ticks);
 	if (s->saying) {
 		s->saying--;
 		tick.said = s->said;
@@ -173,8 +173,9 @@ static void tell_owner(struct sdl_process *self, struct stream *s, uint16_t numb
 	ev.device = s->device;
 	ev.from_ip = s->from_ip;
 	ev.from_port = s->from_port;
-	ev.has_rtp = ev.rtp = number == SIG_MediaStreamStarted && s->rtp.present &&
-			      s->rtp.to_ip == s->from_ip && s->rtp.to_port == s->from_port;
+	ev.has_rtp = ev.rtp = number == SIG_MediaStreamStarted &&
+			      (s->rtp.present || s->rtp.live_peer) && s->rtp.to_ip == s->from_ip &&
+			      s->rtp.to_port == s->from_port;
 	if (number == SIG_MediaStreamStopped) {
 		ev.has_reason = ev.has_received = ev.has_lost = true;
 		ev.reason = reason;
@@ -316,6 +317,13 @@ static void hear(struct sdl_process *self, struct stream *s, const MediaTick *ti
 	tell_owner(self, s, SIG_MediaStreamStarted, MEDIA_STOP_REASON__MEDIA_LAST_TICK);
 }
 
+static void hear_end(struct sdl_process *self, struct stream *s)
+{
+	s->hearing = false;
+	s->ended = true;
+	tell_owner(self, s, SIG_MediaStreamStopped, MEDIA_STOP_REASON__MEDIA_LAST_TICK);
+}
+
 /* An earlier call's peer can still be sending. A simulated peer displaces it with its next tick, but
  * one that sends RTP is reported only once. */
 static bool is_stray(const struct stream *s, const MediaTick *tick)
@@ -347,18 +355,19 @@ static int on_tick(struct sdl_process *self, const struct sdl_signal *sig)
 	if (!s->ticking) {
 		s->ticking = true;
 		stream_rtp_cancel_probe(self, s);
+		/* The peer ignores a request for RTP that comes before it transmits. */
+		if (s->rtp.live && s->transmitting)
+			send_tick(self, s, false);
 	}
 	s->lost += tick->number - s->newest - 1;
 	s->newest = tick->number;
 	s->received++;
 	s->silent = 0;
 	listen(self, s, tick);
-	stream_rtp_follow(self, s, tick);
-	if (tick->last) {
-		s->hearing = false;
-		s->ended = true;
-		tell_owner(self, s, SIG_MediaStreamStopped, MEDIA_STOP_REASON__MEDIA_LAST_TICK);
-	}
+	if (stream_rtp_follow(self, s, tick))
+		tell_owner(self, s, SIG_MediaStreamStarted, MEDIA_STOP_REASON__MEDIA_LAST_TICK);
+	if (tick->last && !(s->rtp.live && s->rtp.present))
+		hear_end(self, s);
 	return STREAMING;
 }
 
@@ -397,7 +406,7 @@ static int on_rtp(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (s)
 		stream_rtp_set(self, s, req);
-	if (s && s->transmitting && s->rtp.room && s->rtp.beside_ticks)
+	if (s && s->transmitting && (s->rtp.room || s->rtp.live) && s->rtp.beside_ticks)
 		send_tick(self, s, false);
 	return sdl_state(self);
 }
@@ -412,6 +421,12 @@ static int on_peer_changed(struct sdl_process *self, const struct sdl_signal *si
 	first.from_port = change->from_port;
 	if (s && stream_rtp_changed(self, s, change))
 		hear(self, s, &first);
+	/* The audio that followed the last tick has ended. */
+	if (s && s->rtp.live && s->rtp.beside_ticks && s->rtp.present && !s->rtp.audible) {
+		s->rtp.present = false;
+		if (s->hearing)
+			hear_end(self, s);
+	}
 	return sdl_state(self);
 }
 

@@ -2,7 +2,7 @@
  * media.h - the streams of an endpoint program: phones, CTI applications.
  *
  * A stream is one end of a call's media: our address (ip, port), what we send to the other end and
- * what we hear from it. Between simulated ends there is no voice: each sends a numbered tick at once
+ * what we hear from it. Simulated ends need no voice: each sends a numbered tick at once
  * and then one per Media Tick Interval (500 ms), directly to the other program, never through a
  * CallManager. So a stream goes on when CallManagers die (CAL-02), and its end travels the same way
  * (CAL-04): the last tick says that it is the last, and three missing ticks mean the same, also
@@ -69,6 +69,11 @@ void sim_media_receive(struct sdl_process *self, const struct sim_stream *own);
 /* Anew with another far end: the old one gets its last tick first. */
 void sim_media_transmit(struct sdl_process *self, const struct sim_stream *own,
 			const struct sim_peer *peer);
+/* After sim_media_transmit(), in an application with a sound device: makes the stream live. Its ticks
+ * ask a simulated peer to exchange RTP beside them, and that peer's owner gets another
+ * MediaStreamStarted, with the flag rtp. */
+void sim_media_go_live(struct sdl_process *self, const struct sim_stream *own,
+		       const struct sim_peer *peer);
 /* For a receiving stream of a conference bridge: from now on, it carries real audio and plays what the
  * other streams of the room receive, whether or not it transmits ticks. room 0 ends that. */
 void sim_media_mix(struct sdl_process *self, const struct sim_stream *own,

@@ -105,6 +105,15 @@ void sim_media_probe(struct sdl_process *self, const struct sim_stream *own,
 		post_rtp(self, req, peer);
 }
 
+void sim_media_go_live(struct sdl_process *self, const struct sim_stream *own,
+		       const struct sim_peer *peer)
+{
+	if (has_address(peer) && !sim_media_is_real(own, peer) &&
+	    sim_media_is_simulated(own->ip, peer->ip) &&
+	    (takes_g711(peer) || (uint8_t)peer->ip == PHONES_NODE))
+		post_rtp(self, request_for(own, peer), peer);
+}
+
 void sim_media_mix(struct sdl_process *self, const struct sim_stream *own,
 		   const struct sim_peer *peer, uint64_t room)
 {

@@ -12,6 +12,7 @@
 
 #include "common/base/checked.h"
 #include "common/msg/address.h"
+#include "sdl/program.h"
 #include "sim/media/path.h"
 
 #define NS_PER_MS INT64_C(1000000)
@@ -171,6 +172,8 @@ static void end_session(struct sdl_process *self, struct rtp_end *end)
 	DL_DELETE(engine->open, end);
 	if (!engine->open)
 		sdl_timer_stop(self, SIG_RtpTimer);
+	if (!engine->open && engine->device)
+		engine->device->stop(engine->device->arg);
 }
 
 static int on_open(struct sdl_process *self, const struct sdl_signal *sig)
@@ -413,13 +416,14 @@ static int on_down(struct sdl_process *self, const struct sdl_signal *sig)
 
 /* ---- frames --------------------------------------------------------------------------------- */
 
-static void mix(const struct rtp_engine *engine, const struct rtp_end *end,
+/* What the streams of the room have received, except for `end`, which may be NULL. */
+static void mix(const struct rtp_engine *engine, uint64_t room, const struct rtp_end *end,
 		int16_t samples[RTP_FRAME_SAMPLES])
 {
 	int sum[RTP_FRAME_SAMPLES] = { 0 };
 
 	for (const struct rtp_end *other = engine->open; other; other = other->next) {
-		if (other == end || other->session->config.room != end->session->config.room)
+		if (other == end || other->session->config.room != room)
 			continue;
 		for (int i = 0; i < RTP_FRAME_SAMPLES; i++)
 			sum[i] += other->session->heard[i];
@@ -439,15 +443,19 @@ static bool sends(struct sdl_process *self, const struct rtp_session *s)
 	       (!gone || s->frames < PROBE_AFTER_FRAMES || s->frames % PROBE_EVERY_FRAMES == 0);
 }
 
-static void send_frame(struct sdl_process *self, struct rtp_end *end)
+static void send_frame(struct sdl_process *self, struct rtp_end *end,
+		       const int16_t spoken[RTP_FRAME_SAMPLES])
 {
+	const struct rtp_engine *engine = sdl_data(self);
 	struct rtp_session *s = end->session;
 	int16_t samples[RTP_FRAME_SAMPLES];
 	struct rtp_datagram packets[2];
 	size_t n;
 
 	if (s->config.room)
-		mix(sdl_data(self), end, samples);
+		mix(engine, s->config.room, end, samples);
+	else if (engine->device)
+		memcpy(samples, spoken, sizeof(samples));
 	else
 		rtp_sound_next(end, samples);
 	s->frames++;
@@ -466,21 +474,39 @@ static void send_frame(struct sdl_process *self, struct rtp_end *end)
 static void run_frame(struct sdl_process *self)
 {
 	const struct rtp_engine *engine = sdl_data(self);
+	int16_t heard[RTP_FRAME_SAMPLES], spoken[RTP_FRAME_SAMPLES] = { 0 };
 	struct rtp_end *end, *next;
 
 	DL_FOREACH(engine->open, end)
 	{
-		if (end->session->config.room || end->recording)
+		if (engine->device)
+			rtp_receiver_catch_up(&end->session->receiver);
+		if (end->session->config.room || end->recording || engine->device)
 			rtp_receiver_read(&end->session->receiver, end->session->heard);
 		if (end->recording)
 			rtp_sound_record(self, end);
 	}
+	if (engine->device && engine->open) {
+		mix(engine, 0, NULL, heard);
+		engine->device->frame(engine->device->arg, heard, spoken);
+	}
 	DL_FOREACH_SAFE (engine->open, end, next) {
-		send_frame(self, end);
+		send_frame(self, end, spoken);
 		supervise(self, end);
 		if (end->session->closing && !rtp_sound_prompting(end))
 			end_session(self, end);
 	}
+}
+
+void sim_rtp_attach(struct sdl_program *program, const struct sim_rtp_device *device)
+{
+	const struct sdl_config *config = sdl_program_config(program);
+	const struct sdl_pid pid = {
+		.node = config->node, .app = config->app, .type = ENDPOINT_RTP, .inst = 1
+	};
+	struct rtp_engine *engine = sdl_data(sdl_program_process(program, pid));
+
+	engine->device = device;
 }
 
 static int on_timer(struct sdl_process *self, const struct sdl_signal *sig)

@@ -72,6 +72,19 @@ void sim_rtp_record(struct sdl_process *self, struct sdl_address own, const char
 void sim_rtp_ask(struct sdl_process *self, struct sdl_address own, bool reset,
 		 struct sdl_pid asker);
 
+/* A speaker and a microphone for all streams of a program. The functions must not block. */
+struct sim_rtp_device {
+	/* Called every 20 ms while a stream is open. It plays the frame `heard`, and may replace the
+	 * silence in the frame `spoken`, which the streams send. */
+	void (*frame)(void *arg, const int16_t *heard, int16_t *spoken);
+	void (*stop)(void *arg); /* the last stream has been closed */
+	void *arg;
+	bool works; /* false: simulated peers are not asked for audio */
+};
+struct sdl_program;
+/* Call it between two turns. The device is borrowed for the life of the program. */
+void sim_rtp_attach(struct sdl_program *program, const struct sim_rtp_device *device);
+
 #define SIM_RTP_DESCRIPTION_SIZE 256
 struct RtpStatistics;
 /* One line for users. */

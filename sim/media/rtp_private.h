@@ -40,7 +40,7 @@ struct rtp_session {
 	RtpPeerState state;
 	bool finishes; /* a close waits for the end of the prompt */
 	bool closing;
-	int16_t heard[RTP_FRAME_SAMPLES]; /* in this frame, if it is mixed or recorded */
+	int16_t heard[RTP_FRAME_SAMPLES]; /* in this frame, if it is mixed, recorded or played */
 };
 
 /* One address of this program. */
@@ -80,6 +80,7 @@ struct rtp_engine {
 	struct media_path *paths; /* that are blocked */
 	int64_t due_ns;		  /* of the next frame */
 	uint32_t jobs;
+	const struct sim_rtp_device *device; /* may be NULL */
 };
 
 /* Creates it if necessary. */

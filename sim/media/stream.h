@@ -14,7 +14,10 @@ struct stream_rtp {
 	bool open;
 	bool beside_ticks; /* the other side is simulated, and its ticks count */
 	bool probed;	   /* its address is that of a simulated end, but it has sent no tick */
-	bool mixed; /* the owner wants RTP even if the other side turns out to be simulated */
+	bool mixed;	/* the owner wants RTP even if the other side turns out to be simulated */
+	bool live;	/* see sim_media_go_live() */
+	bool live_peer; /* the other side's stream is live, and the owner knows it */
+	bool audible;	/* live: the other side's packets arrive */
 	uint64_t room;
 	uint32_t to_ip, to_port;
 	bool present; /* the other side is heard or silent, but not gone */
@@ -58,8 +61,8 @@ struct stream {
 void stream_rtp_set(struct sdl_process *self, struct stream *s, const MediaStream *req);
 /* The other side has sent a tick, so it needs no probe. */
 void stream_rtp_cancel_probe(struct sdl_process *self, const struct stream *s);
-/* Opens or closes it as a tick says. */
-void stream_rtp_follow(struct sdl_process *self, struct stream *s, const MediaTick *tick);
+/* Opens or closes it as a tick says. Returns true for the first tick of a live peer. */
+bool stream_rtp_follow(struct sdl_process *self, struct stream *s, const MediaTick *tick);
 void stream_rtp_close(struct sdl_process *self, struct stream *s);
 /* Plays what the stream is saying. */
 void stream_rtp_say(struct sdl_process *self, const struct stream *s);

@@ -3,7 +3,7 @@
 
 #include "common/msg/address.h"
 
-/* Between a conference bridge and its simulated parties. */
+/* Between two simulated ends. */
 enum { MIXED_EVENT_PAYLOAD = 101 };
 
 static struct sdl_address own_address(const struct stream *s)
@@ -46,7 +46,8 @@ static void open_to(struct sdl_process *self, struct stream *s, const MediaStrea
 	s->rtp.open = true;
 	s->rtp.beside_ticks = simulated;
 	s->rtp.probed = probed;
-	s->rtp.mixed |= req->room && !req->probe;
+	s->rtp.live |= simulated && req->has_codec && !req->has_room;
+	s->rtp.mixed |= s->rtp.live || (req->room && !req->probe);
 	s->rtp.room = stream.room;
 	s->rtp.to_ip = req->to_ip;
 	s->rtp.to_port = req->to_port;
@@ -85,7 +86,7 @@ void stream_rtp_cancel_probe(struct sdl_process *self, const struct stream *s)
 	sdl_send(self, sdl_local(self, ENDPOINT_RTP), SIG_MediaRtp, &req);
 }
 
-void stream_rtp_follow(struct sdl_process *self, struct stream *s, const MediaTick *tick)
+bool stream_rtp_follow(struct sdl_process *self, struct stream *s, const MediaTick *tick)
 {
 	MediaStream req = MEDIA_STREAM__INIT;
 
@@ -98,12 +99,20 @@ void stream_rtp_follow(struct sdl_process *self, struct stream *s, const MediaTi
 		else
 			stream_rtp_close(self, s);
 	}
-	if (s->rtp.room || !s->transmitting || req.to_ip != s->to_ip || req.to_port != s->to_port)
-		return;
+	if (!s->transmitting || req.to_ip != s->to_ip || req.to_port != s->to_port)
+		return false;
 	if (tick->mixed && !s->rtp.open)
 		open_to(self, s, &req);
-	else if (!tick->mixed && s->rtp.beside_ticks)
+	else if (!tick->mixed && s->rtp.beside_ticks && !s->rtp.room && !s->rtp.live)
 		stream_rtp_close(self, s);
+	/* An application may finish its prompt after its last tick. */
+	if (s->rtp.live)
+		s->rtp.present = tick->last && s->rtp.audible;
+	/* Only a bridge and a live stream ask for RTP, and bridges are not in applications. */
+	if (!tick->mixed || tick->last || (uint8_t)tick->from_ip == PHONES_NODE || s->rtp.live_peer)
+		return false;
+	s->rtp.live_peer = true;
+	return true;
 }
 
 void stream_rtp_close(struct sdl_process *self, struct stream *s)
@@ -127,8 +136,10 @@ bool stream_rtp_changed(struct sdl_process *self, struct stream *s, const RtpPee
 	if (change->error)
 		sdl_info(self, "%s has no audio: cannot open its RTP port: %s", s->device,
 			 change->error);
-	if (s->rtp.beside_ticks || s->rtp.to_ip != change->from_ip ||
-	    s->rtp.to_port != change->from_port)
+	if (s->rtp.to_ip != change->from_ip || s->rtp.to_port != change->from_port)
+		return false;
+	s->rtp.audible = s->rtp.live && change->state == RTP_PEER_STATE__RTP_HEARD;
+	if (s->rtp.beside_ticks)
 		return false;
 	s->rtp.present = change->state != RTP_PEER_STATE__RTP_GONE;
 	if (!s->rtp.present)

@@ -271,6 +271,26 @@ START_TEST(the_jitter_buffer_restores_the_sound)
 }
 END_TEST
 
+START_TEST(a_reader_that_is_far_behind_skips_to_the_usual_delay)
+{
+	const int frames = _i ? 20 : 8;
+	uint8_t bytes[RTP_FRAME_SAMPLES];
+	struct rtp_packet p = { .type = G711_ULAW, .payload = bytes, .payload_len = sizeof(bytes) };
+	int16_t heard[RTP_FRAME_SAMPLES] = { 0 };
+	int reads = 0;
+
+	reset();
+	for (int i = 1; i <= frames; i++, p.sequence++, p.timestamp += RTP_FRAME_SAMPLES) {
+		memset(bytes, encoded(G711_ULAW, i == frames ? -1000 : 1000), sizeof(bytes));
+		take(&p, 0);
+	}
+	rtp_receiver_catch_up(&receiver);
+	for (; heard[0] >= 0 && reads < 100; reads++)
+		rtp_receiver_read(&receiver, heard);
+	ck_assert_int_eq(reads, RTP_DELAY_SAMPLES / RTP_FRAME_SAMPLES + (_i ? 1 : frames));
+}
+END_TEST
+
 START_TEST(missing_packets_are_counted_but_a_new_source_loses_none)
 {
 	reset();
@@ -324,6 +344,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(a_key_that_is_held_for_several_segments_is_one_digit),
 		SUITE_CASE(a_key_press_that_began_before_the_stream_is_not_a_digit),
 		SUITE_LOOP(the_jitter_buffer_restores_the_sound, 0, 6),
+		SUITE_LOOP(a_reader_that_is_far_behind_skips_to_the_usual_delay, 0, 2),
 		SUITE_CASE(missing_packets_are_counted_but_a_new_source_loses_none),
 		SUITE_LOOP(mixed_tones_are_recognized_and_noise_is_none, 0, SEEDS),
 	};

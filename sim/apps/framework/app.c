@@ -456,3 +456,11 @@ void sim_app_program(struct sdl_config *config, struct sim_app *app)
 	cti_program(config, app->cti);
 	config->context = app;
 }
+
+void sim_app_attach(struct sdl_program *program, const struct sim_rtp_device *device)
+{
+	struct sim_app *app = sdl_program_config(program)->context;
+
+	app->streams.device = device;
+	sim_rtp_attach(program, device);
+}

@@ -34,6 +34,7 @@
 struct Shown;
 struct sim_app;
 struct sim_app_kind;
+struct sim_rtp_device;
 typedef void sim_app_shown(struct sim_app *app, const struct Shown *m);
 
 struct sim_app_options {
@@ -57,5 +58,7 @@ struct sim_app *sim_app_new(const struct sim_app_options *options);
 void sim_app_destroy(struct sim_app **app);
 /* Fills config as cti_program() does. */
 void sim_app_program(struct sdl_config *config, struct sim_app *app);
+/* Connects the calls of such a program to a sound device, as sim_rtp_attach() describes. */
+void sim_app_attach(struct sdl_program *program, const struct sim_rtp_device *device);
 
 #endif

@@ -179,5 +179,7 @@ int sim_app_main(const struct sim_app_kind *kind, const struct sim_app_desk *des
 /* What its user wants, from the desk; the same as a verb of a scenario. */
 #define SIM_APP_COMMAND_MAX 4096 /* bytes; a longer one is left out */
 void sim_app_do(struct sdl_real *real, const AppCommand *m);
+/* Like sim_app_show(), for code outside the callbacks. */
+void sim_app_notify(struct sdl_real *real, const char *text);
 
 #endif

@@ -235,19 +235,32 @@ void *sim_app_kept_data(const struct sim_app *app)
 	return app->lasting;
 }
 
-void sim_app_do(struct sdl_real *real, const AppCommand *m)
+static void post(struct sdl_real *real, uint16_t number, const void *m)
 {
 	uint8_t bytes[SIM_APP_COMMAND_MAX];
-	int64_t n = sdl_pack(SIG_AppCommand, m, bytes, sizeof(bytes));
+	int64_t n = sdl_pack(number, m, bytes, sizeof(bytes));
 	uint8_t node = sdl_program_config(sdl_real_program(real))->node;
 	struct sdl_envelope e = {
 		.to = { .node = node, .app = SDL_APP_CTI, .type = APP_CTI_APPLICATION, .inst = 1 },
 		.from = { .node = SDL_HARNESS_NODE, .app = SDL_APP_HARNESS },
-		.number = SIG_AppCommand,
+		.number = number,
 		.len = n > 0 ? (uint32_t)n : 0,
 		.bytes = bytes,
 	};
 
 	if (n >= 0)
 		sdl_real_post(real, &e);
+}
+
+void sim_app_do(struct sdl_real *real, const AppCommand *m)
+{
+	post(real, SIG_AppCommand, m);
+}
+
+void sim_app_notify(struct sdl_real *real, const char *text)
+{
+	Shown m = SHOWN__INIT;
+
+	m.text = (char *)text;
+	post(real, SIG_Shown, &m);
 }

@@ -94,6 +94,8 @@ void sim_app_streams_event(struct app_streams *s, struct app_book *book, struct 
 		call->loops = s->built_in && e->ip == s->ip;
 		call->events = peer.rtp && peer.event_payload;
 		sim_media_transmit(cti_process(cti), &own, &peer);
+		if (s->device && s->device->works)
+			sim_media_go_live(cti_process(cti), &own, &peer);
 		break;
 	case CTI_STOP_RECEPTION:
 		call->receiving = false;

@@ -15,6 +15,7 @@
 struct app_streams {
 	uint32_t ip;
 	uint32_t last_port;
+	const struct sim_rtp_device *device; /* may be NULL */
 	bool built_in;
 	bool watching; /* APP_TIMER_STREAMS runs */
 };
