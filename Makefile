@@ -35,7 +35,7 @@ endif
 pkg = $(shell $(PKG_CONFIG) $(1) 2>/dev/null)
 PKGS := libzmq libprotobuf-c sqlite3 $(LUA_PKG) jansson libsodium libedit
 PKGCFLAGS := $(call pkg,--cflags $(PKGS) libxml-2.0 libarchive zlib sndfile samplerate) \
-             $(call pkg,--cflags-only-I libmicrohttpd gnutls libcrypto libssh ncursesw) $(call pkg,--cflags-only-I check) \
+             $(call pkg,--cflags-only-I libmicrohttpd gnutls libcrypto libssh libpulse ncursesw) $(call pkg,--cflags-only-I check) \
              $(patsubst -I%,-isystem%,$(call pkg,--cflags-only-I sofia-sip-ua))
 # For GCC on x86, whose `rep stos` clears a message or an event more slowly than a direct call of memset.
 TUNING := -mstringop-strategy=libcall -fno-plt
@@ -47,7 +47,7 @@ ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -pthread -fno-semantic-interposition $(OPT) 
 LINK = $(CC) -pthread $(OPT) $(WARN) $(SAN) $(CFLAGS) -fPIC $(LDFLAGS)
 LIBS := -Wl,--push-state,--as-needed $(call pkg,--libs $(PKGS)) -ldl -Wl,--pop-state -pthread -lm $(LDLIBS)
 # Loaded on first use; see common/library/library.h.
-LAZY_PKGS := sofia-sip-ua sndfile samplerate libmicrohttpd gnutls libcrypto libarchive zlib libssh
+LAZY_PKGS := sofia-sip-ua sndfile samplerate libmicrohttpd gnutls libcrypto libarchive zlib libssh libpulse
 XMLLIBS  := $(call pkg,--libs libxml-2.0)
 CURSESLIBS := $(call pkg,--libs ncursesw)
 TESTLIBS := $(XMLLIBS) $(CURSESLIBS) $(call pkg,--libs check)

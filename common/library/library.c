@@ -6,6 +6,11 @@
 
 #define EXIT_NOT_LOADED 127 /* as the dynamic linker does */
 
+bool library_load(const char *soname)
+{
+	return dlopen(soname, RTLD_LAZY) != NULL;
+}
+
 void *library_find(void *_Atomic *address, const char *soname, const char *name)
 {
 	void *library = dlopen(soname, RTLD_LAZY);

@@ -9,8 +9,12 @@
 #ifndef COMMON_LIBRARY_LIBRARY_H
 #define COMMON_LIBRARY_LIBRARY_H
 
+#include <stdbool.h>
+
 #include "sonames.h" /* SONAME_x for each of the Makefile's LAZY_PKGS */
 
+/* Loads a library that is optional. Use its symbols only if this returns true. */
+bool library_load(const char *soname);
 /* Loads the library and sets *address. Ends the program with a message if that fails. */
 void *library_find(void *_Atomic *address, const char *soname, const char *name);
 

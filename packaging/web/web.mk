@@ -26,7 +26,7 @@ WEB_REPLACED := common/library/library.c common/base/crash.c common/db/db_mappin
                 $(filter-out $(patsubst %,sdl/real/%.c,database_file lock log_file prepared record_file),$(wildcard sdl/real/*.c))
 # No command of the page uses these.
 WEB_UNUSED := sdl/core/mutant_switch.c ctimanager/client/loop.c $(patsubst %,sim/%.c,apps/framework/real \
-              $(addprefix apps/,softphone/screen softphone/terminal webdialer/soap webdialer/server) \
+              $(addprefix apps/,$(addprefix softphone/,pulse screen sound terminal) webdialer/soap webdialer/server) \
               $(addprefix tools/console/,server student real)) $(addsuffix /%,$(addprefix sim/,manage web cli \
               verify/bench verify/explore $(addprefix tools/,bridge call class drill relay replay)))
 WEB_SRC := $(filter-out $(WEB_REPLACED) $(WEB_UNUSED),$(SRC_common) $(SRC_sdl) $(SRC_callmanager) $(SRC_ctimanager) \

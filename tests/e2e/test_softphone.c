@@ -1,54 +1,15 @@
 /* A softphone at a terminal, and the person before it. */
 #include "tests/lib/rehome.h"
+#include "tests/lib/softphone.h"
 #include "tests/lib/suite.h"
-#include "tests/lib/terminal.h"
 
-#include <libgen.h>
-#include <stdio.h>
-#include <string.h>
 #include <sys/ioctl.h>
-#include <sys/wait.h>
-#include <unistd.h>
-
-static void begin(struct terminal *t)
-{
-	char path[PATH_MAX + 20], own[PATH_MAX], managers[60];
-	const char *net;
-	int c;
-
-	ck_assert_int_eq(rehome_run("status"), 0);
-	net = strstr(rehome_output, " on 127.");
-	ck_assert_ptr_nonnull(net);
-	ck_assert_int_eq(sscanf(net, " on 127.%d", &c), 1);
-	snprintf(managers, sizeof(managers), "127.%d.0.1,127.%d.0.2", c, c);
-	snprintf(own, sizeof(own), "%s", rehome_program);
-	snprintf(path, sizeof(path), "%s/softphone", dirname(own));
-	terminal_start(t, (char *const[]){ path, (char *)"--user=ivr", (char *)"--password=ivr",
-					   (char *)"--ctimanagers", managers, (char *)"--set",
-					   (char *)"device=CTIP_6001", NULL });
-	terminal_draws(t, "6001  CTIP_6001, in service at node 1");
-}
-
-/* Asked whether he means it, he does. */
-static void quit(struct terminal *t)
-{
-	int status;
-
-	terminal_type(t, "q");
-	terminal_draws(t, "Quit? ");
-	terminal_type(t, "\n");
-	while (read(t->fd, t->shown, sizeof(t->shown)) > 0)
-		;
-	ck_assert_int_eq(waitpid(t->pid, &status, 0), t->pid);
-	ck_assert(WIFEXITED(status) && WEXITSTATUS(status) == 0);
-	close(t->fd);
-}
 
 START_TEST(app_02_calls_are_made_and_taken_by_keys)
 {
 	struct terminal t;
 
-	begin(&t);
+	softphone_begin(&t, NULL);
 	terminal_draws(&t, "no calls");
 	terminal_type(&t, "1");
 	terminal_draws(&t, "Call: 1");
@@ -68,7 +29,7 @@ START_TEST(app_02_calls_are_made_and_taken_by_keys)
 	terminal_draws(&t, "a answer");
 	terminal_type(&t, "a");
 	terminal_draws(&t, "h hold");
-	quit(&t);
+	softphone_quit(&t);
 }
 END_TEST
 
@@ -76,7 +37,7 @@ START_TEST(app_02_hanging_up_ends_the_call_in_which_one_talks)
 {
 	struct terminal t;
 
-	begin(&t);
+	softphone_begin(&t, NULL);
 	ck_assert_int_eq(rehome_run("phone SEP000000000003 call 6001"), 0);
 	terminal_draws(&t, "a answer");
 	terminal_type(&t, "a");
@@ -97,7 +58,7 @@ START_TEST(app_02_hanging_up_ends_the_call_in_which_one_talks)
 	terminal_draws(&t, "h retrieve");
 	terminal_type(&t, "h");
 	terminal_draws(&t, "h hold");
-	quit(&t);
+	softphone_quit(&t);
 }
 END_TEST
 
@@ -105,7 +66,7 @@ START_TEST(app_02_who_calls_during_another_call_is_answered_by_the_same_key)
 {
 	struct terminal t;
 
-	begin(&t);
+	softphone_begin(&t, NULL);
 	ck_assert_int_eq(rehome_run("phone SEP000000000002 call 6001"), 0);
 	terminal_draws(&t, "a answer");
 	terminal_type(&t, "a");
@@ -116,7 +77,7 @@ START_TEST(app_02_who_calls_during_another_call_is_answered_by_the_same_key)
 	terminal_draws(&t, "a answer");
 	terminal_type(&t, "a");
 	terminal_draws(&t, "connected with 1003");
-	quit(&t);
+	softphone_quit(&t);
 }
 END_TEST
 
@@ -125,7 +86,7 @@ START_TEST(app_08_says_where_its_ctimanager_is_gone_and_follows_its_terminal)
 	struct winsize small = { .ws_row = 12, .ws_col = 50 };
 	struct terminal t;
 
-	begin(&t);
+	softphone_begin(&t, NULL);
 	ck_assert_int_eq(rehome_run("kill ccm1:ctimanager"), 0);
 	terminal_draws(&t, "connected to the CTIManager of node 2");
 	ck_assert_int_eq(ioctl(t.fd, TIOCSWINSZ, &small), 0);
@@ -138,7 +99,7 @@ START_TEST(app_08_says_where_its_ctimanager_is_gone_and_follows_its_terminal)
 	small.ws_col = 132;
 	ck_assert_int_eq(ioctl(t.fd, TIOCSWINSZ, &small), 0);
 	terminal_draws(&t, "Directory");
-	quit(&t);
+	softphone_quit(&t);
 }
 END_TEST
 
@@ -147,7 +108,7 @@ START_TEST(app_02_nothing_is_cut_off_at_the_edge_of_the_terminal)
 	struct winsize small = { .ws_row = 20, .ws_col = 50 };
 	struct terminal t;
 
-	begin(&t);
+	softphone_begin(&t, NULL);
 	terminal_type(&t, "v1002\n");
 	terminal_draws(&t, "6001  all calls go to 1002");
 	ck_assert_int_eq(ioctl(t.fd, TIOCSWINSZ, &small), 0);
@@ -159,7 +120,7 @@ START_TEST(app_02_nothing_is_cut_off_at_the_edge_of_the_terminal)
 	rehome_talk(3);
 	ck_assert_int_eq(rehome_run("kill ccm1:callmanager"), 0);
 	terminal_draws(&t, "and hang up");
-	quit(&t);
+	softphone_quit(&t);
 }
 END_TEST
 

@@ -22,6 +22,8 @@ void terminal_start(struct terminal *t, char *const argv[])
 	t->pid = forkpty(&t->fd, NULL, NULL, &size);
 	if (t->pid == 0) {
 		setenv("TERM", "xterm", 1);
+		/* A softphone must not find the developer's speaker and microphone. */
+		setenv("PULSE_SERVER", "unix:/nonexistent", 1);
 		execv(argv[0], argv);
 		_exit(127);
 	}

@@ -117,6 +117,7 @@ static void on_who(struct cti *cti, struct desk_call *c, const struct cti_event 
 static int do_answer(struct cti *cti, struct desk_call *c, const AppCommand *m)
 {
 	(void)m;
+	c->unmuted = true;
 	return cti_call_answer(cti, c->call);
 }
 
@@ -537,8 +538,15 @@ static void complete(struct sim_desk *desk, struct cti *cti, const struct desk_a
 static void on_success(struct sim_desk *desk, struct cti *cti, const struct desk_asked *a,
 		       struct desk_call *c, const struct cti_event *e)
 {
+	struct desk_call *placed = sim_desk_call(desk, e->call);
 	char text[FOUND_TEXT];
 
+	/* The response may come before or after the call's first event. */
+	if (e->call && e->call != a->call) {
+		desk->placed = e->call;
+		if (placed)
+			placed->unmuted = true;
+	}
 	sim_app_late_begin(cti, &a->asker);
 	if (!strcmp(a->verb, "search")) {
 		on_found(desk, e);

@@ -237,6 +237,7 @@ static struct desk_call *add_call(struct sim_desk *desk, struct cti *cti, const 
 	c->line = add_line(desk, e);
 	c->state = CTI_UNKNOWN_CALL_STATE;
 	c->began_ms = cti_now_ms(cti);
+	c->unmuted = c->call == desk->placed;
 	HASH_ADD(hh, desk->calls, call, sizeof(c->call), c);
 	return c;
 }

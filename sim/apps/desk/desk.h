@@ -80,6 +80,7 @@ struct desk_call {
 	uint64_t consult;  /* the call made by transfer or conference; 0 = none */
 	bool conference;   /* what that is for */
 	bool joined;	   /* it was made for another one, and is part of it now */
+	bool unmuted;	   /* at first, only if it was placed or answered at this desk */
 	UT_hash_handle hh;
 };
 
@@ -168,6 +169,7 @@ struct sim_desk {
 	struct desk_asked asked[DESK_ASKED_MAX];
 	size_t asked_n;
 	struct desk_next next;
+	uint64_t placed; /* the last call that a command has made */
 	struct desk_history *history;
 	bool own_history;
 	bool held; /* the present call is on hold already, and next is being done */

@@ -170,6 +170,22 @@ static void draw_keypad(int y, int x)
 		put(y + i, x, COLS, "%s", rows[i]);
 }
 
+/* On the row of the heading "Calls". */
+static void draw_meters(struct sound_view v, int y)
+{
+	static const char full[SOUND_LEVEL_MAX + 1] = "########";
+
+	if (!v.in_call)
+		return;
+	if (v.muted)
+		put(y, 8, COLS, "mic muted");
+	else if (v.listening)
+		put(y, 8, COLS, "mic [%-*.*s]", SOUND_LEVEL_MAX, v.microphone, full);
+	else
+		put(y, 8, COLS, "mic off");
+	put(y, 24, COLS, "speaker [%-*.*s]", SOUND_LEVEL_MAX, v.speaker, full);
+}
+
 static void draw_past(const struct desk_past *p, int y)
 {
 	static const char days[][4] = { "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun" };
@@ -224,6 +240,7 @@ static void draw_said(const struct terminal *t, int y, int rows)
 /* Only keys that do something now: with the chosen call, and with the line. */
 static void tell_keys(const struct terminal *t, char call[KEYS_TEXT], char line[KEYS_TEXT])
 {
+	const struct sound_view sound = sound_view(t->sound);
 	size_t n = 0;
 
 	call[0] = '\0';
@@ -237,6 +254,9 @@ static void tell_keys(const struct terminal *t, char call[KEYS_TEXT], char line[
 				: c->consult && k->act == DESK_CONFERENCE ? "complete conference"
 									  : k->label);
 	}
+	if (sound.in_call)
+		snprintf(call + n, KEYS_TEXT - n, "%sm %s", n ? "  " : "",
+			 sound.muted ? "unmute" : "mute");
 	snprintf(line, KEYS_TEXT,
 		 "q quit  Tab lists  %s%sc call  / directory  g pickup  u unpark  v forward",
 		 t->list != LIST_CALLS		  ? "Enter calls  "
@@ -291,6 +311,7 @@ void screen_draw(const struct terminal *t)
 	rows = (said - 4) / 2 > CALLS_ROWS ? (said - 4) / 2 : CALLS_ROWS;
 	list = 3 + rows;
 	draw_line(t);
+	draw_meters(sound_view(t->sound), 1);
 	heading(1, "Calls");
 	draw_calls(t, 2, rows, pad - 1);
 	if (pad < COLS)

@@ -15,7 +15,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#define LOOK_MS	  100 /* how soon a change is seen */
+#define LOOK_MS	  100 /* how soon a change is seen, without sound */
 #define ESCAPE	  27
 #define DELETE	  127
 #define REDRAW	  12 /* Ctrl-L, when something else has written there */
@@ -93,6 +93,7 @@ static void on_digit(int key)
 	const struct desk_call *c = sim_desk_call(screen.desk, screen.call);
 	const char digit[] = { (char)key, '\0' };
 
+	sound_press(screen.sound, key);
 	if (c && key != '+' && sim_desk_may(c) & 1u << DESK_DIAL)
 		command("dial", digit, c->call);
 	else
@@ -242,6 +243,8 @@ static void on_typed(int key)
 			;
 		screen.typed[n] = '\0';
 	} else if (key >= ' ' && key < 256 && n + 1 < sizeof(screen.typed)) {
+		if (!strcmp(screen.verb, "call"))
+			sound_press(screen.sound, key);
 		screen.typed[n] = (char)key;
 		screen.typed[n + 1] = '\0';
 	}
@@ -263,6 +266,8 @@ static void on_key(int key)
 		screen.list = (screen.list + 1) % LISTS;
 		if (screen.list == LIST_DIRECTORY)
 			search("");
+	} else if (key == 'm') {
+		sound_toggle_mute(screen.sound);
 	} else if (key == 'l') {
 		next_line();
 	} else if (key == '/') {
@@ -322,10 +327,16 @@ static void wait_for(int fd)
 	epoll_ctl(events, EPOLL_CTL_ADD, fd, &e);
 }
 
+static void look_every(long ms)
+{
+	const struct itimerspec every = { .it_interval.tv_nsec = ms * 1000000L,
+					  .it_value.tv_nsec = ms * 1000000L };
+
+	timerfd_settime(timer, 0, &every, NULL);
+}
+
 static int open_terminal(struct sim_app *app, struct sdl_real *real)
 {
-	struct itimerspec every = { .it_interval.tv_nsec = LOOK_MS * 1000000L,
-				    .it_value.tv_nsec = LOOK_MS * 1000000L };
 	const struct softphone *s = cti_data(sim_app_cti(app));
 
 	program = real;
@@ -343,25 +354,40 @@ static int open_terminal(struct sim_app *app, struct sdl_real *real)
 	keypad(stdscr, TRUE);
 	nodelay(stdscr, TRUE);
 	set_escdelay(ESCAPE_MS);
-	timerfd_settime(timer, 0, &every, NULL);
+	look_every(LOOK_MS);
 	wait_for(STDIN_FILENO);
 	wait_for(timer);
 	draw();
 	return events;
 }
 
-/* The terminal may be gone, and the softphone goes with it. */
-static void look_at_events(void)
+/* The terminal may be gone, and the softphone goes with it. Returns how often the timer has expired. */
+static uint64_t look_at_events(void)
 {
 	struct epoll_event e[2];
 	int n = epoll_wait(events, e, 2, 0);
-	uint64_t times;
+	uint64_t times = 0;
 
 	for (int i = 0; i < n; i++)
 		if (e[i].data.fd == timer)
 			(void)!read(timer, &times, sizeof(times));
 		else if (e[i].events & (EPOLLHUP | EPOLLERR))
 			kill(getpid(), SIGTERM);
+	return times;
+}
+
+/* Needs the program's first turn, which comes after open_terminal(). A desk phone has its own sound. */
+static void start_sound(struct sim_app *app)
+{
+	static bool started;
+	const struct softphone *s = cti_data(sim_app_cti(app));
+
+	if (started || !s->settings || !s->settings->device)
+		return;
+	started = true;
+	screen.sound = sound_new(program, &s->desk);
+	if (screen.sound)
+		look_every(RTP_FRAME_MS);
 }
 
 static void ready(struct sim_app *app, struct sdl_real *real)
@@ -369,9 +395,9 @@ static void ready(struct sim_app *app, struct sdl_real *real)
 	bool change = resized();
 	int key;
 
-	(void)app;
 	(void)real;
-	look_at_events();
+	start_sound(app);
+	change |= sound_run(screen.sound, look_at_events());
 	while ((key = getch()) != ERR) {
 		on_key(key);
 		change = true;
@@ -399,6 +425,7 @@ static void shown(struct sim_app *app, const Shown *m)
 
 void softphone_terminal_end(void)
 {
+	sound_destroy(&screen.sound);
 	if (!taken)
 		return;
 	endwin();

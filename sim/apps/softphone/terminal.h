@@ -3,6 +3,7 @@
 #define SIM_SOFTPHONE_TERMINAL_H
 
 #include "sim/apps/softphone/softphone.h"
+#include "sim/apps/softphone/sound.h"
 
 /* For sim_app_main(), when input and output are a terminal. */
 extern const struct sim_app_desk softphone_terminal;
@@ -21,6 +22,7 @@ struct said {
 
 struct terminal {
 	const struct sim_desk *desk;
+	struct sound *sound;	      /* NULL = it has none */
 	enum terminal_list list;      /* the one in which the arrows move */
 	const struct desk_line *line; /* from which is called; NULL = there is none yet */
 	uint64_t call;		      /* the chosen one; 0 = none */
