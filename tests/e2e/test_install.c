@@ -202,6 +202,7 @@ START_TEST(the_package_declares_its_libraries_and_runs_where_it_is_unpacked)
 	must("for p in libsofia-sip-ua libsndfile libsamplerate libmicrohttpd libgnutls "
 	     "libarchive libssl; "
 	     "do dpkg-deb --field $D/rehome_*.deb Depends | grep -q $p || ! echo $p || exit; done");
+	must("! dpkg-deb --field $D/rehome_*.deb Depends | grep libpulse");
 	must("cd $D && dpkg-deb -x rehome_*.deb root && mkdir run empty && cd empty && "
 	     "XDG_RUNTIME_DIR=$D/run ../root/usr/bin/rehome run --host=real --allow-spawn "
 	     "--retry-unknown 3 "

@@ -22,7 +22,7 @@
 #include "tests/lib/softphone.h"
 #include "tests/lib/suite.h"
 
-enum { PHONE_HZ = 1100, RING_HZ = 800, RINGBACK_HZ = 480, ATTEMPTS = 2000 };
+enum { PHONE_HZ = 1100, RING_HZ = 800, RINGBACK_HZ = 480, REORDER_HZ = 620, ATTEMPTS = 2000 };
 
 static struct terminal t;
 static char server_variable[100];
@@ -253,6 +253,18 @@ START_TEST(app_02_the_microphone_is_closed_while_ringing_muted_or_on_hold)
 }
 END_TEST
 
+/* The tone is short, so the number is dialed until it is heard. */
+START_TEST(app_02_a_call_that_fails_is_followed_by_a_tone)
+{
+	const pid_t caller = start("while printf 'c1999\\n'; do sleep 0.5; done", t.fd);
+
+	user_hears(REORDER_HZ);
+	kill(caller, SIGKILL);
+	waitpid(caller, NULL, 0);
+	softphone_quit(&t);
+}
+END_TEST
+
 START_TEST(app_02_a_call_that_another_application_answers_begins_muted)
 {
 	ck_assert_msg(rehome_run("start-app other --user ivr") == 0, "%s", rehome_output);
@@ -364,6 +376,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(app_08_a_tone_goes_each_way_while_the_ctimanager_and_the_callmanager_fail),
 		CASE(app_02_the_microphone_is_closed_while_ringing_muted_or_on_hold),
+		CASE(app_02_a_call_that_fails_is_followed_by_a_tone),
 		CASE(app_02_a_call_that_another_application_answers_begins_muted),
 		CASE(app_02_a_call_outlasts_a_sound_server_that_hangs_and_dies),
 		{ .name = "app_02_without_a_server_or_the_library_it_says_so_and_makes_calls",

@@ -285,6 +285,10 @@ static void on_call_closed(struct sim_desk *desk, struct cti *cti, const struct 
 	bool sent =
 		e->reason == FEATURE_REASON__REDIRECT || e->reason == FEATURE_REASON__BLINDTRANSFER;
 
+	if (c && c->outgoing && !c->talked_ms && !c->joined) {
+		desk->unanswered++;
+		desk->unanswered_cause = e->call_cause;
+	}
 	if (c && e->call_cause == CALLMANAGER_DIED && c->line->watched) {
 		/* Its own one, or that of the other side? If the line goes too, it was its own. */
 		c->care = DESK_UNOBSERVED;

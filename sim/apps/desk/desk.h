@@ -168,6 +168,8 @@ struct sim_desk {
 	size_t devices_n;
 	struct desk_asked asked[DESK_ASKED_MAX];
 	size_t asked_n;
+	unsigned unanswered;	   /* outgoing calls that ended before they were connected */
+	uint32_t unanswered_cause; /* of the last one */
 	struct desk_next next;
 	uint64_t placed; /* the last call that a command has made */
 	struct desk_history *history;

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/cause.h"
 #include "common/base/checked.h"
 #include "common/rtp/tone.h"
 #include "sim/apps/softphone/pulse.h"
@@ -10,6 +11,7 @@
 
 enum {
 	KEY_FRAMES = 6,
+	FAILURE_FRAMES = 150,
 	LINGER_FRAMES = 50, /* the speaker stays open, so that the end of a sound is played */
 	METER_FRAMES = 5,
 	BURST_FRAMES = 10, /* the most that are played after a stall */
@@ -25,12 +27,10 @@ struct tone {
 /* Call progress tones are those of North America. */
 static const struct tone ring = { { 800, 1000 }, 1000, 3000 };
 static const struct tone call_waiting = { { 440, 0 }, 300, 10000 };
-static const struct tone progress[CTI_UNKNOWN_CALL_STATE] = {
-	[CTI_DIALTONE] = { { 350, 440 }, 1000, 1000 },
-	[CTI_RINGBACK] = { { 440, 480 }, 2000, 6000 },
-	[CTI_BUSY] = { { 480, 620 }, 500, 1000 },
-	[CTI_REORDER] = { { 480, 620 }, 250, 500 },
-};
+static const struct tone dial = { { 350, 440 }, 1000, 1000 };
+static const struct tone ringback = { { 440, 480 }, 2000, 6000 };
+static const struct tone busy = { { 480, 620 }, 500, 1000 };
+static const struct tone reorder = { { 480, 620 }, 250, 500 };
 
 struct sound {
 	struct sim_rtp_device device;
@@ -39,8 +39,11 @@ struct sound {
 	bool streaming; /* the RTP engine sets the pace, not sound_run() */
 	const struct tone *tone;
 	uint32_t tone_frames; /* that have been played */
+	const struct tone *failure;
+	unsigned unanswered; /* as in the desk */
 	uint32_t key_hz[2];
-	uint32_t key_frames; /* this and the next: still to be played */
+	uint32_t key_frames; /* this and the next two: still to be played */
+	uint32_t failure_frames;
 	uint32_t linger_frames;
 	uint64_t meter_frames;
 	int microphone_peak, speaker_peak; /* within meter_frames */
@@ -63,19 +66,35 @@ static bool may_listen(const struct sound *s)
 	return s->streaming && has_connected_call(s, true) && !has_connected_call(s, false);
 }
 
-/* While a stream is open, the other side provides the progress tones. */
+/* A failed call of a CTI port ends at once, so its tone follows it. */
+static void note_failure(struct sound *s)
+{
+	const uint32_t cause = s->desk->unanswered_cause;
+
+	if (s->unanswered != s->desk->unanswered && cause != CAUSE_CALL_NOERROR &&
+	    cause != CAUSE_CALL_NORMALCALLCLEARING) {
+		s->failure = cause == CAUSE_CALL_USERBUSY || cause == CAUSE_CALL_CALLREJECTED
+				     ? &busy
+				     : &reorder;
+		s->failure_frames = FAILURE_FRAMES;
+	}
+	s->unanswered = s->desk->unanswered;
+}
+
 static const struct tone *tone_of_calls(const struct sound *s)
 {
-	const struct tone *found = NULL;
+	const struct tone *found = s->failure_frames ? s->failure : NULL;
 
 	for (const struct desk_call *c = s->desk->calls; c; c = c->hh.next) {
 		if (sim_desk_may(c) & 1U << DESK_ANSWER)
 			return s->streaming ? &call_waiting : &ring;
-		if (c->care == DESK_CONTROLLED && c->state < CTI_UNKNOWN_CALL_STATE &&
-		    progress[c->state].period_ms && !s->streaming)
-			found = &progress[c->state];
+		if (c->care == DESK_CONTROLLED && c->state == CTI_DIALTONE)
+			found = &dial;
+		else if (c->care == DESK_CONTROLLED && c->state == CTI_RINGBACK)
+			found = &ringback;
 	}
-	return found;
+	/* While a stream is open, the other side provides the progress tones. */
+	return s->streaming ? NULL : found;
 }
 
 /* ---- frames --------------------------------------------------------------------------------- */
@@ -104,6 +123,7 @@ static void play(struct sound *s, int16_t *frame)
 
 	s->tone_frames = tone == s->tone ? s->tone_frames + 1 : 0;
 	s->tone = tone;
+	s->failure_frames -= s->failure_frames > 0;
 	if (tone || s->key_frames || s->streaming)
 		s->linger_frames = LINGER_FRAMES;
 	else if (s->linger_frames)
@@ -157,6 +177,7 @@ bool sound_run(struct sound *s, uint64_t frames)
 {
 	if (!s)
 		return false;
+	note_failure(s);
 	for (uint64_t i = 0; !s->streaming && i < frames && i < BURST_FRAMES; i++)
 		play(s, (int16_t[RTP_FRAME_SAMPLES]){ 0 });
 	run_server(s);
