@@ -14,6 +14,7 @@ void sip_mtp_open(struct sdl_process *self, struct sip_mtp *mtp)
 	mtp_streams__init(&mtp->parties);
 	mtp->asked = true;
 	mtp->parties.has_configured = mtp->parties.configured = true;
+	mtp->parties.has_ignore_events = mtp->parties.ignore_events = true;
 	sdl_send(self, CM_PHONE_INIT, SIG_MtpOpen, &mtp->parties);
 	cm_relay_await(self);
 }
@@ -87,9 +88,7 @@ void sip_mtp_signal(struct sdl_process *self, struct sip_mtp *mtp, struct sip_ca
 		send.port = mtp->at.outside_port;
 		relayed.msg = &send;
 	}
-	/* The relay reports the digits that it passes on. */
-	if (sig->number != SIG_CcDtmfInd || sig->from.app != SDL_APP_PHONES)
-		sip_call_signal(self, call, &relayed);
+	sip_call_signal(self, call, &relayed);
 }
 
 void sip_mtp_listening(struct sdl_process *self, struct sip_mtp *mtp, const struct sip_call *call,

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "callmanager/call/leg.h"
+#include "sim/phone/phones.h"
 #include "sim/verify/invariants/watch_outside.h"
 #include "sim/verify/invariants/watch_private.h"
 
@@ -12,6 +13,7 @@
 /* The calls that the two sides have. Their RTP addresses tell which belong together. */
 struct both_sides {
 	struct watch *w;
+	const struct phones_context *phones;
 	struct sim_outside_view *views;
 	size_t views_n;
 	struct sdl_process **legs;
@@ -39,24 +41,42 @@ static void collect(void *arg, struct sdl_process *process)
 	     i++) {
 		b->views = watch_more(b->views, b->views_n, sizeof(*b->views));
 		b->views[b->views_n++] = view;
+		b->phones = sdl_context(process);
 	}
 }
 
-static bool same_call(const struct sim_outside_view *view, struct sdl_process *process)
+/* The parties of the relay that stands between a trunk's leg and its far end, or NULL. */
+static const MtpStreams *relayed(const struct both_sides *b, const struct leg *leg)
+{
+	for (size_t i = 0; i < MTP_CALLS_MAX && leg->media.port > UINT16_MAX - 4 * MTP_CALLS_MAX;
+	     i++)
+		if (sdl_pid_equal(b->phones->mtp[i].leg, leg->device))
+			return &b->phones->mtp[i].parties;
+	return NULL;
+}
+
+static bool same_call(const struct both_sides *b, const struct sim_outside_view *view,
+		      struct sdl_process *process)
 {
 	const struct leg *leg = sdl_data(process);
+	const MtpStreams *relay = relayed(b, leg);
 
-	return view->node == sdl_self(process).node && view->own.ip == leg->media.ip &&
-	       view->own.port == leg->media.port;
+	return view->node == sdl_self(process).node &&
+	       view->own.ip == (relay ? relay->outside_ip : leg->media.ip) &&
+	       view->own.port == (relay ? relay->outside_port : leg->media.port);
 }
 
 /* Returns how the peer's call differs from its leg, or NULL. */
-static const char *difference(const struct sim_outside_view *view, struct sdl_process *process)
+static const char *difference(const struct both_sides *b, const struct sim_outside_view *view,
+			      struct sdl_process *process)
 {
 	const struct leg *leg = sdl_data(process);
 	const struct leg_media *m = &leg->media;
 	bool flows = m->sending && !m->local_hold && !m->remote_hold;
-	uint32_t host = m->peer_ip & 255;
+	const MtpStreams *relay = relayed(b, leg);
+	/* A relay's port for the far end is just below that for the other party. */
+	const uint32_t host = (relay ? m->ip : m->peer_ip) & 255,
+		       port = relay ? m->port - 2 : m->peer_port;
 
 	if (sdl_state(process) != LEG_ACTIVE10 && sdl_state(process) != LEG_HOLD)
 		return NULL;
@@ -68,7 +88,8 @@ static const char *difference(const struct sim_outside_view *view, struct sdl_pr
 		return "is held by the other party, but the peer still sends";
 	if (flows && !view->streaming)
 		return "has media in CallManager, but not at the peer";
-	if (flows && (view->remote.port != m->peer_port || (view->remote.ip & 255) != host))
+	if (flows && (view->remote.port != port || (view->remote.ip & 255) != host ||
+		      (relay && (relay->app_ip != m->peer_ip || relay->app_port != m->peer_port))))
 		return "has its audio sent to the wrong address";
 	return NULL;
 }
@@ -97,9 +118,9 @@ static void judge_leg(struct both_sides *b, struct sdl_process *process)
 
 	/* A peer that has forgotten the call can use its RTP address for a new one. */
 	for (size_t i = 0; i < b->views_n; i++)
-		if (same_call(&b->views[i], process) &&
+		if (same_call(b, &b->views[i], process) &&
 		    !watch_outside_forgot(b->w, b->views[i].name, sdl_self(process)))
-			what = difference(&b->views[i], process);
+			what = difference(b, &b->views[i], process);
 	judge(b, sdl_self(process), leg->is->device, what);
 }
 
@@ -115,7 +136,7 @@ static void judge_view(struct both_sides *b, const struct sim_outside_view *view
 		const struct leg *leg = sdl_data(b->legs[i]);
 
 		/* A leg learns the address only when it opens its channel. */
-		agrees = agrees || same_call(view, b->legs[i]) ||
+		agrees = agrees || same_call(b, view, b->legs[i]) ||
 			 (!leg->media.sending && !strcmp(leg->is->device, view->name));
 	}
 	judge(b, view->dialog, view->name, agrees ? NULL : "exists only at the peer");

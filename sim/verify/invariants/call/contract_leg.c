@@ -469,10 +469,11 @@ static void inspect(void *contract, struct sdl_process *process)
 			 "limit its ringing");
 	contract_require(l, l->state != LEG_CALL_RECEIVED || is->rings_until_ns,
 			 "know when its ringing ends");
-	contract_require(l,
-			 sdl_timer_running(process, SIG_MediaExchangeTimer) ==
-				 (l->media.asked && !l->media.listens),
-			 "run the media timer exactly while it waits");
+	contract_require(
+		l,
+		sdl_timer_running(process, SIG_MediaExchangeTimer) ==
+			((l->media.asked && !l->media.listens) || l->media.relay == RELAY_ASKED),
+		"run the media timer exactly while it waits");
 	if (param_value(params, PARAM_MAX_CALL_DURATION_TIMER))
 		contract_require(l,
 				 sdl_timer_running(process, SIG_MaxCallDurationTimer) ==

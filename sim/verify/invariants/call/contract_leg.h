@@ -50,6 +50,8 @@ struct call_leg {
 	struct streams {
 		bool asked, listens, sends, deferred, adopted;
 		CcMedia *far;
+		enum { RELAY_NONE, RELAY_ASKED, RELAY_OPEN, RELAY_FAILED, RELAY_LACKS_MTP } relay;
+		const MtpStreams *at; /* its addresses */
 	} media;
 	CcMediaOpened opened;
 	uint32_t opens, holds_sent, holds_seen;

@@ -1,6 +1,8 @@
 /* The streams of a leg: each device sends to the address, format and key that the other has given.
- * Simulated applications never ask for an MTP. */
+ * Simulated applications never ask for digits as events, so only a configured MTP relays for them. */
 #include "sim/verify/invariants/call/contract_leg.h"
+
+#include "common/db/db_record.h"
 
 void must_listen(struct call_leg *l)
 {
@@ -17,6 +19,8 @@ void must_stop_media(struct call_leg *l)
 		SENDS(l, NO_PID, CcMediaSendStopReq, CcMediaEnd, .ci = l->ci);
 	if (l->media.asked)
 		SENDS(l, NO_PID, CcMediaCloseReq, CcMediaEnd, .ci = l->ci);
+	if (IN(l->media.relay, RELAY_ASKED, RELAY_OPEN))
+		SENDS_AS(l, NO_PID, MtpClose, NULL);
 	l->media = (struct streams){ 0 };
 }
 
@@ -44,6 +48,17 @@ static bool accepts(const struct call_leg *l, uint32_t law)
 	return !n && m->codec == law;
 }
 
+static bool needs_mtp(const struct call_leg *l, const CcRtp *rtp)
+{
+	const struct sim_topology *t = sim_host_options(l->c.node->watch->host)->topology;
+	bool configured = false;
+
+	for (size_t i = 0; i < t->media_resources_n; i++)
+		configured |= IN(t->media_resources[i].type, DB_MEDIA_MTP, DB_MEDIA_TRANSCODER);
+	return configured && rtp->event_payload && !l->media.far->mtp &&
+	       (IS_KIND(l, CTI_PORT) || IS_KIND(l, ROUTE_POINT));
+}
+
 /* With an outside peer, a common law comes first. Returns whether it can send. */
 static bool must_negotiate(struct call_leg *l, const CcRtp *rtp)
 {
@@ -53,10 +68,17 @@ static bool must_negotiate(struct call_leg *l, const CcRtp *rtp)
 		must_clear(l, CAUSE_CALL_BEARERCAPNIMPL);
 		return false;
 	}
+	if (!m->adopted && m->relay == RELAY_NONE && needs_mtp(l, rtp))
+		m->relay = MAY_SEND(l, NO_PID, MtpOpen) ? RELAY_ASKED : RELAY_LACKS_MTP;
+	if (m->relay == RELAY_ASKED)
+		return false;
 	if (!l->is->outside && !m->adopted)
-		SENDS(l, l->peer, CcMediaInd, CcMedia, .ip = ANY, .port = ANY,
-		      .codec = l->opened.codec, .seen = l->holds_seen,
-		      .rtp = &(CcRtp){ .event_payload = rtp->event_payload });
+		SENDS(l, l->peer, CcMediaInd, CcMedia, .ip = m->at ? m->at->outside_ip : ANY,
+		      .port = m->at ? m->at->outside_port : ANY, .codec = l->opened.codec,
+		      .seen = l->holds_seen,
+		      .rtp = &(CcRtp){ .event_payload = m->relay == RELAY_LACKS_MTP
+								? 0
+								: rtp->event_payload });
 	m->adopted = true;
 	return m->far->port;
 }
@@ -71,8 +93,12 @@ static void must_send_if_ready(struct call_leg *l)
 	if (!(m->listens || m->deferred) || !m->far || m->sends || (l->is->outside && !rtp) ||
 	    (rtp && !m->deferred && !must_negotiate(l, rtp)))
 		return;
-	send.ip = m->far->ip;
-	send.port = m->far->port;
+	send.ip = m->at ? m->at->app_ip : m->far->ip;
+	send.port = m->at ? m->at->app_port : m->far->port;
+	if (m->at)
+		SENDS(l, NO_PID, MtpOpen, MtpStreams, .outside_ip = m->far->ip,
+		      .outside_port = m->far->port, .app_ip = l->opened.ip,
+		      .app_port = l->opened.port, .open = l->opens);
 	send.codec = rtp ? ANY : m->far->codec;
 	if (l->opened.key.len) {
 		send.key = m->far->key;
@@ -134,6 +160,15 @@ bool judge_media(struct call_leg *l, const struct turn *t)
 		m->far = t->msg;
 		l->far_keyed = m->far->key.len;
 		must_send_if_ready(l);
+	} else if (s == SIG_MtpOpened && m->relay == RELAY_ASKED &&
+		   ((MtpStreams *)t->msg)->open == l->opens) {
+		m->relay = RELAY_OPEN;
+		m->at = t->msg;
+		must_send_if_ready(l);
+	} else if (s == SIG_MediaExchangeTimer && m->relay == RELAY_ASKED) {
+		m->relay = RELAY_FAILED;
+		SENDS_AS(l, NO_PID, MtpClose, NULL);
+		must_send_if_ready(l);
 	} else if (s == SIG_MediaExchangeTimer && m->asked && !m->listens) {
 		must_clear(l, CAUSE_CALL_RECOVERYONTIMEREXPIRY);
 	} else if ((s == SIG_CcHoldInd || s == SIG_CcRetrieveInd) && by_peer) {
@@ -145,7 +180,8 @@ bool judge_media(struct call_leg *l, const struct turn *t)
 		restarts(l, t);
 	} else if (s == SIG_CtiLineCallDetectDtmfReq && l->state != LEG_RELEASE_REQUEST) {
 		contract_respond(l, t, CTIERR_SUCCESS, l->ci);
-	} else if (s == SIG_CcDtmfInd && IN(l->state, LEG_ACTIVE10, LEG_PRESERVED) && by_peer) {
+	} else if (s == SIG_CcDtmfInd && IN(l->state, LEG_ACTIVE10, LEG_PRESERVED) && by_peer &&
+		   m->relay != RELAY_LACKS_MTP) {
 		SENDS(l, NO_PID, CcDtmfInd, CcDtmf, .digits = ((CcDtmf *)t->msg)->digits,
 		      .ci = l->ci);
 	} else {
