@@ -41,6 +41,10 @@ struct cm_context {
 	uint32_t initialization_state; /* DeviceManager: 1..14, 100 */
 	bool code_yellow;	       /* Cc */
 	uint32_t calls_throttled;      /* cm_throttle_call: in this Code Yellow */
+	struct cm_cdr {
+		bool enabled, zero_duration; /* this node's flags */
+		bool anywhere; /* some node writes records, so signals carry what they need */
+	} cdr;		       /* Da */
 };
 
 /* The exit status after Code Red, which asks the host for a restart. */

@@ -1,6 +1,7 @@
 /* Db: what call processing asks the database. Runs in the host's database thread. */
 #include "callmanager/base/process.h"
 #include "common/db/db_cache.h"
+#include "common/db/db_cdr.h"
 #include "common/db/db_message.h"
 #include "common/msg/clone.h"
 
@@ -25,6 +26,7 @@ static void serve_device(struct db *db, const DbDeviceReq *req, struct sdl_answe
 {
 	struct db_device_config config;
 	struct db_device device;
+	struct db_login login;
 	struct db_error err = { 0 };
 	DbDeviceRes res = DB_DEVICE_RES__INIT;
 
@@ -38,8 +40,11 @@ static void serve_device(struct db *db, const DbDeviceReq *req, struct sdl_answe
 		return;
 	}
 	db_device_config_make(&config, &device);
-	res.result = DB_RESULT__DB_OK;
-	res.device = &config.message;
+	if (device.logged_in && db_cdr_add_login(db, &config.message, &login, &err))
+		res.text = err.text;
+	else
+		res.device = &config.message;
+	res.result = db_result(err.code);
 	if (!sdl_answer(a, SIG_DbDeviceRes, &res)) {
 		res.device = NULL;
 		res.result = DB_RESULT__DB_ERROR;
@@ -92,6 +97,7 @@ struct page {
 	struct db_number row[PAGE];
 	char *css[PAGE][2];
 	SearchSpaceConfig **space; /* one, or NULL */
+	CdrConfig cdr;
 };
 
 static void page_send(struct page *page, const struct db_error *err, bool more)
@@ -106,6 +112,7 @@ static void page_send(struct page *page, const struct db_error *err, bool more)
 	res.more = more;
 	res.search_space = page->space;
 	res.n_search_space = page->space != NULL;
+	res.cdr = page->cdr.enabled ? &page->cdr : NULL;
 	sdl_answer(page->answer, SIG_DbNumbersRes, &res);
 	page->n = 0;
 }
@@ -250,7 +257,8 @@ static bool read_numbers(struct db *db, struct sdl_answer *a)
 	    db_each_pattern(db, page_add_pattern, page, &err) == 0 &&
 	    db_each_hunt_page(db, send_whole_page, a, &err) == 0 &&
 	    db_each_media_page(db, send_whole_page, a, &err) == 0 &&
-	    db_each_sip_page(db, send_whole_page, a, &err) == 0)
+	    db_each_sip_page(db, send_whole_page, a, &err) == 0 &&
+	    db_cdr_config(db, &page->cdr, &err) == 0)
 		err.code = 0;
 	db_read_end(db);
 	page_send(page, &err, false);

@@ -114,13 +114,16 @@ void cm_kept_party_withhold(struct cm_kept_party *kept, unsigned parts)
 
 void cm_identity_set(struct cm_identity *identity, const CcIdentity *leg)
 {
-	identity->message = (CcIdentity)CC_IDENTITY__INIT;
-	identity->message.ci = leg ? leg->ci : 0;
+	identity->message = leg ? *leg : (CcIdentity)CC_IDENTITY__INIT;
+	identity->message.base =
+		(ProtobufCMessage)PROTOBUF_C_MESSAGE_INIT(&cc_identity__descriptor);
+	text_copy(identity->user, sizeof identity->user, leg ? leg->user : NULL);
 	text_copy(identity->device, sizeof identity->device, leg ? leg->device : NULL);
 }
 
 CcIdentity *cm_identity_message(struct cm_identity *identity)
 {
 	identity->message.device = identity->device;
+	identity->message.user = *identity->user ? identity->user : NULL;
 	return identity->message.ci ? &identity->message : NULL;
 }

@@ -57,7 +57,7 @@ void cm_kept_party_withhold(struct cm_kept_party *kept, unsigned parts);
 /* A stored CcIdentity. Starts out zeroed, which means none, and may be copied by assignment. */
 struct cm_identity {
 	CcIdentity message;
-	char device[DB_NAME];
+	char device[DB_NAME], user[DB_NAME];
 };
 
 /* leg may be NULL. */

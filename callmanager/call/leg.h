@@ -4,7 +4,7 @@
  * change to another peer in leg_transfer.c, consult calls in leg_consult.c, pickup in leg_pickup.c, what
  * device and applications are told in leg_view.c, how long it may last in leg_limit.c, the counters in
  * leg_count.c, conference members in leg_members.c, the move to another device of a shared line in
- * leg_shared.c, routes over trunks in leg_trunk.c, media resources in leg_resource.c, call detail records in leg_record.c, the end in
+ * leg_shared.c, routes over trunks in leg_trunk.c, media resources in leg_resource.c, call detail records in leg_record.h, the end in
  * leg_end.c.
  *
  * A leg is one party's half of a call, at the node of the party's device. It speaks with its device
@@ -23,6 +23,7 @@
 #include "callmanager/base/party.h"
 #include "callmanager/base/rtp_format.h"
 #include "callmanager/base/srtp.h"
+#include "callmanager/call/leg_record.h"
 #include "common/base/media_type.h"
 
 enum leg_state {
@@ -99,6 +100,10 @@ struct leg_undo {
 	uint8_t hops;
 	FeatureReason reason;
 	FeatureReason asked; /* the reason of the redirect; REASON_NONE: a trunk has failed */
+	/* For the call record, if the redirect succeeds. */
+	NoteForward setting;
+	struct leg_redirect then; /* the last forward that has followed it */
+	DaRes *analysis;
 };
 
 struct leg {
@@ -111,6 +116,7 @@ struct leg {
 	uint8_t watched_new;
 	uint32_t setup; /* the newest set-up's number */
 	uint32_t ci;
+	uint32_t ip; /* of its device's signaling; 0 until a call record needs it */
 	uint64_t gci;
 	bool outgoing;
 	bool told;	   /* the device knows the leg */
@@ -158,7 +164,7 @@ struct leg {
 	struct leg_undo *undo;	   /* NULL unless the peer has asked for a redirect */
 	CcRoute *route;		   /* own copy, while a set-up to a trunk is under way */
 	CcMembers *members;	   /* own copy; NULL: not in a conference */
-	struct leg_record *record; /* NULL: it has no call detail record to write */
+	struct leg_record record;
 	CcLineCall line_call;	   /* id 0: the call began with this leg */
 	bool awaits_take; /* it ended in LEG_CONNECT_REQUEST; target is the caller's node */
 	bool taken;	  /* it ends because another device of the line continues the call */
@@ -202,15 +208,6 @@ static inline void leg_as_party(const struct leg *leg, struct cm_party *party, c
 {
 	cm_party_set_line(party, number, leg->is->line, alerting);
 	party->kind = leg_is_trunk(leg) ? CM_PARTY_EXTERNAL : CM_PARTY_INTERNAL;
-}
-
-static inline CcIdentity leg_identity(const struct leg *leg)
-{
-	CcIdentity identity = CC_IDENTITY__INIT;
-
-	identity.ci = leg->ci;
-	identity.device = leg->is->device;
-	return identity;
 }
 
 static inline bool leg_from_peer(const struct leg *leg, const struct sdl_signal *sig)
@@ -336,22 +333,6 @@ void leg_count_pair(struct sdl_process *self);
 void leg_count_connected(struct sdl_process *self);
 void leg_count_encrypted(struct sdl_process *self);
 void leg_count_end(struct sdl_process *self, uint32_t cause);
-
-/* ---- call detail records (leg_record.c) ------------------------------------------------------ */
-/* join: the feature that has made the call, if any. Returns NULL if the node writes no records. */
-struct leg_record *leg_record_open(struct sdl_process *self, FeatureReason join, bool originates);
-void leg_record_forwarded(struct leg *leg, FeatureReason reason);
-/* A set-up has been accepted. Call it while the leg still describes its previous peer. */
-void leg_record_routed(struct sdl_process *self, const CcSetupAck *ack, uint8_t node);
-/* A transfer has given the leg its new peer. */
-void leg_record_joined(struct sdl_process *self, uint64_t old_gci, LegStand far,
-		       const CcIdentity *peer);
-/* The leg has a new peer, which is NULL unless it is a leg. */
-void leg_record_identify(struct leg *leg, const CcIdentity *peer);
-void leg_record_connected(struct sdl_process *self);
-/* These write the record, if there is one. own: this leg's party has ended the call. */
-void leg_record_end(struct sdl_process *self, bool own, uint32_t cause);
-void leg_record_split(struct sdl_process *self, FeatureReason feature);
 
 /* leg_limit.c: from now on. */
 void leg_limit_call(struct sdl_process *self);

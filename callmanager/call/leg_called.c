@@ -78,7 +78,7 @@ int leg_on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 	ack.setup = setup->setup;
 	ack.dn = leg_own(leg)->number;
 	ack.party = leg_own(leg)->line;
-	identity = leg_identity(leg);
+	identity = leg_identity(self);
 	ack.leg = &identity;
 	sdl_send(self, leg->peer, SIG_CcSetupAck, &ack);
 	leg_resources_reserve(self);

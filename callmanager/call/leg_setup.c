@@ -144,6 +144,7 @@ void leg_forget_undo(struct leg *leg)
 		return;
 	free(leg->undo->original_called.line);
 	free(leg->undo->last_redirecting.line);
+	free(leg->undo->analysis);
 	free(leg->undo);
 	leg->undo = NULL;
 }
@@ -204,7 +205,7 @@ static int hop(struct sdl_process *self, const struct cm_forward *to, FeatureRea
 	CM_NOTE(self, leg->gci, SENT_ON, .number = (char *)from, .to = (char *)to->to,
 		.partition = line ? line->partition : NULL, .feature = reason);
 	leg->reason = reason;
-	leg_record_forwarded(leg, reason);
+	leg_record_forwarded(leg, reason, to->kind);
 	cm_kept_party_set(&leg->last_redirecting, from, line);
 	leg_route_in(self, to->to, &to->scope);
 	return sdl_state(self);
@@ -220,6 +221,8 @@ static int hop_unregistered(struct sdl_process *self, const DaRes *res)
 	line.dn = res->dn;
 	line.partition = res->partition;
 	line.name = res->name;
+	if (res->n_note)
+		forward.kind = res->note[res->n_note - 1]->forward;
 	return hop(self, &forward, res->reason, leg->digits, &line);
 }
 
@@ -347,6 +350,7 @@ int leg_on_da_res(struct sdl_process *self, const struct sdl_signal *sig)
 		leg_text(leg->digits, res->called);
 	if (res->calling)
 		leg_text(leg->presented, res->calling);
+	leg_record_analyzed(self, res);
 	switch (res->result) {
 	case DA_RESULT__DA_ROUTE:
 		return set_up(self, res);
@@ -373,7 +377,9 @@ int leg_on_setup_rej(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct leg *leg = sdl_data(self);
 	const CcSetupRej *rej = sig->msg;
-	struct cm_forward forward = { .to = rej->forward, .scope = cm_scope_of(rej->scope) };
+	struct cm_forward forward = { .to = rej->forward,
+				      .scope = cm_scope_of(rej->scope),
+				      .kind = rej->setting };
 
 	if (!leg->target || rej->setup != leg->setup)
 		return sdl_state(self);
@@ -442,7 +448,7 @@ int leg_on_take(struct sdl_process *self, const struct sdl_signal *sig)
 		return sdl_state(self);
 	}
 	leg_set_peer(self, winner);
-	leg_record_identify(leg, take->identity);
+	leg_record_identify(self, take->identity);
 	cm_kept_party_set(leg_far(leg), take->number ? take->number : leg_far(leg)->number,
 			  take->party);
 	sdl_send(self, winner, SIG_CcTakeRes, NULL);
@@ -555,6 +561,7 @@ int leg_on_redirect_by_peer(struct sdl_process *self, const struct sdl_signal *s
 	leg->before = (enum leg_state)sdl_state(self);
 	save_undo(leg, hops);
 	leg->undo->asked = req->route ? FEATURE_REASON__REASON_NONE : req->reason;
+	leg->undo->setting = req->setting;
 	if (req->route)
 		return to_next_trunk(self, req);
 	CM_NOTE(self, leg->gci, SENT_ON, .number = req->from, .to = req->destination,
@@ -626,6 +633,7 @@ int leg_redirect_in(struct sdl_process *self, const struct cm_forward *to, Featu
 
 	req.destination = (char *)to->to;
 	req.scope = &scope;
+	CM_FORWARD_PUT(self, &req, to);
 	req.has_reset_original_called = req.reset_original_called = reason == FEATURE_REASON__REFER;
 	return leg_ask_redirect(self, &req, reason);
 }

@@ -12,7 +12,7 @@ int leg_on_lock(struct sdl_process *self, const struct sdl_signal *sig)
 	struct leg *leg = sdl_data(self);
 	const CcTransferLock *req = sig->msg;
 	CcTransferLocked res = CC_TRANSFER_LOCKED__INIT;
-	CcIdentity identity = leg_identity(leg);
+	CcIdentity identity = leg_identity(self);
 
 	if (sdl_pid_none(leg->peer) || leg->target || leg->media.plain)
 		return leg_on_lock_refused(self, sig);
@@ -128,7 +128,7 @@ int leg_on_transfer_by_peer(struct sdl_process *self, const struct sdl_signal *s
 	struct leg *leg = sdl_data(self);
 	const CcTransfer *req = sig->msg;
 	struct sdl_pid new_peer = sdl_pid_unpack(req->new_peer);
-	CcIdentity identity = leg_identity(leg);
+	CcIdentity identity = leg_identity(self);
 	CcTransferResult res = CC_TRANSFER_RESULT__INIT;
 
 	if (!leg_from_peer(leg, sig))
@@ -244,21 +244,22 @@ int leg_on_other_caller(struct sdl_process *self, const struct sdl_signal *sig)
 	return sdl_state(self);
 }
 
-static void take_over(struct sdl_process *self, const CcTransfer *t, LegStand far,
+static void take_over(struct sdl_process *self, const CcTransfer *t, const CcTransferCommit *commit,
 		      const CcIdentity *peer)
 {
 	struct leg *leg = sdl_data(self);
 	const uint64_t old_gci = leg->gci;
+	const uint8_t old_node = leg->peer.node;
 	bool other_gci;
 
 	leg_record_split(self, t->reason);
 	leg_media_stop(self);
 	leg_set_peer(self, sdl_pid_unpack(t->new_peer));
 	leg->media.local_hold = leg->before == LEG_HOLD;
-	leg->media.remote_hold = far == LEG_STAND__STAND_HELD;
+	leg->media.remote_hold = commit->stand == LEG_STAND__STAND_HELD;
 	leg_count_pair(self);
 	other_gci = note(self, t);
-	leg_record_joined(self, old_gci, far, peer);
+	leg_record_joined(self, old_gci, old_node, commit, peer);
 	leg->peer_consults = leg->told_consults = false;
 	leg_tell_consulting(self);
 	forget(self);
@@ -276,7 +277,7 @@ static int stay(struct sdl_process *self, const CcTransferCommit *commit)
 	int state = LEG_HOLD;
 
 	leg->coordinator = (struct sdl_pid){ 0 };
-	take_over(self, commit->own, commit->stand, commit->own_peer);
+	take_over(self, commit->own, commit, commit->own_peer);
 	if (leg->before == LEG_HOLD)
 		leg_hold(self);
 	else
@@ -341,7 +342,7 @@ int leg_on_transferred(struct sdl_process *self, const struct sdl_signal *sig)
 		leg_note(self, CM_NOTE_OF(CONSULT_LOST, .cause = leg->new_peer_gone));
 		return leg_clear(self, leg->new_peer_gone);
 	}
-	take_over(self, leg->transfer, commit->stand, commit->peer);
+	take_over(self, leg->transfer, commit, commit->peer);
 	if (leg->before == LEG_CONNECT_REQUEST) { /* of a shared line: it has got the call */
 		leg->shared = false;
 		leg_answer_redirect(self, CTIERR_SUCCESS);

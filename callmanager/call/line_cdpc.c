@@ -261,6 +261,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CcTransferReq, leg_on_transfer_refused, 0 },
 	{ SDL_ANY, SIG_CcPullReq, leg_on_pull_refused, 0 },
 	{ SDL_ANY, SIG_CcMembersInd, leg_on_members, 0 },
+	{ SDL_ANY, SIG_CcIdentityInd, leg_on_identity, 0 },
 	{ SDL_ANY, SIG_CcCallerInd, leg_on_other_caller, 0 },
 	{ SDL_ANY, SIG_CcMediaOpenRes, leg_on_media_open, TO_RELEASE },
 	{ SDL_ANY, SIG_MtpOpened, leg_on_mtp_opened, TO_RELEASE },
@@ -340,7 +341,7 @@ static void stop(struct sdl_process *self)
 		free(leg->media.resources[i]);
 	free(leg->media.peer_device);
 	free(leg->transfer);
-	free(leg->record);
+	leg_record_clear(&leg->record);
 }
 
 static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
@@ -367,7 +368,7 @@ void leg_begin_outgoing(struct sdl_process *self)
 	leg_take_diversion(leg);
 	sdl_count(self, COUNTER_CALLS_ATTEMPTED, 1);
 	leg_count(self, true);
-	leg_record_open(self, FEATURE_REASON__REASON_NONE, true);
+	leg_record_open(self);
 	if (leg_is_trunk(leg))
 		leg_resources_reserve(self);
 	leg_tell(self, CTI_CALL_STATE__DIALTONE, 0);
@@ -566,7 +567,7 @@ static int on_blind_transfer(struct sdl_process *self, const struct sdl_signal *
 {
 	struct leg *leg = sdl_data(self);
 	const CtiLineCallToReq *req = sig->msg;
-	struct cm_forward to;
+	struct cm_forward to = { .to = req->destination };
 
 	if (leg->media.plain)
 		return on_refused(self, sig);
@@ -584,7 +585,6 @@ static int on_blind_transfer(struct sdl_process *self, const struct sdl_signal *
 	leg->answer = SIG_CtiLineCallTransferBlindRes;
 	leg->async_response = req->async_response;
 	/* It is this line that sends him there: what it reaches counts, as for a consult call. */
-	to.to = req->destination;
 	to.scope = cm_scope(leg->is->line->css, leg->is->line->n_css);
 	return leg_redirect_in(self, &to,
 			       req->refer ? FEATURE_REASON__REFER : FEATURE_REASON__BLINDTRANSFER);

@@ -269,6 +269,7 @@ static void reject(struct sdl_process *self, const struct sdl_signal *sig, uint3
 	rej.scope = forward.to ? &scope : NULL;
 	rej.has_reason = forward.to != NULL;
 	rej.reason = reason;
+	CM_FORWARD_PUT(self, &rej, &forward);
 	rej.dn = setup->called; /* the line's own number may be a pattern */
 	sdl_send(self, sig->from, SIG_CcSetupRej, &rej);
 }

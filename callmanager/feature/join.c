@@ -318,6 +318,10 @@ static void commit(struct sdl_process *self)
 	CcTransfer own = transfer_to(j, j->own_seat, NULL);
 
 	msg.reason = FEATURE_REASON__CONFERENCE;
+	if (cm_context(self)->cdr.anywhere) {
+		msg.controller_dn = j->is->dn;
+		msg.controller_device = j->own_identity.device;
+	}
 	for (size_t i = 0; i < j->sides; i++) {
 		msg.stand = j->side[i].stand;
 		msg.peer = cm_identity_message(&j->side[i].peer_identity);

@@ -284,6 +284,7 @@ static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 	rej.cause = CAUSE_CALL_DESTINATIONOUTOFORDER;
 	rej.forward = (char *)forward.to;
 	rej.has_reason = rej.forward != NULL;
+	CM_FORWARD_PUT(self, &rej, &forward);
 	rej.scope = forward.to ? &scope : NULL;
 	rej.dn = setup->called;
 	party.dn = (char *)dn;

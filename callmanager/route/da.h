@@ -28,6 +28,9 @@ void da_check_config(struct sdl_process *self, const DaRegistration *d);
 void da_device_changed(void *arg, const char *device);
 void da_ask_forward(void *arg, const char *dn, const char *partition);
 
+/* Reads the settings of this node's devices again, including those that are about to register. */
+void da_read_all_devices(struct sdl_process *self);
+
 /* To the Da of every other node that can be reached. */
 void da_tell_others(struct sdl_process *self, uint16_t number, const void *msg);
 

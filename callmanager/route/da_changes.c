@@ -58,6 +58,14 @@ static void read_again(void *arg, DaRegistration *d)
 	da_device_changed(arg, d->device);
 }
 
+void da_read_all_devices(struct sdl_process *self)
+{
+	struct da *da = sdl_data(self);
+
+	memset(da->changed, 0xff, sizeof(da->changed));
+	cm_registry_each_own(da->registry, read_again, self);
+}
+
 static void set_true(void *arg, const char *dn, const char *partition)
 {
 	(void)dn;
@@ -101,8 +109,7 @@ int da_on_change(struct sdl_process *self, const struct sdl_signal *sig)
 		return sdl_state(self);
 	mark_changed(da, change->name);
 	if (may_affect_any_line(da, change)) {
-		memset(da->changed, 0xff, sizeof(da->changed));
-		cm_registry_each_own(da->registry, read_again, self);
+		da_read_all_devices(self);
 	} else if (strcmp(change->table, "devicenumplanmap") == 0 ||
 		   strcmp(change->table, "device") == 0 ||
 		   strcmp(change->table, "rehomehlogdynamic") == 0 ||

@@ -61,6 +61,20 @@ static void apply_kept(struct sdl_process *self, const struct da_page *kept)
 	db_numbers_res__free_unpacked(page, NULL);
 }
 
+/* A phone's settings name its user only while some node writes records. */
+static void apply_cdr_flags(struct sdl_process *self, const CdrConfig *config)
+{
+	struct cm_context *context = cm_context(self);
+	const uint32_t own = 1u << (sdl_self(self).node & 31);
+
+	if (context->cdr.anywhere != (config != NULL) &&
+	    context->initialization_state == CM_INITIALIZED)
+		da_read_all_devices(self);
+	context->cdr = (struct cm_cdr){ .enabled = config && config->enabled & own,
+					.zero_duration = config && config->zero_duration & own,
+					.anywhere = config != NULL };
+}
+
 void da_load_apply(struct sdl_process *self, const DbNumbersRes *last)
 {
 	const struct da *da = sdl_data(self);
@@ -74,6 +88,7 @@ void da_load_apply(struct sdl_process *self, const DbNumbersRes *last)
 	cm_registry_load_end(da->registry);
 	cm_outside_load_end(self);
 	da_trunks_loaded(self);
+	apply_cdr_flags(self, last->cdr);
 }
 
 void da_load_discard(struct da *da)

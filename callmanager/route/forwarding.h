@@ -26,6 +26,11 @@ struct cm_forward {
 	NoteForward kind;      /* the setting that applies, even if it is empty */
 };
 
+/* Puts the forward's setting into a CcSetupRej or CcRedirect, if call records need it. */
+#define CM_FORWARD_PUT(self, msg, forward)                                                         \
+	((msg)->has_setting = cm_context(self)->cdr.anywhere && (forward)->to && (forward)->kind,  \
+	 (msg)->setting = (msg)->has_setting ? (forward)->kind : FORWARD(NONE))
+
 /* Makes a copy of a line's configuration apply to a call from a trunk. */
 void cm_forward_externally(LineConfig *line);
 

@@ -33,6 +33,17 @@ struct sdl_pid cm_trunk_create_leg(struct sdl_process *self, CcLegInit *init)
 	return leg;
 }
 
+void cm_trunk_dials(struct sdl_process *self, struct sdl_pid leg, uint32_t ip)
+{
+	CcIdentity ind = CC_IDENTITY__INIT;
+
+	ind.device = (char *)"";
+	ind.has_ip = true;
+	ind.ip = ip;
+	if (cm_context(self)->cdr.anywhere)
+		sdl_send(self, leg, SIG_CcIdentityInd, &ind);
+}
+
 bool cm_trunk_reroutes(const struct sdl_process *self, uint32_t cause)
 {
 	switch (cause) {

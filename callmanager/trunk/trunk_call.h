@@ -12,6 +12,9 @@ bool cm_trunk_inbound_number(const TrunkConfig *config, const char *dialed,
  * and line; the line gets the trunk's pool and search space. */
 struct sdl_pid cm_trunk_create_leg(struct sdl_process *self, CcLegInit *init);
 
+/* Tells the leg, for its call record, that the call goes to this destination of its trunk. */
+void cm_trunk_dials(struct sdl_process *self, struct sdl_pid leg, uint32_t ip);
+
 /* Whether a route list goes on after a failure with that cause (RTE-05). */
 bool cm_trunk_reroutes(const struct sdl_process *self, uint32_t cause);
 /* Ends the leg. With a route, its caller goes on to the second step. */

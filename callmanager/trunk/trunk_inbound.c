@@ -110,6 +110,8 @@ static void start_call(struct sdl_process *self, const struct sdl_signal *sig,
 	read_user(caller->uri, calling);
 	call.trunk = config->name;
 	call.called = called;
+	call.has_source = cm_context(self)->cdr.anywhere;
+	call.source = sdl_flow_of(((const SipWireData *)sig->msg)->flow).remote.ip;
 	call.calling =
 		*calling && !(withheld & SIP_WITHHELD_NUMBER) ? calling : (char *)SIP_ANONYMOUS;
 	call.name = read_name(caller->display ? caller->display : invite->from->display, name);

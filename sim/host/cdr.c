@@ -100,18 +100,27 @@ static void copy(struct sim_host *host, const struct sim_cdr_file *f, size_t fro
 
 /* ---- the CallManager's part ----------------------------------------------------------- */
 
+static void schedule_close(struct sim_host *host, uint8_t node)
+{
+	const int64_t now_ns = sim_host_now(host);
+	struct param_set params;
+	int64_t interval_ns;
+
+	sim_host_params(host, node, &params);
+	interval_ns = param_ns(&params, PARAM_CDR_FILE_INTERVAL);
+	due(host->cdr, host->cdr->nodes[node].close_ns =
+			       now_ns + interval_ns - (now_ns + epoch_ns(host)) % interval_ns);
+}
+
 static bool open_file(struct sim_host *host, uint8_t node, const char *cluster_id)
 {
 	struct sim_cdr_node *n = &host->cdr->nodes[node];
 	struct sim_cdr_file f = { .node = node };
-	const int64_t now_ns = sim_host_now(host), unix_ns = now_ns + epoch_ns(host);
+	const int64_t unix_ns = sim_host_now(host) + epoch_ns(host);
 	char path[PATH_MAX], cluster[51], minute[16], heading[CDR_LINE_MAX];
-	struct param_set params;
 	struct sim_error err;
-	int64_t interval_ns;
 	struct tm tm;
 
-	sim_host_params(host, node, &params);
 	text_copy(cluster, sizeof(cluster), cluster_id);
 	for (char *c = cluster; *c; c++)
 		*c = isalnum((unsigned char)*c) ? *c : '-';
@@ -132,9 +141,16 @@ static bool open_file(struct sim_host *host, uint8_t node, const char *cluster_i
 	n->sequence++;
 	n->open = memcpy(checked_malloc(sizeof(f)), &f, sizeof(f));
 	LL_APPEND(host->cdr->files, n->open);
-	interval_ns = param_ns(&params, PARAM_CDR_FILE_INTERVAL);
-	due(host->cdr, n->close_ns = now_ns + interval_ns - unix_ns % interval_ns);
+	schedule_close(host, node);
 	return true;
+}
+
+void sim_cdr_follow(struct sim_host *host)
+{
+	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
+		if (host->cdr->nodes[node].open &&
+		    host->cdr->nodes[node].close_ns > sim_host_now(host))
+			schedule_close(host, node);
 }
 
 /* If this fails, the file stays open and is tried again. */

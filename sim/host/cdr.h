@@ -56,6 +56,8 @@ int sim_cdr_save(struct sim_host *host, const char *dir, struct sim_error *err);
 void sim_cdr_write(struct sim_host *host, uint8_t node, const struct sdl_envelope *e);
 /* The node must have an open file. */
 void sim_cdr_close(struct sim_host *host, uint8_t node);
+/* Parameters have changed: open files end with the current CDR File Time Interval. */
+void sim_cdr_follow(struct sim_host *host);
 void sim_cdr_advance(struct sim_host *host);
 void sim_cdr_free(struct sim_host *host);
 

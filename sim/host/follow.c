@@ -13,6 +13,7 @@
 #include "common/base/checked.h"
 #include "common/db/db_sip.h"
 #include "common/msg/address.h"
+#include "sim/host/cdr.h"
 #include "sim/host/follow_private.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/fault/wiring.h"
@@ -402,8 +403,10 @@ static int follow(struct sim_host *host, struct sim_error *err)
 	if (!rc) {
 		if (changes.last != host->change)
 			host->changed_ns = sim_host_now(host);
-		if (changes.parameters)
+		if (changes.parameters) {
 			host->parameters_changed_ns = host->changed_ns;
+			sim_cdr_follow(host);
+		}
 		host->change = changes.last;
 		rc = sim_host_follow_services(host, err);
 		if (changes.nodes)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "common/db/db_hunt.h"
+#include "common/msg/cdr_column.h"
 #include "tests/lib/sip_agent.h"
 #include "tests/lib/suite.h"
 
@@ -42,6 +43,16 @@ static void up_configured(void)
 	OK(db_add_record(lab.db, DB_RECORD_HUNT_LIST, &list, &err));
 	OK(db_add_record(lab.db, DB_RECORD_HUNT_PILOT,
 			 &(struct db_hunt_pilot){ .pattern = "7000", .hunt_list = "desk" }, &err));
+	agents_start();
+}
+
+static void up_with_records(void)
+{
+	struct db_error err;
+
+	agents_make();
+	OK(db_set_parameter(lab.db, DB_SERVICE_CALLMANAGER, "CDR Enabled Flag", "True", NULL,
+			    &err));
 	agents_start();
 }
 
@@ -95,6 +106,36 @@ START_TEST(a_refusal_follows_the_lines_forwarding)
 	CM_SEES(&lab, cases[_i].phone, RingIn);
 	agents_press(cases[_i].phone, "answer", NULL);
 	agent_talks_to_phone(x, cases[_i].phone, PCMU);
+}
+END_TEST
+
+/* The values are those of Cisco's example "Redirection (3xx) Calls". */
+START_TEST(a_redirection_has_one_call_record_with_reason_162)
+{
+	struct sdl_record_cursor cursor = { 0 };
+	const struct sdl_record_entry *e;
+	unsigned records = 0;
+
+	x = agent_dial(X, "2002", true);
+	agent_reject(Y, 302, "Contact: <sip:1004@[remote]>\n");
+	agents_press(PHONE_D, "answer", NULL);
+	agents_run(SECONDS(2));
+	agent_hang_up(x);
+	while ((e = sdl_record_next(sdl_virt_record(cluster_virt(lab.c)), &cursor))) {
+		CdrRecord *r = e->kind == SDL_REC_OUT && e->number == SIG_CdrInd
+				       ? cdr_record__unpack(NULL, e->payload_len, e->payload)
+				       : NULL;
+
+		if (!r)
+			continue;
+		records++;
+		ck_assert_str_eq(r->text[CDR_originalCalledPartyNumber], "2002");
+		ck_assert_int_eq(r->number[CDR_origCalledPartyRedirectReason], 162);
+		ck_assert_int_eq(r->number[CDR_lastRedirectRedirectOnBehalfOf], 19);
+		ck_assert_int_eq(r->number[CDR_joinOnBehalfOf], 19);
+		cdr_record__free_unpacked(r, NULL);
+	}
+	ck_assert_uint_eq(records, 1);
 }
 END_TEST
 
@@ -491,6 +532,8 @@ int main(int argc, char **argv)
 		AGENT_LOOP(a_refusal_reaches_the_caller, 1),
 		AGENT_LOOP(a_number_can_have_separators_and_parameters, 1),
 		AGENT_LOOP_WITH(a_refusal_follows_the_lines_forwarding, 3, up_configured),
+		AGENT_LOOP_WITH(a_redirection_has_one_call_record_with_reason_162, 1,
+				up_with_records),
 		AGENT_LOOP_WITH(an_unanswered_call_is_forwarded, 1, up_configured),
 		AGENT_LOOP_WITH(a_call_to_a_silent_phone_is_forwarded, 2, NULL),
 		AGENT_LOOP(a_second_call_waits_and_a_third_is_busy, 1),

@@ -3,12 +3,17 @@
 usage: call_records.py RELEASED-REAL-BUNDLE RELEASED-VIRTUAL-BUNDLE CURRENT-BUNDLE
 
 Columns may be appended. A value is not compared if the released bundles disagree on it, as they do
-on times and identifiers.
+on times and identifiers, or if it is a default or wrong value that a later release has replaced.
 """
 import csv
 import re
 import sys
 from pathlib import Path
+
+# Release 0.4.0 left these columns empty, and gave all phones the address of their media.
+FILLED = re.compile(r".*(LoginUserID|maxFramesPerPacket|DTMFMethod|MediaCap_Bandwidth|PartyPattern"
+                    r"|PatternUsage|IpAddr|Ipv4v6Addr)")
+REPLACED = ("", "0", "127.1.0.101", "1694499199")
 
 
 def files(bundle: str) -> dict[str, list[list[str]]]:
@@ -26,7 +31,8 @@ def main() -> None:
         for row, other, now in zip(rows, real[name], current[name]):
             assert len(now) >= len(row), name
             for column, old, same, new in zip(rows[0], row, other, now):
-                assert new == old or old != same, (name, column, old, new)
+                replaced = FILLED.fullmatch(column) and old in REPLACED
+                assert new == old or old != same or replaced, (name, column, old, new)
 
 
 if __name__ == "__main__":

@@ -93,8 +93,8 @@ static void print_records(struct sim_call *call)
 	json_decref(records);
 	sim_table_print(&t, call->out);
 	if (!call->host->cdr->files)
-		fputs("No records yet. A CallManager reads CDR Enabled Flag when it starts. Calls\n"
-		      "of less than a second also need CDR Log Calls with Zero Duration Flag.\n",
+		fputs("No records yet. A record is written when its call ends. Calls of less than\n"
+		      "a second also need CDR Log Calls with Zero Duration Flag.\n",
 		      call->out);
 }
 
@@ -200,7 +200,7 @@ int sim_do_cdr(struct sim_call *call)
 	} else if (call->args[1]) {
 		sim_json_print(call->out, json_pack("{s:o}", "records", sim_cdr_json(call->host)));
 	} else if (!is_enabled(call->host)) {
-		fputs("No node writes call detail records. Run this, then restart the nodes:\n"
+		fputs("No node writes call detail records. To switch them on, run:\n"
 		      "rehome admin change parameter callmanager 'CDR Enabled Flag' --value "
 		      "True\n",
 		      call->out);

@@ -6,6 +6,7 @@
 #include "callmanager/wire/wire.h"
 #include "common/base/hash.h"
 #include "common/base/srst.h"
+#include "common/db/db_cdr.h"
 #include "common/db/db_message.h"
 #include "common/msg/hash.h"
 #include "sdl/view/fields.h"
@@ -71,10 +72,13 @@ static void read_device(struct reading *r, const char *name)
 	struct sdl_facts *f = &r->sink;
 	struct db_device_config config;
 	struct db_device device;
+	struct db_login login;
 
 	if (db_device_by_name(r->db, name, &device, NULL))
 		return;
 	db_device_config_make(&config, &device);
+	if (device.logged_in)
+		db_cdr_add_login(r->db, &config.message, &login, NULL);
 	r->program = NULL;
 	if (r->how & FACTS_AT_REST)
 		SDL_FACT(f, SETTING, NULL, CM_FACT_LINES, name, (unsigned)config.message.n_line);

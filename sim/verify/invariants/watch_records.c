@@ -17,6 +17,17 @@ static struct leg_history *leg_at(struct watch_records *all, struct sdl_pid pid)
 	return NULL;
 }
 
+const struct leg_view *leg_history_end(const struct leg_history *leg)
+{
+	for (size_t i = 0; i < leg->views_n; i++) {
+		const CtiCallState state = leg->views[i].ind->call->state;
+
+		if (state == CTI_CALL_STATE__IDLE || state >= CTI_CALL_STATE__BUSY)
+			return &leg->views[i];
+	}
+	return NULL;
+}
+
 static void *unpack(const struct sdl_record_entry *e)
 {
 	return sdl_fields_unpack(e->number, e->payload, e->payload_len);
@@ -44,6 +55,26 @@ static void routed(struct leg_history *leg, const struct sdl_record_entry *e)
 	sdl_fields_free(&m);
 }
 
+/* The last page of the dial plan has the flags. A leg owes only the records that they have required
+ * throughout its life. */
+static void loaded(struct watch_records *all, const struct sdl_record_entry *e)
+{
+	struct leg_history *node = &all->nodes[e->node];
+	DbNumbersRes *page = unpack(e);
+
+	if (page && !page->more && page->result == DB_RESULT__DB_OK) {
+		node->records = page->cdr && page->cdr->enabled >> (e->node & 31) & 1;
+		node->short_records =
+			node->records && page->cdr->zero_duration >> (e->node & 31) & 1;
+		for (struct leg_history *leg = all->legs; leg != all->legs + all->legs_n; leg++)
+			if (leg->pid.node == e->node && !leg_history_end(leg)) {
+				leg->records &= node->records;
+				leg->short_records &= node->short_records;
+			}
+	}
+	sdl_fields_free(&(ProtobufCMessage *){ page ? &page->base : NULL });
+}
+
 /* A burst begins with a signal that leaves the queue empty, so it contains all that it causes. */
 static void handled(struct watch *w, const struct sdl_record_entry *e)
 {
@@ -58,6 +89,8 @@ static void handled(struct watch *w, const struct sdl_record_entry *e)
 		from->views[from->views_n++] =
 			(struct leg_view){ node->untimed ? 0 : from->burst_ns,
 					   node->untimed ? INT64_MAX : ns, e->time_ns, unpack(e) };
+	} else if (e->number == SIG_DbNumbersRes) {
+		loaded(all, e);
 	} else if (from && e->number == SIG_DaReq) {
 		routed(from, e);
 	} else if (to && (e->number == SIG_DaRes || e->number == SIG_CcRedirectReq ||
@@ -123,6 +156,8 @@ void watch_records_entry(struct watch *w, const struct sdl_record_entry *e)
 			.told = leg->views_n,
 			.signal = leg->signal,
 			.released = leg->released,
+			.enabled = all->nodes[e->node].records,
+			.short_enabled = all->nodes[e->node].short_records,
 			.ns = all->nodes[e->node].untimed ? msg->number[CDR_dateTimeDisconnect]
 							  : watch_own_ns(w, e->from, e->time_ns),
 			.true_ns = e->time_ns

@@ -18,7 +18,7 @@ struct leg_view {
 
 struct leg_history {
 	struct sdl_pid pid;
-	bool records, short_records; /* the parameters of its CallManager */
+	bool records, short_records; /* the flags of its CallManager, if always set */
 	uint16_t signal;	     /* that it has handled last */
 	uint64_t burst;		     /* in which it did */
 	int64_t burst_ns;	     /* its first signal in that burst */
@@ -41,6 +41,7 @@ struct written_record {
 	size_t writer, told; /* the index of that leg, and its number of views by then */
 	uint16_t signal;     /* that has made it write */
 	bool released;
+	bool enabled, short_enabled; /* the flags at that time */
 	int64_t ns, true_ns;
 	/* The comparison fills these in. */
 	const struct leg_history *far; /* NULL if it names only its writer */
@@ -55,5 +56,8 @@ struct watch_records {
 	struct written_record *records;
 	size_t legs_n, records_n;
 };
+
+/* The view that ends the call, or NULL if there is none yet or the leg's node has died before. */
+const struct leg_view *leg_history_end(const struct leg_history *leg);
 
 #endif

@@ -17,15 +17,6 @@
 #define EACH_OF(at, list)                                                                          \
 	for (__typeof__ (&*(list))(at) = (list); (at) != (list) + list##_n; (at)++)
 
-/* The view that ends the call, or NULL if the leg's node has died before. */
-static const struct leg_view *end_of(const struct leg_history *leg)
-{
-	EACH_OF (v, leg->views)
-		if (STATE(v) == CTI_CALL_STATE__IDLE || STATE(v) >= CTI_CALL_STATE__BUSY)
-			return v;
-	return NULL;
-}
-
 static bool is_at(const struct leg_view *v, int64_t ns)
 {
 	return v->from_ns <= ns && ns <= v->ns;
@@ -49,7 +40,8 @@ static bool is_side(const struct written_record *r, bool orig, const struct leg_
 	       !strcmp(r->msg->text[OF(orig, DeviceName)], leg->views->ind->call->device);
 }
 
-/* A record has the pilot in place of a hunted line, and the bridge in place of "Conference". */
+/* A record has the pilot in place of a hunted line, and the bridge in place of "Conference". For an
+ * outside number, it has the partition of the route pattern, which no device is told. */
 static bool is_party(const char *number, const char *partition, const char *told,
 		     const CtiParty *party)
 {
@@ -59,10 +51,23 @@ static bool is_party(const char *number, const char *partition, const char *told
 	if (pilot && !strncmp(pilot, number, n) && !number[n])
 		return !strcmp(pilot + n + !!pilot[n], partition);
 	return (!strcmp(number, told) || (*number == 'b' && !strcmp(told, CM_CONFERENCE_NUMBER))) &&
-	       !strcmp(partition, party && party->partition ? party->partition : "");
+	       (!strcmp(partition, party && party->partition ? party->partition : "") ||
+		(party && party->kind == CM_PARTY_EXTERNAL));
 }
 
-#define HAS(column, name) is_party(t[column], t[column##Partition], c->name, c->name##_party)
+/* A pilot with wildcards is in the pattern column, and the number is what was dialed. */
+static bool is_dialed_pilot(char *const *t, const CtiParty *party)
+{
+	const char *pattern = t[CDR_finalCalledPartyPattern];
+
+	return party && party->pilot && strpbrk(pattern, "X![") &&
+	       is_party(pattern, t[CDR_finalCalledPartyNumberPartition], "", party);
+}
+
+#define HAS(column, name)                                                                          \
+	(is_party(t[column], t[column##Partition], c->name, c->name##_party) ||                    \
+	 (!strcmp(t[column], t[CDR_finalCalledPartyNumber]) &&                                     \
+	  is_dialed_pilot(t, c->name##_party)))
 
 #define IS_EITHER(column, two)                                                                     \
 	(*t[column] && (!strcmp(t[column], (two)[0]) || !strcmp(t[column], (two)[1])))
@@ -94,8 +99,10 @@ static const char *wrong_party(const struct leg_history *leg, const struct writt
 	    ((redirected && !replaced && c->reason != FEATURE_REASON__NORMAL) ||
 	     strcmp(t[CDR_originalCalledPartyNumber], t[CDR_finalCalledPartyNumber]) != 0))
 		return "original called party";
-	if (n[CDR_lastRedirectRedirectReason] ? !HAS(CDR_lastRedirectDn, last_redirecting)
-					      : redirected && c->reason != FEATURE_REASON__NORMAL)
+	if (n[CDR_lastRedirectRedirectOnBehalfOf] == 4
+		    ? *t[CDR_lastRedirectDn] != 'b' /* a bridge */
+	    : n[CDR_lastRedirectRedirectReason] ? !HAS(CDR_lastRedirectDn, last_redirecting)
+						: redirected && c->reason != FEATURE_REASON__NORMAL)
 		return "last redirecting party";
 	return NULL;
 }
@@ -152,7 +159,7 @@ static bool fits(const struct written_record *r, const struct leg_view *v)
 static const char *wrong(const struct watch_records *all, struct written_record *r)
 {
 	const struct leg_history *leg = &all->legs[r->writer];
-	const struct leg_view *end = end_of(leg), *last = leg->views + leg->views_n - 1;
+	const struct leg_view *end = leg_history_end(leg), *last = leg->views + leg->views_n - 1;
 	const int64_t *n = r->msg->number;
 	const int64_t began = n[CDR_dateTimeOrigination], answered = n[CDR_dateTimeConnect];
 	const bool split = r->signal == SIG_CcSetupAck || r->signal == SIG_CcTransferCommit;
@@ -168,7 +175,7 @@ static const char *wrong(const struct watch_records *all, struct written_record 
 	}
 	if (!end && (!leg->views_n || last->ns <= r->ns))
 		return NULL; /* the node may have died before the device was told */
-	if (!leg->records || !is_side(r, r->orig, leg))
+	if (!r->enabled || !is_side(r, r->orig, leg))
 		return "writer";
 	EACH_OF (v, leg->views) {
 		const bool talks = STATE(v) == CTI_CALL_STATE__CONNECTED;
@@ -194,7 +201,7 @@ static const char *wrong(const struct watch_records *all, struct written_record 
 		return "connect time";
 	if (n[CDR_dateTimeDisconnect] != r->ns || (end && end->ns < r->ns))
 		return "disconnect time";
-	if (!leg->short_records && (!answered || r->ns - answered < SECOND_NS) &&
+	if (!r->short_enabled && (!answered || r->ns - answered < SECOND_NS) &&
 	    n[CDR_origCause_value] + n[CDR_destCause_value] == CAUSE_CALL_NORMALCALLCLEARING)
 		return "duration for a record";
 	return has_cause(r, end ? end : last, split) ? NULL : "cause";
@@ -243,7 +250,7 @@ static bool is_current(const struct leg_history *leg, const struct leg_talk *t,
 static const char *unrecorded(const struct watch_records *all, const struct leg_history *leg)
 {
 	const size_t own = (size_t)(leg - all->legs);
-	const struct leg_view *end = end_of(leg);
+	const struct leg_view *end = leg_history_end(leg);
 	bool needed = leg->short_records, found = false;
 
 	if (!leg->records || !end)
@@ -267,7 +274,7 @@ static const char *unrecorded(const struct watch_records *all, const struct leg_
 	EACH_OF (t, leg->talks) {
 		const struct leg_history *peer = &all->legs[t->peer];
 
-		found = !leg->short_records || !peer->short_records || !end_of(peer) ||
+		found = !leg->short_records || !peer->short_records || !leg_history_end(peer) ||
 			!talked(peer, own);
 		EACH_OF (r, all->records)
 			found |= r->msg->number[CDR_dateTimeConnect] &&

@@ -38,6 +38,7 @@ static const bool optional[SIGNAL_COUNT] = {
 	[SIG_CcHuntIdleInd] = true,	 [SIG_CdrInd] = true,
 	[SIG_MediaUseInd] = true,	 [SIG_CcResourceInd] = true,
 	[SIG_MediaResourceInd] = true,	 [SIG_MediaResourceKeepAlive] = true,
+	[SIG_CcIdentityInd] = true,
 };
 
 /* ---- memory ---------------------------------------------------------------------------------- */
