@@ -33,6 +33,7 @@ local function place(from, number)
 	local story = answer.story
 	story.text, story.works = answer.says[1], story.outcome == "offered"
 	story.lacks = story.text:find "dropped when answered" ~= nil
+		or not story.works and table.concat(answer.says, " "):find "no registered MTP" ~= nil
 	assert(not story.partial, story.text)
 	if story.works and facts.media and not table.concat(answer.says):find ":srst" then
 		local to = story.gateway or story.answered_by

@@ -28,8 +28,9 @@
 				       "true, "                                                    \
 				       "partition = 'Out' }, " patterns " }, "
 #define IN		       "css = 'In'"
+#define MTP		       ", mtp_required = true"
 #define WAYS		       TWO_WAYS(IN, IN, "")
-#define MTP_WAYS	       TWO_WAYS(IN, IN ", mtp_required = true", "")
+#define MTP_WAYS	       TWO_WAYS(IN MTP, IN MTP, "")
 #define MEDIA(all)	       "media_resources = { " all " }, "
 #define SOFT(name, type, node) "{ '" name "', type = '" type "', node = '" node "', pool = 'p' }, "
 #define HARD(name, type, pool) "{ '" name "', type = '" type "', pool = '" pool "' }, "
@@ -73,12 +74,25 @@ static const struct row {
 	  "c:phone('1009'):login 'al' advance '30s' c:talk('SEP9', '911')" },
 
 	{ PHONES("") MTP_WAYS MEDIA(SOFT("M", "mtp", "pub") "@"), "", SOFT("N", "mtp", "a"),
-	  "emergency-call-lost", "when pub fails: the call drops when it is answered, because g2",
+	  "emergency-call-lost", "when pub fails: the call fails, because g1",
 	  FAIL("power_off 'pub'") TWICE("911") },
+	/* The route goes on to a member that needs no MTP. */
+	{ PHONES("") TWO_WAYS(IN MTP, IN "@", "") MEDIA(SOFT("M", "mtp", "pub")), MTP, "",
+	  "emergency-call-lost", "when pub fails", FAIL("power_off 'pub'") TWICE("911") },
+	/* The pool's list is searched after the device's. */
+	{ PHONES("{ 'SEP9', dn = '1009', pool = 'q', css = 'All', media_list = 'own'" MTP " }")
+		  WAYS MEDIA(SOFT("B", "bridge", "a") SOFT("M", "mtp", "a") SOFT(
+			  "N", "mtp",
+			  "b")) "media_groups = { { 'b', members = { 'B' } }, { 'm', members = { "
+				"'M', 'N' } } }, "
+				"media_lists = { { 'own', groups = { 'b' } }, { 'pool', groups = { "
+				"'@' } } }, "
+				"pools = { p = 'g', q = { group = 'g', media_list = 'pool' } }, ",
+	  "b", "m", "no-mtp", "Devices in pool q need an MTP", "c:talk('1009', '911')" },
 	{ PHONES("") MTP_WAYS MEDIA(HARD("M", "transcoder", "p") "@"), "", SOFT("N", "mtp", "a"),
 	  "emergency-call-lost", "when media resource M fails", FAIL("unplug 'M'") TWICE("911") },
 	{ PHONES("") MTP_WAYS MEDIA(HARD("M", "mtp", "m") HARD("N", "mtp", "@")), "m", "p",
-	  "mtp-lost", "Calls of g2 fail when c fails", FAIL("kill 'c:callmanager'") TWICE("911") },
+	  "mtp-lost", "Calls of g1 fail when c fails", FAIL("kill 'c:callmanager'") TWICE("911") },
 	{ PHONES("{ 'SEP9', dn = '1009', pool = 'p', css = 'All', mtp_required = true }")
 		  WAYS MEDIA("@"),
 	  "", SOFT("M", "mtp", "a") SOFT("N", "mtp", "b"), "emergency-call-fails",

@@ -127,9 +127,11 @@ const char *audit_call_text(struct audit *a, const struct audit_number *n,
 			call->way ? audit_format(a, "%s as %s", call->way->name, call->digits)
 				  : a->devices[call->ringing[0]].is->name);
 	if (call->lacks)
-		return audit_format(a, "%s%sdrops when it is answered, because %s cannot get %s",
-				    way, *way ? " and " : "", call->needy,
-				    audit_media_noun(call->lacks));
+		return audit_format(a, "%s%s%s, because %s cannot get %s", way, *way ? " and " : "",
+				    call->lacks == DB_MEDIA_MTP && audit_way(a, call->needy)
+					    ? "fails"
+					    : "drops when it is answered",
+				    call->needy, audit_media_noun(call->lacks));
 	if (call->way)
 		return audit_format(
 			a, "%s%sleaves on %s%s", way, *way ? " and " : "", ways_text(a, call),
