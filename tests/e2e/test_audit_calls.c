@@ -79,16 +79,6 @@ static const struct row {
 	/* The route goes on to a member that needs no MTP. */
 	{ PHONES("") TWO_WAYS(IN MTP, IN "@", "") MEDIA(SOFT("M", "mtp", "pub")), MTP, "",
 	  "emergency-call-lost", "when pub fails", FAIL("power_off 'pub'") TWICE("911") },
-	/* The pool's list is searched after the device's. */
-	{ PHONES("{ 'SEP9', dn = '1009', pool = 'q', css = 'All', media_list = 'own'" MTP " }")
-		  WAYS MEDIA(SOFT("B", "bridge", "a") SOFT("M", "mtp", "a") SOFT(
-			  "N", "mtp",
-			  "b")) "media_groups = { { 'b', members = { 'B' } }, { 'm', members = { "
-				"'M', 'N' } } }, "
-				"media_lists = { { 'own', groups = { 'b' } }, { 'pool', groups = { "
-				"'@' } } }, "
-				"pools = { p = 'g', q = { group = 'g', media_list = 'pool' } }, ",
-	  "b", "m", "no-mtp", "Devices in pool q need an MTP", "c:talk('1009', '911')" },
 	{ PHONES("") MTP_WAYS MEDIA(HARD("M", "transcoder", "p") "@"), "", SOFT("N", "mtp", "a"),
 	  "emergency-call-lost", "when media resource M fails", FAIL("unplug 'M'") TWICE("911") },
 	{ PHONES("") MTP_WAYS MEDIA(HARD("M", "mtp", "m") HARD("N", "mtp", "@")), "m", "p",
@@ -273,6 +263,22 @@ START_TEST(a_design_has_no_finding)
 }
 END_TEST
 
+START_TEST(mrs_02_a_device_can_use_its_own_list_and_that_of_its_pool)
+{
+	rehome_write("lab.lua",
+		     "return { nodes = { 'a' }, groups = { g = { 'a' } }, "
+		     "pools = { p = { group = 'g', media_list = 'pool' }, q = 'g' }, "
+		     "media_resources = { { 'M', type = 'mtp', pool = 'p' } }, "
+		     "media_groups = { { 'm', members = { 'M' } } }, "
+		     "media_lists = { { 'own' }, { 'pool', groups = { 'm' } } }, phones = { "
+		     "{ 'SEP1', dn = '1', pool = 'p', media_list = 'own'" MTP " }, "
+		     "{ 'SEP2', dn = '2', pool = 'q', media_list = 'own'" MTP " } } }");
+	rehome_run("audit lab.lua --no-report --json");
+	rehome_says("Devices in pool q need an MTP");
+	ck_assert(!rehome_said("Devices in pool p need an MTP"));
+}
+END_TEST
+
 START_TEST(a_call_names_every_member_of_a_circular_group_and_needs_each)
 {
 	const json_t *r;
@@ -345,6 +351,7 @@ int main(int argc, char **argv)
 		LOOP(a_finding_appears_if_and_only_if_the_call_fails,
 		     sizeof(rows) / sizeof(rows[0])),
 		LOOP(a_design_has_no_finding, sizeof(designs) / sizeof(designs[0])),
+		LOOP(mrs_02_a_device_can_use_its_own_list_and_that_of_its_pool, 1),
 		LOOP(a_call_names_every_member_of_a_circular_group_and_needs_each, 1),
 		LOOP(apply_names_only_the_sites_that_a_change_affects,
 		     sizeof(changes) / sizeof(changes[0])),

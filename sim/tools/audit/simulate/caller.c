@@ -227,8 +227,11 @@ static int make_call(struct audit_cluster *c, struct audit_state *state, size_t 
 	const struct audit_call *before = audit_call_in(a, audit_healthy(a), index);
 	struct request r = request_for(c, state, index);
 	struct audit_change *change = &state->changes[state->changes_n];
-	const bool same = r.node ? is_unaffected(c, state, &r, before)
-				 : state != audit_healthy(a) && !before->made;
+	/* The loss of an MTP can change the route. */
+	const bool same =
+		r.node ? !(before->needs_media && before->way && audit_mtp_is_vital(a, r.node)) &&
+				 is_unaffected(c, state, &r, before)
+		       : state != audit_healthy(a) && !before->made;
 
 	if (same && !before->needs_media)
 		return 0;

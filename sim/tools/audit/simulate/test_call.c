@@ -128,7 +128,7 @@ static void on_route(struct test_call *t, const CcRoute *route)
 		taken = try_step(t, step, way);
 		if (taken &&
 		    audit_way_lacks_mtp(a, t->cluster->failure, t->callmanager->node, way)) {
-			needy = needy || taken < 0 ? needy : way;
+			needy = taken > 0 && (!needy || way < needy) ? way : needy;
 			continue;
 		}
 		if (taken < 0 && !r->way)
