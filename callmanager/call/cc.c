@@ -154,8 +154,12 @@ static int on_cdr_alarm(struct sdl_process *self, const struct sdl_signal *sig)
 	const CdrAlarm *ind = sig->msg;
 
 	if (ind->alarm == ALARM_CDRAgentSendFileFailed ||
-	    ind->alarm == ALARM_CDRAgentSendFileFailedContinues ||
-	    ind->alarm == ALARM_CDRWriteFailed)
+	    ind->alarm == ALARM_CDRAgentSendFileFailedContinues)
+		sdl_alarm(self, ind->alarm,
+			  (struct alarm_param[]){ { "Reason", ind->reason },
+						  { "Publisher", ind->publisher } },
+			  2);
+	else if (ind->alarm == ALARM_CDRWriteFailed)
 		sdl_alarm(self, ind->alarm, &(struct alarm_param){ "Reason", ind->reason }, 1);
 	else if (ind->alarm == ALARM_EMRequestRefused && ind->device && ind->user)
 		sdl_alarm(self, ind->alarm,

@@ -8,6 +8,7 @@
 #include "common/base/checked.h"
 #include "common/base/media_type.h"
 #include "common/base/same_text.h"
+#include "sdl/socket.h"
 
 struct row {
 	MediaConfig *is;
@@ -150,9 +151,11 @@ static void count(struct sdl_process *self, const MediaResource *r, int64_t sign
 
 static void raise_alarm(struct sdl_process *self, const MediaResource *r, bool registered)
 {
-	char model[12];
+	const uint8_t node = r->host ? (uint8_t)r->host : sdl_pid_unpack(r->pid).node;
+	char model[12], address[SDL_ADDRESS_SIZE];
 	const struct alarm_param params[] = {
 		{ "DeviceName", r->name },
+		{ "IPAddress", sdl_address_text(sdl_loopback_address(self, node, 0), address) },
 		{ "Protocol", "SCCP" },
 		{ "DeviceType", model },
 		{ "Reason", cause_name(CAUSE_UNREG, CAUSE_UNREG_CONNECTIVITY_ERROR) },
@@ -160,7 +163,7 @@ static void raise_alarm(struct sdl_process *self, const MediaResource *r, bool r
 
 	snprintf(model, sizeof(model), "%u", media_type(r->type, r->host)->model);
 	sdl_alarm(self, registered ? ALARM_DeviceRegistered : ALARM_DeviceUnregistered, params,
-		  registered ? 3 : 4);
+		  registered ? 4 : 5);
 }
 
 static void send_report(struct sdl_process *self, uint8_t node, const MediaResource *r)
@@ -332,11 +335,12 @@ void cm_media_exhausted(struct sdl_process *self, const CallNote *why_not)
 	const struct alarm_param params[] = {
 		{ "MediaResourceType", media_type(type, true)->noun },
 		{ "MediaResourceListName", why_not->group ? why_not->group : "NULL_LIST" },
+		{ "FullResource", why_not->pattern },
 	};
 
 	if (type != MEDIA_TYPE__MEDIA_BRIDGE) /* MediaResourceManager counts those */
 		++*counter(self, type, true, "OutOfResources");
-	sdl_alarm(self, ALARM_MediaResourceListExhausted, params, 2);
+	sdl_alarm(self, ALARM_MediaResourceListExhausted, params, 3);
 }
 
 void cm_media_use(struct sdl_process *self, const MediaResource *resource, MediaUse use)

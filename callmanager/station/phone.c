@@ -137,7 +137,9 @@ int cm_phone_on_config(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (!cm_station_configure(self, &p->station, ind->device) &&
 	    sdl_state(self) == STATION_REGISTERED) {
-		p->ordered = CAUSE_UNREG_CALLMANAGER_RESTART;
+		p->ordered = ind->device->profile == p->station.profile
+				     ? CAUSE_UNREG_CALLMANAGER_RESTART
+				     : CAUSE_UNREG_EM_LOGIN_LOGOUT;
 		p->protocol->restart(self, true);
 	}
 	return sdl_state(self);

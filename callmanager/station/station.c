@@ -70,6 +70,8 @@ void cm_station_setup(struct sdl_process *self, struct cm_station *s, const Devi
 	s->name = (char *)sdl_label(self, config->name);
 	s->kind = (uint8_t)config->kind;
 	s->model = config->has_model ? config->model : 0;
+	s->description = config->description ? must(strdup(config->description)) : NULL;
+	s->profile = config->profile;
 	s->generation = generation;
 	s->encrypted = config->has_encrypted && config->encrypted;
 	s->cti_allowed = !config->has_cti_allowed || config->cti_allowed;
@@ -161,6 +163,7 @@ void cm_station_free(struct cm_station *s)
 		cm_pids_free(&s->lines[i].watchers);
 	}
 	free(s->lines);
+	free(s->description);
 	cm_station_free_remotes(s);
 	cm_appearance_free_all(s);
 	while (s->writes)
@@ -240,13 +243,20 @@ void cm_station_tell_registrar(struct sdl_process *self, const struct cm_station
 void cm_station_alarm(struct sdl_process *self, const struct cm_station *s, uint32_t ip,
 		      bool registered, int reason)
 {
+	const bool login = reason == CAUSE_UNREG_EM_LOGIN_LOGOUT;
 	char address[16], model[TEXT_DECIMAL_MAX + 1];
 	struct alarm_param params[] = {
 		{ "DeviceName", s->name },
 		{ "IPAddress", address },
 		{ "Protocol", s->kind == DEVICE_KIND__DEVICE_SIP_PHONE ? "SIP" : "SCCP" },
 		{ "DeviceType", model },
-		{ "Reason", registered ? NULL : cause_name(CAUSE_UNREG, reason) },
+		{ "Description", s->description },
+		/* Released scenarios expect callManagerRestart after a login. */
+		{ "Reason",
+		  registered ? NULL
+			     : cause_name(CAUSE_UNREG,
+					  login ? CAUSE_UNREG_CALLMANAGER_RESTART : reason) },
+		{ "ExactReason", login ? cause_name(CAUSE_UNREG, reason) : NULL },
 	};
 
 	for (size_t i = 0, at = 0; i < 4; i++) {
@@ -255,7 +265,7 @@ void cm_station_alarm(struct sdl_process *self, const struct cm_station *s, uint
 	}
 	text_decimal(model, s->model);
 	sdl_alarm(self, registered ? ALARM_DeviceRegistered : ALARM_DeviceUnregistered, params,
-		  registered ? 4 : 5);
+		  registered ? 5 : 7);
 }
 
 struct cm_station_line *cm_station_line(const struct cm_station *s, const char *dn,

@@ -99,7 +99,8 @@ struct cm_station_remote {
 };
 
 struct cm_station {
-	char *name; /* the process's label */
+	char *name;	   /* the process's label */
+	char *description; /* as it was at registration; may be NULL */
 	/* NULL: it has no screen. why: 0, or why the user's wish was refused. */
 	void (*show_forward)(struct sdl_process *self, const struct cm_station_line *line,
 			     uint32_t why);
@@ -112,6 +113,7 @@ struct cm_station {
 	uint32_t lines_n;
 	uint32_t answers; /* of lines, still to come on the way out */
 	uint32_t model;
+	uint32_t profile; /* DeviceConfig.profile at registration */
 	uint32_t generation;
 	uint8_t kind; /* DeviceKind */
 	bool dormant; /* see cti_station_update() */

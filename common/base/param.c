@@ -7,6 +7,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/alarm_level.h"
+
 enum { FIXED, SCALED };
 /* PARAM_STRING is the unit of every text; the column of the table is about numbers only. */
 static const struct param_def defs[PARAM_IDS] = {
@@ -159,6 +161,13 @@ static int parse_text(struct param_set *set, enum param_id id, const char *text,
 	if (id == PARAM_TLS_MIN_VERSION &&
 	    (strlen(text) != 3 || !strstr("1.0 1.1 1.2 1.3", text) || text[1] != '.')) {
 		snprintf(why, why_size, "%s must be 1.0, 1.1, 1.2 or 1.3", defs[id].name);
+		return -1;
+	}
+	if (id == PARAM_ALARM_EVENT_LEVEL && alarm_level_by_name(text) == ALARM_LEVELS) {
+		snprintf(why, why_size,
+			 "%s must be Emergency, Alert, Critical, Error, Warning, Notice, "
+			 "Informational, Debug or All",
+			 defs[id].name);
 		return -1;
 	}
 	for (const char *s = text; *s; s++) {

@@ -445,6 +445,7 @@ struct db_device {
 	bool enbloc;		    /* the simulated phone sends a whole number at once */
 	bool extension_mobility;
 	bool logged_in, hunt_logout; /* see db_login.h; db_each_device does not set these */
+	uint32_t profile;	     /* while logged in, a hash of the device profile's pkid */
 };
 /* DB_ENOTFOUND if there is none; free with db_device_free on success. While a user is logged in, a
  * phone has the lines of the device profile. */

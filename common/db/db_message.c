@@ -131,6 +131,9 @@ void db_device_config_make(struct db_device_config *config, struct db_device *de
 	m->has_encrypted = dev->transport == DB_TRANSPORT_TLS;
 	m->encrypted = m->has_encrypted;
 	m->digest_user = given(dev->outside_user);
+	m->description = given(dev->description);
+	m->has_profile = dev->logged_in;
+	m->profile = dev->profile;
 	make_dial_rules(config, dev);
 	m->group = config->group;
 	m->n_group = (size_t)dev->group.n_members;

@@ -1,4 +1,5 @@
 /* Readers: configuration as the programs need it. */
+#include "common/base/hash.h"
 #include "common/base/discard.h"
 #include "common/base/node_name.h"
 #include "common/base/phone_model.h"
@@ -213,6 +214,7 @@ static int query_device(struct db *db, const char *name, bool own, struct db_dev
 	/* The statement stays active, so that the others share its read transaction. */
 	read_device(stmt, dev);
 	dev->logged_in = db_column_text(stmt, 18) != NULL;
+	dev->profile = dev->logged_in ? (uint32_t)hash64_text(0, db_column_text(stmt, 18)) : 0;
 	dev->hunt_logout = sqlite3_column_int(stmt, 19);
 	rc = read_members(db, db_column_text(stmt, 12), &dev->group);
 	if (!rc)

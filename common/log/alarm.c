@@ -39,15 +39,13 @@ const struct alarm_def *alarm_def(enum alarm_id id)
 
 const char *alarm_facility_name(enum alarm_facility facility)
 {
-	switch (facility) {
-	case ALARM_UC_CTI:
-		return "UC_CTI";
-	case ALARM_UC_CALLMANAGER:
-		return "UC_CALLMANAGER";
-	case ALARM_UC_GENERIC:
-		return "UC_GENERIC";
-	}
-	return "UC_UNKNOWN";
+	static const char *const names[] = {
+		[ALARM_UC_CTI] = "UC_CTI",	   [ALARM_UC_CALLMANAGER] = "UC_CALLMANAGER",
+		[ALARM_UC_GENERIC] = "UC_GENERIC", [ALARM_UC_SERVICEMANAGER] = "UC_SERVICEMANAGER",
+		[ALARM_UC_CDRREP] = "UC_CDRREP",   [ALARM_UC_IMS] = "UC_IMS",
+	};
+
+	return names[facility];
 }
 
 enum alarm_id alarm_by_name(const char *name)
@@ -149,6 +147,12 @@ void alarm_origin_init(struct alarm_origin *origin, const char *app, const char 
 	at += write_param(origin->text + at, "ClusterID", cluster);
 	at += write_param(origin->text + at, "NodeID", node);
 	origin->len = at + write_text(origin->text + at, ": ");
+}
+
+void alarm_origin_mark_router(struct alarm_origin *origin)
+{
+	origin->len -= strlen(": ");
+	origin->len += write_text(origin->text + origin->len, "[Router=SRST]: ");
 }
 
 size_t alarm_format(char line[ALARM_LINE_MAX], enum alarm_id id, const struct alarm_origin *origin,

@@ -16,6 +16,8 @@
 #define ALARM_VALUE_MAX	 128
 #define ALARM_LINE_MAX	 2048
 
+#define ALARM_SERVICE_MANAGER "Cisco Service Manager" /* an AppID */
+
 /* Enumerators bear the alarms' names as they stand: ALARM_SDLLinkOOS. */
 enum alarm_id {
 #define ALARM(number, name, ...) ALARM_##name = (number),
@@ -31,6 +33,9 @@ enum alarm_facility {
 	ALARM_UC_CTI,
 	ALARM_UC_CALLMANAGER,
 	ALARM_UC_GENERIC,
+	ALARM_UC_SERVICEMANAGER,
+	ALARM_UC_CDRREP,
+	ALARM_UC_IMS,
 };
 
 struct alarm_def {
@@ -50,12 +55,14 @@ struct alarm_param {
 /* The part of the line that names the program. It is formatted once for all of its alarms. */
 struct alarm_origin {
 	size_t len;
-	char text[3 * ALARM_VALUE_MAX + sizeof("[AppID=][ClusterID=][NodeID=]: ")];
+	char text[3 * ALARM_VALUE_MAX + sizeof("[AppID=][ClusterID=][NodeID=][Router=SRST]: ")];
 };
 
 /* `app` is "Cisco CallManager" or "Cisco CTIManager". */
 void alarm_origin_init(struct alarm_origin *origin, const char *app, const char *cluster,
 		       const char *node);
+/* Adds the parameter Router=SRST, which keeps the alarms out of syslog. */
+void alarm_origin_mark_router(struct alarm_origin *origin);
 
 const struct alarm_def *alarm_def(enum alarm_id id);
 const char *alarm_facility_name(enum alarm_facility facility);
@@ -78,7 +85,7 @@ struct alarm_line {
 	int severity;
 	const char *name;
 	const char *text;
-	struct alarm_param params[ALARM_PARAMS_MAX + 3]; /* AppID, ClusterID, NodeID among them */
+	struct alarm_param params[ALARM_PARAMS_MAX + 4]; /* with those of the origin */
 	size_t params_n;
 	char bytes[ALARM_LINE_MAX];
 };

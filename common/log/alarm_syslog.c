@@ -4,13 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/base/cause.h"
 #include "common/base/quick_text.h"
+#include "common/base/same_text.h"
+#include "common/base/srst.h"
+#include "common/log/alarm_cucm.h"
 
-enum { LOCAL7 = 23, INFORMATIONAL = 6 };
-
-#define MODEL_CTI_PORT	  "72"
-#define MODEL_ROUTE_POINT "73"
+enum { LOCAL7 = 23 };
 
 struct output {
 	char *bytes;
@@ -48,64 +47,6 @@ static void put_value(struct output *out, const char *value)
 	put_n(out, escaped, alarm_escape(escaped, value));
 }
 
-static bool is_integer(const char *text)
-{
-	const char *digits = text + (*text == '-');
-
-	return *digits && !digits[strspn(digits, "0123456789")];
-}
-
-/* CUCM has separate alarms for phones. */
-static enum alarm_id cucm_alarm(const struct alarm_line *alarm)
-{
-	const char *model = alarm_value(alarm, "DeviceType");
-
-	if (!model || !strcmp(model, MODEL_CTI_PORT) || !strcmp(model, MODEL_ROUTE_POINT))
-		return alarm->id;
-	if (alarm->id == ALARM_DeviceRegistered)
-		return ALARM_EndPointRegistered;
-	return alarm->id == ALARM_DeviceUnregistered ? ALARM_EndPointUnregistered : alarm->id;
-}
-
-/* The number of a reason that the alarm gives by name, or -1. */
-static int reason_number(const struct alarm_line *alarm)
-{
-	static const struct {
-		const char *name;
-		enum cause cause;
-	} hunts[] = {
-		{ "Busy", CAUSE_CALL_USERBUSY },
-		{ "NoAnswer", CAUSE_CALL_NOANSWERFROMUSER },
-		{ "NotAvailable", CAUSE_CALL_TEMPORARYFAILURE },
-	};
-	const char *name = alarm_value(alarm, "Reason");
-	int number;
-
-	if (!name)
-		return -1;
-	if (alarm->id == ALARM_DeviceUnregistered)
-		return cause_by_name(CAUSE_UNREG, name, &number) == 0 ? number
-								      : CAUSE_UNREG_UNKNOWN;
-	if (alarm->id == ALARM_EndPointTransientConnection)
-		return cause_by_name(CAUSE_REGFAIL, name, &number) == 0 ? number
-									: CAUSE_REGFAIL_UNKNOWN;
-	for (size_t i = 0; i < sizeof(hunts) / sizeof(hunts[0]); i++)
-		if (alarm->id == ALARM_HuntListExhausted && !strcmp(name, hunts[i].name))
-			return (int)hunts[i].cause;
-	return -1;
-}
-
-static int severity_of(enum alarm_id id, int reason)
-{
-	const bool ordered = reason == CAUSE_UNREG_CALLMANAGER_RESET ||
-			     reason == CAUSE_UNREG_CALLMANAGER_RESTART ||
-			     reason == CAUSE_UNREG_DEVICE_INITIATED_RESET;
-
-	if (ordered && (id == ALARM_DeviceUnregistered || id == ALARM_EndPointUnregistered))
-		return INFORMATIONAL;
-	return alarm_def(id)->severity;
-}
-
 static void put_header(struct output *out, const struct alarm_stamp *stamp, const char *host,
 		       int severity)
 {
@@ -127,66 +68,81 @@ static void put_header(struct output *out, const struct alarm_stamp *stamp, cons
 	put(out, " UTC : ");
 }
 
-static void put_parameter(struct output *out, const struct alarm_line *alarm, const char *model,
-			  struct alarm_param p)
+static void put_parameter(struct output *out, const char *name, const char *value)
 {
-	const char *bar = strchr(p.value, '|');
-
-	if (model && !strcmp(p.name, "Model"))
-		return;
-	if (model && !strcmp(p.name, "DeviceType"))
-		p.value = model;
-	/* CUCM shows a handle without its node. */
-	if (bar && (!strcmp(p.name, "DeviceId") || !strcmp(p.name, "LineId")))
-		p.value = bar + 1;
-	/* CUCM spells it this way in this one alarm. */
-	if (alarm->id == ALARM_CtiProviderOpenFailure && !strcmp(p.name, "IPAddress"))
-		p.name = "IPaddress";
 	put(out, "[");
-	put(out, p.name);
+	put(out, name);
 	put(out, "=");
-	put_value(out, p.value);
+	put_value(out, value ? value : "");
 	put(out, "]");
 }
 
-int alarm_syslog(char out[ALARM_SYSLOG_MAX], const char *stamped)
+/* A CUCM cluster has SDL links only between its nodes, and a router is not one of them. */
+static bool is_about_the_simulator(const struct alarm_line *alarm)
+{
+	const char *peer = alarm_value(alarm, "RemoteNodeID");
+
+	return alarm_value(alarm, "Router") || (peer && strtol(peer, NULL, 10) >= SRST_NODE_FIRST);
+}
+
+static bool is_rehome_only(enum alarm_id id)
+{
+	return id == ALARM_CtiUserGroupMissing || id == ALARM_CDRWriteFailed ||
+	       id == ALARM_EMRequestRefused || id == ALARM_OutsideAddressRefused;
+}
+
+static int destinations(const struct alarm_cucm *cucm, const char *app, enum alarm_level level)
+{
+	const bool endpoint = !strncmp(alarm_def(cucm->id)->name, "EndPoint", strlen("EndPoint"));
+
+	if (level == ALARM_LEVEL_ALL)
+		return ALARM_TO_SERVER | ALARM_TO_CISCO_SYSLOG |
+		       (endpoint ? ALARM_TO_ALTERNATE_SYSLOG : 0);
+	if (is_rehome_only(cucm->id))
+		return 0;
+	if (cucm->severity < (int)level)
+		return ALARM_TO_SERVER |
+		       (endpoint ? ALARM_TO_ALTERNATE_SYSLOG : ALARM_TO_CISCO_SYSLOG);
+	/* The Service Manager has no level of its own. */
+	return same_text(app, ALARM_SERVICE_MANAGER) ? ALARM_TO_CISCO_SYSLOG : 0;
+}
+
+int alarm_syslog(char out[ALARM_SYSLOG_MAX], const char *stamped, enum alarm_level level)
 {
 	struct output line = { out, 0 };
-	const char *detail = NULL, *model;
+	const struct alarm_def *def;
 	struct alarm_stamp stamp;
 	struct alarm_line alarm;
-	enum alarm_id id;
-	int reason;
+	struct alarm_cucm cucm;
+	const char *node, *app;
+	int to;
 
 	out[0] = '\0';
 	if (alarm_parse(&alarm, alarm_unstamp(stamped, &stamp)) < 0 || !stamp.time[0] ||
-	    alarm.id == ALARM_IDS || !alarm_value(&alarm, "NodeID"))
+	    alarm.id == ALARM_IDS || !(node = alarm_value(&alarm, "NodeID")))
 		return -1;
-	id = cucm_alarm(&alarm);
-	reason = reason_number(&alarm);
-	model = alarm_value(&alarm, "Model");
-	put_header(&line, &stamp, alarm_value(&alarm, "NodeID"), severity_of(id, reason));
+	alarm_to_cucm(&cucm, &alarm);
+	def = alarm_def(cucm.id);
+	app = def->facility == ALARM_UC_CDRREP ? "Cisco CDR Agent" : alarm_value(&alarm, "AppID");
+	if (is_about_the_simulator(&alarm) || !(to = destinations(&cucm, app, level)))
+		return 0;
+	put_header(&line, &stamp, node, cucm.severity);
 	put(&line, "%");
-	put(&line, alarm.facility);
-	put_number(&line, "-", (uint64_t)severity_of(id, reason), "-");
-	put(&line, alarm_def(id)->name);
+	put(&line, alarm_facility_name(def->facility));
+	put_number(&line, "-", (uint64_t)cucm.severity, "-");
+	put(&line, def->name);
 	put(&line, ": %");
-	for (size_t i = 0; i < alarm.params_n; i++) {
-		const struct alarm_param p = alarm.params[i];
-
-		if (strcmp(p.name, "Reason") != 0 || is_integer(p.value))
-			put_parameter(&line, &alarm, model, p);
-		else if (reason >= 0)
-			put_number(&line, "[Reason=", (uint64_t)reason, "]");
-		else
-			detail = p.value;
-	}
+	for (size_t i = 0; i < cucm.params_n; i++)
+		put_parameter(&line, cucm.params[i].name, cucm.params[i].value);
+	put_parameter(&line, "AppID", app);
+	put_parameter(&line, "ClusterID", alarm_value(&alarm, "ClusterID"));
+	put_parameter(&line, "NodeID", node);
 	put(&line, ": ");
-	put(&line, alarm_def(id)->text);
-	if (detail) {
+	put(&line, def->text);
+	if (cucm.detail) {
 		put(&line, ": ");
-		put_value(&line, detail);
+		put_value(&line, cucm.detail);
 	}
 	out[line.length] = '\0';
-	return 0;
+	return to;
 }

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/srst.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/link/link.h"
@@ -106,6 +107,8 @@ struct sdl_program *sdl_program_new(const struct sdl_config *config, int64_t now
 			  : config->app == SDL_APP_CALLMANAGER ? "Cisco CallManager"
 							       : p->name,
 			  p->cluster_id, p->name);
+	if (srst_is_router(config->node))
+		alarm_origin_mark_router(&p->origin);
 	arena_init(&p->arena);
 	note_beginning(p);
 	p->links = links_new(p);

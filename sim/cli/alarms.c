@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/db/db.h"
 #include "common/log/alarm_stamp.h"
 #include "common/log/alarm_syslog.h"
 #include "sdl/log_file.h"
@@ -24,19 +25,22 @@
 struct listing {
 	struct sdl_log_reader log;
 	bool json, syslog;
+	struct db *db;			    /* NULL if the output has no syslog lines */
+	enum alarm_level level;		    /* as it was last read from db */
 	const char *filter, *device, *node; /* device: the filter, with a number resolved */
 	int severity;			    /* the highest number to show; -1 = any */
 	json_t *array;			    /* NULL unless the output is one JSON array */
 	size_t shown;
 };
 
-static json_t *alarm_json(const char *stamped)
+static json_t *alarm_json(const struct listing *l, const char *stamped)
 {
 	char syslog[ALARM_SYSLOG_MAX];
 	struct alarm_stamp stamp;
 	const char *line = alarm_unstamp(stamped, &stamp);
 	struct alarm_line a;
 	json_t *params, *alarm;
+	int to;
 
 	if (alarm_parse(&a, line) < 0)
 		return json_pack("{s:o}", "text", sim_json_text(line));
@@ -46,9 +50,10 @@ static json_t *alarm_json(const char *stamped)
 	alarm = json_pack("{s:o, s:i, s:o, s:o, s:o}", "facility", sim_json_text(a.facility),
 			  "severity", a.severity, "name", sim_json_text(a.name), "parameters",
 			  params, "text", sim_json_text(a.text));
-	if (alarm_syslog(syslog, stamped) == 0) {
+	if ((to = alarm_syslog(syslog, stamped, l->level)) >= 0) {
 		json_object_set_new(alarm, "time", json_string(stamp.time));
-		json_object_set_new(alarm, "syslog", sim_json_text(syslog));
+		json_object_set_new(alarm, "syslog",
+				    sim_json_text(to & ALARM_TO_SERVER ? syslog : ""));
 	}
 	return alarm;
 }
@@ -65,11 +70,14 @@ static bool is_selected(const struct listing *l, const char *stamped)
 	char syslog[ALARM_SYSLOG_MAX];
 	struct alarm_stamp stamp;
 	const char *line = alarm_unstamp(stamped, &stamp), *node;
+	const int to = l->syslog ? alarm_syslog(syslog, stamped, l->level) : -1;
 	struct alarm_line a;
 
+	if (to >= 0 && !(to & ALARM_TO_SERVER))
+		return false;
 	if (!l->filter && !l->node && l->severity < 0)
 		return true;
-	if (l->syslog && !l->json && alarm_syslog(syslog, stamped) == 0)
+	if (to >= 0 && !l->json)
 		line = strstr(syslog, ": %UC_") + 2;
 	if (alarm_parse(&a, line) < 0 || (l->severity >= 0 && a.severity > l->severity))
 		return false;
@@ -86,17 +94,21 @@ static void print_alarm(struct listing *l, const char *stamped)
 {
 	l->shown++;
 	if (l->array)
-		json_array_append_new(l->array, alarm_json(stamped));
+		json_array_append_new(l->array, alarm_json(l, stamped));
 	else if (l->json)
-		sim_json_print_line(stdout, alarm_json(stamped));
+		sim_json_print_line(stdout, alarm_json(l, stamped));
 	else
-		sim_alarm_log_write(stdout, stamped,
-				    l->syslog ? SIM_ALARM_SYSLOG : SIM_ALARM_PLAIN);
+		sim_alarm_log_write(stdout, stamped, l->syslog ? SIM_ALARM_SYSLOG : SIM_ALARM_PLAIN,
+				    l->level);
 }
 
 static int print_new_alarms(struct listing *l, struct sim_error *err)
 {
-	for (const char *line; (line = sdl_log_next(&l->log));)
+	const char *line = sdl_log_next(&l->log);
+
+	if (line && l->db && sim_alarm_level_read(l->db, &l->level, err) < 0)
+		return -1;
+	for (; line; line = sdl_log_next(&l->log))
 		if (is_selected(l, line))
 			print_alarm(l, line);
 	return errno ? sim_fail(err, SIM_UNKNOWN, "%s: %s", l->log.path, strerror(errno)) : 0;
@@ -138,15 +150,18 @@ static int read_severity(struct listing *l, const struct sim_command *command,
 }
 
 /* l->device borrows from *t. */
-static int read_names(struct listing *l, const char *dir, struct sim_topology **t,
-		      struct sim_error *err)
+static int open_database(struct listing *l, const char *dir, struct sim_topology **t,
+			 struct sim_error *err)
 {
 	char path[SIM_RUN_DIR_SIZE + 16];
+	struct db_error e = { 0 };
 	struct sim_nearest near;
 
+	snprintf(path, sizeof(path), "%s/cluster.db", dir);
+	if ((l->syslog || l->json) && db_open(&l->db, path, DB_READ_ONLY, &e) < 0)
+		return sim_fail_db(err, NULL, &e);
 	if (!l->node && !l->filter)
 		return 0;
-	snprintf(path, sizeof(path), "%s/cluster.db", dir);
 	if (sim_topology_read_only(t, path, err) < 0)
 		return -1;
 	if (l->node && !sim_server_number(*t, l->node))
@@ -155,14 +170,16 @@ static int read_names(struct listing *l, const char *dir, struct sim_topology **
 	return l->filter ? sim_device_resolve(*t, NULL, &l->device, err) : 0;
 }
 
-static void warn_of_no_match(const char *filter)
+static void warn_of_no_match(const struct listing *l)
 {
+	const char *filter = l->filter;
 	struct sim_nearest near;
 
 	sim_nearest_begin(&near, filter);
 	for (enum alarm_id id = 0; id < ALARM_IDS; id++)
 		sim_nearest_try(&near, alarm_def(id)->name);
-	fprintf(stderr, "rehome: no alarm matches '%s'%s\n", filter,
+	fprintf(stderr, "rehome: no alarm matches '%s'%s%s\n", filter,
+		l->syslog && l->level != ALARM_LEVEL_ALL ? " at this Alarm Event Level" : "",
 		alarm_by_name(filter) == ALARM_IDS ? sim_nearest_hint(&near) : "");
 }
 
@@ -184,7 +201,7 @@ int sim_cmd_alarms(struct sim_command *command, struct sim_error *err)
 	    sim_run_dir_find(dir, sim_cluster_name(command->cluster), err) < 0)
 		return -1;
 	snprintf(path, sizeof(path), "%s/alarms.log", dir);
-	result = read_names(&l, dir, &topology, err);
+	result = open_database(&l, dir, &topology, err);
 	if (result == 0) {
 		if (sdl_log_has_lost(path))
 			fputs(SDL_LOG_LOST, l.json || l.syslog ? stderr : stdout);
@@ -196,8 +213,9 @@ int sim_cmd_alarms(struct sim_command *command, struct sim_error *err)
 	if (result == 0 && following)
 		result = follow(&l, dir, err);
 	else if (result == 0 && l.filter && !l.shown)
-		warn_of_no_match(l.filter);
+		warn_of_no_match(&l);
 	sdl_log_close(&l.log);
+	db_close(&l.db);
 	sim_topology_destroy(&topology);
 	return result;
 }

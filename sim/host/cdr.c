@@ -47,10 +47,12 @@ static void due(struct sim_cdr *cdr, int64_t at_ns)
 static bool raise_alarm(struct sim_host *host, uint8_t node, enum alarm_id id, const char *reason)
 {
 	struct sim_program *p = sim_host_program_at(host, node, SDL_APP_CALLMANAGER);
-	CdrAlarm ind = { PROTOBUF_C_MESSAGE_INIT(&cdr_alarm__descriptor), id, (char *)reason, NULL,
-			 NULL };
+	CdrAlarm ind = CDR_ALARM__INIT;
 	struct sim_error err;
 
+	ind.alarm = id;
+	ind.reason = (char *)reason;
+	ind.publisher = (char *)host->options.topology->nodes[sim_host_publisher(host) - 1].name;
 	return p && p->state == SIM_READY &&
 	       sim_host_post(host, p, CM_CC, SIG_CdrAlarmInd, &ind, &err) == 0;
 }

@@ -1,3 +1,4 @@
+#include "sim/host/service_alarm.h"
 #include "sim/host/host_private.h"
 #include "sim/host/login.h"
 
@@ -56,7 +57,7 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 	bool phones = t->gateways_n || t->media_resources_n;
 
 	assert(ops->start && ops->kill && ops->term && ops->freeze && ops->thaw && ops->post &&
-	       ops->now && ops->turn && ops->poke && ops->alarms);
+	       ops->now && ops->turn && ops->poke && ops->alarms && ops->alarm);
 	host->ops = ops;
 	host->options = *options;
 	host->first = t;
@@ -499,6 +500,7 @@ void sim_host_ended(struct sim_host *host, struct sim_program *program, struct s
 	    (!sim_host_spawned(host, program) || sim_killed_by(program, SIGKILL)))
 		program->died_ns = sim_host_now(host);
 	program->overload_ms = 0;
+	sim_service_ended(host, program);
 	sim_outside_cut_ended(host, program);
 	sim_host_state(host, program, SIM_DOWN);
 	if (!program->ordered && !host->broken)

@@ -60,6 +60,8 @@ struct sim_host_ops { /* those that one host has not are NULL there */
 	uint64_t (*hash)(const struct sim_host *host);
 	uint64_t (*signals)(const struct sim_host *host);
 	char *(*alarms)(struct sim_host *host);
+	/* Stamps one of the host's own alarms and appends it to the log. */
+	void (*alarm)(struct sim_host *host, uint64_t sequence, const char *line);
 	void (*end)(struct sim_host *host); /* NULL = destroy does it */
 	/* Names of programs that are of another build; false: none. */
 	bool (*differ)(struct sim_host *host, char *names, size_t size);
@@ -196,6 +198,7 @@ struct sim_host {
 	sim_listener *listener;
 	void *listener_arg;
 	uint64_t fault_seq;
+	uint64_t service_alarms[SDL_NODES_MAX + 1]; /* how many each node has raised */
 	uint32_t command; /* identifies the fault or configuration command that is running, or 0 */
 	uint32_t trials;  /* see calls_try() */
 	/* Real host, for a twin (sim/verb/twin.h): what it must repeat, when the cluster became ready, and

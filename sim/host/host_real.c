@@ -17,6 +17,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "common/log/alarm_stamp.h"
 #include "common/db/db_cluster.h"
 #include "common/base/checked.h"
 #include "common/db/db_bulk.h"
@@ -129,6 +130,25 @@ static char *real_alarms(struct sim_host *host)
 	if (!text)
 		text = checked_strdup("");
 	return text;
+}
+
+static void real_alarm(struct sim_host *host, uint64_t sequence, const char *line)
+{
+	char path[256], stamped[ALARM_STAMPED_MAX];
+	struct timespec now;
+	size_t len;
+	int fd;
+
+	clock_gettime(CLOCK_REALTIME, &now);
+	len = alarm_stamp(stamped, (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000, sequence,
+			  line);
+	stamped[len++] = '\n';
+	snprintf(path, sizeof(path), "%s/alarms.log", host->options.dir);
+	fd = sdl_log_open(path);
+	if (fd < 0 || write(fd, stamped, len) < 0)
+		fprintf(stderr, "rehome: cannot write %s: %s\n", path, strerror(errno));
+	if (fd >= 0)
+		close(fd);
 }
 
 static bool all_down(void *arg)
@@ -254,6 +274,7 @@ static const struct sim_host_ops real_ops = {
 	.fd = real_fd,
 	.poke = real_poke,
 	.alarms = real_alarms,
+	.alarm = real_alarm,
 	.end = end_all,
 	.differ = real_differ,
 	.up = sim_relay_start,

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "callmanager/base/callmanager.h"
+#include "common/log/alarm_stamp.h"
 #include "common/db/db_cluster.h"
 #include "common/base/checked.h"
 #include "common/base/srst.h"
@@ -421,6 +422,14 @@ static void on_alarm(void *arg, int program, const char *line)
 	v->alarms_n += n + 1;
 }
 
+static void virtual_alarm(struct sim_host *host, uint64_t sequence, const char *line)
+{
+	char stamped[ALARM_STAMPED_MAX];
+
+	alarm_stamp(stamped, ALARM_VIRTUAL_START_MS + sim_host_now(host) / 1000000, sequence, line);
+	on_alarm(virtual_of(host), -1, stamped);
+}
+
 static void on_stepped(void *arg)
 {
 	struct host_virtual *v = arg;
@@ -570,6 +579,7 @@ static const struct sim_host_ops virtual_ops = {
 	.running = virtual_running,
 	.signals = virtual_signals,
 	.alarms = virtual_alarms,
+	.alarm = virtual_alarm,
 	.destroy = virtual_destroy,
 };
 

@@ -117,49 +117,72 @@ static void write_trace(const struct node_logs *l, const struct node_log *log, F
 
 /* ---- alarms ---- */
 
-/* Keeps this node's lines of the cluster's log. */
+/* The files have a prefix in place of the <priority> that a syslog server gets. */
+static void put_alarm(const struct node_logs *l, struct node_log *log, FILE *out, const char *sent,
+		      struct tm *tm)
+{
+	char date[32], *text;
+	const long priority = strtol(sent + 1, &text, 10);
+
+	strftime(date, sizeof(date), "%b %e %T", tm);
+	fprintf(out, "%s %s local7 %ld : %s\n", date, l->name, priority % 8, text + 1);
+	log->last = timegm(tm);
+	if (!log->first)
+		log->first = log->last;
+}
+
+/* Divides this node's lines of the cluster's log between the two files. */
 static int add_alarms(struct node_logs *l, struct sim_error *err)
 {
+	static const struct {
+		const char *path;
+		enum node_log_kind kind;
+		enum alarm_destination destination;
+	} files[] = {
+		{ "syslog/CiscoSyslog", NODE_LOG_ALARMS, ALARM_TO_CISCO_SYSLOG },
+		{ "syslog/AlternateSyslog", NODE_LOG_ENDPOINT_ALARMS, ALARM_TO_ALTERNATE_SYSLOG },
+	};
 	char path[PATH_MAX], *all, *rest;
-	struct node_log *log;
-	size_t size;
-	FILE *out;
+	size_t sizes[2];
+	FILE *out[2];
 
 	snprintf(path, sizeof(path), "%s/alarms.log", l->dir ? l->dir : "");
 	rest = all = l->dir ? sdl_log_read(path) : sim_host_alarm_log(l->simulated);
 	if (!all)
 		return sim_fail(err, SIM_FAILED, "cannot read the alarms: %s", strerror(errno));
-	log = add(l, NODE_LOG_ALARMS);
-	strcpy(log->path, "syslog/CiscoSyslog");
-	out = checked_memstream(&l->alarms, &size);
-	if (!strncmp(all, SDL_LOG_LOST, strlen(SDL_LOG_LOST)))
-		fputs(SDL_LOG_LOST, out);
+	for (size_t i = 0; i < 2; i++) {
+		snprintf(add(l, files[i].kind)->path, NODE_LOG_PATH_SIZE, "%s", files[i].path);
+		out[i] = checked_memstream(&l->alarms[i], &sizes[i]);
+		if (!strncmp(all, SDL_LOG_LOST, strlen(SDL_LOG_LOST)))
+			fputs(SDL_LOG_LOST, out[i]);
+	}
 	for (const char *line, *node; (line = strsep(&rest, "\n"));) {
-		char sent[ALARM_SYSLOG_MAX], date[32], *text;
+		char sent[ALARM_SYSLOG_MAX];
 		struct alarm_stamp stamp;
 		struct alarm_line a;
 		struct tm tm = { 0 };
-		long priority;
+		int to;
 
 		if (alarm_parse(&a, alarm_unstamp(line, &stamp)) < 0 ||
 		    !(node = alarm_value(&a, "NodeID")) || strcmp(node, l->name) != 0)
 			continue;
-		if (alarm_syslog(sent, line) < 0 || !strptime(stamp.time, "%Y-%m-%dT%T", &tm)) {
-			fprintf(out, "%s\n", line);
+		if ((to = alarm_syslog(sent, line, l->level)) < 0 ||
+		    !strptime(stamp.time, "%Y-%m-%dT%T", &tm)) {
+			fprintf(out[0], "%s\n", line);
 			continue;
 		}
-		/* The file has a prefix in place of the <priority> that a syslog server gets. */
-		priority = strtol(sent + 1, &text, 10);
-		strftime(date, sizeof(date), "%b %e %T", &tm);
-		fprintf(out, "%s %s local7 %ld : %s\n", date, l->name, priority % 8, text + 1);
-		log->last = timegm(&tm);
-		if (!log->first)
-			log->first = log->last;
+		for (size_t i = 0; i < 2; i++)
+			if (to & (int)files[i].destination)
+				put_alarm(l, &l->logs[i], out[i], sent, &tm);
 	}
-	fclose(out);
 	free(all);
-	log->text = l->alarms;
-	log->to = size;
+	for (size_t i = 0; i < 2; i++) {
+		fclose(out[i]);
+		l->logs[i].text = l->alarms[i];
+		l->logs[i].to = sizes[i];
+		if (!l->logs[i].last)
+			l->logs[i].first = l->logs[i].last = l->now;
+	}
 	return 0;
 }
 
@@ -261,8 +284,6 @@ int node_logs_open(struct node_logs *l, struct sim_error *err)
 	l->now = l->dir ? time(NULL) : (sim_host_now(l->simulated) + l->epoch_ns) / SECOND_NS;
 	if (add_alarms(l, err) < 0)
 		return -1;
-	if (!l->logs[0].last)
-		l->logs[0].first = l->logs[0].last = l->now;
 	if (l->dir) {
 		add_folder(l, NODE_LOG_CALLMANAGER);
 		add_folder(l, NODE_LOG_CDR);
@@ -281,7 +302,8 @@ void node_logs_close(struct node_logs *l)
 	while (l->attached_n)
 		sdl_record_destroy(&l->attached[--l->attached_n]);
 	free(l->attached);
-	free(l->alarms);
+	free(l->alarms[0]);
+	free(l->alarms[1]);
 	free(l->logs);
 }
 

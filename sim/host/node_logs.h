@@ -10,6 +10,7 @@
 #include <stdint.h>
 #include <time.h>
 
+#include "common/base/alarm_level.h"
 #include "common/db/db.h"
 #include "sim/host/host.h"
 
@@ -22,6 +23,7 @@ enum node_log_kind {
 	NODE_LOG_CDR,		 /* has not reached the publisher */
 	NODE_LOG_CDR_REPOSITORY, /* only on the publisher */
 	NODE_LOG_ALARMS,
+	NODE_LOG_ENDPOINT_ALARMS,
 	NODE_LOG_KINDS
 };
 
@@ -42,6 +44,7 @@ struct node_logs {
 	char name[DB_NAME];
 	uint8_t node;
 	bool publisher;
+	enum alarm_level level;
 
 	struct node_log *logs; /* sorted by path */
 	size_t n;
@@ -50,7 +53,7 @@ struct node_logs {
 	int64_t epoch_ns;
 	struct sdl_record **attached;
 	size_t attached_n;
-	char *alarms;
+	char *alarms[2]; /* the two syslog files */
 };
 
 /* Lists the logs. With a directory, any thread or process may call it. Returns 0, or -1 with *err;

@@ -558,6 +558,7 @@ void bundle_begin(struct engine *e)
  * are written; it uses nothing but this struct. */
 struct alarm_files {
 	char *log;
+	enum alarm_level level;
 	FILE *files[SIM_ALARM_SYSLOG + 1]; /* by form */
 	char buffers[SIM_ALARM_SYSLOG + 1][1 << 16];
 	int error;
@@ -573,7 +574,7 @@ static void *write_alarms(void *arg)
 		if (!a->files[form])
 			continue;
 		setvbuf(a->files[form], a->buffers[form], _IOFBF, sizeof(a->buffers[form]));
-		sim_alarm_log_write(a->files[form], a->log, (enum sim_alarm_form)form);
+		sim_alarm_log_write(a->files[form], a->log, (enum sim_alarm_form)form, a->level);
 		if (ferror(a->files[form]))
 			a->error = errno;
 	}
@@ -586,6 +587,7 @@ static struct alarm_files *begin_alarms(const struct engine *e)
 	struct alarm_files *a = list(0, sizeof(*a));
 
 	a->log = sim_host_alarm_log(e->host);
+	a->level = sim_host_alarm_level(e->host);
 	a->files[SIM_ALARM_PLAIN] = open_in(e, "alarms.log");
 	a->files[SIM_ALARM_SYSLOG] = open_in(e, "alarms.syslog");
 	a->threaded = strnlen(a->log, THREAD_BYTES_MIN) == THREAD_BYTES_MIN &&

@@ -5,6 +5,7 @@
 
 #include "common/base/cause.h"
 #include "common/base/cti_error.h"
+#include "common/log/alarm_cucm.h"
 #include "common/msg/messages.h"
 #include "sim/base/nearest.h"
 #include "sim/script/names.h"
@@ -19,8 +20,8 @@
  * it sets. test_matchers compares the list with the sources. */
 static const char *const raised[ALARM_IDS] = {
 	[ALARM_ApplicationConnectionDropped] = CONNECTION,
-	[ALARM_CDRAgentSendFileFailed] = "Reason",
-	[ALARM_CDRAgentSendFileFailedContinues] = "Reason",
+	[ALARM_CDRAgentSendFileFailed] = "Reason, Publisher",
+	[ALARM_CDRAgentSendFileFailedContinues] = "Reason, Publisher",
 	[ALARM_CDRWriteFailed] = "Reason",
 	[ALARM_EMRequestRefused] = "Reason, DeviceName, UserID",
 	[ALARM_CMVersionMismatch] = "RemoteNodeID",
@@ -58,14 +59,17 @@ static const char *const raised[ALARM_IDS] = {
 	[ALARM_DBLException] = "ErrorCode, ExceptionString",
 	[ALARM_DbInfoError] = "DeviceName, Reason",
 	[ALARM_DbInfoTimeout] = "DeviceName, Reason",
-	[ALARM_DeviceRegistered] = "DeviceName, DeviceType, IPAddress, Protocol",
+	[ALARM_DeviceRegistered] = "DeviceName, DeviceType, IPAddress, Protocol, Description",
 	[ALARM_DeviceResetInitiated] = "DeviceName, DeviceType",
 	[ALARM_DeviceRestartInitiated] = "DeviceName, DeviceType",
-	[ALARM_DeviceUnregistered] = "DeviceName, DeviceType, IPAddress, Protocol, Reason",
+	[ALARM_DeviceUnregistered] =
+		"DeviceName, DeviceType, IPAddress, Protocol, Description, Reason, "
+		"ExactReason",
 	[ALARM_EndPointTransientConnection] = "DeviceName, DeviceType, IPAddress, Protocol, Reason",
 	[ALARM_HuntListExhausted] = "HuntListName, Reason",
 	[ALARM_InvalidQBEMessage] = "InstanceNumber, PDUNumber",
-	[ALARM_MediaResourceListExhausted] = "MediaResourceType, MediaResourceListName",
+	[ALARM_MediaResourceListExhausted] =
+		"MediaResourceType, MediaResourceListName, FullResource",
 	[ALARM_MGCPGatewayGainedComm] = "DeviceName",
 	[ALARM_MGCPGatewayLostComm] = "DeviceName",
 	[ALARM_MaxCallDurationTimeout] = "DeviceName, DirNum, CallId",
@@ -78,6 +82,9 @@ static const char *const raised[ALARM_IDS] = {
 	[ALARM_RouteListExhausted] = "RouteListName, Reason",
 	[ALARM_SDLLinkISV] = LINK,
 	[ALARM_SDLLinkOOS] = LINK,
+	[ALARM_ServiceFailed] = "ServiceName, Reason",
+	[ALARM_ServiceStarted] = "ServiceName, ProcessID",
+	[ALARM_ServiceStopped] = "ServiceName, ProcessID",
 	[ALARM_SIPStarted] = "DeviceName, IPAddress",
 	[ALARM_SIPStopped] = "DeviceName",
 	[ALARM_SIPTrunkISV] = "DeviceName, AvailableRemotePeers",
@@ -117,6 +124,11 @@ static const struct parameter {
 	{ "Cti", "AppID", CHOICE, .choices = "Cisco CTIManager" },
 	{ "DeviceRe", "AppID", CHOICE, .choices = "Cisco CallManager" },
 	{ "DeviceUnregistered", "AppID", CHOICE, .choices = "Cisco CallManager" },
+	{ "Service", "AppID", CHOICE, .choices = ALARM_SERVICE_MANAGER },
+	{ "Service", "ClusterID", .form = TEXT },
+	{ "", "ServiceName", CHOICE,
+	  .choices = "Cisco CallManager, Cisco CTIManager, Cisco AXL Web Service, "
+		     "Cisco WebDialer Web Service" },
 	{ "", "AppID", CHOICE, .choices = "Cisco CallManager, Cisco CTIManager" },
 	{ "", "ClusterID", NAME, .kind = NAME_CLUSTER },
 	{ "", "NodeID", NAME, .kind = NAME_NODE },
@@ -124,6 +136,10 @@ static const struct parameter {
 	{ "", "DeviceName", NAME, .kind = NAME_DEVICE },
 	{ "", "DirNum", NAME, .kind = NAME_NUMBER },
 	{ "", "LoginUserId", NAME, .kind = NAME_USER },
+	{ "", "Description", .form = TEXT },
+	{ "", "ExactReason", CHOICE, .choices = "emLoginLogout" },
+	{ "", "FullResource", .form = TEXT },
+	{ "", "Publisher", NAME, .kind = NAME_NODE },
 	{ "", "UserGroup", .form = TEXT },
 	{ "", "MediaResourceListName", .form = TEXT },
 	{ "", "MediaResourceType", CHOICE,
@@ -175,16 +191,13 @@ void matcher_check_alarm(lua_State *L, const char *name)
 {
 	enum alarm_id id = alarm_by_name(name);
 	struct sim_nearest near;
-	char like[64];
 
 	if (id != ALARM_IDS && raised[id])
 		return;
-	/* Phones have the Device alarms here. */
-	if (!strncmp(name, "EndPoint", 8))
-		snprintf(like, sizeof(like), "Device%.50s", name + 8);
-	else
-		snprintf(like, sizeof(like), "%.60s", name);
-	sim_nearest_begin(&near, like);
+	if (id != ALARM_IDS && alarm_raised_as(id) != id)
+		engine_blame(L, name, "%s is a name in syslog lines; did you mean '%s'?", name,
+			     alarm_def(alarm_raised_as(id))->name);
+	sim_nearest_begin(&near, name);
 	for (int i = 0; i < ALARM_IDS; i++)
 		sim_nearest_try(&near, raised[i] ? alarm_def((enum alarm_id)i)->name : NULL);
 	if (id == ALARM_IDS)
@@ -192,7 +205,7 @@ void matcher_check_alarm(lua_State *L, const char *name)
 			     name, sim_nearest_listed_by(&near, MATCHER_LIST_EVENTS));
 	engine_blame(L, name, "Rehome never raises the alarm %s%s", name,
 		     id == ALARM_CallManagerFailure
-			     ? "; its peers raise SDLLinkOOS"
+			     ? "; a crash raises ServiceFailed, and SDLLinkOOS at its peers"
 			     : sim_nearest_listed_by(&near, MATCHER_LIST_EVENTS));
 }
 

@@ -11,6 +11,7 @@
 #include "common/base/media_type.h"
 #include "common/base/phone_address.h"
 #include "common/db/db.h"
+#include "common/log/alarm_cucm.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/topology/topology.h"
@@ -75,12 +76,13 @@ static void set_status(struct sim_registration *r, enum sim_registration_status 
 	r->attempts += status != SIM_UNREGISTERED;
 }
 
-static int reason_of(const struct alarm_line *alarm, enum cause_set set)
+static int refusal_of(const struct alarm_line *alarm)
 {
 	const char *name = alarm_value(alarm, "Reason");
 	int reason;
 
-	return name && cause_by_name(set, name, &reason) == 0 ? reason : CAUSE_UNREG_UNKNOWN;
+	return name && cause_by_name(CAUSE_REGFAIL, name, &reason) == 0 ? reason
+									: CAUSE_REGFAIL_UNKNOWN;
 }
 
 void collector_device_alarm(struct collector_node *node, const struct alarm_line *alarm,
@@ -100,9 +102,9 @@ void collector_device_alarm(struct collector_node *node, const struct alarm_line
 	if (alarm->id == ALARM_DeviceRegistered)
 		set_status(r, SIM_REGISTERED, 0, time_ns);
 	else if (alarm->id == ALARM_DeviceUnregistered)
-		set_status(r, SIM_UNREGISTERED, reason_of(alarm, CAUSE_UNREG), time_ns);
+		set_status(r, SIM_UNREGISTERED, alarm_unregistration(alarm), time_ns);
 	else if (r->status != SIM_REGISTERED) /* a refused attempt leaves a registration in place */
-		set_status(r, SIM_REJECTED, reason_of(alarm, CAUSE_REGFAIL), time_ns);
+		set_status(r, SIM_REJECTED, refusal_of(alarm), time_ns);
 	if (address && strcmp(address, "0.0.0.0") != 0)
 		phone_address_text(name, address, r->address);
 	if (model)

@@ -173,7 +173,7 @@ static void add(struct sim_history *h, const struct sdl_record_entry *e, enum si
 		.len = e->payload_len,
 	};
 	if (kind == SIM_EVENT_ALARM)
-		event->to = (struct sdl_pid){ .node = e->node, .app = e->app };
+		event->to = (struct sdl_pid){ .node = e->to.node, .app = e->to.app };
 }
 
 /* A JTAPI event follows from the CTI event that was added last. */

@@ -14,6 +14,7 @@
 #define N(a) (sizeof(a) / sizeof((a)[0]))
 
 #define HUNTING	  "local c = cluster 'hunting'\n"
+#define MEDIA	  "local c = cluster 'media'\n"
 #define DIAL_PLAN "local c = cluster 'dial-plan'\n"
 #define IVR(device)                                                                                \
 	"local ivr = c:app('ivr', { ctimanagers = { 'ccm3' } })\n"                                 \
@@ -40,7 +41,7 @@ static void collect(void *arg, struct sim_run *run, struct sim_host *host,
 	sdl_trace_print(trace, host->logs[0].record, out);
 	sdl_trace_destroy(&trace);
 	fclose(out);
-	syslog_text = sim_alarm_log_as(log, SIM_ALARM_SYSLOG);
+	syslog_text = sim_alarm_log_as(log, SIM_ALARM_SYSLOG, sim_host_alarm_level(host));
 	plain = sim_host_alarms(host);
 	free(log);
 }
@@ -107,7 +108,7 @@ static const struct {
 	  "^<190>.* %UC_CALLMANAGER-6-EndPointUnregistered: .*\\[DeviceType=7]\\[Reason=9]",
 	  "^%UC_CALLMANAGER-4-DeviceUnregistered: .*\\[Reason=callManagerReset]" },
 	{ CLUSTER IVR("CTIP_6001") "c:reset 'CTIP_6001'\nadvance '5s'",
-	  "-6-DeviceUnregistered: .*\\[DeviceType=72]\\[Reason=9]", "Reason=callManagerReset" },
+	  "-6-EndPointUnregistered: .*\\[DeviceType=72]\\[Reason=9]", "Reason=callManagerReset" },
 	{ CLUSTER IVR("CTIRP_5000") "c:kill 'app:ivr'\nadvance '5s'",
 	  "^<188>.*-4-DeviceUnregistered: .*\\[DeviceType=73]\\[Reason=10]",
 	  "Reason=deviceUnregistered" },
@@ -117,24 +118,79 @@ static const struct {
 	  "ccm3: .*-6-CtiDeviceOpened: .*\\[DeviceId=[0-9]+]\\[DeviceType=7]",
 	  "DeviceType=SCCP phone" },
 	{ HUNTING "c:phone('1001'):call '7001'\nadvance '100s'",
-	  "-4-HuntListExhausted: %\\[HuntListName=Sales]\\[Reason=19]", "Reason=NoAnswer" },
+	  "-4-HuntListExhausted: %\\[HuntListName=Sales]\\[AppID.*: NoAnswer$", "Reason=NoAnswer" },
 	{ CLUSTER "c:restart 'ccm2:callmanager'\nadvance '30s'",
 	  "^<185>[0-9]+: ccm1: .*-1-SDLLinkOOS", "^%UC_CALLMANAGER-1-SDLLinkOOS" },
+	{ "local c = cluster 'hot-desks'\nc:phone('1001'):login 'alice'\nadvance '20s'",
+	  "-6-EndPointUnregistered: .*\\[Reason=19]", "\\[Reason=callManagerRestart]" },
+	{ CLUSTER "c:administer 'change phone SEP000000000003 --description Lobby'\n"
+		  "c:reset 'SEP000000000003'\nadvance '30s'\nc:kill 'phones'\nadvance '5s'",
+	  "\\[IPAddress=127.1.2.3].*\\[Description=Lobby]\\[Reason=6]\\[IPAddrAttributes=0]\\["
+	  "LastSignalReceived=",
+	  "\\[IPAddress=127.1.0.101].*\\[Description=Lobby]" },
+	{ MEDIA "c:kill 'phones'\nadvance '5s'",
+	  "-4-DeviceUnregistered: %\\[DeviceName=MTP_pub]\\[IPAddress=127.1.0.1]",
+	  "DeviceName=XCODE]\\[IPAddress=127.1.0.101]" },
+	{ "local c = cluster [[ return { nodes = { 'ccm1' }, groups = { g = { 'ccm1' } },\n"
+	  "pools = { p = 'g' },\n"
+	  "media_resources = { { 'MTP_pub', type = 'mtp', pool = 'p', capacity = 2 } },\n"
+	  "phones = { { 'SEP000000001001', count = 2, dn = '1001' },\n"
+	  "{ 'SEP000000001003', count = 2, dn = '1003', mtp_required = true } } } ]]\n"
+	  "c:talk('1001', '1003')\nc:talk('1002', '1004')",
+	  "-4-MtpNoMoreResourcesAvailable: %\\[MediaResourceListName=NULL_LIST]",
+	  "-MediaResourceListExhausted: .*\\[FullResource=MTP_pub]" },
+	{ "local c = cluster 'branch-office'\nc:fail_wan 'branch'\nadvance '5m'",
+	  "-3-EndPointUnregistered: ", "-DeviceRegistered: .*\\[Router=SRST]" },
 };
 
 START_TEST(syslog_lines_have_the_header_severities_and_numbers_of_cucm)
 {
 	static const char layout[] =
-		"^<1[89][0-9]>[0-9]+: ccm[123]: Jan 01 2025 10:[0-9]{2}:[0-9]{2}\\.[0-9]{3} UTC : "
-		"%UC_[A-Z]+-[0-7]-[A-Za-z]+: %(\\[[A-Za-z]+=[^]]*])*\\[AppID=Cisco [A-Za-z]+]"
-		"\\[ClusterID=StandAloneCluster]\\[NodeID=ccm[123]]: .+$";
+		"^<1[89][0-9]>[0-9]+: (ccm[123]|hq[12]?): Jan 01 2025 "
+		"10:[0-9]{2}:[0-9]{2}\\.[0-9]{3} UTC : "
+		"%UC_[A-Z]+-[0-7]-[A-Za-z]+: %(\\[[A-Za-z]+=[^]]*])*\\[AppID=Cisco [A-Za-z ]+]"
+		"\\[ClusterID=(StandAloneCluster)?]\\[NodeID=[a-z0-9]+]: .+$";
 
 	run_text(alarms[_i].scenario);
 	has(syslog_text, alarms[_i].syslog);
 	has(plain, alarms[_i].plain);
-	ck_assert_int_eq(count(syslog_text, layout), count(plain, "^%UC_"));
+	ck_assert_int_eq(count(syslog_text, layout),
+			 count(plain, "^%UC_") -
+				 count(plain, "\\[Router=|RemoteNodeID=([2-9][0-9]|101)]"));
+	ck_assert_int_eq(count(syslog_text, layout), count(syslog_text, "."));
+	ck_assert_int_eq(count(syslog_text, "srst|RemoteNodeID=[0-9]{2}"), 0);
 	ck_assert_int_eq(
-		count(syslog_text, "\\[(Reason|DeviceType|DeviceId|LineId)=-?[0-9]*[^]0-9-]"), 0);
+		count(syslog_text, "\\[(Reason|DeviceType|DeviceId|LineId)=-?[0-9]*[^]0-9-]"),
+		count(syslog_text, "-ServiceFailed"));
+	forget();
+}
+END_TEST
+
+START_TEST(a_crash_and_a_stop_raise_different_alarms_and_a_dead_node_raises_none)
+{
+	run_text(CLUSTER "c:kill 'ccm1:callmanager'\nc:term 'ccm1:ctimanager'\nc:kill 'ccm2'\n"
+			 "expect(c, 'ServiceFailed', { ServiceName = 'Cisco CallManager', NodeID = "
+			 "'ccm1' }, within '1s')\n"
+			 "c:power_off 'ccm3'\nc:start 'ccm1:callmanager'\nadvance '5s'");
+	has(syslog_text, "^<186>2: ccm1: .*%UC_SERVICEMANAGER-2-ServiceFailed: "
+			 "%\\[ServiceName=Cisco CallManager]");
+	has(syslog_text, "^<190>3: ccm1: .*-6-ServiceStopped: %\\[ServiceName=Cisco CTIManager]");
+	has(syslog_text, "^<190>4: ccm1: .*-6-ServiceStarted: .*CallManager]\\[ProcessID=2]");
+	ck_assert_int_eq(count(syslog_text, "-Service(Failed|Stopped)"), 2);
+	ck_assert_int_eq(count(syslog_text, "-ServiceStarted"), 7);
+	forget();
+}
+END_TEST
+
+START_TEST(the_level_error_hides_what_a_default_cucm_does_not_send)
+{
+	run_text("local c = cluster('three-nodes', { parameters = { ['Alarm Event Level'] = "
+		 "'Error' } })\n"
+		 "c:restart 'ccm1:callmanager'\nadvance '5m'");
+	has(syslog_text, "-1-SDLLinkOOS");
+	has(syslog_text, "-3-EndPointUnregistered");
+	ck_assert_int_eq(count(syslog_text, "%UC_[A-Z]+-[4-7]-"), 0);
+	has(plain, "-5-SDLLinkISV");
 	forget();
 }
 END_TEST
@@ -256,6 +312,8 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_LOOP(syslog_lines_have_the_header_severities_and_numbers_of_cucm, 0,
 			   N(alarms)),
+		SUITE_CASE(a_crash_and_a_stop_raise_different_alarms_and_a_dead_node_raises_none),
+		SUITE_CASE(the_level_error_hides_what_a_default_cucm_does_not_send),
 		SUITE_CASE(virtual_alarms_repeat_and_each_start_counts_from_zero),
 		SUITE_CASE(one_number_follows_a_call_over_nodes_and_into_ctimanager),
 		SUITE_LOOP(every_signal_of_a_leg_has_its_call_and_registrations_have_none, 0,

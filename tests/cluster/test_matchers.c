@@ -20,8 +20,8 @@ START_TEST(a_matcher_that_cannot_match_is_an_input_error)
 		{ "c, 'DeviceRegistered', { DeviceName = 'SEP00000000001' }",
 		  "'SEP000000000001'?" },
 		{ "c, 'DeviceRegistered', { Protocol = 'sip' }", "SCCP, SIP" },
-		{ "c, 'DeviceRegistered', { Description = 'x' }",
-		  "valid choices: AppID, ClusterID, DeviceName" },
+		{ "c, 'DeviceRegistered', { MACAddress = 'x' }",
+		  "valid choices: AppID, ClusterID, Description" },
 		{ "c, 'DeviceRegistered', { IPAddress = '127.1.0' }", "an address" },
 		{ "c, 'DeviceRegistered', { ClusterID = 'Standalone' }", "'StandAloneCluster'?" },
 		{ "c, 'DeviceUnregistered', { Reason = 'DeviceNoResponse' }",
@@ -157,8 +157,9 @@ END_TEST
 
 START_TEST(matchers_know_exactly_the_alarms_that_the_sources_raise)
 {
-	FILE *f =
-		popen("grep -rhoE --include='*.c' '\\bALARM_\\w+' callmanager ctimanager sdl", "r");
+	FILE *f = popen("grep -rhoE --include='*.c' '\\bALARM_\\w+' callmanager ctimanager sdl "
+			"sim/host/service_alarm.c",
+			"r");
 	bool raised[ALARM_IDS + 1] = { false };
 	char name[100];
 

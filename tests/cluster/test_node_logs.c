@@ -214,7 +214,7 @@ START_TEST(only_listed_names_can_be_downloaded)
 	managed_soap(m, "/controlcenterservice2/services/ControlCenterServicesEx",
 		     "<getFileDirectoryList><DirectoryPath>/var/log/active/syslog/</DirectoryPath>"
 		     "</getFileDirectoryList>");
-	ck_assert_str_eq(managed_xpath(m, "//getFileDirectoryListReturn"), "CiscoSyslog");
+	ck_assert_str_eq(managed_xpath(m, "//getFileDirectoryListReturn/item[2]"), "CiscoSyslog");
 	has(run("file view activelog ../cluster.db"), "no such file");
 	has(run("file list activelog cm/.."), "no such file");
 	free(trace);
@@ -255,6 +255,33 @@ START_TEST(files_are_listed_viewed_and_tailed)
 	ck_assert_ptr_null(strstr(response, "[NodeID=ccm1]"));
 	free(response);
 	free(last);
+}
+END_TEST
+
+START_TEST(a_level_of_cucm_moves_endpoint_alarms_to_their_own_file)
+{
+	static const char cisco[] = "file view activelog syslog/CiscoSyslog",
+			  alternate[] = "file view activelog syslog/AlternateSyslog";
+	struct db_error err;
+
+	restart_after_three_minutes();
+	managed_do(m, "kill", "target", "phones", NULL);
+	managed_wait(m, 1000);
+	has(run(cisco), "-6-EndPointRegistered");
+	has(run(alternate), "-6-EndPointRegistered");
+	ck_assert_int_eq(db_set_parameter(m->db, DB_SERVICE_ENTERPRISE, "Alarm Event Level",
+					  "Error", NULL, &err),
+			 0);
+	has(run(cisco), "-2-ServiceFailed");
+	has(shown, "-6-ServiceStarted");
+	ck_assert(!strstr(shown, "-EndPoint") && !strstr(shown, "-SDLLinkISV"));
+	has(run(alternate), " ccm1 local7 3 : ");
+	ck_assert(!strstr(shown, "-EndPointRegistered") && !strstr(shown, "-Service"));
+	ck_assert_str_eq(
+		selected("<SystemLogs><item>Event Viewer-Application Log</item></SystemLogs>"),
+		"AlternateSyslog CiscoSyslog");
+	ck_assert_str_eq(selected("<SystemLogs><item>CiscoSyslog</item></SystemLogs>"),
+			 "CiscoSyslog ");
 }
 END_TEST
 
@@ -323,7 +350,7 @@ START_TEST(a_terminal_edits_lines_and_pages_output)
 	has(type("show v\t\r\n"), "show version active\r\nActive");
 	ck_assert_ptr_null(strstr(shown, "admin:\r\n"));
 	has(type("\033[A\033[1;5D\r"), "show version active\r\nActive");
-	has(type("file l\tsyslog\r"), "file list activelog syslog\r\nCiscoSyslog");
+	has(type("file l\tsyslog\r"), "file list activelog syslog\r\nAlternateSyslog");
 	ck_assert_str_eq(type("kill\003"), "kill\r\nadmin:");
 	has(type("utils service list page\r"), "Service Manager is running\r\nPress <enter>");
 	has(type("\r"), "\r\nGetting list of all services\r\nPress <enter>");
@@ -369,6 +396,8 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(a_request_that_cannot_be_served_gets_a_fault, set_up, tear_down),
 		SUITE_CASE_WITH(only_listed_names_can_be_downloaded, set_up, tear_down),
 		SUITE_CASE_WITH(files_are_listed_viewed_and_tailed, set_up, tear_down),
+		SUITE_CASE_WITH(a_level_of_cucm_moves_endpoint_alarms_to_their_own_file, set_up,
+				tear_down),
 		SUITE_CASE_WITH(call_records_move_from_their_node_to_the_publisher, set_up,
 				tear_down),
 		SUITE_CASE_WITH(a_session_has_platform_commands_and_the_rights_of_its_user, set_up,

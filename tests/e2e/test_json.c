@@ -36,8 +36,8 @@ static const struct {
 } reads[] = {
 	{ "applications", "0.user", "\"ivr\"" },
 	{ "applications", "0.ctimanagers", "[\"ccm2\",\"ccm1\"]" },
-	{ "alarms", "0.severity", "5" },
-	{ "alarms", "0.parameters.ClusterID", "\"StandAloneCluster\"" },
+	{ "alarms", "0.severity", "6" },
+	{ "alarms", "0.parameters.NodeID", "\"ccm1\"" },
 	{ "trace", "0.program", "\"ccm1:callmanager\"" },
 	{ "process", "ctimanager.0", "\"LinkAdmin\"" },
 	{ "process StationD", "states.1.name", "\"registered\"" },

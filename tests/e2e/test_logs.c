@@ -90,6 +90,24 @@ START_TEST(alarms_have_their_time_and_traces_follow_a_call)
 }
 END_TEST
 
+START_TEST(a_stream_follows_the_level_and_shows_a_crash)
+{
+	rehome_script(
+		"",
+		"\"$program\" alarms --syslog --follow >followed & follower=$!\n"
+		"until grep -qs ServiceStarted followed; do kill -0 $follower; sleep 0.02; done\n"
+		"\"$program\" admin change parameter enterprise 'Alarm Event Level' --value Error\n"
+		"\"$program\" term ccm2:callmanager\n"
+		"\"$program\" kill ccm1:callmanager\n"
+		"until grep -q -- '-2-ServiceFailed' followed; do kill -0 $follower; sleep 0.02; "
+		"done\n"
+		"\"$program\" alarms ServiceStopped --json | grep -q '\"syslog\": *\"\"'\n"
+		"\"$program\" down --discard\n"
+		"wait $follower\n"
+		"test \"$(grep -c -e ServiceFailed -e ServiceStopped followed)\" = 1\n");
+}
+END_TEST
+
 START_TEST(in_a_burst_an_alarm_precedes_those_that_it_causes)
 {
 	rehome_write("ports.lua",
@@ -120,6 +138,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_CASE_WITH(alarms_have_their_time_and_traces_follow_a_call, up,
 				rehome_tear_down),
+		SUITE_CASE_WITH(a_stream_follows_the_level_and_shows_a_crash, up, rehome_tear_down),
 		SUITE_CASE_WITH(in_a_burst_an_alarm_precedes_those_that_it_causes, rehome_set_up,
 				rehome_tear_down),
 	};

@@ -13,7 +13,7 @@ static void convert(const uint8_t *data, size_t size)
 {
 	char *line = strndup((const char *)data, size), out[ALARM_SYSLOG_MAX];
 
-	if (!line || (alarm_syslog(out, line) == 0 && strchr(out, '\n')))
+	if (!line || (alarm_syslog(out, line, ALARM_LEVEL_ALL) > 0 && strchr(out, '\n')))
 		abort();
 	free(line);
 }

@@ -131,7 +131,7 @@ END_TEST
 START_TEST(a_value_of_exactly_the_longest_length_is_whole)
 {
 	char value[ALARM_VALUE_MAX + 2];
-	const struct alarm_param params[] = { { "Port", value } };
+	const struct alarm_param params[] = { { "PortNumber", value } };
 	char line[ALARM_LINE_MAX];
 	struct alarm_line alarm;
 
@@ -139,13 +139,13 @@ START_TEST(a_value_of_exactly_the_longest_length_is_whole)
 	value[ALARM_VALUE_MAX] = '\0';
 	alarm_format(line, ALARM_ServicePortOnline, origin(), params, 1);
 	ck_assert_int_eq(alarm_parse(&alarm, line), 0);
-	ck_assert_str_eq(alarm_value(&alarm, "Port"), value);
+	ck_assert_str_eq(alarm_value(&alarm, "PortNumber"), value);
 	value[ALARM_VALUE_MAX] = 'x';
 	value[ALARM_VALUE_MAX + 1] = '\0';
 	alarm_format(line, ALARM_ServicePortOnline, origin(), params, 1);
 	ck_assert_int_eq(alarm_parse(&alarm, line), 0);
-	ck_assert_uint_eq(strlen(alarm_value(&alarm, "Port")), ALARM_VALUE_MAX);
-	ck_assert_str_eq(alarm_value(&alarm, "Port") + ALARM_VALUE_MAX - 3, "...");
+	ck_assert_uint_eq(strlen(alarm_value(&alarm, "PortNumber")), ALARM_VALUE_MAX);
+	ck_assert_str_eq(alarm_value(&alarm, "PortNumber") + ALARM_VALUE_MAX - 3, "...");
 }
 END_TEST
 
@@ -164,7 +164,7 @@ START_TEST(what_is_no_alarm_line_is_refused)
 		"%UC_CTI-4-Name: %[A=b]",
 		"%UC_CTI-4-Name: %[A=\\x5]: t",
 		"%UC_CTI-4-Name: %[A=\\]: t",
-		"%UC_CTI-4-N: %[a=][a=][a=][a=][a=][a=][a=][a=][a=][a=][a=][a=][a=][a=]: t",
+		"%UC_CTI-4-N: %[a=][a=][a=][a=][a=][a=][a=][a=][a=][a=][a=][a=][a=][a=][a=]: t",
 	};
 	struct alarm_line alarm;
 

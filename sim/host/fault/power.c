@@ -1,5 +1,6 @@
 #include "sim/host/gateway.h"
 #include "sim/host/host_private.h"
+#include "sim/host/service_alarm.h"
 
 #include <stdio.h>
 
@@ -53,6 +54,7 @@ static int64_t duration_ns(const struct sim_host *host, uint8_t node, enum param
 static int launch(struct sim_host *host, struct sim_program *p, struct sim_error *err)
 {
 	host->power.launch_ns[p - host->programs] = 0;
+	sim_service_started(host, p);
 	if (host->ops->start(host, p, err) < 0) {
 		sim_host_state(host, p, SIM_DOWN);
 		return -1;

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/host/alarm_log.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/login.h"
 #include "sim/host/node_logs.h"
@@ -56,7 +57,7 @@ int manage_logs(struct manage_call *call, struct node_logs *logs, struct sim_err
 			logs->node = call->options->node;
 			logs->publisher = i == 0;
 			memcpy(logs->name, nodes[i].name, sizeof(logs->name));
-			return 0;
+			return sim_alarm_level_read(call->db, &logs->level, err);
 		}
 	return sim_fail(err, SIM_FAILED, "This node has been removed from the cluster.");
 }

@@ -21,7 +21,9 @@ static const char *const names[NODE_LOG_KINDS] = {
 	[NODE_LOG_CDR] = "Cisco CDR files on CM server",
 	[NODE_LOG_CDR_REPOSITORY] = "Cisco CDR files on Publisher Processed",
 	[NODE_LOG_ALARMS] = "Event Viewer-Application Log",
+	[NODE_LOG_ENDPOINT_ALARMS] = "AlternateSyslog",
 };
+#define BOTH_SYSLOGS (1 << NODE_LOG_ALARMS | 1 << NODE_LOG_ENDPOINT_ALARMS)
 
 /* ---- listing and selecting ---- */
 
@@ -50,7 +52,7 @@ static int list_services(struct live_request *r)
 
 /* Other services have no files; a fault would stop the programs that ask for one after the other. No
  * name selects everything, because that is what zeep sends for a plain list of names. */
-static int read_kinds(const xmlNode *criteria)
+static int read_kinds(const xmlNode *criteria, enum alarm_level level)
 {
 	bool named = false;
 	int kinds = 0;
@@ -64,6 +66,10 @@ static int read_kinds(const xmlNode *criteria)
 				 << NODE_LOG_ALARMS;
 			for (int kind = 0; kind < NODE_LOG_KINDS; kind++)
 				kinds |= !strcasecmp(envelope_token(item), names[kind]) << kind;
+			/* At the level All, CiscoSyslog has the endpoint alarms too. */
+			if (level != ALARM_LEVEL_ALL &&
+			    !strcasecmp(envelope_token(item), names[NODE_LOG_ALARMS]))
+				kinds |= BOTH_SYSLOGS;
 		}
 	return named ? kinds : (1 << NODE_LOG_KINDS) - 1;
 }
@@ -109,7 +115,8 @@ static int put_selection(struct live_request *r, const struct node_logs *logs)
 {
 	const xmlNode *criteria = envelope_child(r->operation, "FileSelectionCriteria");
 	const char *search = envelope_field(criteria, "SearchStr");
-	const int kinds = read_kinds(criteria);
+	const int kinds = read_kinds(criteria, logs->level);
+	const bool one_name = kinds == BOTH_SYSLOGS || (kinds && !(kinds & (kinds - 1)));
 	struct log_period period;
 	size_t found = 0;
 
@@ -118,7 +125,7 @@ static int put_selection(struct live_request *r, const struct node_logs *logs)
 	fputs("<ns1:ResultSet><ns1:SchemaFileSelectionResult><ns1:Node>", r->out);
 	live_put(r->out, "name", logs->name);
 	fputs("<ns1:ServiceList><ns1:ServiceLogs>", r->out);
-	live_put(r->out, "name", !kinds || kinds & (kinds - 1) ? NULL : names[ffs(kinds) - 1]);
+	live_put(r->out, "name", one_name ? names[ffs(kinds) - 1] : NULL);
 	for (const struct node_log *log = logs->logs; log < logs->logs + logs->n; log++) {
 		if (!(kinds & 1 << log->kind) || log->last < period.from ||
 		    log->first > period.to || (search && *search && !contains(logs, log, search)))

@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "sim/base/grow.h"
+#include "sim/host/alarm_log.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/node_logs.h"
 
@@ -127,6 +128,7 @@ static int run(struct platform *p, unsigned allowed, int (*show)(struct request 
 		r.logs.dir = sim_host_is_virtual(host) ? NULL : sim_host_options(host)->dir;
 		r.logs.simulated = host;
 		r.logs.node = p->number;
+		r.logs.level = sim_host_alarm_level(host);
 		r.logs.publisher = p->number == sim_host_publisher(host);
 		snprintf(r.logs.name, sizeof(r.logs.name), "%s",
 			 sim_host_options(host)->topology->nodes[p->number - 1].name);
