@@ -43,6 +43,7 @@
 #define ssh_pki_export_privkey_file LIBRARY_SYMBOL(ssh, ssh_pki_export_privkey_file)
 #define ssh_pki_export_pubkey_base64 LIBRARY_SYMBOL(ssh, ssh_pki_export_pubkey_base64)
 #define ssh_pki_generate LIBRARY_SYMBOL(ssh, ssh_pki_generate)
+#define ssh_pki_generate_key LIBRARY_SYMBOL(ssh, ssh_pki_generate_key)
 #define ssh_pki_import_privkey_file LIBRARY_SYMBOL(ssh, ssh_pki_import_privkey_file)
 #define ssh_remove_channel_callbacks LIBRARY_SYMBOL(ssh, ssh_remove_channel_callbacks)
 #define ssh_send_issue_banner LIBRARY_SYMBOL(ssh, ssh_send_issue_banner)

@@ -59,6 +59,17 @@ static bool publish(const struct sshd_options *o, ssh_key key, bool rsa)
 	return append(o->dir, SIM_SSH_CONFIG, text);
 }
 
+static int generate(bool rsa, ssh_key *key)
+{
+	const enum ssh_keytypes_e type = rsa ? SSH_KEYTYPE_RSA : SSH_KEYTYPE_ECDSA_P256;
+
+#if LIBSSH_VERSION_INT >= SSH_VERSION_INT(0, 12, 0)
+	return ssh_pki_generate_key(type, NULL, key);
+#else
+	return ssh_pki_generate(type, rsa ? 2048 : 0, key);
+#endif
+}
+
 ssh_key sshd_host_key(const struct sshd_options *o, bool rsa, struct sim_error *err)
 {
 	char path[PATH_MAX];
@@ -72,10 +83,7 @@ ssh_key sshd_host_key(const struct sshd_options *o, bool rsa, struct sim_error *
 	if (ssh_pki_import_privkey_file(path, NULL, NULL, NULL, &key) == SSH_OK)
 		return key;
 	fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-	if (fd >= 0 && close(fd) == 0 &&
-	    ssh_pki_generate(rsa ? SSH_KEYTYPE_RSA : SSH_KEYTYPE_ECDSA_P256, rsa ? 2048 : 0,
-			     &key) == SSH_OK &&
-	    publish(o, key, rsa) &&
+	if (fd >= 0 && close(fd) == 0 && generate(rsa, &key) == SSH_OK && publish(o, key, rsa) &&
 	    ssh_pki_export_privkey_file(key, NULL, NULL, NULL, path) == SSH_OK)
 		return key;
 	sim_fail(err, SIM_FAILED, "cannot create the SSH host key %s: %s", path, strerror(errno));
