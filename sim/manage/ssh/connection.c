@@ -16,7 +16,7 @@
 #define CHANNELS_MAX 10
 #define ATTEMPTS_MAX 3
 #define ROWS	     24	 /* of a terminal that does not say */
-#define GREETING_MS  250 /* some scripts miss a prompt that arrives before they wait for it */
+#define PROMPT_MS    500 /* as in CUCM; scripts expect the first prompt in a read of its own */
 #define WRITE_MAX    32768
 
 struct channel {
@@ -214,8 +214,9 @@ static bool advance(struct channel **slot)
 		if (ch->command) {
 			terminal_execute(&ch->terminal, ch->command);
 		} else {
-			poll(NULL, 0, GREETING_MS);
-			terminal_start(&ch->terminal);
+			terminal_greet(&ch->terminal);
+			poll(NULL, 0, PROMPT_MS);
+			terminal_prompt(&ch->terminal);
 		}
 	} else if ((n = ssh_channel_read_nonblocking(ch->channel, bytes, sizeof(bytes), 0)) > 0) {
 		terminal_input(&ch->terminal, bytes, (size_t)n);

@@ -226,12 +226,17 @@ static void on_key(struct terminal *t, char key)
 
 /* ---- the session ---- */
 
-void terminal_start(struct terminal *t)
+void terminal_greet(struct terminal *t)
 {
 	static const char greeting[] = "Rehome administration shell. Type 'help' for commands or "
-				       "'quit' to exit.\n\n" PROMPT;
+				       "'quit' to exit.\n\n";
 
 	put_lines(t, greeting, strlen(greeting), false);
+}
+
+void terminal_prompt(struct terminal *t)
+{
+	put(t, PROMPT);
 }
 
 void terminal_input(struct terminal *t, const char *bytes, size_t n)

@@ -34,8 +34,9 @@ struct terminal {
 	size_t shown;
 };
 
-/* Prints the greeting and the first prompt. */
-void terminal_start(struct terminal *t);
+/* An interactive session begins with these two. */
+void terminal_greet(struct terminal *t);
+void terminal_prompt(struct terminal *t);
 /* Handles typed bytes, and runs each complete line. May block. */
 void terminal_input(struct terminal *t, const char *bytes, size_t n);
 /* Runs an unfinished last line, and ends the session. */
