@@ -257,3 +257,46 @@ void sdl_sip_put_lines(struct sdl_text *t, const struct sdl_sip_message *m, cons
 			put_text(t, l.text, l.len);
 		}
 }
+
+static void put_heading(struct sdl_text *t, const struct sdl_sip_message *m)
+{
+	/* Accepted connections have the top bit. The rotation keeps the index small and unique. */
+	const unsigned port = m->flow.remote.port,
+		       socket = m->flow.socket << 1 | m->flow.socket >> 31;
+	char ip[SDL_ADDRESS_SIZE];
+
+	sdl_address_text(m->flow.remote, ip);
+	ip[strcspn(ip, ":")] = '\0';
+	if (m->flow.tcp && m->sent)
+		sdl_text_put(t,
+			     "SIPTcp - wait_SdlSPISignal: Outgoing SIP TCP message to %s on port "
+			     "%u index %u",
+			     ip, port, socket);
+	else if (m->flow.tcp)
+		sdl_text_put(t,
+			     "SIPTcp - wait_SdlReadRsp: Incoming SIP TCP message from %s on port "
+			     "%u index %u with %zu bytes:",
+			     ip, port, socket, m->len);
+	else if (m->sent)
+		sdl_text_put(t,
+			     "//SIP/SIPUdp/wait_SdlSPISignal: Outgoing SIP UDP message to %s:[%u]:",
+			     ip, port);
+	else
+		sdl_text_put(t,
+			     "//SIP/SIPUdp/wait_SdlDataInd: Incoming SIP UDP message size %zu from "
+			     "%s:[%u]:",
+			     m->len, ip, port);
+}
+
+void sdl_sip_put_traced(struct sdl_text *t, const struct sdl_sip_message *m, unsigned number)
+{
+	struct line l;
+
+	put_heading(t, m);
+	sdl_text_put(t, "\n[%u,NET]", number);
+	for (size_t at = 0; next_line(m, &at, &l);) {
+		/* The indent keeps a peer's text from passing for a line of the trace. */
+		sdl_text_put(t, "\n%s", l.len && strchr("0123456789|([", *l.text) ? " " : "");
+		put_text(t, l.text, l.len);
+	}
+}

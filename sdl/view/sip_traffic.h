@@ -34,6 +34,8 @@ void sdl_sip_put_title(struct sdl_text *t, const struct sdl_sip_message *m);
 void sdl_sip_put_flow(struct sdl_text *t, const struct sdl_flow *flow, bool sent);
 /* Writes each line that is not empty, with `before` in front of it. */
 void sdl_sip_put_lines(struct sdl_text *t, const struct sdl_sip_message *m, const char *before);
+/* Writes CUCM's heading, a line with the number, and the message. */
+void sdl_sip_put_traced(struct sdl_text *t, const struct sdl_sip_message *m, unsigned number);
 /* The value of the first header with that name or compact name (0 if it has none), or NULL. */
 const char *sdl_sip_header(const struct sdl_sip_message *m, const char *name, char compact,
 			   size_t *len);

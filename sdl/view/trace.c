@@ -33,6 +33,7 @@ struct sdl_trace {
 	struct sdl_call_ids *calls;
 	struct sdl_analysis *analysis;
 	struct sdl_sip_traffic *traffic;
+	unsigned sip_messages;
 	/* Of the current entry: */
 	const struct sdl_record_entry *entry;
 	ProtobufCMessage *message;
@@ -438,16 +439,12 @@ static void add_more(void *arg, const char *text)
 
 static void add_sip_message(void *arg, const struct sdl_sip_message *m)
 {
-	static const char shortened[] = "\n  (shortened; 'rehome pcap' exports the whole message)";
+	static const char shortened[] = "\n(shortened; 'rehome pcap' exports the whole message)";
+	struct sdl_trace *trace = arg;
 	char text[SDL_TRACE_LINE_MAX - 64];
 	struct sdl_text t = sdl_text_in(text, sizeof(text));
 
-	sdl_text_put(&t, "%s SIP message, ", m->sent ? "Outgoing" : "Incoming");
-	sdl_sip_put_flow(&t, &m->flow, m->sent);
-	sdl_text_put(&t, ", %zu bytes: ", m->len);
-	sdl_sip_put_title(&t, m);
-	/* The indent keeps a peer's text from passing for a line of the trace. */
-	sdl_sip_put_lines(&t, m, "\n  ");
+	sdl_sip_put_traced(&t, m, ++trace->sip_messages);
 	if (t.wanted >= sizeof(text))
 		memcpy(text + sizeof(text) - sizeof(shortened), shortened, sizeof(shortened));
 	add_more(arg, text);

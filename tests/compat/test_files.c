@@ -117,17 +117,30 @@ START_TEST(the_exports_import_unchanged)
 }
 END_TEST
 
+/* Reduces the released and the present layout of a SIP message to its direction, transport, peer and
+ * lines. */
+static const char sip_layout[] =
+	"s/Incoming SIP message, (...) ([0-9.:]+) .*/from \\1 \\2/\n"
+	"s/Outgoing SIP message, (...) [^ ]+ -> ([0-9.:]+),.*/to \\1 \\2/\n"
+	"s/[^|]* SIP UDP message .*(from|to) ([0-9.]+):.([0-9]+).*/\\1 UDP \\2:\\3/\n"
+	"s/[^|]* SIP TCP message (from|to) ([0-9.]+) on port ([0-9]+).*/\\1 TCP \\2:\\3/\n"
+	"s/^ +//\n"
+	"/^(.[0-9]+,NET.)?$/d\n";
+
 START_TEST(each_record_gives_the_trace_that_the_release_wrote)
 {
 	glob_t found;
 
 	released_enter(released_commits[_i]);
 	released_sh("tar -xmf bundles.tar.*");
+	rehome_write("sip.sed", sip_layout);
 	ck_assert_int_eq(glob("story-*/*.rec", 0, NULL, &found), 0);
 	ck_assert_uint_eq(found.gl_pathc, stories[_i].event_logs);
 	for (size_t i = 0; i < found.gl_pathc; i++)
-		released_sh("f=%s; TZ=EST5 rehome trace $f | sed -E '%s' | diff ${f%%.rec}.txt -",
-			    found.gl_pathv[i], stories[_i].additions);
+		released_sh(
+			"f=%s; sed -Ef sip.sed ${f%%.rec}.txt >wanted; TZ=EST5 rehome trace $f | "
+			"sed -E '%s' | sed -Ef sip.sed | diff wanted -",
+			found.gl_pathv[i], stories[_i].additions);
 	released_sh("for f in story-real-1/*.rec; do rehome trace $f; done >trace; "
 		    "grep -q ' CI=[0-9]' trace; grep -q 'Digit analysis: match' trace");
 	globfree(&found);

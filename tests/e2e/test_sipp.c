@@ -48,9 +48,10 @@ START_TEST(sipp_registers_with_digest_over_udp_and_tcp)
 
 	ck_assert_int_eq(rehome_run("trace ccm1:callmanager"), 0);
 	rehome_tells((const char *[]){
-		"Incoming SIP message, UDP " PHONE ":5060 -> " CCM1 ":5060",
-		"REGISTER\n  REGISTER sip:" CCM1 " SIP/2.0\n  Via: ", "Outgoing SIP message, UDP",
-		"401 Unauthorized (REGISTER)", "Incoming SIP message, TCP", NULL });
+		"Incoming SIP UDP message size ",
+		" from " PHONE ":[5060]:\n[1,NET]\nREGISTER sip:" CCM1 " SIP/2.0\nVia: ",
+		"Outgoing SIP UDP message to " PHONE ":[5060]:\n[2,NET]\nSIP/2.0 401 ",
+		"Incoming SIP TCP message from 127.1.1.2 on port ", NULL });
 }
 END_TEST
 

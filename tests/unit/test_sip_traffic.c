@@ -77,10 +77,44 @@ START_TEST(a_peer_cannot_write_control_characters_or_lines_of_its_own)
 }
 END_TEST
 
+START_TEST(a_traced_message_has_the_heading_of_cucm_and_no_line_of_the_trace)
+{
+	static const char bytes[] =
+		"BYE sip:a SIP/2.0\r\n\r\nv=0\r\n1.000 |10:00:00.000 |Alarm |x\r\n";
+	static const char *const headings[] = {
+		"//SIP/SIPUdp/wait_SdlDataInd: Incoming SIP UDP message size 57 from "
+		"10.0.0.2:[5070]:",
+		"//SIP/SIPUdp/wait_SdlSPISignal: Outgoing SIP UDP message to 10.0.0.2:[5070]:",
+		"SIPTcp - wait_SdlReadRsp: Incoming SIP TCP message from 10.0.0.2 on port 5070 "
+		"index 6 with 57 bytes:",
+		"SIPTcp - wait_SdlSPISignal: Outgoing SIP TCP message to 10.0.0.2 on port 5070 "
+		"index 6",
+	};
+
+	for (unsigned i = 0; i < 4; i++) {
+		const struct sdl_sip_message m = {
+			{ 3, i / 2, { 0x0a000001, 5060 }, { 0x0a000002, 5070 } },
+			i % 2,
+			bytes,
+			sizeof(bytes) - 1
+		};
+
+		text = sdl_text_in(seen, sizeof(seen));
+		sdl_sip_put_traced(&text, &m, 7);
+		ck_assert_str_eq(
+			strchr(seen, '\n'),
+			"\n[7,NET]\nBYE sip:a SIP/2.0\n\nv=0\n 1.000 |10:00:00.000 |Alarm |x");
+		*strchr(seen, '\n') = '\0';
+		ck_assert_str_eq(seen, headings[i]);
+	}
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_CASE(the_messages_of_a_connection_do_not_depend_on_its_reads),
+		SUITE_CASE(a_traced_message_has_the_heading_of_cucm_and_no_line_of_the_trace),
 		SUITE_CASE(a_peer_cannot_write_control_characters_or_lines_of_its_own),
 	};
 
