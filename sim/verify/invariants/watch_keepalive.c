@@ -258,7 +258,10 @@ void watch_keepalive_station_entry(struct watch *w, const struct sdl_record_entr
 static void look_at_station(struct watch *w, const struct watch_station *s)
 {
 	const struct watch_keepalive *k = &w->places[s->device - w->topology->devices].keepalive;
-	const int64_t limit_ns = w->phone_limit_ns[k->sip];
+	const int64_t limit_ns = k->sip ? interval_ns(w, k) + 1000 * NS_PER_MS *
+								      STATION_SIP_GRACE_S /
+								      w->phone_params.speed
+					: w->phone_limit_ns[0];
 	const int64_t link_ns =
 		s->unsent_ns ? param_ns(&w->phone_params, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT) : 0;
 	const int64_t since_ns = MAX(MAX(k->off_ns, w->troubled_ns), w->delayed_ns);

@@ -166,7 +166,8 @@ static void hang(struct phones *m)
 /* A call that begins during a short interruption is only delayed. A long one moves phones (PHN-04). */
 static void lose_network(struct phones *m)
 {
-	const bool overtaken = m->limit_ms > m->period_ms + m->resend_ms + m->n * m->gap_ms;
+	const bool overtaken =
+		m->limit_ms - m->early_ms > m->period_ms + m->resend_ms + m->n * m->gap_ms;
 	const bool own = probe_roll(m->p, 2);
 
 	isolate(m, !m->independent, true);
@@ -181,7 +182,7 @@ static void lose_network(struct phones *m)
 		press(m, 1, "hangup");
 		return;
 	}
-	check(m, m->resend_ms - MARGIN_MS);
+	check(m, m->resend_ms - m->early_ms - MARGIN_MS);
 	/* A phone whose keepalive was on its way does not retransmit it, and leaves as after a hang.
 	 * If the response was on its way, the node finds the phone unreachable. */
 	for (unsigned i = 0; i < m->n; i++)
@@ -189,7 +190,7 @@ static void lose_network(struct phones *m)
 		       overtaken && !i ? "duplicateRegistration"
 		       : i + 1 < m->n  ? "[dk]*"
 				       : "[cdk]*");
-	check(m, MAX(m->period_ms, m->hang_ms - m->resend_ms) + MARGIN_MS +
+	check(m, MAX(m->period_ms, m->hang_ms - m->resend_ms) + m->early_ms + MARGIN_MS +
 			 all_enter(m, B, 0, ANY_TIME));
 	isolate(m, false, false);
 	check(m, all_return(m, B, A, 0, ANY_TIME));
@@ -203,9 +204,10 @@ static void srst(struct phones *m)
 	m->rule = WATCH_SRST_SERVES;
 	if (wan) {
 		isolate(m, true, true);
-		check(m, MIN(first_ms + m->srst_ms, m->limit_ms - m->period_ms) - MARGIN_MS);
+		check(m, MIN(first_ms + m->srst_ms, m->limit_ms - m->period_ms) - m->early_ms -
+				 MARGIN_MS);
 		all_leave(m, A, ANY_TIME, "keepAliveTimeout");
-		m->p->wait_ms = m->limit_ms - first_ms + m->srst_ms + MARGIN_MS;
+		m->p->wait_ms = m->limit_ms - first_ms + m->srst_ms + m->early_ms + MARGIN_MS;
 	}
 	for (unsigned rank = ROUTER; !wan && rank-- > A;)
 		fault(m, "kill", rank);
@@ -305,6 +307,7 @@ static void draw_timers(struct phones *m, FILE *f)
 	m->hang_ms =
 		m->independent && m->sip ? m->resend_ms : (missed - m->independent) * m->period_ms;
 	m->limit_ms = 1000 * interval + (m->independent ? m->hang_ms : 1000 * missed * interval);
+	m->early_ms = m->independent && m->sip ? m->hang_ms - 10000 : 0;
 	fprintf(f, PARAMETERS, m->sip ? "SIP " : "", interval, missed, delta,
 		m->independent ? "true" : "false", retry, avoid, m->gap_ms / 1000, depth, m->n + 2,
 		m->srst_ms / 1000, m->monitor_ms / 1000);

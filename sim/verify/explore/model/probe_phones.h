@@ -28,7 +28,8 @@ struct phones {
 	unsigned resend_ms; /* how long a phone retransmits */
 	unsigned answer_ms; /* how long it waits for a response */
 	unsigned hang_ms;   /* from its first unanswered keepalive until it leaves */
-	unsigned limit_ms;  /* from its last keepalive until the CallManager unregisters it */
+	unsigned limit_ms;  /* from its last keepalive until it has left */
+	unsigned early_ms;  /* how much sooner than that the CallManager unregisters it */
 };
 
 static const char *const programs[] = { "ccm1:callmanager", "ccm2:callmanager", "ccm3:callmanager",
