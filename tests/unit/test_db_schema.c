@@ -18,7 +18,7 @@
 static const uint64_t stock_rows[] = {
 	0x14efe322b57115cf, 0x1eedccc0f733b325, 0xb26df8b6125cf055, 0x63c28e7ded19fe5b,
 	0x804a1da9e7fdd608, 0x943f298a8452d71a, 0x943f298a8452d71a, 0x943f298a8452d71a,
-	0x660dbb26f1adfe65, 0x1f2808203c69520a,
+	0x660dbb26f1adfe65, 0x1f2808203c69520a, 0x1f2808203c69520a,
 };
 
 static char path[128];

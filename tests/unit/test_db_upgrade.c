@@ -124,7 +124,6 @@ END_TEST
 START_TEST(every_row_of_version_11_keeps_its_values)
 {
 	unpack("d26bb8d2", "");
-	unpack("d26bb8d2", ".v11.bak"); /* only an upgrade would write it */
 	keeps_every_row(11);
 }
 END_TEST
