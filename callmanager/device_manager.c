@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#include "common/base/cucm_version.h"
+
 enum {
 	DATABASE = 0,
 	DATABASE_WAIT = 1,
@@ -119,7 +121,7 @@ static void announce(struct sdl_process *self, uint8_t node, uint16_t app)
 static int on_call_control(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct sdl_pid harness = { .node = SDL_HARNESS_NODE, .app = SDL_APP_HARNESS };
-	struct alarm_param version = { "CCMVersion", REHOME_VERSION };
+	struct alarm_param version = { "CCMVersion", CUCM_VERSION };
 	Ready ready = READY__INIT;
 
 	(void)sig;

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/cucm_version.h"
 #include "common/base/param_name.h"
 #include "common/db/db_cluster.h"
 
@@ -34,7 +35,7 @@ static const char unfilled[] =
 	"licensingresourceusage directorypluginconfig facinfo cmcinfo timeschedule "
 	"physicallocation devicemobilitygroup routefilter mgcp mgcpdevicemember "
 	"functionroleresourcemap registrationdynamic fkphonetemplate fksoftkeytemplate "
-	"endusernumplanmap voicemessagingprofile";
+	"endusernumplanmap voicemessagingprofile numplanuri alternatenumber";
 /* The names of CUCM's built-in media devices, or of their models, begin with these. */
 static const char media[] = "CFB MTP MOH ANN Tone Interactive";
 static const struct kind {
@@ -60,6 +61,8 @@ void sql_choose_view(struct sql_parser *p, struct sql_column *c)
 		c->view = sql_format(p, "coalesce(%%s.%s, substr(%%s.pkid, 1, 0))", c->name);
 	else if (!strcmp(c->name, "address"))
 		c->view = "ifx_address(%s.address)";
+	else if (!strcmp(c->name, "version") && !strcasecmp(c->table, "componentversion"))
+		c->view = CUCM_VERSION_OF("%s.version");
 	else if (!strcmp(c->name, "fksipprofile"))
 		c->view = "coalesce(%s.fksipprofile, iif(%s.tkdeviceprotocol = 11,"
 			  " 'fcbc7581-4d8d-48f3-917e-00b09fb39213', NULL))";

@@ -156,7 +156,8 @@ struct sim_host {
 	struct sim_tracking tracking;
 	struct sim_replication *replication;
 	struct sim_cdr *cdr;
-	struct sim_login_result *logins; /* login.c: the latest of each phone */
+	int64_t cdr_agent_ns[SDL_NODES_MAX + 1]; /* service.c: when each was last restarted */
+	struct sim_login_result *logins;	 /* login.c: the latest of each phone */
 	struct sim_login_counts login_counts[DB_NODES_MAX + 1];
 	int64_t login_due_ns;	   /* when a login may reach its time limit; 0 = never */
 	struct sim_wiring *wiring; /* NULL until it is needed */

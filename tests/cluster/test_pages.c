@@ -410,6 +410,7 @@ static const char *service_status(const char *service)
 START_TEST(activation_starts_and_stops_services)
 {
 	ck_assert_str_eq(service_status("ccm3/Cisco CTIManager"), "Started");
+	ck_assert_str_eq(service_status("ccm3/Cisco CDR Agent"), "Started");
 	pages_tick("ccm3/Cisco CTIManager", "t", false);
 	pages_press("Save");
 	ck_assert_str_eq(COMMAND, "rehome admin change node --ctimanager f ccm3");

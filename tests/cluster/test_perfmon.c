@@ -282,7 +282,7 @@ START_TEST(the_status_lists_only_what_was_asked_for)
 {
 	managed_wait(live, 10000);
 	get_status("");
-	LIVE_IS("count(//ServiceInfoList/item[ServiceStatus='Started'])", "3");
+	LIVE_IS("count(//ServiceInfoList/item[ServiceStatus!='Started'])", "2");
 	LIVE_IS(SERVICE("Cisco Tftp") "/ReasonCode", "-1068");
 	managed_do(live, "freeze", "target", "ccm1:callmanager", NULL);
 	get_status("cisco callmanager");

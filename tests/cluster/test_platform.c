@@ -30,8 +30,8 @@ START_TEST(services_are_listed_as_they_are)
 {
 	at("ccm1", "utils service list");
 	verb_says("Requesting service status, please wait...\nService Manager is running\n"
-		  "Getting list of all services\n>> Return code = 0\n"
-		  "Cisco CTIManager[STARTED]\nCisco CallManager[STARTED]\n");
+		  "Getting list of all services\n>> Return code = 0\nA Cisco DB[STARTED]\n");
+	verb_says("Cisco CTIManager[STARTED]\nCisco CallManager[STARTED]\n");
 	verb_says("Cisco Tftp[STOPPED]  Service Not Activated\n");
 	verb_says("Primary Node =true\n");
 	ck_assert_int_eq(verb_do(SIM_ON_CLUSTER, "kill", "", "ccm2:callmanager", NULL), 0);
@@ -75,7 +75,8 @@ START_TEST(a_service_is_stopped_started_and_restarted_on_its_node_alone)
 	verb_says("Cisco WebDialer Web Service[STARTED]\n");
 	at("ccm1", "utils service stop \"Cisco WebDialer Web Service\"");
 	verb_says("Cisco WebDialer Web Service[STOPPED]  Command Out of Service\n");
-	refused("utils service start Cisco Tftp", SIM_USAGE, "'Cisco Tftp' is not one");
+	refused("utils service start Cisco Tftp", SIM_USAGE, "does not run the service Cisco Tftp");
+	refused("utils service start Cisco Coffee", SIM_USAGE, "'Cisco Coffee' is not one");
 	refused("utils service stop", SIM_USAGE, "usage: utils service stop SERVICE");
 }
 END_TEST
@@ -173,10 +174,10 @@ START_TEST(a_node_shows_itself_and_its_cluster)
 {
 	at("ccm2", "show status");
 	verb_says("\nHost Name          : ccm2\n");
-	verb_says("Product Ver        : 5.1.1 (Rehome ");
+	verb_says("Product Ver        : 15.0.1.10000-1 (Rehome ");
 	verb_says("Memory Total:");
 	at("ccm2", "show version active");
-	verb_says("Active Master Version: 5.1.1 ");
+	verb_says("Active Master Version: 15.0.1.10000-1 ");
 	at("ccm2", "show network cluster");
 	verb_says("127.1.0.1 ccm1 Publisher authenticated using TCP since ");
 	verb_says("\n127.1.0.2 ccm2 Subscriber authenticated\n");

@@ -404,7 +404,8 @@ static const struct {
 	{ "select paramname,paramvalue from processconfig where tkservice=11"
 	  " and paramname like 'Cluster%'",
 	  "ClusterSecurityMode 0\nClusterID StandAloneCluster\n" },
-	{ "select version from componentversion where softwarecomponent = 'cm-ver'", "5.1.1\n" },
+	{ "select version from componentversion where softwarecomponent = 'cm-ver'",
+	  "15.0.1.10000-1\n" },
 	/* numbers and lines */
 	{ "select n.dnorpattern, rp.name from numplan n left join routepartition rp on "
 	  "n.fkroutepartition = rp.pkid where n.tkpatternusage = 2 order by n.dnorpattern",

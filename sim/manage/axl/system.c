@@ -6,22 +6,16 @@
 
 #include "sim/manage/base/version.h"
 
-#define OLDEST_MAJOR 11
-#define STRING50     51
+#define STRING50 51
 
-/* Clients choose a schema by this version. The release in a stock database, 5.1.1, predates all of
- * them, so it is used only if somebody has entered a later one. */
 static void get_ccm_version(struct axl_request *request)
 {
 	struct admin *admin = request->call->admin;
 	const char *node = envelope_field(request->operation, "processNodeName");
-	char version[STRING50], found[DB_PKID];
+	char version[MANAGE_VERSION_SIZE], found[DB_PKID];
 	struct db_error err;
 
-	if (admin_look(admin,
-		       "SELECT version FROM componentversion WHERE softwarecomponent = 'cm-ver'", 0,
-		       NULL, version, sizeof(version), &err) < 0 ||
-	    admin_look(admin, "SELECT pkid FROM processnode WHERE name = ?1 COLLATE NOCASE", 1,
+	if (admin_look(admin, "SELECT pkid FROM processnode WHERE name = ?1 COLLATE NOCASE", 1,
 		       &node, found, sizeof(found), &err) < 0) {
 		axl_database_fault(request, &err);
 		return;
@@ -30,9 +24,9 @@ static void get_ccm_version(struct axl_request *request)
 		axl_not_found(request, "ProcessNode");
 		return;
 	}
+	manage_version(request->call, version);
 	fputs("<componentVersion>", request->out);
-	envelope_put(request->out, "version",
-		     strtol(version, NULL, 10) >= OLDEST_MAJOR ? version : MANAGE_CUCM_VERSION);
+	envelope_put(request->out, "version", version);
 	fputs("</componentVersion>", request->out);
 }
 

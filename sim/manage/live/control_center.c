@@ -23,11 +23,11 @@ static const struct {
 	int reason;
 	const char *text; /* CUCM writes a blank for none, and scripts rely on the end tag */
 } states[] = {
-	[LIVE_NOT_ACTIVATED] = { "Stopped", -1068, "Service Not Activated" },
-	[LIVE_STARTING] = { "Starting", NO_REASON, " " },
-	[LIVE_STARTED] = { "Started", NO_REASON, " " },
-	[LIVE_STOPPED] = { "Stopped", -1069, "Commanded Out of Service" },
-	[LIVE_FAILED] = { "Stopped", -1019, "Component is not running" },
+	[SIM_SERVICE_NOT_ACTIVATED] = { "Stopped", -1068, "Service Not Activated" },
+	[SIM_SERVICE_STARTING] = { "Starting", NO_REASON, " " },
+	[SIM_SERVICE_STARTED] = { "Started", NO_REASON, " " },
+	[SIM_SERVICE_STOPPED] = { "Stopped", -1069, "Commanded Out of Service" },
+	[SIM_SERVICE_FAILED] = { "Stopped", -1019, "Component is not running" },
 };
 
 struct names {
@@ -68,7 +68,7 @@ static int read_node(struct live_request *r, const char *name, struct live_node 
 static const struct live_service *service_of(const struct live_node *node, const char *name)
 {
 	for (size_t i = 0; i < node->services_n; i++)
-		if (!strcasecmp(node->services[i].name, name))
+		if (!strcasecmp(node->services[i].is->name, name))
 			return &node->services[i];
 	return NULL;
 }
@@ -110,7 +110,7 @@ static void put_number(const struct live_request *r, const char *name, long long
 static void write_service(const struct live_request *r, const char *name,
 			  const struct live_service *s)
 {
-	bool runs = s && (s->state == LIVE_STARTED || s->state == LIVE_STARTING);
+	bool runs = s && (s->state == SIM_SERVICE_STARTED || s->state == SIM_SERVICE_STARTING);
 	time_t started = runs ? (time_t)s->started : 0;
 	char date[32] = "";
 	struct tm tm;
@@ -118,7 +118,7 @@ static void write_service(const struct live_request *r, const char *name,
 	if (runs && gmtime_r(&started, &tm))
 		strftime(date, sizeof(date), "%a %b %e %H:%M:%S %Y", &tm);
 	open_element(r, "item", "ns2:ServiceInformation");
-	put(r, "ServiceName", "xsd:string", s ? s->name : name);
+	put(r, "ServiceName", "xsd:string", s ? s->is->name : name);
 	put(r, "ServiceStatus", "ns2:ServiceStatus", s ? states[s->state].status : "Unknown");
 	put_number(r, "ReasonCode", s ? states[s->state].reason : UNKNOWN_SERVICE);
 	put(r, "ReasonCodeString", "xsd:string",
@@ -172,12 +172,12 @@ static int get_status(struct live_request *r)
 /* ---- changes ---- */
 
 /* The status in the response explains why a service was skipped. */
-static bool is_skipped(const struct live_service *s, enum live_action action)
+static bool is_skipped(const struct live_service *s, enum sim_service_action action)
 {
-	return !s || (s->state == LIVE_NOT_ACTIVATED && action != LIVE_ACTIVATE);
+	return !s || (s->state == SIM_SERVICE_NOT_ACTIVATED && action != SIM_SERVICE_ACTIVATE);
 }
 
-static int change(struct live_request *r, const xmlNode *request, enum live_action action,
+static int change(struct live_request *r, const xmlNode *request, enum sim_service_action action,
 		  const char *wrapper)
 {
 	const char *node_name = envelope_field(request, "NodeName");
@@ -210,7 +210,8 @@ static int change(struct live_request *r, const xmlNode *request, enum live_acti
 static int control_as(struct live_request *r, const xmlNode *request, const char *wrapper)
 {
 	static const char *const types[] = { "Start", "Stop", "Restart", NULL };
-	static const enum live_action actions[] = { LIVE_START, LIVE_STOP, LIVE_RESTART };
+	static const enum sim_service_action actions[] = { SIM_SERVICE_START, SIM_SERVICE_STOP,
+							   SIM_SERVICE_RESTART };
 	int type = live_choice(r, request, "ControlType", types, -1);
 
 	return type < 0 ? -1 : change(r, request, actions[type], wrapper);
@@ -236,7 +237,7 @@ static int deploy(struct live_request *r)
 	int type = live_choice(r, request, "DeployType", types, -1);
 
 	return type < 0 ? -1
-			: change(r, request, type ? LIVE_DEACTIVATE : LIVE_ACTIVATE,
+			: change(r, request, type ? SIM_SERVICE_DEACTIVATE : SIM_SERVICE_ACTIVATE,
 				 "soapDoServiceDeploymentReturn");
 }
 
@@ -257,21 +258,19 @@ static void write_specifications(FILE *out, const struct live_node *node, enum d
 	live_open(out, "Services");
 	for (const struct live_service *s = node->services; s < node->services + node->services_n;
 	     s++) {
-		bool webdialer = s->id == DB_SERVICE_WEBDIALER;
-		bool management = s->id == DB_SERVICE_MANAGEMENT;
+		const struct sim_service *is = s->is;
+		const bool servlet = (is->app == SDL_APP_MANAGEMENT || is->app == SDL_APP_CTI) &&
+				     (sim_service_is_deployable(is) || !is->program);
 
 		live_open(out, "item");
-		live_put(out, "ServiceName", s->name);
-		live_put(out, "ServiceType", webdialer || management ? "Servlet" : "Service");
-		live_put_bool(out, "Deployable", *s->program != '\0');
-		live_put(out, "GroupName",
-			 webdialer    ? "CTI Services"
-			 : management ? "Database and Admin Services"
-				      : "CM Services");
+		live_put(out, "ServiceName", is->name);
+		live_put(out, "ServiceType", servlet ? "Servlet" : "Service");
+		live_put_bool(out, "Deployable", sim_service_is_deployable(is));
+		live_put(out, "GroupName", is->group);
 		if (detail >= WITH_PRODUCT)
 			live_put(out, "ProductID", PRODUCT_ID);
 		if (detail >= WITH_ENUM)
-			live_put_number(out, "ServiceEnum", s->id);
+			live_put_number(out, "ServiceEnum", is->id);
 		live_put_nil(out, "DependentServices");
 		live_close(out, "item");
 	}
@@ -304,19 +303,20 @@ static int read_publisher(struct live_request *r, char name[DB_NAME])
 
 static int list_products(struct live_request *r)
 {
-	char publisher[DB_NAME];
+	char publisher[DB_NAME], version[MANAGE_VERSION_SIZE];
 	struct live_node node;
 
 	if (read_publisher(r, publisher) < 0 || read_node(r, NULL, &node) < 0)
 		return -1;
+	manage_version(r->call, version);
 	live_open(r->out, "getProductInformationListReturn");
-	live_put(r->out, "ActiveServerVersion", MANAGE_CUCM_VERSION);
+	live_put(r->out, "ActiveServerVersion", version);
 	live_put(r->out, "PrimaryNode", publisher);
 	live_put(r->out, "SecondaryNode", NULL);
 	live_open(r->out, "Products");
 	live_open(r->out, "item");
 	live_put(r->out, "ProductName", "Cisco Unified Communications Manager");
-	live_put(r->out, "ProductVersion", MANAGE_CUCM_VERSION);
+	live_put(r->out, "ProductVersion", version);
 	live_put(r->out, "ProductDescription", "Simulated by Rehome " REHOME_VERSION);
 	live_put(r->out, "ProductID", PRODUCT_ID);
 	live_put(r->out, "ShortName", "CUCM");

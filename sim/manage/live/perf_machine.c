@@ -168,9 +168,9 @@ static void add_process(struct live_request *r, const char *node, const struct l
 			json_t *values)
 {
 	static const char *const fields[] = { "Pid", "VmSize", "VmRSS", "VmData", "Threads" };
-	const char *name = s->id == DB_SERVICE_CALLMANAGER  ? "ccm"
-			   : s->id == DB_SERVICE_CTIMANAGER ? "CTIManager"
-							    : s->program;
+	const char *name = s->is->id == DB_SERVICE_CALLMANAGER	? "ccm"
+			   : s->is->id == DB_SERVICE_CTIMANAGER ? "CTIManager"
+								: s->is->program;
 	long long times[2], spent[3];
 	char text[DB_NAME + 32];
 	json_t *status;
@@ -205,7 +205,7 @@ static int sample_process(struct live_request *r, const struct perf_object *obje
 	if (live_services(r->call, name, &node, &r->err) < 0)
 		return -1;
 	for (size_t i = 0; i < node.services_n; i++)
-		if (node.services[i].pid)
+		if (node.services[i].pid && node.services[i].is->type == SIM_SERVICE_PROGRAM)
 			add_process(r, name, &node.services[i], values);
 	return 0;
 }

@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "common/base/shell_text.h"
 #include "sim/base/json_text.h"
@@ -53,32 +52,14 @@ int live_devices(struct manage_call *call, struct live_device *devices, size_t n
 
 static void take_service(struct live_service *s, const json_t *row)
 {
-	static const char *const states[] = { "", "starting", "started", "stopped", "failed" };
-
-	snprintf(s->name, sizeof(s->name), "%s", sim_json_string(row, "name"));
-	snprintf(s->program, sizeof(s->program), "%s", sim_json_string(row, "program"));
-	s->id = (int)live_number(row, "id");
-	s->state = (enum live_service_state)index_of(states, 5, sim_json_string(row, "state"));
+	s->is = sim_service_named(sim_json_string(row, "name"));
+	for (enum sim_service_state i = 0; sim_service_state_name(i); i++)
+		if (!strcmp(sim_service_state_name(i), sim_json_string(row, "state")))
+			s->state = i;
 	s->frozen = json_is_true(json_object_get(row, "frozen"));
 	s->pid = (int)live_number(row, "pid");
 	s->started = live_number(row, "started");
 	s->uptime_s = live_number(row, "uptime");
-}
-
-/* The database also lists services that Rehome does not run. */
-static void add_inactive(void *arg, const char *const *columns)
-{
-	struct live_node *node = arg;
-	struct live_service *s = &node->services[node->services_n];
-
-	for (size_t i = 0; i < node->services_n; i++)
-		if (!strcasecmp(node->services[i].name, columns[0]))
-			return;
-	if (node->services_n == LIVE_SERVICES_MAX)
-		return;
-	snprintf(s->name, sizeof(s->name), "%s", columns[0]);
-	s->id = (int)strtol(columns[1], NULL, 10);
-	node->services_n++;
 }
 
 int live_services(struct manage_call *call, const char *name, struct live_node *node,
@@ -88,7 +69,6 @@ int live_services(struct manage_call *call, const char *name, struct live_node *
 	json_t *result = live_ask(call, "services", filter, err);
 	const json_t *is = json_array_get(json_object_get(result, "nodes"), 0);
 	const json_t *rows = json_object_get(result, "rows");
-	struct sim_error unread;
 
 	memset(node, 0, sizeof(*node));
 	if (!result)
@@ -97,30 +77,31 @@ int live_services(struct manage_call *call, const char *name, struct live_node *
 	snprintf(node->address, sizeof(node->address), "%s", sim_json_string(is, "address"));
 	node->number = (int)live_number(is, "number");
 	node->reachable = json_is_true(json_object_get(is, "reachable"));
-	for (size_t i = 0; i < json_array_size(rows) && i < LIVE_SERVICES_MAX; i++)
-		take_service(&node->services[node->services_n++], json_array_get(rows, i));
+	for (size_t i = 0; i < json_array_size(rows) && i < SIM_SERVICES_MAX; i++) {
+		take_service(&node->services[node->services_n], json_array_get(rows, i));
+		node->services_n += node->services[node->services_n].is != NULL;
+	}
 	json_decref(result);
 	if (!node->number)
 		return sim_fail(err, SIM_USAGE,
 				"the cluster has no node '%.100s'; give a node's name or address",
 				name ? name : "");
-	if (node->reachable)
-		live_each_row(call,
-			      "SELECT name, enum FROM typeservice WHERE enum <> 11 ORDER BY name",
-			      NULL, add_inactive, node, &unread);
 	return 0;
 }
 
-static int command(struct manage_call *call, const char *verb, const struct live_node *node,
-		   const struct live_service *service, struct sim_error *err)
+static int command(struct manage_call *call, const char *verb, json_t *args, struct sim_error *err)
 {
-	json_t *args =
-		json_pack("{s:o}", "target", json_sprintf("%s:%s", node->name, service->program));
 	char *output = manage_command(call, verb, args, err);
 	int result = output ? 0 : -1;
 
 	free(output);
 	return result;
+}
+
+static json_t *target(const struct live_node *node, const struct live_service *service)
+{
+	return json_pack("{s:o}", "target",
+			 json_sprintf("%s:%s", node->name, service->is->program));
 }
 
 struct activation {
@@ -133,52 +114,60 @@ static int write_activation(struct manage_call *call, void *arg, struct db_error
 {
 	const struct activation *a = arg;
 
-	return db_set_service(call->db, a->node->name, (enum db_service)a->service->id, a->active,
-			      err);
+	return db_set_service(call->db, a->node->name, (enum db_service)a->service->is->id,
+			      a->active, err);
 }
 
 int live_check(const struct manage_call *call, const struct live_node *node,
-	       const struct live_service *service, enum live_action action, struct sim_error *err)
+	       const struct live_service *service, enum sim_service_action action,
+	       struct sim_error *err)
 {
-	if (!*service->program)
-		return sim_fail(err, SIM_USAGE, "Rehome does not run the service %s",
-				service->name);
-	if (service->id == DB_SERVICE_MANAGEMENT && node->number == call->options->node &&
-	    action != LIVE_START && action != LIVE_ACTIVATE)
+	if (sim_service_check(service->is, service->state, action, err) < 0)
+		return -1;
+	if (service->is->app == SDL_APP_MANAGEMENT && node->number == call->options->node &&
+	    action != SIM_SERVICE_START && action != SIM_SERVICE_ACTIVATE)
 		return sim_fail(
 			err, SIM_USAGE,
 			"%s on %s is handling this request and cannot stop itself; send the "
 			"request to another node, or run 'rehome %s %s management'",
-			service->name, node->name,
-			action == LIVE_STOP	 ? "term"
-			: action == LIVE_RESTART ? "restart"
-						 : "deactivate",
+			service->is->name, node->name,
+			action == SIM_SERVICE_STOP	? "term"
+			: action == SIM_SERVICE_RESTART ? "restart"
+							: "deactivate",
 			SHELL_WORD(node->name));
-	if (service->state == LIVE_NOT_ACTIVATED && action != LIVE_ACTIVATE &&
-	    action != LIVE_DEACTIVATE)
+	if (service->state == SIM_SERVICE_NOT_ACTIVATED && action != SIM_SERVICE_ACTIVATE &&
+	    action != SIM_SERVICE_DEACTIVATE)
 		return sim_fail(err, SIM_USAGE, "%s is not activated on %s; activate it first",
-				service->name, node->name);
+				service->is->name, node->name);
 	return 0;
 }
 
 int live_control(struct manage_call *call, const struct live_node *node,
-		 const struct live_service *service, enum live_action action, struct sim_error *err)
+		 const struct live_service *service, enum sim_service_action action,
+		 struct sim_error *err)
 {
-	struct activation activation = { node, service, action == LIVE_ACTIVATE };
-	bool runs = service->state == LIVE_STARTED || service->state == LIVE_STARTING;
+	struct activation activation = { node, service, action == SIM_SERVICE_ACTIVATE };
+	bool runs = service->state == SIM_SERVICE_STARTED || service->state == SIM_SERVICE_STARTING;
 	struct db_error e = { 0 };
 
 	if (live_check(call, node, service, action, err) < 0)
 		return -1;
-	if (action == LIVE_ACTIVATE || action == LIVE_DEACTIVATE)
+	if (service->is->type == SIM_SERVICE_CDR_AGENT && action == SIM_SERVICE_RESTART)
+		return command(
+			call, "platform",
+			json_pack("{s:s, s:o}", "node", node->name, "line",
+				  json_sprintf("utils service restart %s", service->is->name)),
+			err);
+	if ((action == SIM_SERVICE_START && runs) ||
+	    (action == SIM_SERVICE_ACTIVATE && !sim_service_is_deployable(service->is)))
+		return 0;
+	if (action == SIM_SERVICE_ACTIVATE || action == SIM_SERVICE_DEACTIVATE)
 		return manage_write(call, write_activation, &activation, &e) < 0
 			       ? sim_fail_db(err, NULL, &e)
 			       : 0;
 	/* A frozen program cannot shut down gracefully. */
-	if (runs && action != LIVE_START &&
-	    command(call, service->frozen ? "kill" : "term", node, service, err) < 0)
+	if (runs &&
+	    command(call, service->frozen ? "kill" : "term", target(node, service), err) < 0)
 		return -1;
-	if (action == LIVE_RESTART || (action == LIVE_START && !runs))
-		return command(call, "start", node, service, err);
-	return 0;
+	return action == SIM_SERVICE_STOP ? 0 : command(call, "start", target(node, service), err);
 }

@@ -6,9 +6,8 @@
 #ifndef SIM_MANAGE_LIVE_STATE_H
 #define SIM_MANAGE_LIVE_STATE_H
 
+#include "sim/host/service.h"
 #include "sim/manage/base/call.h"
-
-#define LIVE_SERVICES_MAX 24
 
 enum live_status {
 	LIVE_UNKNOWN, /* no reachable node has a record of the device */
@@ -30,21 +29,11 @@ struct live_device {
 int live_devices(struct manage_call *call, struct live_device *devices, size_t n,
 		 struct sim_error *err);
 
-enum live_service_state {
-	LIVE_NOT_ACTIVATED,
-	LIVE_STARTING,
-	LIVE_STARTED,
-	LIVE_STOPPED, /* by a command */
-	LIVE_FAILED,
-};
-
 struct live_service {
-	char name[DB_NAME]; /* "Cisco CallManager" */
-	char program[24];   /* "callmanager"; "" if Rehome does not run this service */
-	int id;		    /* enum db_service */
-	enum live_service_state state;
+	const struct sim_service *is;
+	enum sim_service_state state;
 	bool frozen;
-	int pid;		     /* 0 if it is not running, and in a simulation */
+	int pid;		     /* 0 unless it is a running program, in real time */
 	long long started, uptime_s; /* while it runs; started is in Unix seconds */
 };
 
@@ -53,7 +42,7 @@ struct live_node {
 	char address[16];
 	int number;
 	bool reachable; /* from this node; if not, it has no services */
-	struct live_service services[LIVE_SERVICES_MAX];
+	struct live_service services[SIM_SERVICES_MAX];
 	size_t services_n;
 };
 
@@ -61,15 +50,14 @@ struct live_node {
 int live_services(struct manage_call *call, const char *name, struct live_node *node,
 		  struct sim_error *err);
 
-enum live_action { LIVE_START, LIVE_STOP, LIVE_RESTART, LIVE_ACTIVATE, LIVE_DEACTIVATE };
-
 /* Fails if live_control would refuse the action. Changes nothing. */
 int live_check(const struct manage_call *call, const struct live_node *node,
-	       const struct live_service *service, enum live_action action, struct sim_error *err);
+	       const struct live_service *service, enum sim_service_action action,
+	       struct sim_error *err);
 /* Acts on one of the node's services and waits for the result. It checks no rights. It refuses to
  * stop the program that is handling the call. */
 int live_control(struct manage_call *call, const struct live_node *node,
-		 const struct live_service *service, enum live_action action,
+		 const struct live_service *service, enum sim_service_action action,
 		 struct sim_error *err);
 
 #endif

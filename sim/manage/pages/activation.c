@@ -4,7 +4,7 @@
 #include "sim/manage/live/state.h"
 #include "sim/manage/pages/change.h"
 
-#define SERVICES_MAX ((size_t)DB_NODES_MAX * LIVE_SERVICES_MAX)
+#define SERVICES_MAX ((size_t)DB_NODES_MAX * SIM_SERVICES_MAX)
 
 enum { NODE, SERVICE, ACTIVE }; /* columns of the kind */
 
@@ -35,14 +35,14 @@ static bool save(struct page *p, const struct admin_kind *kind, const struct row
 	return change_apply(p, &change, "The service activation was changed.", page_here(p, NULL));
 }
 
-static struct status status_of(const struct live_node *node, const char *const *row)
+static struct status status_of(const struct live_node *node, const char *name, bool active)
 {
 	static const struct status states[] = {
-		[LIVE_NOT_ACTIVATED] = { "off", "Not running" },
-		[LIVE_STARTING] = { "doubt", "Starting" },
-		[LIVE_STARTED] = { "good", "Started" },
-		[LIVE_STOPPED] = { "bad", "Stopped" },
-		[LIVE_FAILED] = { "bad", "Failed" },
+		[SIM_SERVICE_NOT_ACTIVATED] = { "off", "Not running" },
+		[SIM_SERVICE_STARTING] = { "doubt", "Starting" },
+		[SIM_SERVICE_STARTED] = { "good", "Started" },
+		[SIM_SERVICE_STOPPED] = { "bad", "Stopped" },
+		[SIM_SERVICE_FAILED] = { "bad", "Failed" },
 	};
 
 	if (!node)
@@ -52,11 +52,11 @@ static struct status status_of(const struct live_node *node, const char *const *
 	for (size_t i = 0; i < node->services_n; i++) {
 		const struct live_service *s = &node->services[i];
 
-		if (!strcmp(s->name, row[SERVICE]) && *s->program)
+		if (!strcmp(s->is->name, name) && s->is->type != SIM_SERVICE_ABSENT)
 			return s->frozen ? (struct status){ "doubt", "Not responding" }
 					 : states[s->state];
 	}
-	return (struct status){ "off", *row[ACTIVE] == 't' ? "Not simulated" : "Not running" };
+	return (struct status){ "off", active ? "Not simulated" : "Not running" };
 }
 
 static void write_service(struct page *p, const char *const *row, const struct live_node *node,
@@ -64,7 +64,7 @@ static void write_service(struct page *p, const char *const *row, const struct l
 {
 	const char *field = field_of(p, row), *was = was_of(p, row);
 	const bool ticked = was ? form_get(&p->form, field) != NULL : *row[ACTIVE] == 't';
-	const struct status status = status_of(node, row);
+	const struct status status = status_of(node, row[SERVICE], *row[ACTIVE] == 't');
 
 	html(p, "<li>");
 	html_hidden(p, page_text(p, "was.%s", field), was ? was : row[ACTIVE]);
@@ -73,6 +73,21 @@ static void write_service(struct page *p, const char *const *row, const struct l
 	     "<span class=\"status %s\" data-service=\"%s\">%s</span></li>\n",
 	     field, ticked ? " checked" : "", writable ? "" : " disabled", row[SERVICE],
 	     status.class, field, status.text);
+}
+
+/* These have no setting in the database. */
+static void write_other_services(struct page *p, const struct live_node *node)
+{
+	for (size_t i = 0; i < node->services_n; i++) {
+		const struct sim_service *s = node->services[i].is;
+		const struct status status = status_of(node, s->name, false);
+
+		if (!sim_service_is_deployable(s) && s->type != SIM_SERVICE_ABSENT)
+			html(p,
+			     "<li><span>%s</span> <span class=\"status %s\" "
+			     "data-service=\"%s/%s\">%s</span></li>\n",
+			     s->name, status.class, node->name, s->name, status.text);
+	}
 }
 
 void page_activation(struct page *p)
@@ -105,6 +120,7 @@ void page_activation(struct page *p)
 		     cards % 8 + 1, link_to(p, "node", name), name, known ? node->address : "");
 		for (; i < rows.n && !strcmp(rows.at[i][NODE], name); i++)
 			write_service(p, rows.at[i], known ? node : NULL, writable);
+		write_other_services(p, node);
 		html(p, "</ul></fieldset>\n");
 	}
 	html(p, "</div>\n");

@@ -7,6 +7,7 @@
 #include "common/db/db_record.h"
 #include "sim/base/json_text.h"
 #include "sim/host/fault/replication.h"
+#include "sim/host/service.h"
 #include "sim/phone/phone.h"
 #include "sim/host/login.h"
 #include "sim/state/state.h"
@@ -116,37 +117,36 @@ static json_t *describe_nodes(const struct live_query *q)
 /* ---- services ---- */
 
 static void add_service(struct live_query *q, struct live_query_node *node,
-			const struct platform_service *service)
+			const struct sim_service *service)
 {
-	static const char *const states[] = {
-		[PLATFORM_NOT_ACTIVATED] = "not activated",
-		[PLATFORM_STARTING] = "starting",
-		[PLATFORM_STARTED] = "started",
-		[PLATFORM_STOPPED] = "stopped",
-		[PLATFORM_FAILED] = "failed",
-	};
+	struct sim_host *host = q->call->host;
 	const struct sim_program *p =
-		sim_host_program_at(q->call->host, node->number, service->app);
-	json_t *row = live_query_row(q, node);
+		service->program ? sim_host_program_at(host, node->number, service->app) : NULL;
+	struct sim_service_status s;
+	json_t *row;
 
+	if (!sim_service_status(host, node->number, service, &s))
+		return;
+	row = live_query_row(q, node);
 	json_object_update_new(row, json_pack("{s:s, s:i, s:s, s:s}", "name", service->name, "id",
-					      service->id, "program", service->program, "state",
-					      states[platform_service_state(p)]));
-	if (p && p->state != SIM_DOWN)
+					      service->id, "program",
+					      service->program ? service->program : "", "state",
+					      sim_service_state_name(s.state)));
+	if (s.state >= SIM_SERVICE_STARTING)
 		json_object_update_new(
-			row, json_pack("{s:b, s:i, s:I, s:I}", "frozen", p->state == SIM_FROZEN,
-				       "pid", (int)p->pid, "started",
-				       sim_collector_time(q->collector, p->started_ns), "uptime",
-				       (json_int_t)((sim_host_now(q->call->host) - p->started_ns) /
-						    1000000000)));
+			row,
+			json_pack("{s:b, s:i, s:I, s:I}", "frozen", s.frozen, "pid",
+				  p ? (int)p->pid : 0, "started",
+				  sim_collector_time(q->collector, s.started_ns), "uptime",
+				  (json_int_t)((sim_host_now(host) - s.started_ns) / 1000000000)));
 }
 
 /* They are listed without the database, so that they can be controlled while it is locked. */
 static int services(struct live_query *q)
 {
 	for (struct live_query_node *n = q->nodes; n < q->nodes + q->nodes_n; n++)
-		for (size_t i = 0; n->reachable && platform_service_at(i); i++)
-			add_service(q, n, platform_service_at(i));
+		for (size_t i = 0; n->reachable && sim_service_at(i); i++)
+			add_service(q, n, sim_service_at(i));
 	return 0;
 }
 

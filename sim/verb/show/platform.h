@@ -78,25 +78,6 @@ long long platform_epoch(const struct platform *p, int64_t at_ns);
 /* The same moment in UTC. In a simulation, the date is that of the alarms. */
 struct tm platform_date(const struct platform *p, int64_t at_ns);
 
-/* service.c: the services that Rehome runs. */
-struct platform_service {
-	const char *name;
-	uint16_t app;
-	const char *program;
-	int id; /* enum db_service */
-};
-enum platform_service_state {
-	PLATFORM_NOT_ACTIVATED,
-	PLATFORM_STARTING,
-	PLATFORM_STARTED,
-	PLATFORM_STOPPED,
-	PLATFORM_FAILED,
-};
-/* NULL past the last one. */
-const struct platform_service *platform_service_at(size_t i);
-/* program may be NULL. */
-enum platform_service_state platform_service_state(const struct sim_program *program);
-
 /* By file. */
 const char *platform_service_choice(size_t i); /* service.c */
 int platform_service_list(struct platform *p);
