@@ -54,6 +54,8 @@ static const struct sdl_row rows[] = {
 	  TO(AUTHENTICATING) | TO(AWAIT_PROVOPEN) },
 	{ AUTHENTICATING, SIG_CtiLoginCheckRes, ctim_handler_on_login_check_res,
 	  TO(VERIFYING) | TO(AWAIT_PROVOPEN) },
+	{ AUTHENTICATING, SIG_CtiProviderOpenTimer, ctim_handler_on_server_reached,
+	  TO(VERIFYING) | TO(AWAIT_PROVOPEN) },
 	{ AUTHENTICATING, SIG_CtiLoginTimer, ctim_handler_on_no_answer_to_login,
 	  TO(AWAIT_PROVOPEN) },
 	{ VERIFYING, SIG_CtiUserSettingsRes, ctim_handler_on_user_settings_res,

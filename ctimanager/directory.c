@@ -12,7 +12,8 @@
 #include "common/msg/messages.h"
 
 /* USR-05: who is unknown and who has another password get the same answer. */
-static uint32_t check_login(struct db *db, const char *userid, const char *password)
+static uint32_t check_login(struct db *db, const char *userid, const char *password,
+			    uint32_t *skipped)
 {
 	struct db_error err;
 	struct db_user user;
@@ -24,6 +25,7 @@ static uint32_t check_login(struct db *db, const char *userid, const char *passw
 		return CTIERR_DIRECTORY_TEMPORARY_UNAVAILABLE;
 	if (db_directory_unreachable(db, &user))
 		return CTIERR_DIRECTORY_LOGIN_TIMEOUT;
+	*skipped = user.application ? 0 : db_cluster(db)->directory_skipped;
 	if (db_session_password_matches(db, &user, password))
 		return CTIERR_SUCCESS;
 	return db_password_matches(&user, password) ? CTIERR_SUCCESS
@@ -80,7 +82,8 @@ static void serve_login(struct db *db, const CtiLoginCheckReq *req, struct sdl_a
 	CtiLoginCheckRes res = CTI_LOGIN_CHECK_RES__INIT;
 
 	res.async_response = req->async_response;
-	res.result = check_login(db, req->user, req->password);
+	res.result = check_login(db, req->user, req->password, &res.skipped);
+	res.has_skipped = res.skipped != 0;
 	sdl_answer(a, SIG_CtiLoginCheckRes, &res);
 }
 

@@ -63,7 +63,9 @@ struct cti_handler {
 	bool suspect;	/* it sent what cannot be understood, or too much */
 	uint32_t provider_id;
 	uint32_t open_seq; /* of the ProviderOpen under way */
-	bool open_delayed; /* that open has waited for the Provider Open Time */
+	uint32_t
+		check_result; /* of its password, while it waits for unreachable directory servers */
+	bool open_delayed;    /* that open has waited for the Provider Open Time */
 	char *user;
 	char *password; /* until it is checked */
 	char *instance;
@@ -97,7 +99,8 @@ int ctim_handler_shut(struct sdl_process *self, uint32_t reason);
 /* Logging in, from the start of the connection to ready (handler_login.c). */
 sdl_handler ctim_handler_on_start, ctim_handler_on_provider_open, ctim_handler_on_open_rejected;
 sdl_handler ctim_handler_on_open_again, ctim_handler_on_await_timeout, ctim_handler_on_proceed;
-sdl_handler ctim_handler_on_login_check_res, ctim_handler_on_no_answer_to_login;
+sdl_handler ctim_handler_on_login_check_res, ctim_handler_on_server_reached,
+	ctim_handler_on_no_answer_to_login;
 sdl_handler ctim_handler_on_user_settings_res;
 sdl_handler ctim_handler_on_still_opening, ctim_handler_on_open_time;
 void ctim_handler_forget_password(struct cti_handler *h);

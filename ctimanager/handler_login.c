@@ -176,27 +176,51 @@ static int verify(struct sdl_process *self)
 	return VERIFYING;
 }
 
-int ctim_handler_on_login_check_res(struct sdl_process *self, const struct sdl_signal *sig)
+static int conclude_check(struct sdl_process *self, uint32_t result)
 {
-	struct cti_handler *h = sdl_data(self);
-	const CtiLoginCheckRes *res = sig->msg;
+	const struct cti_handler *h = sdl_data(self);
 
-	if (res->async_response != h->open_seq)
-		return sdl_state(self); /* of an attempt that was given up */
-	tell_outcome(self, res->result);
+	tell_outcome(self, result);
 	/* DIR-02: no server answers, so the login ends with the Directory Login Timer. */
-	if (res->result == CTIERR_DIRECTORY_LOGIN_TIMEOUT) {
+	if (result == CTIERR_DIRECTORY_LOGIN_TIMEOUT) {
 		if (sdl_mutant(self, MUTANT_DIRECTORY_OUTAGE_IGNORED))
 			return verify(self);
 		ctim_alarm(self, ALARM_LDAPServerUnreachable, { "LoginUserId", h->user });
 		return sdl_state(self);
 	}
-	if (res->result) {
+	if (result) {
 		ctim_alarm(self, ALARM_kCtiDirectoryLoginFailure,
 			   { "SeqNumber", ctim_decimal(h->open_seq).text });
-		return refuse_login(self, res->result);
+		return refuse_login(self, result);
 	}
 	return verify(self);
+}
+
+/* DIR-01: each unreachable server delays the answer of the next one. */
+int ctim_handler_on_login_check_res(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct cti_handler *h = sdl_data(self);
+	const CtiLoginCheckRes *res = sig->msg;
+	const int64_t wait_ns =
+		res->skipped * param_ns(sdl_params(self), PARAM_DIRECTORY_SERVER_TIMEOUT);
+
+	if (res->async_response != h->open_seq)
+		return sdl_state(self); /* of an attempt that was given up */
+	if (!wait_ns)
+		return conclude_check(self, res->result);
+	if (wait_ns >= param_ns(sdl_params(self), PARAM_DIRECTORY_LOGIN_TIMER))
+		return conclude_check(self, CTIERR_DIRECTORY_LOGIN_TIMEOUT);
+	h->check_result = res->result;
+	sdl_timer_start(self, SIG_CtiProviderOpenTimer, wait_ns);
+	return sdl_state(self);
+}
+
+int ctim_handler_on_server_reached(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	const struct cti_handler *h = sdl_data(self);
+
+	(void)sig;
+	return conclude_check(self, h->check_result);
 }
 
 /* Heartbeats keep the application from taking a long open for a hung CTIManager. */
@@ -230,6 +254,7 @@ int ctim_handler_on_open_time(struct sdl_process *self, const struct sdl_signal 
 int ctim_handler_on_no_answer_to_login(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	(void)sig;
+	sdl_timer_stop(self, SIG_CtiProviderOpenTimer);
 	tell_outcome(self, CTIERR_DIRECTORY_LOGIN_TIMEOUT);
 	return refuse_login(self, CTIERR_DIRECTORY_LOGIN_TIMEOUT);
 }

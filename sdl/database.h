@@ -16,7 +16,7 @@
 #define SDL_DATABASE_FILE "cluster.db" /* in the directory of a run */
 /* There too, with a node's number: a symbolic link to the replica that the node uses instead. */
 #define SDL_REPLICA_LINK "replica-%u"
-/* Likewise: it exists while the node reaches no directory server. */
+/* Likewise: it exists while the node skips directory servers. Its target is their number. */
 #define SDL_NO_DIRECTORY_LINK  "no-directory-%u"
 #define SDL_DATABASE_PATH_SIZE 512
 
@@ -46,8 +46,8 @@ void sdl_database_tell(struct sdl_database *place, struct db *db, struct sdl_ans
 
 /* The file that a node uses now: its replica if it has one (the result is then true), or `shared`. */
 bool sdl_database_file(const char *shared, uint8_t node, char file[SDL_DATABASE_PATH_SIZE]);
-/* The value of db_cluster.directory_lost for a node that uses that file. */
-bool sdl_directory_lost(const char *shared, uint8_t node);
+/* The value of db_cluster.directory_skipped for a node that uses that file. */
+unsigned sdl_directory_skipped(const char *shared, uint8_t node);
 
 struct sdl_real_options;
 /* All of it for a program of the real host: the database of its run directory is its resource, and

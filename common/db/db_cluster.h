@@ -8,12 +8,15 @@ struct db;
 struct db_user;
 
 #define DB_DIRECTORY_SERVERS 3 /* at most */
+#define DB_DIRECTORY_LOST    DB_DIRECTORY_SERVERS
 
 struct db_cluster {
 	int number; /* the SQL function ifx_address() puts it into 127.c.0.N, unless it is 0 */
 	bool realistic;
 	char key[33]; /* for db_session_password: the token of the run; empty in a simulation */
-	bool directory_lost; /* the node that makes the present request reaches no directory server */
+	/* The directory servers that the node of the present request tries in vain before it reaches one,
+	 * or DB_DIRECTORY_LOST if it reaches none. */
+	unsigned directory_skipped;
 };
 
 /* The connection's settings, for reading and writing. They are zero at first. */

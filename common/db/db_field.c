@@ -166,7 +166,7 @@ const struct admin_kind admin_system_kinds[] = {
 	  .title = "SRST reference", .plural = "SRST references", .depends = DB_KIND_SRST,
 	  .help = "a router that serves a pool's phones while they reach no CallManager" },
 	{ RECORD(directory_server, "ldapauthenticationhost"), .name = "directoryserver",
-	  .order = "t.hostname", .title = "directory server", .plural = "directory servers",
+	  .order = "t.rowid", .title = "directory server", .plural = "directory servers",
 	  .depends = -1, .help = "an LDAP server that checks the passwords of end users" },
 	{ .name = NULL },
 };

@@ -171,6 +171,8 @@ static enum db_stmt select_records(struct db *db, const struct admin_kind *kind)
 	}
 	sqlite3_str_appendf(s, " FROM %s WHERE %s AND %s ORDER BY ", kind->from,
 			    kind->where ? kind->where : "1", kind->usable ? kind->usable : "1");
+	if (kind == db_record_kind(DB_RECORD_DIRECTORY_SERVER)) /* as they are tried */
+		sqlite3_str_appendf(s, "%s, ", kind->order);
 	/* The + keeps SQLite from walking all devices in the order of their names. */
 	for (const struct admin_column *c = kind->columns; c->how & ADMIN_KEY; c++) {
 		sqlite3_str_appendall(s, "+");

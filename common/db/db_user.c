@@ -119,7 +119,7 @@ bool db_password_matches(const struct db_user *user, const char *password)
 
 bool db_directory_unreachable(const struct db *db, const struct db_user *user)
 {
-	return db->cluster.directory_lost && !user->application;
+	return db->cluster.directory_skipped == DB_DIRECTORY_LOST && !user->application;
 }
 
 void db_session_password(struct db *db, const struct db_user *user, char text[DB_SESSION_PASSWORD])

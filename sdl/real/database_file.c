@@ -43,14 +43,14 @@ bool sdl_database_file(const char *shared, uint8_t node, char file[SDL_DATABASE_
 	return replica;
 }
 
-bool sdl_directory_lost(const char *shared, uint8_t node)
+unsigned sdl_directory_skipped(const char *shared, uint8_t node)
 {
 	const char *slash = strrchr(shared, '/');
 	char path[SDL_DATABASE_PATH_SIZE], target;
 
 	snprintf(path, sizeof(path), "%.*s" SDL_NO_DIRECTORY_LINK,
 		 slash ? (int)(slash + 1 - shared) : 0, shared, node);
-	return readlink(path, &target, 1) > 0;
+	return readlink(path, &target, 1) > 0 ? (unsigned)(target - '0') : 0;
 }
 
 struct telling {
@@ -151,7 +151,7 @@ static void *select_database(void *arg, void *resource)
 	}
 	/* Only CallManagers write, and they check no passwords. */
 	if (db && !place->writes)
-		db_cluster(db)->directory_lost = sdl_directory_lost(place->path, place->node);
+		db_cluster(db)->directory_skipped = sdl_directory_skipped(place->path, place->node);
 	return db;
 }
 

@@ -168,7 +168,8 @@ static void *resource_select(void *arg, void *resource)
 	if (db != resource)
 		sdl_database_switch(&m->place, db);
 	if (db)
-		db_cluster(db)->directory_lost = sim_directory_lost(&m->v->host, m->program->node);
+		db_cluster(db)->directory_skipped =
+			sim_directory_skipped(&m->v->host, m->program->node);
 	return db;
 }
 

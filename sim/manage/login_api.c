@@ -8,6 +8,7 @@
 
 #include "common/base/checked.h"
 #include "common/base/xml_text.h"
+#include "common/db/db_cluster.h"
 #include "sim/host/login.h"
 #include "sim/web/envelope.h"
 #include "sim/web/form.h"
@@ -15,7 +16,15 @@
 #define CONCURRENT_MAX 15 /* CUCM's default */
 
 /* In addition to enum sim_login_code. */
-enum { BAD_XML = 1, BLANK_USER = 2, BAD_USER = 3, BAD_QUERY = 8, NO_PROXY = 10, BUSY = 26 };
+enum {
+	BAD_XML = 1,
+	BLANK_USER = 2,
+	BAD_USER = 3,
+	BAD_QUERY = 8,
+	NO_DIRECTORY = 9,
+	NO_PROXY = 10,
+	BUSY = 26
+};
 
 /* Functions that return int return 0, or -1 after refuse(). */
 struct request {
@@ -211,12 +220,24 @@ static int query(struct request *r, const xmlNode *root)
 
 /* ---- the service ---- */
 
+static bool lacks_directory(const struct request *r, const char *name)
+{
+	struct db_error unread;
+	struct db_user user;
+
+	return !db_user_by_id(r->call->db, name, &user, &unread) &&
+	       db_directory_unreachable(r->call->db, &user);
+}
+
 static int authenticate(struct request *r, const xmlNode *info)
 {
 	const xmlNode *secret = envelope_child(info, "appCertificate");
 	const char *user = envelope_field(info, "appID"), *why;
 	char text[400];
 
+	/* Cisco's encryption is not published, so both elements hold the password itself. */
+	if (!secret)
+		secret = envelope_child(info, "appEncryptedCertificate");
 	if (!user || !secret)
 		return refuse(r, BAD_XML,
 			      "The request needs appInfo with appID and appCertificate.");
@@ -226,9 +247,11 @@ static int authenticate(struct request *r, const xmlNode *info)
 	if (!why)
 		return check(r, manage_end_user(r->call, user, text, &r->err)) ? -1
 									       : permit(r, text);
+	if (r->err.code)
+		return refuse(r, lacks_directory(r, user) ? NO_DIRECTORY : SIM_LOGIN_DATABASE, why);
 	/* Clients look for these words. */
 	snprintf(text, sizeof(text), "Application Authentication Error: %s", why);
-	return r->err.code ? refuse(r, SIM_LOGIN_DATABASE, why) : refuse(r, BAD_USER, text);
+	return refuse(r, BAD_USER, text);
 }
 
 static int respond(struct request *r, struct envelope *e)

@@ -113,6 +113,7 @@ static int64_t provider_ns(const struct timers *s)
 	return (after_silence(s) ? 3 * beat + managers * timer(s, PARAM_SOCKET_CONNECT_TIMEOUT)
 				 : 0) +
 	       timer(s, PARAM_PROVIDER_RETRY_INTERVAL) + timer(s, PARAM_PROVIDER_OPEN_TIME) +
+	       (int64_t)s->t->directory_servers_n * timer(s, PARAM_DIRECTORY_SERVER_TIMEOUT) +
 	       timer(s, PARAM_PROVIDER_OPEN_DEVICE_TIME) * (int64_t)s->t->devices_n;
 }
 

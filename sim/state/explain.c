@@ -358,11 +358,19 @@ bool state_explain_directory(struct state_explanation *x, uint8_t node)
 	const struct sim_host *host = x->state->host;
 	const struct sim_topology *t = sim_host_options(host)->topology;
 
-	if (!sim_directory_lost(host, node))
+	if (!sim_directory_times_out(host, node))
 		return false;
-	BECAUSE(DIRECTORY, NULL, "%s reaches no directory server, so no end user can log in there.",
-		NODE(node));
-	for (size_t i = 0; i < t->directory_servers_n; i++) {
+	if (sim_directory_lost(host, node))
+		BECAUSE(DIRECTORY, NULL,
+			"%s reaches no directory server, so no end user can log in there.",
+			NODE(node));
+	else
+		BECAUSE(DIRECTORY, NULL,
+			"CTI logins of end users at %s time out before it tries the directory "
+			"server %s.",
+			NODE(node), sim_directory_used(host, node)->name);
+	for (size_t i = 0; i < t->directory_servers_n && i < sim_directory_skipped(host, node);
+	     i++) {
 		const struct db_directory_server *server = &t->directory_servers[i];
 		const unsigned wan = sim_wan_between(host, sim_wan_site_of(host, node),
 						     sim_directory_site(t, server));

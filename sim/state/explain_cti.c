@@ -36,7 +36,7 @@ static bool blocks(struct state_explanation *x, const struct state_program *app,
 static bool lacks_directory(struct state_explanation *x, const char *name, uint8_t node)
 {
 	const struct sim_user *user =
-		name && sim_directory_lost(x->state->host, node)
+		name && sim_directory_times_out(x->state->host, node)
 			? sim_topology_user(sim_host_options(x->state->host)->topology, name)
 			: NULL;
 

@@ -56,7 +56,7 @@ START_TEST(dir_05_axl_replaces_the_servers_and_keeps_their_sites)
 			  500);
 	ck_assert_uint_eq(post(update, USE("true", SERVER("z") SERVER("ldap1"))), 200);
 	post("getLdapAuthentication", "");
-	IS("concat(//authenticateEndUsers, count(//server), //hostName)", "true2ldap1");
+	IS("concat(//authenticateEndUsers, count(//server), //hostName)", "true2z");
 	managed_do(m, "fail_directory", "server", "z", NULL);
 	post("doLdapSync", "<name>corp</name><sync>true</sync>");
 	post("getLdapSyncStatus", "<name>corp</name>");

@@ -90,6 +90,24 @@ START_TEST(EXM_02_the_api_answers_with_the_codes_of_cucm)
 	}
 }
 
+START_TEST(EXM_02_DIR_02_the_api_takes_either_certificate_and_reports_a_directory_outage)
+{
+	static const char form[] = "xml=" TAG(
+		"query", TAG("appInfo", TAG("appID", "bob") TAG("appEncryptedCertificate", "%s"))
+				 TAG("deviceUserQuery", DESK(1)));
+	char body[400];
+
+	for (int right = 0; right < 2; right++) {
+		snprintf(body, sizeof(body), form, right ? "bob" : "wrong");
+		managed_post(live, PATH, body);
+		LIVE_IS("//error/@code", right ? "" : "3");
+	}
+	managed_admin(live, "add directoryserver ldap");
+	managed_do(live, "fail_directory", NULL);
+	ck_assert_str_eq(post("bob", "bob", LOGIN(1, "bob", "")), "9");
+	ck_assert_str_eq(post(NULL, NULL, LOGIN(1, "bob", "")), "");
+}
+
 START_TEST(EXM_06_axl_provisions_a_profile_and_logs_in_without_the_publisher)
 {
 	const char *const phone = TAG("name", LIVE_PHONE), *const bob = TAG("userid", "bob");
@@ -185,6 +203,9 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(status_shows_the_number_of_the_profile, set_up, live_tear_down),
 		SUITE_CASE_WITH(EXM_02_the_api_answers_with_the_codes_of_cucm, set_up,
 				live_tear_down),
+		SUITE_CASE_WITH(
+			EXM_02_DIR_02_the_api_takes_either_certificate_and_reports_a_directory_outage,
+			set_up, live_tear_down),
 		SUITE_CASE_WITH(EXM_06_axl_provisions_a_profile_and_logs_in_without_the_publisher,
 				set_up, live_tear_down),
 		SUITE_CASE_WITH(EXM_01_risport_lists_only_the_lines_that_the_phone_takes, set_up,

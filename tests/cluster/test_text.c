@@ -653,12 +653,28 @@ START_TEST(an_import_gives_the_same_audit_after_a_round_trip)
 }
 END_TEST
 
+START_TEST(dir_01_directory_servers_keep_their_order)
+{
+	struct db *db = create("return { nodes = { 'ccm1' }, directory_servers = { { 'z' } } }");
+	char *text;
+
+	apply(db,
+	      "return { nodes = { 'ccm1' }, directory_servers = { { 'z' }, { 'm' }, { 'a' } } }",
+	      false);
+	text = save(db);
+	ck_assert_msg(strstr(text, "{ \"z\" },\n    { \"m\" },\n    { \"a\" },"), "%s", text);
+	free(text);
+	db_close(&db);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_CASE(
 			text_is_stable_and_applying_equals_creating_and_a_second_apply_changes_nothing),
 		SUITE_CASE(each_field_is_saved_and_applied),
+		SUITE_CASE(dir_01_directory_servers_keep_their_order),
 		SUITE_CASE(a_saved_topology_has_runs_and_no_defaults),
 		SUITE_CASE(apply_reports_its_changes_and_removes_only_with_prune),
 		SUITE_CASE(what_text_cannot_express_is_named_and_left_alone),

@@ -107,7 +107,7 @@ static const char *request(struct managed *m, const char *target, const char *bo
 	struct manage_reply reply;
 
 	managed_service(m);
-	db_cluster(m->db)->directory_lost = sim_directory_lost(m->host, m->node);
+	db_cluster(m->db)->directory_skipped = sim_directory_skipped(m->host, m->node);
 	if (m->user) {
 		snprintf(credentials, sizeof(credentials), "%s:%s", m->user, m->password);
 		sodium_bin2base64(authorization + 6, sizeof(authorization) - 6,

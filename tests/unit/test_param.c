@@ -269,6 +269,7 @@ START_TEST(realistic_values_agree_with_their_sources)
 		{ PARAM_MGCP_KEEPALIVE_TIMEOUT, 30, 30 },
 		{ PARAM_H225_KEEPALIVE_TIMEOUT, 60, 60 },
 		{ PARAM_H225_CONNECT_TIMEOUT, 15, 15 },
+		{ PARAM_DIRECTORY_SERVER_TIMEOUT, 5, 5 },
 	};
 	struct param_set set;
 	size_t n;

@@ -67,7 +67,9 @@ static void select_objects(struct sentence *s, const struct text_type *type, boo
 	}
 	sentence_add(s, " FROM %s WHERE %s%s%s", kind->from, kind->where ? kind->where : "1",
 		     one ? " AND t.pkid = ?1" : "",
-		     text_id(type) == TEXT_NODE ? " ORDER BY c.ctiid" : "");
+		     text_id(type) == TEXT_NODE		      ? " ORDER BY c.ctiid"
+		     : text_id(type) == TEXT_DIRECTORY_SERVER ? " ORDER BY t.rowid"
+							      : "");
 	if (text_id(type) == TEXT_LINE) /* a device profile lists its numbers itself */
 		sentence_add(s, " AND d.tkclass <> 254");
 }

@@ -52,28 +52,44 @@ const struct db_directory_server *sim_directory_used(const struct sim_host *host
 	return NULL;
 }
 
-bool sim_directory_lost(const struct sim_host *host, uint8_t node)
+unsigned sim_directory_skipped(const struct sim_host *host, uint8_t node)
 {
-	return node <= SDL_NODES_MAX && (host->directory.lost >> node & 1);
+	return node <= SDL_NODES_MAX ? host->directory.skipped[node] : 0;
 }
 
-static void mark(struct sim_host *host, uint8_t node, bool lost)
+bool sim_directory_lost(const struct sim_host *host, uint8_t node)
+{
+	return sim_directory_skipped(host, node) == DB_DIRECTORY_LOST;
+}
+
+bool sim_directory_times_out(const struct sim_host *host, uint8_t node)
+{
+	const unsigned skipped = sim_directory_skipped(host, node);
+	struct param_set params;
+
+	if (!skipped || skipped == DB_DIRECTORY_LOST)
+		return skipped;
+	sim_host_params(host, node, &params);
+	return skipped * param_ns(&params, PARAM_DIRECTORY_SERVER_TIMEOUT) >=
+	       param_ns(&params, PARAM_DIRECTORY_LOGIN_TIMER);
+}
+
+static void mark(struct sim_host *host, uint8_t node, uint8_t skipped)
 {
 	char path[SDL_DATABASE_PATH_SIZE];
 
 	if (sim_host_is_virtual(host))
 		return;
 	snprintf(path, sizeof(path), "%s/" SDL_NO_DIRECTORY_LINK, host->options.dir, node);
-	if (!lost)
-		unlink(path);
-	else if (symlink(SDL_DATABASE_FILE, path) < 0)
+	unlink(path);
+	if (skipped && symlink((char[]){ (char)('0' + skipped), '\0' }, path) < 0)
 		sim_host_note(host, FAULT_NOT_DONE, "directory: %s: %s", path, strerror(errno));
 }
 
 void sim_directory_init(struct sim_host *host)
 {
 	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
-		mark(host, node, false);
+		mark(host, node, 0);
 }
 
 static bool set_failed(struct sim_host *host, const char *name, bool failed)
@@ -96,12 +112,15 @@ void sim_directory_update(struct sim_host *host)
 		if (*host->directory.failed[i] && !exists(t, host->directory.failed[i]))
 			set_failed(host, host->directory.failed[i], false);
 	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++) {
-		const bool lost = t->directory_servers_n && !sim_directory_used(host, node);
+		const struct db_directory_server *used = sim_directory_used(host, node);
+		const uint8_t skipped = used ? (uint8_t)(used - t->directory_servers)
+					: t->directory_servers_n ? DB_DIRECTORY_LOST
+								 : 0;
 
-		if (lost == sim_directory_lost(host, node))
+		if (skipped == host->directory.skipped[node])
 			continue;
-		host->directory.lost ^= 1u << node;
-		mark(host, node, lost);
+		host->directory.skipped[node] = skipped;
+		mark(host, node, skipped);
 	}
 }
 

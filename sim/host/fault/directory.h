@@ -1,7 +1,7 @@
 /* directory.h - the servers that check the passwords of end users (DIR).
  *
- * They are not programs. The harness works out which nodes reach none of them, and the database
- * connections of those nodes report it (db_directory_unreachable). */
+ * They are not programs. The harness works out which of them each node reaches, and the node's
+ * database connections report it (db_cluster.directory_skipped). */
 #ifndef SIM_HOST_FAULT_DIRECTORY_H
 #define SIM_HOST_FAULT_DIRECTORY_H
 
@@ -17,12 +17,17 @@ unsigned sim_directory_site(const struct sim_topology *t, const struct db_direct
 const struct db_directory_server *sim_directory_used(const struct sim_host *host, uint8_t node);
 /* Whether the cluster has servers, and the node can use none. */
 bool sim_directory_lost(const struct sim_host *host, uint8_t node);
+/* The node's db_cluster.directory_skipped. */
+unsigned sim_directory_skipped(const struct sim_host *host, uint8_t node);
+/* Whether CTI logins of end users fail at the node: it is lost, or the wait for the servers that it
+ * skips uses up the Directory Login Timer. */
+bool sim_directory_times_out(const struct sim_host *host, uint8_t node);
 
 /* ---- for sim/host ---- */
 
 struct sim_directory {
 	char failed[DB_DIRECTORY_SERVERS][64]; /* names, or "" */
-	uint32_t lost;			       /* a bit for each node number */
+	uint8_t skipped[SDL_NODES_MAX + 1];
 };
 
 /* Also removes the marks that an earlier run has left in the run directory. */

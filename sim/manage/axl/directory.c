@@ -116,7 +116,7 @@ static void synchronize(struct axl_request *request)
 							     : "Sync initiated successfully",
 		      request->out);
 	else
-		fputs(db_cluster(request->call->db)->directory_lost
+		fputs(db_cluster(request->call->db)->directory_skipped == DB_DIRECTORY_LOST
 			      ? "Unable to connect to the LDAP server"
 			      : "Sync is performed successfully",
 		      request->out);

@@ -149,8 +149,8 @@ struct manage_connection *manage_connection_take(struct manage *m, struct db_err
 	}
 	refresh(m, c);
 	if (!m->options.db)
-		db_cluster(c->db)->directory_lost =
-			sdl_directory_lost(m->options.database, m->options.node);
+		db_cluster(c->db)->directory_skipped =
+			sdl_directory_skipped(m->options.database, m->options.node);
 	c->damage = m->options.db ? 0 : atomic_load(&m->damage);
 	if (c->damage)
 		db_break(c->db, c->damage);

@@ -42,6 +42,31 @@ static void warn_of_node_order(struct plan *p)
 	}
 }
 
+struct server_order {
+	struct plan *p;
+	size_t before;
+};
+
+/* Likewise, a new directory server is the last. */
+static int warn_of_server_order(void *arg, const void *record)
+{
+	struct server_order *order = arg;
+	const struct sim_topology *t = order->p->wanted.topology;
+	const char *name = ((const struct db_directory_server *)record)->name;
+
+	for (size_t i = 0; i < t->directory_servers_n; i++) {
+		if (strcmp(t->directory_servers[i].name, name) != 0)
+			continue;
+		if (i < order->before)
+			admin_warn(order->p->a,
+				   "directory server %s is still tried before %s; to make it the "
+				   "last, remove it and add it again",
+				   t->directory_servers[order->before].name, name);
+		order->before = i;
+	}
+	return 0;
+}
+
 /* ---- writing -------------------------------------------------------------------------------- */
 
 static int write_change(struct plan *p, struct text_writing *w, bool late)
@@ -381,6 +406,9 @@ int text_apply(struct admin *a, const char *name, const char *text, bool prune, 
 		rc = make_changes(&p, name, err);
 	if (!rc && changes->nodes)
 		warn_of_node_order(&p);
+	if (!rc)
+		db_each_record(a->db, DB_RECORD_DIRECTORY_SERVER, warn_of_server_order,
+			       &(struct server_order){ &p, 0 }, &(struct db_error){ 0 });
 	if (rc && changes->kept && p.n && !p.wanted.has_duplicates)
 		sim_error_append(
 			err,

@@ -86,6 +86,9 @@ static int by_order(const void *left, const void *right)
 		  y = (int)text_id(object_of(b)->type) + 1;
 	const int order = (a->want ? x : -x) - (b->want ? y : -y);
 
+	/* Directory servers are tried in the order in which they were added. */
+	if (!order && a->want && text_id(a->want->type) == TEXT_DIRECTORY_SERVER)
+		return (a->want->entry > b->want->entry) - (a->want->entry < b->want->entry);
 	return order ? order : strcmp(object_of(a)->key, object_of(b)->key);
 }
 

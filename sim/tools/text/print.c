@@ -580,7 +580,7 @@ static void put_type(struct printer *p, enum text_id id)
 		if (!o->omitted && !o->printed && !text_get(o, "autostart") &&
 		    (id == TEXT_GROUP || id == TEXT_POOL || !text_find(p->fresh, id, o->key)))
 			sorted[n++] = o;
-	if (id != TEXT_NODE)
+	if (id != TEXT_NODE && id != TEXT_DIRECTORY_SERVER)
 		qsort((void *)sorted, n, sizeof(void *), by_key);
 	for (size_t i = 0; i < n; i++)
 		if (!sorted[i]->printed)

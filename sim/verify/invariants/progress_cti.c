@@ -6,6 +6,7 @@
 
 #include "callmanager/base/process.h"
 #include "common/base/cti_error.h"
+#include "common/db/db_cluster.h"
 #include "common/msg/address.h"
 #include "ctimanager/client/program.h"
 #include "ctimanager/client/provider.h"
@@ -110,16 +111,22 @@ static void check_return(const struct subject *s, bool met)
 	for (unsigned i = 0; i < p->nodes_n; i++) {
 		const enum progress_path path =
 			progress_path(w, s->program, p->nodes[i], SDL_APP_CTIMANAGER);
+		const unsigned skipped = watch_directory_skipped(w, l->user, p->nodes[i]);
+		const int64_t wait_ns = skipped * progress_timer(w, PARAM_DIRECTORY_SERVER_TIMEOUT);
 
 		if (path == PROGRESS_UNSURE)
 			return;
-		if (path == PROGRESS_WORKS && watch_lacks_directory(w, l->user, p->nodes[i])) {
+		if (path == PROGRESS_WORKS &&
+		    (skipped == DB_DIRECTORY_LOST ||
+		     wait_ns >= progress_timer(w, PARAM_DIRECTORY_LOGIN_TIMER))) {
 			timers_ns += attempt_ns;
 			continue;
 		}
 		works |= path == PROGRESS_WORKS;
 		backup |= path == PROGRESS_WORKS && p->nodes[i] != l->node;
-		timers_ns += path == PROGRESS_SILENT ? attempt_ns : 0;
+		timers_ns += path == PROGRESS_SILENT  ? attempt_ns
+			     : path == PROGRESS_WORKS ? wait_ns
+						      : 0;
 	}
 	if (!backup || changed)
 		timers_ns = 2 * timers_ns + own_timer(s, PARAM_PROVIDER_RETRY_INTERVAL);

@@ -136,18 +136,18 @@ static void gets_in(struct watch *w, struct sdl_pid handler)
 	}
 }
 
-bool watch_lacks_directory(const struct watch *w, const struct sim_user *user, uint8_t node)
+unsigned watch_directory_skipped(const struct watch *w, const struct sim_user *user, uint8_t node)
 {
 	const struct sim_topology *t = w->topology;
 
 	if (!t->directory_servers_n || !user || user->application)
-		return false;
-	for (size_t i = 0; i < t->directory_servers_n; i++)
+		return 0;
+	for (unsigned i = 0; i < t->directory_servers_n; i++)
 		if (!(w->guesses->failed_servers >> i & 1) &&
 		    !watch_wan_separates(w, sim_wan_site_of(w->host, node),
 					 sim_directory_site(t, &t->directory_servers[i])))
-			return false;
-	return true;
+			return i;
+	return DB_DIRECTORY_LOST;
 }
 
 void watch_directory_fault(struct watch *w, const struct sim_fault *f)
@@ -176,17 +176,16 @@ static void follow_directory(struct watch *w, const struct sdl_record_entry *e)
 	} else if (a && e->number == SIG_CtiLoginCheckRes && g->directory_ns < a->checked_ns &&
 		   !w->administered_ns &&
 		   (m = sdl_fields_unpack(e->number, e->payload, e->payload_len))) {
-		const uint32_t result = ((const CtiLoginCheckRes *)m)->result;
+		const CtiLoginCheckRes *res = (const CtiLoginCheckRes *)m;
+		const unsigned skipped = watch_directory_skipped(
+			w, sim_topology_user(w->topology, a->user), e->node);
 
-		a->unanswered = result == CTIERR_DIRECTORY_LOGIN_TIMEOUT;
+		a->unanswered = res->result == CTIERR_DIRECTORY_LOGIN_TIMEOUT;
 		watch_check(w, WATCH_DIRECTORY,
-			    result == CTIERR_DIRECTORY_TEMPORARY_UNAVAILABLE ||
-				    a->unanswered ==
-					    watch_lacks_directory(
-						    w, sim_topology_user(w->topology, a->user),
-						    e->node),
-			    "node %u checks the login of %s with %s", e->node, a->user,
-			    cti_error_name(result));
+			    res->result == CTIERR_DIRECTORY_TEMPORARY_UNAVAILABLE ||
+				    skipped == (a->unanswered ? DB_DIRECTORY_LOST : res->skipped),
+			    "node %u checks the login of %s with %s, after %u servers", e->node,
+			    a->user, cti_error_name(res->result), res->skipped);
 		sdl_fields_free(&m);
 	}
 }

@@ -350,8 +350,8 @@ void watch_shared_look(struct watch *w, struct watch_shared *last);
 struct watch_guesses *watch_guesses_new(void);
 void watch_guesses_free(struct watch_guesses *g);
 void watch_guesses_node_gone(struct watch_guesses *g, uint8_t node);
-/* Whether the user, who may be NULL, needs a directory server that the node does not reach. */
-bool watch_lacks_directory(const struct watch *w, const struct sim_user *user, uint8_t node);
+/* The node's db_cluster.directory_skipped, or 0 if the user, who may be NULL, needs no server. */
+unsigned watch_directory_skipped(const struct watch *w, const struct sim_user *user, uint8_t node);
 void watch_directory_fault(struct watch *w, const struct sim_fault *f);
 void watch_guess_entry(struct watch *w, const struct sdl_record_entry *e);
 
