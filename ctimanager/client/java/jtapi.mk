@@ -46,6 +46,8 @@ $B/jtapi.jar: $B/jtapi/gen.stamp $(shell find $(JTAPI)/src) $B/jtapi.pom LICENSE
 		>$(JTAPI_META)/maven/rehome/jtapi/pom.properties
 	@cp $B/jtapi.pom $(JTAPI_META)/maven/rehome/jtapi/pom.xml
 	@cp LICENSE $(JTAPI_META)
+	$(call JTAPI_TOOL,UnconfirmedConstants) $(JTAPI_META)/unconfirmed.txt $B/jtapi/classes \
+		$(filter-out %/provisional.api %/cti_error.def,$(JTAPI_API))
 	$(call JTAPI_TOOL,Archiver) $@ $B/jtapi/classes
 
 $B/jtapi-sources.jar: $B/jtapi.jar

@@ -2,6 +2,7 @@ package com.cisco.jtapi;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,16 +13,32 @@ import com.cisco.jtapi.extensions.CiscoJtapiException;
 import com.cisco.jtapi.extensions.CiscoJtapiPeer;
 import com.cisco.jtapi.extensions.CiscoTermDeviceStateIdleEv;
 import com.cisco.jtapi.extensions.CiscoTermInServiceEv;
+import com.cisco.services.alarm.Alarm;
+import com.cisco.services.alarm.AlarmManager;
+import com.cisco.services.alarm.AlarmWriter;
+import com.cisco.services.alarm.DefaultAlarmWriter;
+import com.cisco.services.alarm.ParameterList;
 import com.cisco.services.tracing.LogFileTraceWriter;
 import com.cisco.services.tracing.OutputStreamTraceWriter;
+import com.cisco.services.tracing.SyslogTraceWriter;
 import com.cisco.services.tracing.Trace;
 import com.cisco.services.tracing.TraceManager;
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.telephony.Call;
 import javax.telephony.InvalidStateException;
@@ -138,6 +155,57 @@ class ApiTest {
         info.println("MENU", "two");
         assertTrue(out.toString().matches("0: .+ %JTAPI-3-UNK:one\n1: %JTAPI-IVR-6-MENU:two\n"),
                 out.toString());
+    }
+
+    @Test
+    void an_alarm_reaches_an_enabled_writer_of_the_application() throws IOException {
+        List<String> sent = new ArrayList<>();
+        AlarmWriter writer = new DefaultAlarmWriter(1444, "alarms.invalid") {
+            @Override
+            public void send(String message) {
+                sent.add(message);
+            }
+        };
+        Alarm alarm = new AlarmManager("IVR", writer, null, null).createAlarm("PORT", Alarm.ERROR);
+        ParameterList parameters = new ParameterList("a", "1");
+        parameters.addParameter("b", "2");
+        parameters.addParameter("c", "3");
+        parameters.removeParameter("b");
+        alarm.send("STUCK", parameters);
+        alarm.send("");
+        writer.setEnabled(false);
+        alarm.send("LATE", "a", "1");
+        assertEquals(Arrays.asList("%IVR-PORT-3-STUCK:[a=1][c=3]", "%IVR-PORT-3-UNK:"), sent);
+    }
+
+    /** Over loopback, a datagram or connection arrives before the call that sends it returns. */
+    @Test
+    void the_alarm_and_syslog_writers_send_nothing() throws IOException {
+        InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        String host = any.getAddress().getHostAddress();
+        try (ServerSocketChannel service = ServerSocketChannel.open().bind(any);
+                DatagramChannel collector = DatagramChannel.open().bind(any)) {
+            service.configureBlocking(false);
+            collector.configureBlocking(false);
+            new DefaultAlarmWriter(service.socket().getLocalPort(), host).send("alarm");
+            new SyslogTraceWriter(collector.socket().getLocalPort(), host).println("trace", 0);
+            assertNull(service.accept());
+            assertNull(collector.receive(ByteBuffer.allocate(100)));
+        }
+    }
+
+    @Test
+    void the_jar_lists_its_unconfirmed_constants() throws IOException {
+        List<String> lines;
+        try (BufferedReader list = new BufferedReader(new InputStreamReader(
+                Alarm.class.getResourceAsStream("/META-INF/unconfirmed.txt"), "UTF-8"))) {
+            lines = list.lines().collect(Collectors.toList());
+        }
+        assertTrue(lines.containsAll(Arrays.asList("CiscoConnection.REDIRECT_NORMAL 2",
+                "CiscoJtapiException.HOLDFAILED " + 0x8CCC000F, "LogFileTraceWriter.MIN_FILES 2",
+                "CiscoTermSnapshotEv.ID " + 0x40001012)));
+        assertFalse(lines.stream().anyMatch(line -> line.matches(
+                "(CiscoCallEv\\.|CiscoTermInServiceEv\\.ID|Connection\\.|Alarm\\.ERROR).*")));
     }
 
     @Test

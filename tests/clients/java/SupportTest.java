@@ -105,7 +105,7 @@ class SupportTest {
             assertTrue(page.contains(entry), entry);
         }
         assertFalse(page.contains("setRTPEventsEnabled ("));
-        assertTrue(page.contains("Address, Call, "), "Call.connect has no ignored argument");
+        assertTrue(page.contains("Address, Alarm, Call, "), "Call.connect has no ignored argument");
     }
 
     /** A setter that only stores its argument needs the note exactly if nothing uses the value. */

@@ -20,11 +20,7 @@ public final class Generator {
             System.err.println("usage: Generator DIRECTORY [TABLE.def...] FILE.api...");
             System.exit(2);
         }
-        Map<String, String> inputs = new TreeMap<>();
-        for (String name : Arrays.copyOfRange(args, 1, args.length)) {
-            byte[] bytes = Files.readAllBytes(Paths.get(name));
-            inputs.put(name, new String(bytes, StandardCharsets.UTF_8));
-        }
+        Map<String, String> inputs = read(Arrays.copyOfRange(args, 1, args.length));
         try {
             for (Map.Entry<String, String> source : translate(inputs).entrySet()) {
                 Path path = Paths.get(args[0], source.getKey());
@@ -39,16 +35,8 @@ public final class Generator {
 
     /** Takes the contents of the input files by path, and returns those of the Java files. */
     public static Map<String, String> translate(Map<String, String> inputs) {
-        List<Declaration> declarations = new ArrayList<>();
-        Map<String, String> tables = new TreeMap<>();
-        inputs.forEach((name, text) -> {
-            if (name.endsWith(".def")) {
-                tables.put(name, text);
-            } else {
-                declarations.addAll(ApiReader.read(name, text));
-            }
-        });
-        Api api = new Api(declarations);
+        Api api = api(inputs);
+        Map<String, String> tables = tables(inputs);
         Map<String, String> sources = new TreeMap<>();
         if (!tables.isEmpty()) {
             JavaFile codes = CodeTables.generate(api, tables);
@@ -56,6 +44,31 @@ public final class Generator {
         }
         generate(api).forEach(file -> sources.put(file.path(), file.text(api)));
         return sources;
+    }
+
+    static Map<String, String> read(String[] paths) throws IOException {
+        Map<String, String> inputs = new TreeMap<>();
+        for (String name : paths) {
+            byte[] bytes = Files.readAllBytes(Paths.get(name));
+            inputs.put(name, new String(bytes, StandardCharsets.UTF_8));
+        }
+        return inputs;
+    }
+
+    static Api api(Map<String, String> inputs) {
+        List<Declaration> declarations = new ArrayList<>();
+        inputs.forEach((name, text) -> {
+            if (!name.endsWith(".def")) {
+                declarations.addAll(ApiReader.read(name, text));
+            }
+        });
+        return new Api(declarations);
+    }
+
+    static Map<String, String> tables(Map<String, String> inputs) {
+        Map<String, String> tables = new TreeMap<>(inputs);
+        tables.keySet().removeIf(name -> !name.endsWith(".def"));
+        return tables;
     }
 
     private static List<JavaFile> generate(Api api) {

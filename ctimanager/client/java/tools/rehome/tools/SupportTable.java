@@ -66,14 +66,15 @@ public final class SupportTable {
         StringBuilder rows = new StringBuilder();
         List<String> complete = new ArrayList<>();
         List<String> absent = new ArrayList<>();
-        List<String> sent = new ArrayList<>();
         List<String> unsent = new ArrayList<>();
         for (Class<?> type : interfaces) {
             String name = type.getSimpleName();
             boolean implemented = !implementations(type).isEmpty();
             String row = implemented ? row(type) : "";
             if (name.matches(".*Ev(ent)?")) {
-                (implemented ? sent : unsent).add(name);
+                if (!implemented) {
+                    unsent.add(name);
+                }
             } else if (type.getMethods().length == 0
                     || name.matches(".*(Observer|Callback|Capabilities)")) {
                 continue;
@@ -90,8 +91,7 @@ public final class SupportTable {
                 + "| Interface | Supported | Accepted, but limited | Not supported |\n"
                 + "| --- | --- | --- | --- |\n" + rows
                 + section("Interfaces that no object implements", absent)
-                + section("Events that are sent", sent)
-                + section("Events that are never sent", unsent);
+                + section("Events that are never sent", unsent) + "\nAll other events are sent.\n";
     }
 
     private void add(Class<?> type) {
