@@ -1,25 +1,20 @@
 #include "sim/host/service_alarm.h"
 
-#include <string.h>
-
 #include "common/base/quick_text.h"
 #include "common/log/alarm_stamp.h"
 #include "common/msg/address.h"
 #include "sim/host/host_private.h"
+#include "sim/host/service.h"
 #include "sim/topology/topology.h"
 
 static const char *service_name(const struct sim_program *program)
 {
-	switch (program->app) {
-	case SDL_APP_CALLMANAGER:
-		return param_service_name(PARAM_CALLMANAGER);
-	case SDL_APP_CTIMANAGER:
-		return param_service_name(PARAM_CTIMANAGER);
-	case SDL_APP_MANAGEMENT:
-		return "Cisco AXL Web Service";
-	default:
-		return param_service_name(PARAM_WEBDIALER);
-	}
+	const struct sim_service *service;
+
+	for (size_t i = 0; (service = sim_service_at(i)); i++)
+		if (service->type == SIM_SERVICE_PROGRAM && service->app == program->app)
+			return service->name;
+	return NULL;
 }
 
 /* ProcessID counts the starts of the service, so that it is the same in real and virtual time. The
