@@ -31,8 +31,9 @@ public final class UnconfirmedConstants {
         CodeTables.generate(confirmed, Generator.tables(inputs));
         Path root = Paths.get(args[1]);
         Set<String> lines = new TreeSet<>();
+        URL[] classPath = {root.toUri().toURL()};
         try (Stream<Path> files = Files.walk(root.resolve("com/cisco"));
-                URLClassLoader loader = new URLClassLoader(new URL[] {root.toUri().toURL()}, null)) {
+                URLClassLoader loader = new URLClassLoader(classPath, null)) {
             for (Path file : files.filter(Files::isRegularFile).toArray(Path[]::new)) {
                 String name = root.relativize(file).toString().replace(".class", "");
                 add(Class.forName(name.replace('/', '.'), false, loader), confirmed, lines);
