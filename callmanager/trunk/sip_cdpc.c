@@ -242,6 +242,7 @@ static bool try_destination(struct sdl_process *self)
 		return false;
 	target = target_of(self, trunk, c->next++);
 	c->destination = target.flow.remote;
+	cm_trunk_dials(self, c->call.leg, c->destination.ip);
 	dial(self, &target);
 	return true;
 }

@@ -130,6 +130,20 @@ START_TEST(a_call_to_a_trunk_names_its_route_pattern)
 }
 END_TEST
 
+/* Nothing listens at the first destination. */
+START_TEST(a_call_to_a_trunk_names_the_destination_that_took_it)
+{
+	up(ALL);
+	ck_assert_int_eq(verb_typed(SIM_ON_CLUSTER, "start_outside", "", "name", "carrier",
+				    "destination", "2", "respond", "answer", NULL),
+			 0);
+	cdr_press(A, "call", "95555", 70);
+	cdr_press(A, "hangup", NULL, 1);
+	cdr_has_records(1);
+	cdr_record("destDeviceName=carrier destIpv4v6Addr=127.1.0.91 OutgoingProtocolID=1");
+}
+END_TEST
+
 START_TEST(a_gateway_has_an_address_and_a_protocol)
 {
 	size_t row;
@@ -416,6 +430,7 @@ int main(int argc, char **argv)
 		CASE(phones_have_signaling_addresses_even_if_nobody_answers),
 		BOTH(a_trunk_has_the_address_of_its_far_end),
 		CASE(a_call_to_a_trunk_names_its_route_pattern),
+		CASE(a_call_to_a_trunk_names_the_destination_that_took_it),
 		CASE(a_gateway_has_an_address_and_a_protocol),
 		CASE(an_outside_phone_has_the_address_that_it_registered_from),
 		CASE(an_encrypted_call_is_secured),
