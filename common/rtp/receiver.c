@@ -138,12 +138,12 @@ char rtp_receiver_take(struct rtp_receiver *r, const struct rtp_packet *p, int64
 {
 	const enum order order = put_in_order(r, p);
 
-	if (r->started && now_ms - r->last_ms > r->longest_gap_ms)
-		r->longest_gap_ms = (uint32_t)(now_ms - r->last_ms);
+	if (r->started && now_ms - r->gap_from_ms > r->longest_gap_ms)
+		r->longest_gap_ms = (uint32_t)(now_ms - r->gap_from_ms);
 	if (!r->started)
 		r->first_ms = now_ms;
 	r->started = true;
-	r->last_ms = now_ms;
+	r->last_ms = r->gap_from_ms = now_ms;
 	r->packets += order != DUPLICATE;
 	if (p->type >= RTP_FIRST_DYNAMIC_TYPE && p->payload_len == RTP_EVENT_SIZE)
 		return take_event(r, p, now_ms);

@@ -30,6 +30,7 @@ struct rtp_receiver {
 	uint32_t lost;
 	uint32_t longest_gap_ms; /* between two packets */
 	int64_t last_ms;	 /* arrival of the latest packet */
+	int64_t gap_from_ms;	 /* that, or a later reset of the counts */
 
 	bool started;
 	int64_t first_ms;

@@ -149,7 +149,7 @@ static void meet_peer(struct sdl_process *self, struct rtp_end *end)
 static RtpStatistics count(const struct sdl_process *self, const struct rtp_session *s)
 {
 	const struct rtp_receiver *r = &s->receiver;
-	const int64_t waited_ms = now_ms(self) - (r->started ? r->last_ms : s->opened_ms);
+	const int64_t waited_ms = now_ms(self) - (r->started ? r->gap_from_ms : s->opened_ms);
 	RtpStatistics m = RTP_STATISTICS__INIT;
 
 	m.packets = r->packets;
@@ -255,7 +255,7 @@ static int on_ask(struct sdl_process *self, const struct sdl_signal *sig)
 	end->digits[0] = '\0';
 	if (s) {
 		s->receiver.packets = s->receiver.lost = s->receiver.longest_gap_ms = 0;
-		s->receiver.last_ms = s->opened_ms = now_ms(self);
+		s->receiver.gap_from_ms = s->opened_ms = now_ms(self);
 	}
 	return READY;
 }

@@ -20,6 +20,10 @@ expect_audio(far, { tone = 440 }, within "3s")
 local lost = mark()
 c:power_off "ccm1"
 expect(far, "RtpPeerChanged", { state = "RTP_SILENT" }, within "3s", from(lost), clause "MRS-04")
+phone:audio { reset = true }
+far:audio { reset = true }
+advance "500ms"
+assert(c:explain(phone).story.audio == "none")
 hang_up()
 
 local m = call()
