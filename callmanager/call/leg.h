@@ -161,15 +161,15 @@ struct leg {
 	/* What others see in place of the line's own number, if that was changed at a redirect, or
 	 * by a pattern. */
 	char presented[CM_DN_SIZE];
-	struct leg_undo *undo;	   /* NULL unless the peer has asked for a redirect */
-	CcRoute *route;		   /* own copy, while a set-up to a trunk is under way */
-	CcMembers *members;	   /* own copy; NULL: not in a conference */
+	struct leg_undo *undo; /* NULL unless the peer has asked for a redirect */
+	CcRoute *route;	       /* own copy, while a set-up to a trunk is under way */
+	CcMembers *members;    /* own copy; NULL: not in a conference */
 	struct leg_record record;
-	CcLineCall line_call;	   /* id 0: the call began with this leg */
-	bool awaits_take; /* it ended in LEG_CONNECT_REQUEST; target is the caller's node */
-	bool taken;	  /* it ends because another device of the line continues the call */
-	bool passed_over; /* it ends because its hunt list moves on */
-	bool trial;	  /* it has no device; see CcTestCall */
+	CcLineCall line_call; /* id 0: the call began with this leg */
+	bool awaits_take;     /* it ended in LEG_CONNECT_REQUEST; target is the caller's node */
+	bool taken;	      /* it ends because another device of the line continues the call */
+	bool passed_over;     /* it ends because its hunt list moves on */
+	bool trial;	      /* it has no device; see CcTestCall */
 };
 
 static inline void leg_text(char to[CM_DN_SIZE], const char *from)
@@ -413,8 +413,9 @@ sdl_handler leg_on_remote_hold;
 sdl_handler leg_on_remote_retrieve;
 
 /* ---- media resources (leg_resource.c) --------------------------------------------------------- */
-/* The call is being set up: takes the MTP that the device requires. */
-void leg_resources_reserve(struct sdl_process *self);
+/* The call is being set up: takes the MTP that the device requires. reports: a failure raises the alarm,
+ * and can end the call. Otherwise a later attempt decides, so a phone still rings. */
+void leg_resources_reserve(struct sdl_process *self, bool reports);
 /* Notes the device's codecs, and puts them into a message for the peer. */
 void leg_resources_offer(struct sdl_process *self, const CcMediaOpened *opened);
 void leg_resources_describe(struct sdl_process *self, CcMedia *media);

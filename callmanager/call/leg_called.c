@@ -81,7 +81,7 @@ int leg_on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 	identity = leg_identity(self);
 	ack.leg = &identity;
 	sdl_send(self, leg->peer, SIG_CcSetupAck, &ack);
-	leg_resources_reserve(self);
+	leg_resources_reserve(self, leg_is_trunk(leg));
 	if (setup->has_resume && setup->resume) {
 		sdl_send(self, leg->peer, SIG_CcConnectInd, NULL);
 		return leg_connected(self);

@@ -105,6 +105,8 @@ int leg_on_digits(struct sdl_process *self, const struct sdl_signal *sig)
 	leg->withheld = (uint8_t)in->withheld;
 	cm_kept_party_withhold(&leg->calling, leg->withheld);
 	leg_media_set_offer(leg, in->offer);
+	if (leg_is_trunk(leg))
+		leg_resources_reserve(self, true);
 	return dial(self, in->digits, in->complete, !in->complete || in->keyed);
 }
 

@@ -104,11 +104,9 @@ static void report(struct sdl_process *self, struct sdl_pid to, CcResource__Even
 	sdl_send(self, to, SIG_CcResourceInd, &ind);
 }
 
-/* A phone that gets none still rings, and the attempt at the answer decides. */
-void leg_resources_reserve(struct sdl_process *self)
+void leg_resources_reserve(struct sdl_process *self, bool reports)
 {
-	struct leg *leg = sdl_data(self);
-	struct leg_media *m = &leg->media;
+	struct leg_media *m = &((struct leg *)sdl_data(self))->media;
 	CallNote why_not;
 
 	if (!requires_mtp(self) || has_mtp(m))
@@ -116,10 +114,10 @@ void leg_resources_reserve(struct sdl_process *self)
 	m->required = take(self, MEDIA_TYPE__MEDIA_MTP, settings(self), &why_not);
 	if (m->required) {
 		tell_resource(self, m->required, false, false);
-	} else if (leg_is_trunk(leg) && mtp_is_vital(self)) {
+	} else if (reports && mtp_is_vital(self)) {
 		lack(self, &why_not);
 		report(self, sdl_self(self), CC_RESOURCE__EVENT__REQUIRED, MEDIA_TYPE__MEDIA_MTP);
-	} else if (leg_is_trunk(leg) && !m->alarmed) {
+	} else if (reports && !m->alarmed) {
 		cm_media_exhausted(self, &why_not);
 		m->alarmed = true;
 	}

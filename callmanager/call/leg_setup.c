@@ -419,7 +419,7 @@ int leg_on_setup_ack(struct sdl_process *self, const struct sdl_signal *sig)
 	leg_forget_undo(leg);
 	leg_set_peer(self, sig->from);
 	if (!leg_is_trunk(leg))
-		leg_resources_reserve(self);
+		leg_resources_reserve(self, false);
 	leg_count(self, true); /* as the caller of whom it was sent to */
 	leg->peer_consults = false;
 	leg->told_consults = leg->setup_consults;

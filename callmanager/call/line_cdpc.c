@@ -370,7 +370,7 @@ void leg_begin_outgoing(struct sdl_process *self)
 	leg_count(self, true);
 	leg_record_open(self);
 	if (leg_is_trunk(leg))
-		leg_resources_reserve(self);
+		leg_resources_reserve(self, false);
 	leg_tell(self, CTI_CALL_STATE__DIALTONE, 0);
 }
 

@@ -88,3 +88,9 @@ b:call "8006"
 advance "1s"
 assert(tells(b, "MTP was full") and tells(b, "47"))
 assert(seen(far, "SipInvite", from(m)) == 0)
+hang_up(b)
+hang_up(a)
+c:unplug "MTP"
+far:call "1002"
+advance "1s"
+assert(tells("carrier", "no registered MTP") and tells("carrier", "47"))
