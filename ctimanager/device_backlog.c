@@ -4,6 +4,7 @@
  * messages between programs instead of ten. The separate signals remain the general case, and are
  * used whenever there is more to report, such as a call. */
 #include "ctimanager/device.h"
+#include "common/base/phone_address.h"
 
 static bool has_few_lines(const struct device *d)
 {
@@ -82,7 +83,7 @@ bool ctim_device_tell_combined(struct sdl_process *self, const struct opener *o,
 	e.cause = cause;
 	e.has_node = !e.has_cause;
 	e.node = d->node;
-	e.ip = m ? m->ip : 0;
+	e.ip = m ? phone_address(d->name, m->ip) : 0;
 	e.has_ip = e.has_node && e.ip;
 	e.line_handle = handles;
 	e.dn = dns;

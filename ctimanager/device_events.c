@@ -6,6 +6,7 @@
 
 #include "common/msg/cti_relay.h"
 #include "ctimanager/alarm.h"
+#include "common/base/phone_address.h"
 
 static struct ctim_number connection_of(const struct opener *o)
 {
@@ -196,7 +197,7 @@ static void tell_device(struct sdl_process *self, const struct opener *o, uint16
 	e.device_handle = o->handle;
 	e.device = d->name;
 	e.has_node = event == SIG_DeviceInService;
-	e.ip = m ? m->ip : 0;
+	e.ip = m ? phone_address(d->name, m->ip) : 0;
 	e.has_ip = e.has_node && e.ip;
 	e.node = d->node;
 	e.has_cause = event == SIG_DeviceOutOfService;

@@ -1,5 +1,5 @@
 /*
- * phone_address.h - the address that alarms, RisPort and call records report for a phone.
+ * phone_address.h - the address that alarms, RisPort, CTI and call records report for a phone.
  *
  * All simulated phones of cluster c run in one program, at 127.c.0.101. Monitoring tools tell phones
  * apart by address, so each is reported with a loopback address that depends only on c and its name.

@@ -395,8 +395,8 @@ START_TEST(registrationdynamic_follows_a_phone_and_remembers_it)
 	selects("select lastknownucm, s.name, lastactive > 0" FIRST_PHONE, "ccm2Registered1");
 	managed_do(m, "power_off", "node", "ccm2", NULL);
 	managed_wait(m, 60000);
-	selects("select lastknownucm, s.name, lastknownipaddress[1,8]" FIRST_PHONE,
-		"ccm2Unregistered127.1.0.");
+	selects("select lastknownucm, s.name, lastknownipaddress" FIRST_PHONE,
+		"ccm2Unregistered127.1.2.1");
 	ok("getRegistrationDynamic", "<device>SEP000000000001</device>");
 	IS("concat(//lastKnownUcm, //risStatus)", "ccm2Unregistered");
 	fails("executeSQLUpdate", "<sql>delete from registrationdynamic</sql>", "-274");
