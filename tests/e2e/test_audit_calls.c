@@ -98,6 +98,11 @@ static const struct row {
 		  MEDIA(HARD("X", "transcoder", "p") "@"),
 	  "", HARD("Y", "transcoder", "p"), "transcoder-lost", "when media resource X fails",
 	  OPEN_PORT FAIL("unplug 'X'") "c:talk(c:gateway 'g1', '6001')" },
+	{ PHONES("") ATTENDANT
+	  "sip_trunks = { { 't', destinations = { '127.c.0.85' }, pool = 'p', " IN
+	  " } }, " MEDIA(SOFT("M", "mtp", "pub") "@"),
+	  "", SOFT("N", "mtp", "a"), "mtp-lost", "Callers on t cannot reach CTIP1 when pub fails",
+	  OPEN_PORT FAIL("power_off 'pub'") "c:talk(c:outside 't', '6001')" },
 	{ PHONES("") MEDIA(SOFT("B", "bridge", "a") "@"), "", SOFT("C", "bridge", "b"),
 	  "bridge-lost", "cannot hold a conference when a fails",
 	  FAIL("power_off 'a'") CONFERENCE("1001", "1002", "1003") },

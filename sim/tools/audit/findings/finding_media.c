@@ -14,7 +14,8 @@ struct need {
 	const struct audit_site *site;
 	const struct audit_end *end;
 	struct audit_indexes parties;
-	struct audit_indexes peers; /* for a transcoder: the G.729 parties that they talk to */
+	struct audit_indexes peers;	/* for a transcoder: the G.729 parties that they talk to */
+	const struct audit_way *digits; /* for an MTP: the trunk whose callers' digits they need */
 };
 
 struct needs {
@@ -57,12 +58,13 @@ static struct party party_at(const struct audit *a, size_t i)
 
 /* ---- what is needed ------------------------------------------------------------------ */
 
-static struct need *add_need(struct audit *a, struct needs *all, size_t party,
-			     enum db_media_type type)
+static struct need *add_need_for(struct audit *a, struct needs *all, size_t party,
+				 enum db_media_type type, const struct audit_way *digits)
 {
 	const struct party p = party_at(a, party);
-	const char *name = audit_format(a, "%s %s%s%s", p.pool, kinds[type].word,
-					*p.end->list ? " in " : "", p.end->list);
+	const char *name = audit_format(
+		a, "%s %s%s%s%s%s", p.pool, kinds[type].word, *p.end->list ? " in " : "",
+		p.end->list, digits ? " for digits from " : "", digits ? digits->name : "");
 	const size_t n = json_array_size(a->media_needs);
 	struct need *need;
 
@@ -70,11 +72,18 @@ static struct need *add_need(struct audit *a, struct needs *all, size_t party,
 		json_object_set_new_nocheck(all->index, name, json_integer((json_int_t)n));
 		json_array_append_new(a->media_needs, json_string_nocheck(name));
 		all->list = audit_grow(a, all->list, n, sizeof(*all->list));
-		all->list[n] = (struct need){ type, p.pool, p.site, .end = p.end };
+		all->list[n] =
+			(struct need){ type, p.pool, p.site, .end = p.end, .digits = digits };
 	}
 	need = &all->list[json_integer_value(json_object_get(all->index, name))];
 	audit_add_index(a, &need->parties, party);
 	return need;
+}
+
+static struct need *add_need(struct audit *a, struct needs *all, size_t party,
+			     enum db_media_type type)
+{
+	return add_need_for(a, all, party, type, NULL);
 }
 
 static bool differ(const struct audit_end *x, const struct audit_end *y)
@@ -99,6 +108,23 @@ static bool reaches(const struct audit *a, const struct audit_way *way,
 		    audit_way_dials(a, way, a->numbers[i].dial, a->numbers[i].partition))
 			return true;
 	return d->lines_n && audit_way_dials(a, way, d->lines->dn, d->lines->partition);
+}
+
+/* The MTP for a trunk's digits can be in the lists of either end. */
+static void add_digits(struct audit *a, struct needs *all, size_t port, const struct audit_way *way)
+{
+	struct need *n = add_need_for(a, all, port, DB_MEDIA_MTP, way);
+	struct audit_end *both;
+
+	if (n->parties.n > 1)
+		return;
+	both = audit_alloc(a, 0, sizeof(*both));
+	both->list = n->end->list;
+	AUDIT_EACH_INDEX (i, &way->end->usable)
+		audit_add_index(a, &both->usable, i);
+	AUDIT_EACH_INDEX (i, &n->end->usable)
+		audit_add_index(a, &both->usable, i);
+	n->end = both;
 }
 
 /* Pairs the parties that can dial the route pattern with a way on which its calls leave. */
@@ -142,12 +168,16 @@ static void add_conferences(struct audit *a, struct needs *all, const struct nee
 void *audit_prepare_media(struct audit *a)
 {
 	struct needs *all = audit_alloc(a, 0, sizeof(*all));
-	bool bridges = false; /* otherwise each node has a built-in one */
+	bool bridges = false, mtps = false; /* otherwise there are built-in ones */
 
 	all->index = audit_json_scratch(a, json_object());
 	a->media_needs = audit_json_scratch(a, json_array());
-	for (size_t i = 0; i < a->topology->media_resources_n; i++)
+	for (size_t i = 0; i < a->topology->media_resources_n; i++) {
 		bridges = bridges || a->resources[i].is->type == DB_MEDIA_BRIDGE;
+		mtps = mtps || a->resources[i].is->type == DB_MEDIA_MTP ||
+		       a->resources[i].is->type == DB_MEDIA_TRANSCODER;
+	}
+	mtps = mtps && param_value(&a->params[0], PARAM_CTI_DIGITS_MTP);
 	for (size_t i = 0; i < a->devices_n + a->ways_n; i++) {
 		const struct audit_end *end = party_at(a, i).end;
 		const struct audit_device *d = i < a->devices_n ? &a->devices[i] : NULL;
@@ -156,6 +186,9 @@ void *audit_prepare_media(struct audit *a)
 			add_need(a, all, i, DB_MEDIA_BRIDGE);
 		if (end->mtp)
 			add_need(a, all, i, DB_MEDIA_MTP);
+		for (size_t k = 0; mtps && d && d->is->kind == SIM_PORT && k < a->ways_n; k++)
+			if (a->ways[k].trunk && !a->ways[k].end->mtp && reaches(a, &a->ways[k], d))
+				add_digits(a, all, i, &a->ways[k]);
 		for (size_t k = 0; d && d->end->codecs != DB_CODECS_ANY && k < a->ways_n; k++)
 			if (differ(d->end, a->ways[k].end) && reaches(a, &a->ways[k], d))
 				add_pair(a, all, i, a->devices_n + k);
@@ -272,6 +305,12 @@ static const char *loss_of(struct audit *a, const struct audit_failure *f, const
 		return NULL;
 	if (n->type == DB_MEDIA_BRIDGE)
 		return audit_format(a, "Phones in pool %s cannot hold a conference", n->pool);
+	if (n->digits)
+		return audit_way_is_up(n->digits, f) && (n->digits->site == f->wan) == isolated
+			       ? audit_format(a, "Callers on %s cannot %s %s", n->digits->name,
+					      audit_mtp_is_vital(a, 0) ? "reach" : "send digits to",
+					      party)
+			       : NULL;
 	if (n->type == DB_MEDIA_MTP)
 		return audit_format(a, "Calls of %s %s", party,
 				    audit_mtp_is_vital(a, 0)
