@@ -380,6 +380,20 @@ START_TEST(the_flag_at_the_end_of_a_call_decides)
 }
 END_TEST
 
+START_TEST(a_lost_call_that_began_without_records_is_not_denied)
+{
+	up("");
+	cdr_talk(A, "1002", B, 3);
+	administer("change " FLAG "--value True");
+	cdr_run("kill", "ccm1", NULL);
+	cdr_run("kill", "ccm2", NULL);
+	verbs_advance(1);
+	cdr_run("cdr", NULL, NULL);
+	verb_says_not("No call has lost");
+	verb_explains("began while records were off");
+}
+END_TEST
+
 START_TEST(a_node_can_override_the_flag)
 {
 	up(ENABLED);
@@ -444,6 +458,7 @@ int main(int argc, char **argv)
 		CASE(the_parties_of_a_conference_share_an_id_and_name_the_controller),
 		CASE(only_an_answered_hunt_has_the_pilot_columns),
 		CASE(the_flag_at_the_end_of_a_call_decides),
+		CASE(a_lost_call_that_began_without_records_is_not_denied),
 		CASE(a_node_can_override_the_flag),
 		BOTH(the_zero_duration_flag_applies_to_a_call_that_rings),
 		CASE(a_shorter_interval_closes_the_open_file),

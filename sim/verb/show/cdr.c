@@ -137,8 +137,18 @@ static struct state_text no_record(const struct cluster_state *state, const stru
 	return why;
 }
 
+/* Whether the caller's node has ended without a record in its memory. */
+static bool is_unaccounted(const struct call *c)
+{
+	for (const struct call_step *s = c->steps; s && !c->unrecorded_at; s = s->next)
+		if (s->note->kind == NOTED(NODE_ENDED) && s->note->nodes >> (c->gci >> 32) % 64 & 1)
+			return true;
+	return false;
+}
+
 static void print_unrecorded(struct sim_call *call)
 {
+	bool unsure = false;
 	const struct effects *effects = effects_of(call->host, false);
 	const struct cluster_state *state = effects_state(effects);
 	const int64_t day_ns = sim_host_is_virtual(call->host) ? sim_host_day_ns(call->host)
@@ -153,6 +163,7 @@ static void print_unrecorded(struct sim_call *call)
 				    : 0;
 		char id[24] = "-";
 
+		unsure |= c && !c->trial && is_unaccounted(c);
 		if (!c || c->trial || (!*c->dialed && !c->answered) || !*no_record(state, c).text)
 			continue;
 		if (!lost++)
@@ -174,6 +185,10 @@ static void print_unrecorded(struct sim_call *call)
 		lost += call->host->cdr->nodes[node].lost;
 	if (state->calls->dropped || effects_incomplete(effects))
 		fputs("Other calls may lack a record: not all calls of this run are still known.\n",
+		      call->out);
+	else if (unsure)
+		fputs("Calls that began while records were off may also lack one, and are not "
+		      "listed.\n",
 		      call->out);
 	else if (!lost)
 		fputs("No call has lost its record to a fault.\n", call->out);
