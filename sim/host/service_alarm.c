@@ -7,19 +7,10 @@
 #include "sim/host/service.h"
 #include "sim/topology/topology.h"
 
-static const char *service_name(const struct sim_program *program)
-{
-	const struct sim_service *service;
-
-	for (size_t i = 0; (service = sim_service_at(i)); i++)
-		if (service->type == SIM_SERVICE_PROGRAM && service->app == program->app)
-			return service->name;
-	return NULL;
-}
-
 /* ProcessID counts the starts of the service, so that it is the same in real and virtual time. The
  * Service Manager does not know the cluster's ID. */
-static void raise_alarm(struct sim_host *host, const struct sim_program *program, enum alarm_id id)
+static void raise_for(struct sim_host *host, const struct sim_program *program, enum alarm_id id,
+		      const char *name)
 {
 	const struct sdl_pid service = {
 		.node = program->node, .type = TYPE_LINK_ADMIN, .app = program->app, .inst = 1
@@ -32,7 +23,7 @@ static void raise_alarm(struct sim_host *host, const struct sim_program *program
 					  .time_ns = sim_host_now(host) };
 	char start[TEXT_DECIMAL_MAX + 1], line[ALARM_LINE_MAX];
 	const struct alarm_param params[] = {
-		{ "ServiceName", service_name(program) },
+		{ "ServiceName", name },
 		id == ALARM_ServiceFailed
 			? (struct alarm_param){ "Reason", "Service stopped abruptly" }
 			: (struct alarm_param){ "ProcessID", start },
@@ -49,6 +40,16 @@ static void raise_alarm(struct sim_host *host, const struct sim_program *program
 	if (host->logs_n && host->logs[0].record)
 		sdl_record_append(host->logs[0].record, &entry, line, len);
 	host->ops->alarm(host, host->service_alarms[program->node]++, line);
+}
+
+/* The management program is both the AXL service and Tomcat. */
+static void raise_alarm(struct sim_host *host, const struct sim_program *program, enum alarm_id id)
+{
+	const struct sim_service *service;
+
+	for (size_t i = 0; (service = sim_service_at(i)); i++)
+		if (service->program && service->app == program->app)
+			raise_for(host, program, id, service->name);
 }
 
 void sim_service_started(struct sim_host *host, const struct sim_program *program)

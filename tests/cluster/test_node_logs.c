@@ -273,7 +273,7 @@ START_TEST(a_level_of_cucm_moves_endpoint_alarms_to_their_own_file)
 					  "Error", NULL, &err),
 			 0);
 	has(run(cisco), "-2-ServiceFailed");
-	has(shown, "-6-ServiceStarted");
+	has(shown, "-6-ServiceStarted: %[ServiceName=Cisco Tomcat]");
 	ck_assert(!strstr(shown, "-EndPoint") && !strstr(shown, "-SDLLinkISV"));
 	has(run(alternate), " ccm1 local7 3 : ");
 	ck_assert(!strstr(shown, "-EndPointRegistered") && !strstr(shown, "-Service"));
