@@ -317,7 +317,8 @@ static int look_connected(struct look *l, const struct state_process *caller,
 	if (caller->role == ROLE_GATEWAY)
 		find_channel(l, caller);
 	if (!x->call)
-		return say(l, EXPECTATION_FAILED, x->subject, "%s is connected to another party",
+		return say(l, EXPECTATION_FAILED, x->subject,
+			   "%s is connected to another party, or a fault has stopped its audio",
 			   who);
 	return look_route(l);
 }
