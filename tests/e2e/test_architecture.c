@@ -8,7 +8,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-static char output[1 << 16];
+static char output[1 << 17];
 
 static void ladder(const char *option)
 {

@@ -30,7 +30,7 @@ static char *long_text(void)
 	char *text = calloc(8, len);
 
 	ck_assert_ptr_nonnull(text);
-	for (size_t i = 0; i < 7; i++)
+	for (size_t i = 0; i < 6; i++)
 		memcpy(text + i * len, WILD_TEXT, len);
 	return text;
 }
