@@ -142,7 +142,8 @@ int sim_mtp_on_digit(struct sdl_process *self, const struct sdl_signal *sig)
 	CcDtmf dtmf = CC_DTMF__INIT;
 
 	dtmf.digits = digit->digits;
-	if (call && digit->port % 4 == 0 && !sdl_pid_none(call->leg) && !call->parties.ignore_events)
+	if (call && digit->port % 4 == 0 && !sdl_pid_none(call->leg) &&
+	    !call->parties.ignore_events)
 		sdl_send(self, call->leg, SIG_CcDtmfInd, &dtmf);
 	return sdl_state(self);
 }
