@@ -82,6 +82,13 @@ static void skew(struct sim_host *host, struct sim_program *program, int32_t ppm
 	(void)ppm;
 }
 
+static void discard_alarm(struct sim_host *host, uint64_t sequence, const char *text)
+{
+	(void)host;
+	(void)sequence;
+	(void)text;
+}
+
 static const struct sim_host_ops ops = { .is_virtual = true,
 					 .start = strike,
 					 .kill = strike,
@@ -96,7 +103,8 @@ static const struct sim_host_ops ops = { .is_virtual = true,
 					 .now = now,
 					 .turn = turn,
 					 .poke = poke,
-					 .alarms = alarms };
+					 .alarms = alarms,
+					 .alarm = discard_alarm };
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
