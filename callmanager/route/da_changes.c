@@ -75,8 +75,9 @@ static void set_true(void *arg, const char *dn, const char *partition)
 
 /* The settings of a line name its partition, search spaces, pool and pickup group, but a change of
  * those does not name the lines. A rename is two updates of one row, with the new and the old name.
- * The number of a pickup group is one that Da knows under neither. */
-static bool may_affect_any_line(struct da *da, const DbChangeNotify *change)
+ * The number of a pickup group is one that Da knows under neither. With call records, a line also
+ * names the user who is logged in. */
+static bool may_affect_any_line(struct da *da, const DbChangeNotify *change, bool records)
 {
 	const char *table = change->table;
 	const struct da_update last = da->last_update;
@@ -93,7 +94,7 @@ static bool may_affect_any_line(struct da *da, const DbChangeNotify *change)
 	if (now->row != last.row || now->name == last.name)
 		return false;
 	return !strcmp(table, "routepartition") || !strcmp(table, "callingsearchspace") ||
-	       !strcmp(table, "devicepool") ||
+	       !strcmp(table, "devicepool") || (records && !strcmp(table, "enduser")) ||
 	       (!strcmp(table, "numplan") && !now->known && !last.known);
 }
 
@@ -108,7 +109,7 @@ int da_on_change(struct sdl_process *self, const struct sdl_signal *sig)
 	if (!change->name)
 		return sdl_state(self);
 	mark_changed(da, change->name);
-	if (may_affect_any_line(da, change)) {
+	if (may_affect_any_line(da, change, cm_context(self)->cdr.anywhere)) {
 		da_read_all_devices(self);
 	} else if (strcmp(change->table, "devicenumplanmap") == 0 ||
 		   strcmp(change->table, "device") == 0 ||

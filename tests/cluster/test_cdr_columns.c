@@ -206,6 +206,7 @@ START_TEST(a_record_names_the_users_who_were_logged_in_during_the_call)
 	cdr_press(B, "login", "bob", 15);
 	if (_i)
 		administer("add " FLAG "ccm1 True");
+	administer("change enduser bob --userid robert");
 	cdr_talk(A, "2002", B, 2);
 	cdr_press(A, "logout", NULL, 1);
 	cdr_press(B, "logout", NULL, 1);
@@ -214,7 +215,7 @@ START_TEST(a_record_names_the_users_who_were_logged_in_during_the_call)
 	cdr_press(B, "hangup", NULL, 1);
 	cdr_has_records(2);
 	cdr_record("callingPartyNumber=2001 callingPartyUnicodeLoginUserID=alice "
-		   "finalCalledPartyUnicodeLoginUserID=bob");
+		   "finalCalledPartyUnicodeLoginUserID=robert");
 	cdr_record("callingPartyNumber=1001 callingPartyUnicodeLoginUserID= "
 		   "finalCalledPartyUnicodeLoginUserID=");
 }
