@@ -409,6 +409,7 @@ START_TEST(an_exercise_survives_a_reload_and_is_in_the_scores)
 	     "A,design-call-center,Keep a call center open,,300\nA,design-inherited,");
 
 	browser_click("#mode-design");
+	browser_shows("designIsCurrent()"); /* showing its cluster closes any menu */
 	browser_click("#new-design");
 	browser_click("#menu .list > :last-child");
 	browser_shows("designIsCurrent() && film.named.node.has('ccm4') && !$('exercise') && "
