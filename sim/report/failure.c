@@ -26,9 +26,9 @@ static FILE *text_open(char **text, size_t *n)
 
 /* ---- the last records ------------------------------------------------------------------------ */
 
-static const char *program_name(struct report_model *m, uint8_t node, uint16_t app)
+static const char *program_name(struct report_model *m, const struct sdl_record_entry *e)
 {
-	return report_text(&m->names, m->programs[report_program(m, node, app)].name);
+	return report_text(&m->names, report_program_of(m, e)->name);
 }
 
 /* line: as it is shown; it has the names of devices that a signal is about. */
@@ -47,7 +47,7 @@ static bool about(struct report_model *m, const struct sim_report_concern *c,
 	if (c->program && *c->device)
 		return false; /* of a program with many devices, those of this one */
 	if (c->program)
-		return !strcmp(program_name(m, e->node, e->app), c->program);
+		return !strcmp(program_name(m, e), c->program);
 	return e->kind == SDL_REC_LINK || e->kind == SDL_REC_ALARM || e->kind == SDL_REC_START ||
 	       e->kind == SDL_REC_END;
 }
@@ -101,8 +101,7 @@ static void read_last(struct report_model *m, const struct sim_report_concern *c
 		if (!e || !sdl_trace_line(trace, e, line, sizeof(line)) || !about(m, c, e, line))
 			continue;
 		sim_report_squeeze(line);
-		snprintf(named, sizeof(named), "%-16.128s %s", program_name(m, e->node, e->app),
-			 line);
+		snprintf(named, sizeof(named), "%-16.128s %s", program_name(m, e), line);
 		keep(l, named);
 	}
 	sdl_trace_destroy(&trace);
