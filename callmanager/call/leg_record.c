@@ -64,6 +64,7 @@ void leg_record_open(struct sdl_process *self)
 
 void leg_record_clear(struct leg_record *record)
 {
+	free(record->far);
 	free(record->analysis);
 	free(record->comment);
 	*record = (struct leg_record){ 0 };
@@ -128,14 +129,24 @@ static void redirected(struct sdl_process *self)
 		r->last = leg->undo->then;
 }
 
+/* A struct cm_identity limits the names, but is too large to keep in every leg. */
+static void set_far(struct leg_record *r, uint8_t node, const CcIdentity *far)
+{
+	struct cm_identity limited;
+
+	cm_identity_set(&limited, far);
+	free(r->far);
+	r->far = msg_clone(cm_identity_message(&limited));
+	r->far_node = node;
+}
+
 void leg_record_routed(struct sdl_process *self, const CcSetupAck *ack, uint8_t node)
 {
 	struct leg *leg = sdl_data(self);
 
 	if (leg->undo)
 		redirected(self);
-	leg->record.far_node = node;
-	cm_identity_set(&leg->record.far, ack->leg);
+	set_far(&leg->record, node, ack->leg);
 }
 
 /* The calling party is the one from the surviving call, or the one that retrieves a parked call. It is
@@ -173,8 +184,7 @@ void leg_record_identify(struct sdl_process *self, const CcIdentity *peer)
 {
 	struct leg *leg = sdl_data(self);
 
-	leg->record.far_node = leg->peer.node;
-	cm_identity_set(&leg->record.far, peer);
+	set_far(&leg->record, leg->peer.node, peer);
 }
 
 void leg_record_connected(struct sdl_process *self)

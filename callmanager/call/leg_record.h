@@ -3,7 +3,7 @@
  * The leg that stands for a call in the counters (leg_count.c) keeps its record, and sends it to the
  * harness (sim/host/cdr.h) when the call ends or gets another party. The flags are tested only then, so
  * a change also applies to calls in progress. While no node writes records, a leg keeps only what costs
- * no allocation, lookup or signal.
+ * no lookup or signal.
  */
 #ifndef CALLMANAGER_LEG_RECORD_H
 #define CALLMANAGER_LEG_RECORD_H
@@ -43,7 +43,7 @@ struct leg_record {
 	struct leg_redirect join, first, last; /* what began the record, and the call's redirects */
 	uint8_t far_node;		       /* 0: nobody has been reached */
 	uint8_t bridge_node;		       /* of the conference that it is in, or has left */
-	struct cm_identity far;
+	CcIdentity *far;		       /* own copy, or NULL */
 	DaRes *analysis; /* own copy, if the final called number is a pattern's */
 	char *comment;
 };

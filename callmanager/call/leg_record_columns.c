@@ -190,7 +190,7 @@ void leg_record_send(struct sdl_process *self, bool orig, uint32_t cause, uint8_
 	const bool other = cause == CAUSE_CALL_CALLSPLIT ? !orig : orig;
 	const bool events = m->peer_rtp.event_payload && m->rtp.event_payload;
 	const CcIdentity own = leg_identity(self);
-	CcIdentity *far = cm_identity_message(&r->far);
+	CcIdentity *far = r->far;
 	CdrRecord msg = CDR_RECORD__INIT;
 	struct columns c = { .number[CDR_cdrRecordType] = 1, .text[CDR_comment] = r->comment };
 
