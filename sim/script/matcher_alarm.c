@@ -128,7 +128,7 @@ static const struct parameter {
 	{ "Service", "ClusterID", .form = TEXT },
 	{ "", "ServiceName", CHOICE,
 	  .choices = "Cisco CallManager, Cisco CTIManager, Cisco AXL Web Service, "
-		     "Cisco WebDialer Web Service" },
+		     "Cisco Tomcat, Cisco WebDialer Web Service" },
 	{ "", "AppID", CHOICE, .choices = "Cisco CallManager, Cisco CTIManager" },
 	{ "", "ClusterID", NAME, .kind = NAME_CLUSTER },
 	{ "", "NodeID", NAME, .kind = NAME_NODE },

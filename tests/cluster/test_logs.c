@@ -8,6 +8,7 @@
 #include "sim/host/alarm_log.h"
 #include "sim/host/host_private.h"
 #include "sim/host/process_types.h"
+#include "sim/host/service.h"
 #include "tests/lib/scenario.h"
 #include "tests/lib/suite.h"
 
@@ -166,6 +167,24 @@ START_TEST(syslog_lines_have_the_header_severities_and_numbers_of_cucm)
 }
 END_TEST
 
+START_TEST(a_scenario_can_expect_the_failure_of_each_service_that_is_a_program)
+{
+	const struct sim_service *s;
+	char text[400];
+
+	for (size_t i = 0; (s = sim_service_at(i)); i++) {
+		if (!s->program)
+			continue;
+		snprintf(text, sizeof(text),
+			 "local c = cluster [[return { nodes = { { 'a', management = true, "
+			 "webdialer = true } } }]]\nc:kill 'a:%s'\n"
+			 "expect(c, 'ServiceFailed', { ServiceName = '%s' }, within '1s')",
+			 s->program, s->name);
+		run_text(text);
+	}
+}
+END_TEST
+
 START_TEST(a_crash_and_a_stop_raise_different_alarms_and_a_dead_node_raises_none)
 {
 	run_text(CLUSTER "c:kill 'ccm1:callmanager'\nc:term 'ccm1:ctimanager'\nc:kill 'ccm2'\n"
@@ -312,6 +331,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_LOOP(syslog_lines_have_the_header_severities_and_numbers_of_cucm, 0,
 			   N(alarms)),
+		SUITE_CASE(a_scenario_can_expect_the_failure_of_each_service_that_is_a_program),
 		SUITE_CASE(a_crash_and_a_stop_raise_different_alarms_and_a_dead_node_raises_none),
 		SUITE_CASE(the_level_error_hides_what_a_default_cucm_does_not_send),
 		SUITE_CASE(virtual_alarms_repeat_and_each_start_counts_from_zero),
