@@ -17,7 +17,34 @@
 #include "sim/tools/call/call.h"
 #include "sim/verb/usage.h"
 
-#define ROW "  %-15s  %s"
+#define USAGE		  "usage: rehome [--cluster NAME] COMMAND [ARGUMENT ...]\n"
+#define ROW		  "  %-*s  %s\n"
+#define NAMES_WIDTH	  20
+#define FAULT_NAMES_WIDTH 37
+
+/* Commands that share a row, which takes the place of the first. A label replaces the summary. */
+static const struct shared_row {
+	const char *names, *help, *label;
+} shared_rows[] = {
+	{ "up, down", .help = "Start a cluster, or shut it down." },
+	{ "activate, deactivate", .help = "Turn a service of a node on or off." },
+	{ "softphone, attendant", .help = "Use a softphone or an attendant console." },
+	{ "freeze, thaw", .help = "Suspend programs." },
+	{ "cut, heal", .help = "Block traffic between two targets." },
+	{ "crash-at, at", .help = "Inject a fault at an SDL signal." },
+	{ "overload, relieve", .help = "Make a CallManager refuse new calls." },
+	{ "unplug, plug", .help = "Unplug a phone or gateway." },
+	{ "lock-database, unlock-database", .help = "Simulate a locked database." },
+	{ "fill-disk, free-disk", .help = "Simulate a full database disk." },
+	{ "break-replication, repair-replication", .help = "Stop replicating to a subscriber." },
+	{ "fail-wan, flap-wan, restore-wan", .help = "Fail a WAN link, once or repeatedly." },
+	{ "fail-directory, restore-directory", .help = "Fail the directory (LDAP) servers." },
+	{ "set-group, set-pool, set-device, set-line, associate, dissociate, join-group, "
+	  "leave-group",
+	  .label = "Shortcuts for admin:" },
+	{ "bench, clauses, explore, manual, mutants", .label = "For maintainers:" },
+	{ 0 },
+};
 
 static bool is_listed_subject(const struct sim_section *s)
 {
@@ -50,37 +77,48 @@ static bool has_everyday_command(const struct sim_section *s)
 	return false;
 }
 
-static void list_commands(const struct sim_section *task, bool all, FILE *out)
+static void list_command(const char *name, const char *help, int width, FILE *out)
 {
-	for (const struct sim_verb *v = NULL; (v = sim_section_next(task, v));)
-		if (sim_on_command_line(v) && (all || v->everyday))
-			fprintf(out, ROW "\n", sim_hyphenated(v->name).text, v->help);
-	if (task->task != SIM_TASK_CALLS)
-		return;
-	for (const struct sim_section *s = sim_sections; s->title; s++) {
-		const char *word = sim_subject_def(s->subject)->word;
+	const size_t n = strlen(name);
 
-		if (is_listed_subject(s) && (all || has_everyday_command(s)))
-			fprintf(out, ROW "; see 'rehome help %s'.\n", word, s->title, word);
-	}
+	for (const struct shared_row *row = shared_rows; row->names; row++)
+		for (const char *at = row->names; *at; at += strcspn(at, " "), at += *at == ' ')
+			if (strcspn(at, ",") == n && !strncmp(at, name, n)) {
+				if (at == row->names)
+					fprintf(out, ROW, width, row->label ? row->label : at,
+						row->label ? at : row->help);
+				return;
+			}
+	fprintf(out, ROW, width, name, help);
 }
 
-static void introduction(FILE *out)
+static void list_commands(const struct sim_section *task, bool all, FILE *out)
 {
-	fputs("rehome: run a virtual CallManager cluster and test how it handles failures\n"
-	      "usage: rehome [--cluster NAME] COMMAND [ARGUMENT ...]\n"
-	      "Getting started:\n"
-	      "  rehome up --nodes 3           Start a cluster with phones.\n"
-	      "  rehome phone 1002 call 1003   Place a call.\n"
-	      "  rehome kill ccm1:callmanager  Inject a fault.\n",
-	      out);
+	const int width = all && task->task == SIM_TASK_FAULTS ? FAULT_NAMES_WIDTH : NAMES_WIDTH;
+
+	for (const struct sim_verb *v = NULL; (v = sim_section_next(task, v));)
+		if (sim_on_command_line(v) && (all || v->everyday))
+			list_command(sim_hyphenated(v->name).text, v->help, width, out);
+	for (const struct sim_section *s = task; task->task == SIM_TASK_CALLS && s->title; s++) {
+		const char *word = sim_subject_def(s->subject)->word;
+		char help[100];
+
+		snprintf(help, sizeof(help), "%s; see 'rehome help %s'.", s->title, word);
+		if (is_listed_subject(s) && (all || has_everyday_command(s)))
+			list_command(word, help, width, out);
+	}
 }
 
 /* Fits a terminal of 80 by 24, together with the next prompt. */
 static void short_overview(FILE *out)
 {
-	introduction(out);
-	fputs("\nEveryday commands:\n", out);
+	fputs("rehome: run a virtual CallManager cluster and test how it handles failures\n" USAGE
+	      "Getting started:\n"
+	      "  rehome up --nodes 3           Start a cluster with phones.\n"
+	      "  rehome phone 1002 call 1003   Place a call.\n"
+	      "  rehome kill ccm1:callmanager  Inject a fault.\n"
+	      "\nEveryday commands:\n",
+	      out);
 	for (const struct sim_section *s = sim_sections; s->task; s++)
 		list_commands(s, false, out);
 	fputs("For more, run 'rehome help --all', 'rehome help COMMAND' or 'rehome help "
@@ -90,20 +128,19 @@ static void short_overview(FILE *out)
 
 static void overview(FILE *out)
 {
-	introduction(out);
+	fputs(USAGE, out);
 	for (const struct sim_section *s = sim_sections; s->task; s++) {
 		fprintf(out, "\n%s:\n", s->title);
 		list_commands(s, true, out);
 	}
 	fputs("\nGlobal options:\n", out);
 	for (const struct sim_global_option *o = sim_global_options; o->label; o++)
-		fprintf(out, ROW "\n", o->label, o->help);
+		fprintf(out, ROW, NAMES_WIDTH, o->label, o->help);
 	fputc('\n', out);
 	for (const char *const *line = sim_conventions; *line; line++)
 		fprintf(out, "%s\n", *line);
-	fputs("Exit status: 0 passed, 1 failed, 2 usage or input error, 3 unknown.\n\n"
-	      "Run 'rehome help COMMAND' for a command's arguments, options and an example.\n"
-	      "Run 'rehome help TOPIC' to search the manual, as in 'rehome help srst'.\n",
+	fputs("Exit status: 0 passed, 1 failed, 2 usage or input error, 3 unknown.\n"
+	      "Run 'rehome help COMMAND' for details, or 'rehome help TOPIC' for manual pages.\n",
 	      out);
 }
 
@@ -132,7 +169,7 @@ static void subject_help(enum sim_subject subject, FILE *out)
 		word);
 }
 
-static void explain_arguments(const struct sim_verb *verb, bool options, FILE *out)
+static void explain_arguments(const struct sim_verb *verb, bool options, bool all, FILE *out)
 {
 	const char *heading = options ? "\nOptions:\n" : "\nArguments:\n";
 	struct sim_table *table = sim_table_new();
@@ -140,7 +177,8 @@ static void explain_arguments(const struct sim_verb *verb, bool options, FILE *o
 	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
 		char label[100], help[500];
 
-		if ((verb->args[i].use == SIM_OPTION) != options)
+		if ((verb->args[i].use == SIM_OPTION) != options ||
+		    (!all && sim_arg_is_for_tools(&verb->args[i])))
 			continue;
 		fputs(heading, out);
 		heading = "";
@@ -163,7 +201,7 @@ static void list_benchmarks(FILE *out)
 	sim_table_print(&table, out);
 }
 
-static void command_help(const struct sim_verb *verb, FILE *out)
+static void command_help(const struct sim_verb *verb, bool all, FILE *out)
 {
 	char usage[SIM_USAGE_SIZE], example[400];
 
@@ -176,8 +214,8 @@ static void command_help(const struct sim_verb *verb, FILE *out)
 	for (const struct sim_section *s = sim_sections; s->title; s++)
 		if (s->subject == verb->subject && is_listed_subject(s))
 			fprintf(out, "\n%s\n", s->intro);
-	explain_arguments(verb, false, out);
-	explain_arguments(verb, true, out);
+	explain_arguments(verb, false, all, out);
+	explain_arguments(verb, true, all, out);
 	if (verb == sim_verb(SIM_ON_CLUSTER, "bench"))
 		list_benchmarks(out);
 	sim_shell_example(verb, example, sizeof(example));
@@ -207,7 +245,7 @@ static int topic_help(int n, char **topic, FILE *out, struct sim_error *err)
 	if (verb == sim_verb(SIM_ON_CLUSTER, "admin"))
 		sim_admin_help((const char *const *)topic + 1, (size_t)n - 1, out);
 	else if (verb)
-		command_help(verb, out);
+		command_help(verb, !strcmp(topic[n - 1], "--all"), out);
 	else if (subject && n < 3)
 		subject_help(subject, out);
 	else

@@ -30,7 +30,7 @@ const struct sim_section sim_sections[] = {
 const struct sim_global_option sim_global_options[] = {
 	{ "--cluster NAME",
 	  "Select a cluster (default: $" SIM_CLUSTER_VARIABLE ", or " SIM_CLUSTER_DEFAULT ")." },
-	{ "-h, --help", "Show the everyday commands. After a command, show its help." },
+	{ "-h, --help", "Show the everyday commands, or the help of one command." },
 	{ "--version", "Print the version and exit." },
 	{ "--", "After a command, treat all remaining words as arguments." },
 	{ 0 },

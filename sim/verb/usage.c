@@ -16,6 +16,11 @@ const char *sim_arg_short(const struct sim_arg *arg)
 	return strcmp(arg->name, "command") == 0 ? "-c" : NULL;
 }
 
+bool sim_arg_is_for_tools(const struct sim_arg *arg)
+{
+	return !strncmp(arg->help, "Used by ", strlen("Used by "));
+}
+
 static void put_upper(struct sdl_text *text, const char *name)
 {
 	for (; *name; name++)
@@ -91,7 +96,7 @@ static void format_usage(const struct sim_verb *verb, bool options, char *buf, s
 	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
 		const struct sim_arg *arg = &verb->args[i];
 
-		if (arg->use == SIM_OPTION && !options)
+		if (arg->use == SIM_OPTION && (!options || sim_arg_is_for_tools(arg)))
 			continue;
 		sdl_text_put(&text, " %s", arg->use == SIM_NEEDED ? "" : "[");
 		if (arg->type == SIM_ARG_PROGRAM)

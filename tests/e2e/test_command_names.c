@@ -79,7 +79,7 @@ START_TEST(an_unknown_name_comes_with_the_choices_or_a_command_that_lists_them)
 	static const struct step steps[] = {
 		{ "set-gruop", 2, "rehome help --all lists them; did you mean 'set-group'?" },
 		{ "phoen 1002 answer", 2, "did you mean 'phone'?" },
-		{ "status --zzz", 2, "[--json] [--programs]" },
+		{ "status --zzz", 2, "[--json] [--effects]" },
 		{ "run x --host zzz", 2, "valid choices: real, virtual" },
 		{ "kill zzz", 2, "nodes are ccm1, ccm2;" },
 		{ "activate zzz webdialer", 2, "valid choices: ccm1, ccm2" },

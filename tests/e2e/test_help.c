@@ -31,6 +31,25 @@ static void fits(runner *run, int status, const char *command, const char *suffi
 	*to = '\0';
 }
 
+/* The line of the output that lists the command, or NULL. Lists of names have no full stop. */
+static const char *row_of(const char *command)
+{
+	char name[100];
+	const size_t n = (size_t)snprintf(name, sizeof(name), " %s", sim_hyphenated(command).text);
+
+	for (const char *at = rehome_output; (at = strstr(at, name)); at++) {
+		const char *line = at;
+
+		while (line > rehome_output && line[-1] != '\n')
+			line--;
+		if (*line == ' ' && strchr(" ,", at[-1]) && strchr(" ,\n", at[n]) &&
+		    (at[n] != ' ' || at[n + 1] == ' ') &&
+		    (at < strstr(line + 2, "  ") || at[strcspn(at, ".\n")] != '.'))
+			return line;
+	}
+	return NULL;
+}
+
 START_TEST(every_form_of_help_fits)
 {
 	static const char *const rows[][2] = {
@@ -69,16 +88,44 @@ START_TEST(the_everyday_commands_fit_one_screen)
 	for (const char *at = rehome_output; *at; at = strchr(at, '\n') + 1, lines++)
 		ck_assert_msg(strcspn(at, "\n") <= 80, "too wide: %.80s", at);
 	ck_assert_uint_lt(lines, 24);
-	rehome_tells((const char *const[]){ "\n  up ", "\n  save ", "\n  phone ", "\n  console ",
-					    "\n  audit ", "\n  lesson ", "'rehome help --all'",
-					    NULL });
-	for (const struct sim_verb *v = verbs; v < verbs + n; v++) {
-		char row[100];
-
-		snprintf(row, sizeof(row), "\n  %s ", sim_hyphenated(v->name).text);
+	rehome_tells((const char *const[]){ "\n  up, down ", "\n  save ", "\n  phone ",
+					    "\n  console ", "\n  apply ", "\n  audit ",
+					    "\n  lesson ", "'rehome help --all'", NULL });
+	for (const struct sim_verb *v = verbs; v < verbs + n; v++)
 		if (v->subject == SIM_ON_CLUSTER)
-			ck_assert_msg(rehome_said(row) == v->everyday, "%s", v->name);
+			ck_assert_msg(!row_of(v->name) == !v->everyday, "%s", v->name);
+}
+END_TEST
+
+START_TEST(all_commands_fit_66_lines_and_a_fault_shares_the_row_of_its_repair)
+{
+	const struct sim_verb *verbs;
+	size_t n = sim_verbs(&verbs), lines = 0;
+
+	ck_assert_int_eq(rehome_run("help --all"), 0);
+	*strstr(rehome_output, "Global options:") = '\0';
+	for (const char *at = rehome_output; (at = strstr(at, "\n  ")); at++)
+		lines++;
+	ck_assert_uint_le(lines, 66);
+	for (const struct sim_verb *v = verbs; v < verbs + n; v++) {
+		const enum sim_fault_kind end = sim_fault_def(sim_verb_fault(v))->end;
+
+		if (v->subject || !sim_on_command_line(v))
+			continue;
+		ck_assert_msg(row_of(v->name), "%s is not listed", v->name);
+		if (end && end != FAULT_START) /* which repairs several faults */
+			ck_assert_msg(row_of(v->name) == row_of(sim_fault_command(end)),
+				      "add %s to shared_rows in sim/cli/help.c", v->name);
 	}
+}
+END_TEST
+
+START_TEST(options_for_tools_are_shown_only_on_request)
+{
+	ck_assert_int_eq(rehome_run("help up"), 0);
+	ck_assert(!rehome_said("--owner") && !rehome_said("--rerun"));
+	ck_assert_int_eq(rehome_run("help up --all"), 0);
+	rehome_tells((const char *const[]){ "--owner", "--rerun", NULL });
 }
 END_TEST
 
@@ -97,7 +144,8 @@ START_TEST(every_command_is_listed_in_one_section_with_a_short_summary)
 			if (!sim_on_command_line(v))
 				continue;
 			rehome_says(sim_hyphenated(v->name).text);
-			rehome_says(v->help);
+			if (v->subject)
+				rehome_says(v->help);
 		}
 	}
 	ck_assert_msg(listed == sim_verbs(&verbs), "a command on the cluster has no .task");
@@ -111,7 +159,7 @@ static void explains_arguments(const struct sim_verb *verb)
 	snprintf(command, sizeof(command), "%s%s%s",
 		 verb->subject ? sim_subject_def(verb->subject)->word : "",
 		 verb->subject ? " x " : "", sim_hyphenated(verb->name).text);
-	fits(rehome_here, 0, command, "--help");
+	fits(rehome_here, 0, command, "--all --help");
 	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
 		sim_arg_label(&verb->args[i], label, sizeof(label));
 		ck_assert_ptr_null(strchr(label, '_'));
@@ -174,6 +222,10 @@ int main(int argc, char **argv)
 {
 	struct suite_case cases[] = {
 		SUITE_CASE_WITH(the_everyday_commands_fit_one_screen, rehome_set_up,
+				rehome_tear_down),
+		SUITE_CASE_WITH(all_commands_fit_66_lines_and_a_fault_shares_the_row_of_its_repair,
+				rehome_set_up, rehome_tear_down),
+		SUITE_CASE_WITH(options_for_tools_are_shown_only_on_request, rehome_set_up,
 				rehome_tear_down),
 		SUITE_CASE_WITH(every_form_of_help_fits, rehome_set_up, rehome_tear_down),
 		SUITE_CASE_WITH(every_command_is_listed_in_one_section_with_a_short_summary,

@@ -177,9 +177,9 @@ START_TEST(help_about_phones_or_applications_lists_their_verbs)
 	rehome_says("no command 'cal'; rehome phone --help lists them; did you mean 'call'?");
 	ck_assert_int_eq(rehome_run("%s", ""), 2);
 	rehome_says("\nGetting started:\n  rehome up --nodes 3 ");
-	ck_assert(!rehome_said("Resume frozen programs"));
+	ck_assert(!rehome_said("freeze, thaw"));
 	ck_assert_int_eq(rehome_run("help --all"), 0);
-	rehome_says("Resume frozen programs");
+	rehome_says("freeze, thaw");
 	ck_assert_int_eq(rehome_run("help phone"), 0);
 	ck_assert(!rehome_said("app NAME"));
 	ck_assert_int_eq(rehome_run("help kill"), 0);
