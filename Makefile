@@ -1,5 +1,5 @@
 # Rehome. Targets: all (default), jtapi, tapi, web, manual, docs, tests, check, asan, valgrind, fuzz, fuzz-nightly,
-# install, uninstall, deb, image, dist, clean; see README.md and docs/reference/building.md.
+# install, uninstall, deb, image, dist, release-files, clean; see README.md and docs/reference/building.md.
 # B is the build directory: `make CC=clang B=build-clang OPT=-O0` builds beside the usual one, and
 # `make B=build-debug OPT='-O0 -g3'` for a debugger: the usual one has lines for stacks, and no variables.
 MAKEFLAGS += --no-builtin-rules
@@ -403,7 +403,10 @@ image:
 	@packaging/image $B
 dist:
 	@SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) packaging/dist $B/rehome-$(VERSION).tar.gz
+release-files:
+	@scripts/build B=$B web manual deb dist
+	@packaging/release $B
 clean:
 	rm -rf $B build-asan build-fuzz build-sanitized
 -include $(shell find $B/obj $B/plain -name '*.d' 2>/dev/null)
-.PHONY: all manual docs tests quick-tests check check-quick check-rest asan asan-build valgrind fuzz fuzzers fuzz-nightly lint-flags install uninstall deb image dist clean
+.PHONY: all manual docs tests quick-tests check check-quick check-rest asan asan-build valgrind fuzz fuzzers fuzz-nightly lint-flags install uninstall deb image dist release-files clean

@@ -1,6 +1,4 @@
-# Publishes the manual and the web page on GitHub Pages. Save this as .github/workflows/pages.yml in your copy of
-# Rehome's repository, and choose "GitHub Actions" as the source under Settings > Pages.
-# The manual is then at https://OWNER.github.io/REPOSITORY/, and the web page at web/ below it.
+# Publishes the manual and the web page on GitHub Pages; see docs/reference/building.md.
 name: pages
 on:
   push:
