@@ -1,11 +1,11 @@
 /* leg.h - what the files of a leg (LineCdpc) share: the table and a call's normal course are in
- * line_cdpc.c, the way to the called line and redirects in leg_setup.c, how that rings and is
- * answered in leg_called.c, digits and tones in leg_digits.c, addresses and streams in leg_media.c, the
- * change to another peer in leg_transfer.c, consult calls in leg_consult.c, pickup in leg_pickup.c, what
- * device and applications are told in leg_view.c, how long it may last in leg_limit.c, the counters in
- * leg_count.c, conference members in leg_members.c, the move to another device of a shared line in
- * leg_shared.c, routes over trunks in leg_trunk.c, media resources in leg_resource.c, call detail records in leg_record.h, the end in
- * leg_end.c.
+ * line_cdpc.c, the way to the called line in leg_setup.c, asking for a redirect in leg_redirect.c, how
+ * the line rings and is answered in leg_called.c, digits and tones in leg_digits.c, addresses and
+ * streams in leg_media.c, the change to another peer in leg_transfer.c, consult calls in leg_consult.c,
+ * pickup in leg_pickup.c, what device and applications are told in leg_view.c, how long it may last in
+ * leg_limit.c, the counters in leg_count.c, conference members in leg_members.c, the move to another
+ * device of a shared line in leg_shared.c, routes over trunks in leg_trunk.c, media resources in
+ * leg_resource.c, call detail records in leg_record.h, the end in leg_end.c.
  *
  * A leg is one party's half of a call, at the node of the party's device. It speaks with its device
  * (StationD, CTIStationD), with its LineControl, which made it, and with the other leg. Nobody else
