@@ -75,6 +75,9 @@ int work_resolve_numbers(struct work *w, struct admin_object *o, struct db_error
  * matches, and counts them in w->changed. */
 int work_change_matching(struct work *w, const struct admin_object *which, struct db_error *e);
 
+/* work_words.c: stores the operation, its object type, its arguments and the options in w. */
+int take_words(struct work *w, const char *const *words, size_t n, struct db_error *e);
+bool asks_for_help(const char *const *words, size_t n);
 /* Reports an unknown object type, and suggests similar ones. */
 int work_no_kind(const char *word, struct db_error *e);
 
