@@ -184,6 +184,14 @@ struct effects {
 /* Creates the tracker if necessary, but reads nothing. */
 struct effects *effects_tracker(struct sim_host *host);
 struct device *effects_device(struct effects *all, const char *name, bool make);
+void effect_feel(struct felt *felt, const struct effect *e);
+bool effect_is_felt(const struct felt *felt, const struct effect *e);
+/* The device feels the effect, and has to recover from it. */
+void effect_harm(struct device *d, const struct effect *e);
+
+/* ---- effects_target.c ---- */
+
+void effect_add_targets(struct effects *all, struct effect *e, const struct sim_fault *f);
 void uses_add(struct uses *u, const struct state_program *p);
 bool effect_target_is_used(const struct effects *all, const struct target *t, const struct uses *u);
 /* Whether a target of the effect, a repair or not, is among the things used. With `lasting`, a fault
@@ -192,10 +200,6 @@ bool effect_concerns(const struct effects *all, const struct effect *e, const st
 		     bool repairs, bool lasting);
 /* Whether a fault of the effect with any of those properties lasts. */
 bool effect_lasts(const struct effect *e, unsigned properties);
-void effect_feel(struct felt *felt, const struct effect *e);
-bool effect_is_felt(const struct felt *felt, const struct effect *e);
-/* The device feels the effect, and has to recover from it. */
-void effect_harm(struct device *d, const struct effect *e);
 
 /* ---- effects_blame.c: these return NULL if no fault explains it ---- */
 
@@ -253,8 +257,7 @@ struct tally *tally_add(struct tally **list, struct tally like);
 
 /* ---- effects_call.c ---- */
 
-/* The lasting fault that keeps a node from a trunk or gateway, or NULL. */
-struct effect *effects_fault_of_way(struct effects *all, const char *name, uint8_t node);
+struct uses call_uses(struct effects *all, const struct call *c);
 /* A fault has begun or, with NULL, one has ended. */
 void calls_touch(struct effects *all, struct effect *e);
 /* A switchback touches calls although it follows a repair. */
@@ -262,6 +265,14 @@ void calls_gateway_moves(struct effects *all, const struct view *v, uint8_t to, 
 /* Adds the calls that go on, and that have outlasted their fault so far, to counts[effect's index],
  * or to `silenced` while it keeps their audio from passing. */
 void calls_count_preserved(struct effects *all, unsigned *counts, unsigned *silenced);
+
+/* ---- effects_obstacle.c ---- */
+
+/* The lasting fault that keeps a node from a trunk or gateway, or NULL. */
+struct effect *effects_fault_of_way(struct effects *all, const char *name, uint8_t node);
+/* The fault that explains the step, or NULL. `touched` is the one that has touched the call. */
+struct effect *effects_fault_of_step(struct effects *all, const struct call *c,
+				     const struct call_step *step, struct effect *touched);
 
 /* ---- effects_route.c ---- */
 
