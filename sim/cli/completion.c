@@ -277,7 +277,7 @@ static void complete_verb(struct look *l, const struct sim_verb *verb, size_t fr
 	if (i > l->n) /* the name of a cluster comes */
 		return;
 	for (unsigned k = 0; k < sim_verb_args(verb); k++)
-		if (verb->args[k].use == SIM_OPTION)
+		if (verb->args[k].use >= SIM_OPTION)
 			tell_option(l, spelled(l, verb->args[k].name).text);
 		else if (place++ == given)
 			tell_value(l, &verb->args[k]);

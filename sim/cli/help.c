@@ -177,8 +177,8 @@ static void explain_arguments(const struct sim_verb *verb, bool options, bool al
 	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
 		char label[100], help[500];
 
-		if ((verb->args[i].use == SIM_OPTION) != options ||
-		    (!all && sim_arg_is_for_tools(&verb->args[i])))
+		if ((verb->args[i].use >= SIM_OPTION) != options ||
+		    (!all && verb->args[i].use == SIM_TOOL_OPTION))
 			continue;
 		fputs(heading, out);
 		heading = "";

@@ -24,7 +24,7 @@ static const struct sim_arg *common_argument(const struct sim_arg *arg)
 	for (const struct sim_verb *v = verbs; v < verbs + n; v++)
 		for (const struct sim_arg *a = v->args; a < v->args + SIM_ARGS_MAX && a->name; a++)
 			if (!strcmp(a->name, arg->name) && !strcmp(a->help, arg->help) &&
-			    (a->use == SIM_OPTION) == (arg->use == SIM_OPTION) && !same++)
+			    (a->use >= SIM_OPTION) == (arg->use >= SIM_OPTION) && !same++)
 				first = a;
 	return same >= COMMON_USES ? first : NULL;
 }

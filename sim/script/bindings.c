@@ -187,7 +187,7 @@ static void read_args(lua_State *L, const struct sim_verb *verb, const char **ar
 			read_options(L, i, verb, args);
 			continue;
 		}
-		while (k < sim_verb_args(verb) && verb->args[k].use == SIM_OPTION)
+		while (k < sim_verb_args(verb) && verb->args[k].use >= SIM_OPTION)
 			k++;
 		if (k == sim_verb_args(verb))
 			engine_blame(L, text_of(L, i) ? text_of(L, i) : verb->name,

@@ -111,7 +111,7 @@ static void put_command(struct printer *p, const struct sim_verb *verb)
 		    "");
 	fprintf(p->f, "---@field %s fun(self", name.text);
 	for (const struct sim_arg *a = verb->args; a < end; a++) {
-		if (a->use == SIM_OPTION)
+		if (a->use >= SIM_OPTION)
 			continue;
 		fprintf(p->f, ", %s%s: ", sim_underscored(a->name).text,
 			a->use == SIM_NEEDED ? "" : "?");

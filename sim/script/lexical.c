@@ -146,7 +146,7 @@ static void check_args(struct lexer ahead, const struct sim_verb *verb)
 	if (token_is(&ahead.now, "("))
 		lexer_step(&ahead);
 	for (unsigned k = 0; k < sim_verb_args(verb) && !e->fatal; k++) {
-		if (verb->args[k].use == SIM_OPTION)
+		if (verb->args[k].use >= SIM_OPTION)
 			continue;
 		/* "x" .. y is no text yet. */
 		if (ahead.now.kind != TEXT || !ahead.now.whole || token_is(&ahead.next, "."))

@@ -30,7 +30,7 @@ static int parse_option(struct sim_command *c, int argc, char **argv, int *i, st
 		const struct sim_arg *a = &c->verb->args[k];
 		bool flag = !cluster && a->type == SIM_ARG_FLAG;
 
-		if (!cluster && (a->use != SIM_OPTION || !sim_spelling_equal_n(a->name, text, n)))
+		if (!cluster && (a->use < SIM_OPTION || !sim_spelling_equal_n(a->name, text, n)))
 			continue;
 		if (flag && value) {
 			snprintf(what, sizeof(what), "--%.*s does not take a value", (int)n, text);
@@ -54,7 +54,7 @@ static int parse_option(struct sim_command *c, int argc, char **argv, int *i, st
 	snprintf(word, sizeof(word), "%.*s", (int)n, text);
 	sim_nearest_begin(&near, word);
 	for (unsigned k = 0; k < sim_verb_args(c->verb); k++)
-		if (c->verb->args[k].use == SIM_OPTION)
+		if (c->verb->args[k].use >= SIM_OPTION)
 			sim_nearest_try(&near, sim_hyphenated(c->verb->args[k].name).text);
 	snprintf(what, sizeof(what), "there is no option %.100s%s", argv[*i],
 		 sim_nearest_hint(&near));
@@ -81,8 +81,8 @@ static int parse_word(struct sim_command *c, char *word, struct sim_error *err)
 	char what[200];
 
 	for (unsigned k = 0; k < sim_verb_args(c->verb); k++)
-		if (c->verb->args[k].use != SIM_OPTION &&
-		    c->verb->args[k].type != SIM_ARG_PROGRAM && !c->args[k]) {
+		if (c->verb->args[k].use < SIM_OPTION && c->verb->args[k].type != SIM_ARG_PROGRAM &&
+		    !c->args[k]) {
 			c->args[k] = word;
 			c->rest[c->rest_n++] = word;
 			return 0;

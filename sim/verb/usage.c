@@ -16,11 +16,6 @@ const char *sim_arg_short(const struct sim_arg *arg)
 	return strcmp(arg->name, "command") == 0 ? "-c" : NULL;
 }
 
-bool sim_arg_is_for_tools(const struct sim_arg *arg)
-{
-	return !strncmp(arg->help, "Used by ", strlen("Used by "));
-}
-
 static void put_upper(struct sdl_text *text, const char *name)
 {
 	for (; *name; name++)
@@ -52,7 +47,7 @@ static const char *value_name(const struct sim_arg *option)
 
 static void put_arg(struct sdl_text *text, const struct sim_arg *arg)
 {
-	if (arg->use != SIM_OPTION) {
+	if (arg->use < SIM_OPTION) {
 		put_upper(text, arg->name);
 		return;
 	}
@@ -96,7 +91,7 @@ static void format_usage(const struct sim_verb *verb, bool options, char *buf, s
 	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
 		const struct sim_arg *arg = &verb->args[i];
 
-		if (arg->use == SIM_OPTION && (!options || sim_arg_is_for_tools(arg)))
+		if (arg->use == SIM_TOOL_OPTION || (!options && arg->use == SIM_OPTION))
 			continue;
 		sdl_text_put(&text, " %s", arg->use == SIM_NEEDED ? "" : "[");
 		if (arg->type == SIM_ARG_PROGRAM)

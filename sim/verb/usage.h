@@ -8,9 +8,6 @@
 
 /* The short form of an option, such as "-j", or NULL. */
 const char *sim_arg_short(const struct sim_arg *arg);
-/* Whether its help starts with "Used by". Usage lines omit such an option, and only `rehome help
- * COMMAND --all` and the manual describe it. */
-bool sim_arg_is_for_tools(const struct sim_arg *arg);
 /* "TARGET", "--json" or "-j, --jobs N". */
 void sim_arg_label(const struct sim_arg *arg, char *buf, size_t size);
 /* The argument's help, followed by its valid values if they are fixed. */

@@ -75,7 +75,7 @@ unsigned sim_verb_args(const struct sim_verb *verb)
 int sim_verb_option(const struct sim_verb *verb, const char *text, size_t n)
 {
 	for (unsigned i = 0; i < sim_verb_args(verb); i++)
-		if (verb->args[i].use == SIM_OPTION &&
+		if (verb->args[i].use >= SIM_OPTION &&
 		    sim_spelling_equal_n(verb->args[i].name, text, n))
 			return (int)i;
 	return -1;

@@ -83,8 +83,9 @@ struct sim_arg {
 	enum {
 		SIM_NEEDED,
 		SIM_OPTIONAL,
-		SIM_OPTION
-	} use;		     /* option: --name X, in Lua { name = X } */
+		SIM_OPTION,	 /* this and the next: --name X, in Lua { name = X } */
+		SIM_TOOL_OPTION, /* described only by `help COMMAND --all` and the manual */
+	} use;
 	const char *choices; /* "none static dynamic watch" */
 	const char *help;    /* one sentence */
 };

@@ -35,7 +35,7 @@ static unsigned next_word(const struct sim_words *w)
 {
 	unsigned k = 0;
 
-	while (k < sim_verb_args(w->verb) && (w->verb->args[k].use == SIM_OPTION || w->args[k]))
+	while (k < sim_verb_args(w->verb) && (w->verb->args[k].use >= SIM_OPTION || w->args[k]))
 		k++;
 	return k;
 }

@@ -187,7 +187,7 @@ static int run_tracked(struct sim_call *call)
 	sdl_text_put(&words, "%s%s%s", verb->name, verb->subject ? " " : "",
 		     verb->subject ? call->subject : "");
 	for (unsigned i = 0; i < sim_verb_args(verb); i++)
-		if (call->args[i] && verb->args[i].use != SIM_OPTION &&
+		if (call->args[i] && verb->args[i].use < SIM_OPTION &&
 		    verb->run != sim_do_administer)
 			sdl_text_put(&words, " %s", call->args[i]);
 		else if (call->args[i] && verb->args[i].type == SIM_ARG_FLAG)

@@ -36,7 +36,7 @@ static json_t *describe(const struct sim_verb *verb)
 		json_array_append_new(
 			args, json_pack("{s:s, s:b, s:b, s:b, s:s, s:s}", "name",
 					sim_hyphenated(a->name).text, "option",
-					a->use == SIM_OPTION, "required", a->use == SIM_NEEDED,
+					a->use >= SIM_OPTION, "required", a->use == SIM_NEEDED,
 					"flag", a->type == SIM_ARG_FLAG, "choices",
 					a->choices ? a->choices : "", "wrong", wrong_value(a)));
 	sim_verb_example(verb, example, sizeof(example));

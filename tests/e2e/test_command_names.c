@@ -40,7 +40,7 @@ START_TEST(every_command_and_option_has_both_spellings)
 			struct sim_spelling name = spell(v->args[i].name);
 
 			ck_assert_int_eq(sim_verb_option(v, name.text, strlen(name.text)),
-					 v->args[i].use == SIM_OPTION ? (int)i : -1);
+					 v->args[i].use >= SIM_OPTION ? (int)i : -1);
 		}
 	}
 }

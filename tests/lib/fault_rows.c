@@ -87,7 +87,7 @@ const char *fault_spelled(const struct fault_injection *j, bool lua)
 
 	fprintf(f, lua ? "c:%s(" : "%s", j->verb->name);
 	for (unsigned i = 0; i < sim_verb_args(j->verb); i++) {
-		if (j->args[i] && j->verb->args[i].use != SIM_OPTION)
+		if (j->args[i] && j->verb->args[i].use < SIM_OPTION)
 			fprintf(f, lua ? "%s'%s'" : "%.0s %s", given++ ? ", " : "", j->args[i]);
 		else if (j->args[i] && lua)
 			fprintf(f, "%s%s = %s,", options++ ? "" : "{ ", j->verb->args[i].name,

@@ -146,13 +146,13 @@ static void put_args(FILE *f, const struct sim_verb *verb, const char *const *ar
 
 	putc('(', f);
 	for (unsigned i = 0; i < sim_verb_args(verb); i++)
-		if (args[i] && verb->args[i].use != SIM_OPTION) {
+		if (args[i] && verb->args[i].use < SIM_OPTION) {
 			fputs(comma, f);
 			put_text(f, args[i]);
 			comma = ", ";
 		}
 	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
-		if (!args[i] || verb->args[i].use != SIM_OPTION)
+		if (!args[i] || verb->args[i].use < SIM_OPTION)
 			continue;
 		fputs(options ? ", " : comma, f);
 		fputs(options ? "" : "{ ", f);

@@ -271,7 +271,7 @@ static void write_args(FILE *out, const struct plan_step *s)
 		for (unsigned i = 0; i < sim_verb_args(s->verb) && i < PLAN_ARGS_MAX; i++) {
 			const struct sim_arg *a = &s->verb->args[i];
 
-			if (!*s->args[i] || (a->use == SIM_OPTION) != (pass == 1))
+			if (!*s->args[i] || (a->use >= SIM_OPTION) != (pass == 1))
 				continue;
 			fputs(first ? "" : ", ", out);
 			if (pass == 1 && !options)
