@@ -200,14 +200,14 @@ END_TEST
 
 START_TEST(the_manual_is_short)
 {
-	ck_assert_msg(shell("test $(wc -l <README.md) -le 110", "") == 0,
-		      "keep README.md within 110 lines");
+	ck_assert_msg(shell("test $(wc -l <README.md) -le 100", "") == 0,
+		      "keep README.md within 100 lines");
 	ck_assert_msg(shell("test $(cat $2 | wc -w) -lt 25000", "docs/tutorials/* docs/guides/*") ==
 			      0,
 		      "keep the tutorials and guides under 25,000 words");
-	ck_assert_msg(shell("test $(cat $2 | wc -w) -lt 125000",
+	ck_assert_msg(shell("test $(cat $2 | wc -w) -le 120000",
 			    "docs/*.md docs/tutorials/* docs/guides/* docs/reference/*") == 0,
-		      "keep the manual, without its internals, under 125,000 words");
+		      "keep the manual, without its internals, within 120,000 words");
 }
 END_TEST
 
