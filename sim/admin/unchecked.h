@@ -1,6 +1,6 @@
 /*
  * unchecked.h - the table rehomeunchecked, which lists what an import could not represent.
- * docs/reference/database.md has its kinds. A reason is a lowercase clause for users. A partition may be NULL.
+ * docs/internals/schema.md has its kinds. A reason is a lowercase clause for users. A partition may be NULL.
  *
  * A row is renamed and deleted with its object. It is also deleted when the object gets what was
  * missing, such as a member, so add a row only after its object has been written.

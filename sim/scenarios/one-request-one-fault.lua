@@ -1,4 +1,4 @@
--- The run whose ladders docs/internals/architecture.md shows (scripts/ladder): an application that is connected to
+-- The run whose ladders docs/internals/walkthrough.md shows (scripts/ladder): an application that is connected to
 -- ccm3 makes a call from its port at ccm1 to a phone at ccm2, which answers; then the CallManager of the
 -- port dies.
 local c     = cluster "two-groups"

@@ -1,4 +1,4 @@
--- Report R10 of docs/reference/outages.md. A subscriber spends three seconds in Code Yellow and refuses 26
+-- Report R10 of docs/internals/sources.md. A subscriber spends three seconds in Code Yellow and refuses 26
 -- calls. The administrator finds only an alarm: no phone has moved, and no call was dropped.
 strict()
 local c = cluster "two-groups"

@@ -1,4 +1,4 @@
--- Report R2 of docs/reference/outages.md. A lab shuts down the switch port of the primary CallManager and
+-- Report R2 of docs/internals/sources.md. A lab shuts down the switch port of the primary CallManager and
 -- expects to wait for three keepalives, but the phone moves right after the first. That phone
 -- retransmits only briefly, so the scenario overrides the retry time. A reply describes the other
 -- case: after three unanswered keepalives, a phone avoids the node for ten minutes. Times are

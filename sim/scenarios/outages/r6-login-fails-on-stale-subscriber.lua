@@ -1,4 +1,4 @@
--- Report R6 of docs/reference/outages.md. A contact center lists the subscriber first and the publisher
+-- Report R6 of docs/internals/sources.md. A contact center lists the subscriber first and the publisher
 -- second. After replication breaks, its logins fail, and it never tries the publisher, because the
 -- subscriber still answers. They work again when the subscriber is taken off the list by hand.
 -- The report does not say what the subscriber had missed; here it is the user's right to use CTI.

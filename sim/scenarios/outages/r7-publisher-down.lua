@@ -1,4 +1,4 @@
--- Report R7 of docs/reference/outages.md. The publisher loses power. Calls go on, and a subscriber starts
+-- Report R7 of docs/internals/sources.md. The publisher loses power. Calls go on, and a subscriber starts
 -- from its own copy of the database, but no subscriber takes over its administration.
 local c = cluster([[ return {
 	realistic = true,

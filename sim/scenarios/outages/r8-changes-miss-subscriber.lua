@@ -1,4 +1,4 @@
--- Report R8 of docs/reference/outages.md. Changes made by the administrator have no effect on the phones of
+-- Report R8 of docs/internals/sources.md. Changes made by the administrator have no effect on the phones of
 -- one subscriber. Restarting its CallManager does not help; repairing its replication does.
 -- The report is about release 3, whose phones could not set Forward All then. Later ones can.
 local c = cluster([[ return {

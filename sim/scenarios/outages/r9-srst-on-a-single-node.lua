@@ -1,4 +1,4 @@
--- Report R9 of docs/reference/outages.md. The only CallManager of a cluster stops. Phones with SRST register with
+-- Report R9 of docs/internals/sources.md. The only CallManager of a cluster stops. Phones with SRST register with
 -- their router and can still call each other. When the CallManager is back, they return after the
 -- Connection Monitor Duration: 120 s, unless their pool sets another. Times are divided by 50.
 local c = cluster([[ return {
