@@ -8,6 +8,7 @@
  * allocations, so further ones are refused when this extension has been used up too. */
 #define EXTENSION_MS	100
 #define EXTENSION_BYTES (1 << 20)
+#define SPARES_MAX	32 /* of one size */
 
 struct budget {
 	bool active, enforced;
@@ -18,6 +19,7 @@ struct budget {
 
 /* Every allocation reads this. In a shared library, the default model would call a function. */
 static _Thread_local struct budget budget __attribute__((tls_model("initial-exec")));
+static _Thread_local struct sql_spares *kept __attribute__((tls_model("initial-exec")));
 static sqlite3_mem_methods heap; /* constant once main() runs */
 
 static int64_t now_ms(void)
@@ -104,17 +106,44 @@ static void *unchecked_reallocate(void *block, int bytes)
 
 static void *unchecked_allocate(int bytes)
 {
-	return unchecked_reallocate(NULL, bytes);
-}
+	const size_t i = ((size_t)bytes + 7) / 8;
+	void **block = kept && i < sizeof(kept->n) ? kept->first[i] : NULL;
 
-static void unchecked_release(void *block)
-{
-	plain_free((int64_t *)block - 1);
+	if (!block)
+		return unchecked_reallocate(NULL, bytes);
+	kept->first[i] = *block;
+	kept->n[i]--;
+	return block;
 }
 
 static int unchecked_size(void *block)
 {
 	return (int)((int64_t *)block)[-1];
+}
+
+static void unchecked_release(void *block)
+{
+	const size_t i = (size_t)unchecked_size(block) / 8;
+
+	if (!kept || !i || i >= sizeof(kept->n) || kept->n[i] == SPARES_MAX) {
+		plain_free((int64_t *)block - 1);
+		return;
+	}
+	*(void ***)block = kept->first[i];
+	kept->first[i] = block;
+	kept->n[i]++;
+}
+
+void sql_spares_use(struct sql_spares *spares)
+{
+	kept = spares;
+}
+
+void sql_spares_free(struct sql_spares *spares)
+{
+	for (size_t i = 0; i < sizeof(spares->n); i++)
+		for (void **block; (block = spares->first[i]); plain_free((int64_t *)block - 1))
+			spares->first[i] = *block;
 }
 
 /* The allocator can be replaced only before SQLite's first use. */

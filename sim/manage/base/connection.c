@@ -28,6 +28,7 @@ static void close_database(const struct manage *m, struct manage_connection *c)
 static void close_connection(const struct manage *m, struct manage_connection *c)
 {
 	close_database(m, c);
+	sql_spares_free(&c->spares);
 	free(c);
 }
 

@@ -227,9 +227,11 @@ static void serve(struct manage_call *call, const struct manage_service *service
 		manage_refuse(call, 503, "%s", e.text);
 		return;
 	}
+	sql_spares_use(&call->connection->spares);
 	if (manage_authenticate(call, service->rights != 0) &&
 	    (!service->rights || manage_require(call, service->rights)))
 		service->handle(call);
+	sql_spares_use(NULL);
 	manage_connection_return(call->manage, call->connection);
 }
 

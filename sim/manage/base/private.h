@@ -5,6 +5,7 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
+#include "common/sql/sql_budget.h"
 #include "sdl/database.h"
 #include "sim/manage/base/call.h"
 
@@ -21,6 +22,7 @@ struct manage_connection {
 	struct db_user user; /* the latest; its userid is "" if there is none */
 	unsigned rights;
 	unsigned damage; /* the bits of db_break that are in effect */
+	struct sql_spares spares;
 };
 
 /* The times of the requests of the last minute, oldest first. */
