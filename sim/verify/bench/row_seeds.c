@@ -44,7 +44,6 @@ int bench_row_database(struct bench *bench, struct sim_error *err)
 		return -1;
 	f = bench_figure(&bench->report, "database.memory", "ms", BENCH_LOWER, &memory);
 	bench_yardstick(f, "making it as a file", &file);
-	bench_aim(f, "1");
 	return 0;
 }
 
