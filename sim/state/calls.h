@@ -74,7 +74,7 @@ struct call_step {
 	int64_t at_ns;
 	uint8_t node;	   /* that logged it */
 	bool severed;	   /* as the call was then */
-	const char *fault; /* the command that caused it, if the effects of faults are followed */
+	const char *fault; /* the command that caused it, if that is followed; "" if unnamed */
 	uint32_t cause;	   /* the same as a number; see effects_film.h */
 	struct call_step *prev, *next;
 };

@@ -430,7 +430,7 @@ void call_step_text(const struct call_names *names, const struct call *c,
 	put_step(t);
 	for (const struct call_step *s = c->steps; s != step; s = s->next)
 		blamed |= s->fault == step->fault;
-	if (step->fault && !blamed && text->wanted > before)
+	if (step->fault && *step->fault && !blamed && text->wanted > before)
 		PUT(" That %s due to '%s'.", WAS, step->fault);
 	if (n->forward && !*n->to && n->kind != NOTED(OFFERED))
 		PUT("%s%s %s no %s destination.", text->wanted > before ? " " : "", n->number, HAD,

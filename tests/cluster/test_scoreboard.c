@@ -336,6 +336,25 @@ START_TEST(a_large_cluster_is_scored_only_on_request)
 }
 END_TEST
 
+START_TEST(an_unplugged_gateway_is_not_said_to_release_a_call)
+{
+	json_t *scores;
+	char *text;
+	int64_t at_ns;
+
+	run_failure(SIM_SCORE_PLAYED, &at_ns);
+	ck_assert_int_eq(verb_do(SIM_ON_PHONE, "unplug", "boston-gw", NULL, NULL), 0);
+	verbs_advance(2);
+	wait_for_copies();
+	scores = scores_at(INT64_MAX);
+	text = json_dumps(json_object_get(scores, "emergency Boston"), 0);
+	ck_assert_msg(strstr(text, "boston-gw cannot carry the call") && !strstr(text, "due to"),
+		      "%s", text);
+	free(text);
+	json_decref(scores);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -345,6 +364,8 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(late_values_have_the_time_of_their_state_and_change_nothing, NULL,
 				verbs_down),
 		SUITE_CASE_WITH(a_large_cluster_is_scored_only_on_request, NULL, verbs_down),
+		SUITE_CASE_WITH(an_unplugged_gateway_is_not_said_to_release_a_call, NULL,
+				verbs_down),
 	};
 
 	return suite_main(argc, argv, "cluster/test_scoreboard", cases,

@@ -160,7 +160,7 @@ json_t *sim_predict_here(struct sim_call *call, const struct call_order *order, 
 		return w.json;
 	r->call->trial = CALL_FORETOLD;
 	for (struct call_step *s = r->call->steps; s && call->no_commands; s = s->next)
-		s->fault = NULL;
+		s->fault = s->fault ? "" : NULL;
 	if (!r->works && !r->call->cause && r->call->parties) /* as after a drop */
 		r->call->cause = r->call->parties->cause;
 	r->call->silenced |=
