@@ -199,6 +199,19 @@ int sim_arg_check(const struct sim_arg *arg, const char *text, const struct sim_
 	}
 }
 
+/* For a fault that was given an object of the wrong kind. */
+static const char *other_fault(const struct sim_verb *verb, const struct sim_topology *t,
+			       const char *name)
+{
+	if (!t || verb->task != SIM_TASK_FAULTS)
+		return "";
+	if (sim_appliance_named(t, name) || sim_topology_device(t, name))
+		return "; for a phone, gateway or media resource, use unplug and plug";
+	return sim_site_number(t, name, &(struct sim_error){ 0 }) > 0
+		       ? "; for a site, use fail_wan and restore_wan"
+		       : "";
+}
+
 int sim_verb_check(const struct sim_verb *verb, const char *const *args,
 		   const struct sim_topology *topology,
 		   bool (*app_known)(void *arg, const char *name), void *arg, struct sim_error *err)
@@ -213,7 +226,8 @@ int sim_verb_check(const struct sim_verb *verb, const char *const *args,
 		}
 		if (args[i] &&
 		    sim_arg_check(&verb->args[i], args[i], topology, app_known, arg, &why) < 0)
-			return sim_blame(err, why.culprit, "%s: %.900s", verb->name, why.text);
+			return sim_blame(err, why.culprit, "%s: %.900s%s", verb->name, why.text,
+					 other_fault(verb, topology, args[i]));
 	}
 	return 0;
 }
