@@ -157,7 +157,7 @@ function abilityAnswer(film, ability) {
 
 function callHeading({ yes, no, unknown }, phones, to) {
 	const all = yes + no + unknown, callers = phones < all ? phones + ' of these ' + all : all === 1 ? 'the phone' : 'all ' + all;
-	return ['A call', ...to ? ['to', siteWords(to)] : [], 'that stands for', callers + ':'].join(' ');
+	return [phones < all ? 'For example, a call' : 'A call', ...to ? ['to', siteWords(to)] : [], 'that stands for', callers + ':'].join(' ');
 }
 
 // Failed calls come first.

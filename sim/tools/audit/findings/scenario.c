@@ -387,7 +387,7 @@ static bool write_attempt(struct audit *a, FILE *out, const struct audit_failure
 		      "\tworks = call.story.outcome == \"offered\"",
 		      f->wan ? "15" : "3", f->wan ? "20s" : "5s", number, phone);
 	if (misled)
-		sim_lua_print(out, " and call.story.sent ~= \"$\"", misled);
+		sim_lua_print(out, " and call.story.sent ~= \"$\" -- a wrong number", misled);
 	fputs("\n\tif works then break end\nend\nassert(works, call.says[1])\n", out);
 	return possible;
 }
