@@ -65,7 +65,9 @@ static int cpu(struct run *r, const char *name, unsigned rate, struct sim_error 
 	bench_yardstick(
 		f, dialogs ? "stateful Kamailio with dialogs" : "stateful Kamailio without dialogs",
 		&theirs);
-	bench_aim(f, r->bench->quick || !dialogs ? "" : "ratio 1 or more");
+	bench_aim(f, r->bench->quick || !dialogs ? ""
+		     : rate == LOW_RATE		 ? "ratio 1.18 or more"
+						 : "ratio 1 or more");
 	return 0;
 }
 
