@@ -1,10 +1,14 @@
 # Rehome. Targets: all (default), jtapi, tapi, web, manual, docs, tests, check, asan, valgrind, fuzz, fuzz-nightly,
 # install, uninstall, deb, image, dist, release-files, clean; see README.md and docs/reference/building.md.
-# B is the build directory: `make CC=clang B=build-clang OPT=-O0` builds beside the usual one, and
+# B is the build directory: `make CC=clang-22 B=build-clang OPT=-O0` builds beside the usual one, and
 # `make B=build-debug OPT='-O0 -g3'` for a debugger: the usual one has lines for stacks, and no variables.
 MAKEFLAGS += --no-builtin-rules
 B       ?= build
-CC      ?= gcc
+ifeq ($(origin CC),default)
+CC      := $(or $(shell scripts/requirements --cc),cc)
+endif
+# For the fuzzers and the web page.
+CLANG   ?= clang-22
 OPT     ?= -O2 -g1
 PREFIX  ?= /usr/local
 LIBDIR  ?= $(PREFIX)/lib
@@ -42,7 +46,7 @@ TUNING := -mstringop-strategy=libcall -fno-plt
 TUNING := $(shell $(CC) -Werror $(TUNING) -E -x c /dev/null >/dev/null 2>&1 && echo $(TUNING))
 # CPPFLAGS, CFLAGS, LDFLAGS and LDLIBS belong to the user. They follow the project's flags and so override
 # them, except for -fPIC, which the shared libraries need.
-ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -pthread -fno-semantic-interposition $(OPT) $(WARN) $(SAN) -I. -I$B/gen \
+ALL_CFLAGS = -std=c23 -D_GNU_SOURCE -pthread -fno-semantic-interposition $(OPT) $(WARN) $(SAN) -I. -I$B/gen \
              $(TUNING) $(VERSION_FLAG) $(NO_MUTANTS) $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO) $(NO_FORTIFY)
 LINK = $(CC) -pthread $(OPT) $(WARN) $(SAN) $(CFLAGS) -fPIC $(LDFLAGS)
 LIBS := -Wl,--push-state,--as-needed $(call pkg,--libs $(PKGS)) -ldl -Wl,--pop-state -pthread -lm $(LDLIBS)
@@ -294,7 +298,7 @@ $B/plain/obj/%.o: %.c | $(GENERATED)
 	@$(if $(wildcard $(@D)),,mkdir -p $(@D))
 	$(CC) $(PRECOMPILED) $(ALL_CFLAGS) -pipe -MMD -MP -c -o $@ $<
 $B/gen/%.pb-c.o: $B/gen/%.pb-c.c
-	$(CC) -std=c11 $(OPT) $(TUNING) $(SAN) -I$B/gen $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO) -c -o $@ $<
+	$(CC) -std=c23 $(OPT) $(TUNING) $(SAN) -I$B/gen $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO) -c -o $@ $<
 $B/gen/%.pb-c.c $B/gen/%.pb-c.h: common/proto/%.proto | $B/requirements
 	@mkdir -p $(@D)
 	$(PROTOC) --proto_path=common/proto --c_out=$B/gen $<
@@ -337,7 +341,7 @@ check-rest: all tests client-tests
 # pointer overflow is left to gcc, because clang 14 also reports NULL + 0, the end of an empty array.
 # lld links it in a quarter of the time.
 ifdef SANITIZED
-ASAN := B=$(SANITIZED) CC=clang MUTATED= NO_UNDEFINED= OPT='-O0 -g1' HOT_OPT='-O1 -g1 -fno-omit-frame-pointer' \
+ASAN := B=$(SANITIZED) CC=$(CLANG) MUTATED= NO_UNDEFINED= OPT='-O0 -g1' HOT_OPT='-O1 -g1 -fno-omit-frame-pointer' \
         TEST_LD=-fuse-ld=lld PROGRAM_LD=-fuse-ld=lld \
         SAN='-DREHOME_SANITIZED -fsanitize=address,undefined,fuzzer-no-link -fsanitize-trap=undefined \
         -fno-sanitize=pointer-overflow -fno-sanitize-coverage=trace-cmp,stack-depth,indirect-calls,pc-table'
@@ -345,7 +349,7 @@ FUZZ := $(ASAN)
 else
 ASAN := B=build-asan CC='$(CC)' MUTATED= OPT='-Og -g1' \
         SAN='-DREHOME_SANITIZED -fsanitize=address,undefined -fno-omit-frame-pointer -fno-sanitize-recover=undefined'
-FUZZ := B=build-fuzz CC=clang OPT='-O1 -g1' \
+FUZZ := B=build-fuzz CC=$(CLANG) OPT='-O1 -g1' \
         SAN='-fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=undefined'
 endif
 asan-build:

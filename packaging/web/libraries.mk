@@ -41,7 +41,7 @@ files_libxml2 := SAX2 buf chvalid dict encoding entities error globals hash list
 files_libarchive := $(addprefix libarchive/archive_,acl check_magic cryptor entry entry_sparse entry_xattr hmac ppmd8 \
                     read read_add_passphrase read_open_memory string string_sprintf util virtual random \
                     $(addprefix read_support_format_,empty raw tar zip) read_support_filter_gzip rb)
-flags_libarchive := -DHAVE_CONFIG_H -D__LIBARCHIVE_CONFIG_H_INCLUDED -include fcntl.h
+flags_libarchive := -DHAVE_CONFIG_H -D__LIBARCHIVE_CONFIG_H_INCLUDED -include fcntl.h -include sys/time.h
 
 files_zlib := adler32 crc32 inffast inflate inftrees zutil
 

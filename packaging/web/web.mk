@@ -11,13 +11,13 @@ $B/manual/index.html: $(if $(filter web,$(MAKECMDGOALS)),$W/index.html,$(wildcar
 
 # The rest runs programs that only the page needs.
 ifneq ($(filter web $W/%,$(MAKECMDGOALS)),)
-ifeq ($(and $(shell command -v emcc),$(shell command -v tclsh),$(wildcard /usr/share/javascript/codemirror)),)
-$(error The web page needs Emscripten, Tcl and CodeMirror. On Debian, run scripts/setup --web)
+ifeq ($(and $(shell command -v emcc),$(shell command -v $(CLANG)),$(shell command -v tclsh),$(wildcard /usr/share/javascript/codemirror)),)
+$(error The web page needs Emscripten, Clang 22, Tcl and CodeMirror. On Debian, run scripts/setup --web)
 endif
 # NODE_PATH lets a Node.js that is not Debian's find the modules of Debian's Emscripten.
 EMCC := NODE_PATH=/usr/share/nodejs emcc
-# Starting emcc takes longer than compiling most files, so this runs its compiler directly.
-WEB_CC := $(shell em-config LLVM_ROOT)/clang-$(shell em-config CLANG_ADD_VERSION) $(shell emcc --cflags)
+# The compiler of Debian's Emscripten is too old for C23, and its linker for later extensions of WebAssembly.
+WEB_CC := $(CLANG) $(shell emcc --cflags) -mcpu=mvp
 include packaging/web/libraries.mk
 
 # sim/browser replaces these files, or refuses what they do.
@@ -34,7 +34,7 @@ WEB_SRC := $(filter-out $(WEB_REPLACED) $(WEB_UNUSED),$(SRC_common) $(SRC_sdl) $
 WEB_O := $(WEB_SRC:%.c=$W/obj/%.o) $(patsubst $B/%,$W/%,$(GEN_O) $B/gen/db_fresh.o $B/gen/codec.o)
 WEB_OWN_O := $(patsubst %.c,$W/obj/%.o,$(wildcard sim/browser/*.c))
 
-WEB_CFLAGS = -std=c11 -D_GNU_SOURCE -DREHOME_NO_MUTANTS $(VERSION_FLAG) -Os -Wall $(filter -Werror,$(WARN)) \
+WEB_CFLAGS = -std=c23 -D_GNU_SOURCE -DREHOME_NO_MUTANTS $(VERSION_FLAG) -Os -Wall $(filter -Werror,$(WARN)) \
              -Isim/browser/include -I. -I$B/gen $(WEB_INCLUDES)
 # Precompiled headers save a quarter of the time.
 $W/obj/%.pch: %.h $W/include/linked | $(GENERATED)

@@ -60,6 +60,9 @@ static int dispatch(struct sim_command *command, struct sim_error *err)
 	return sim_fail(err, SIM_USAGE, "this command needs an installation of Rehome");
 }
 
+/* Clang would name it __main_argc_argv, which Debian's Emscripten does not know. */
+int main(int argc, char **argv) __asm__("main");
+
 int main(int argc, char **argv)
 {
 	struct sim_command command;

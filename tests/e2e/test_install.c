@@ -259,7 +259,7 @@ START_TEST(the_users_flags_are_added_to_every_command)
 	unsetenv("WERROR");
 	must(USER_FLAGS PLAN "| grep ^mycc >$D/environment");
 	must(PLAN USER_FLAGS "| grep ^mycc | tee $D/plan | cmp - $D/environment");
-	must("! grep -e ' -c ' $D/plan | grep -v -e '-std=c11 .*/b/gen .*-DMINE .*-fmine'");
+	must("! grep -e ' -c ' $D/plan | grep -v -e '-std=c23 .*/b/gen .*-DMINE .*-fmine'");
 	must("! grep -v -e ' -c ' $D/plan | grep -v -e '-fmine .*-Lmine'");
 	must("! grep -e -Werror $D/plan");
 	must(PLAN "WERROR=1 | grep -m 1 -e -Werror");

@@ -226,7 +226,7 @@ static const char *const analyses[][2] = {
 	{ "echo >>sdl/page.html; " COMMIT, "sdl/a.c" },
 	{ "echo >>.clang-tidy", "sdl/a.c sdl/a.h sdl/other.c" },
 	{ "echo 'F = -DX' >>Makefile", "sdl/a.c sdl/a.h sdl/other.c" },
-	{ "sed -i s/14/15/ bin/clang-tidy", "sdl/a.c sdl/a.h sdl/other.c" },
+	{ "sed -i s/22.1/23.1/ bin/clang-tidy-22", "sdl/a.c sdl/a.h sdl/other.c" },
 	{ "rm -rf .git", "sdl/a.c sdl/a.h sdl/other.c" },
 };
 
@@ -243,8 +243,8 @@ START_TEST(the_analyzer_skips_only_files_that_it_has_passed_in_their_present_for
 		run("mkdir bin && touch sdl/inner.def sdl/base.proto sdl/page.html .clang-tidy"
 		    " && ls scripts/* >.lint-exempt && " COMMIT),
 		0);
-	write_file("bin/clang-tidy",
-		   "#!/bin/sh\ncase $1$2 in --version) echo LLVM version 14.0 ;;\n"
+	write_file("bin/clang-tidy-22",
+		   "#!/bin/sh\ncase $1$2 in --version) echo LLVM version 22.1 ;;\n"
 		   "*) echo $2 >>build/analyzed ;; esac\n");
 	ck_assert_int_eq(run("chmod +x bin/* && PATH=$PWD/bin:$PATH scripts/lint --record"), 0);
 	ck_assert_int_eq(run(analyses[_i][0]), 0);

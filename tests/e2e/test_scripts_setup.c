@@ -98,12 +98,15 @@ START_TEST(setup_installs_the_npm_clients_once_and_requires_them_only_in_ci)
 		    "cp \"$ROOT\"/tests/interop/package*.json tests/interop && "
 		    "for c in flock cmp cp mkdir; do ln -s \"$(command -v $c)\" bin/; done"),
 		0);
-	add_command("dpkg-query", "[ \"${!#}\" = npm ] || echo installed");
+	add_command("dpkg-query", "echo installed");
 	add_command("apt-get", "exit 1");
 	add_command("chromium", "");
-	add_command("node", "echo v18.20.4");
+	add_command("node", "echo v24.1.0");
 	add_command("npm", "exit 1");
 	ck_assert_int_eq(set_up_machine(), 0);
+	ck_assert_int_eq(run("PATH=$PWD/bin scripts/interop 2>&1"), 1);
+	ck_assert_ptr_nonnull(strstr(output, "24.1.0 is too old; install version 26"));
+	add_command("node", "echo v26.0.0");
 	ck_assert_int_eq(run("CI= PATH=$PWD/bin scripts/setup --tests 2>&1"), 0);
 	ck_assert_ptr_nonnull(strstr(output, "clients will be skipped"));
 	ck_assert_int_eq(run("CI=true PATH=$PWD/bin scripts/setup --tests 2>&1"), 1);
@@ -114,6 +117,33 @@ START_TEST(setup_installs_the_npm_clients_once_and_requires_them_only_in_ci)
 			     "scripts/interop --quiet && tail asked"),
 			 0);
 	ck_assert_str_eq(output, "ci --ignore-scripts\nci --ignore-scripts\n");
+}
+END_TEST
+
+#define COMPILER(macro) "PATH=/usr/bin cpp -undef -D" macro
+
+START_TEST(an_old_compiler_is_passed_over_and_setup_installs_a_new_one)
+{
+	unsetenv("CC");
+	ck_assert_int_eq(run("mkdir bin"), 0);
+	add_command("cc", COMPILER("__GNUC__=15"));
+	add_command("dpkg-query", "[ \"${!#}\" = clang-22 ] || echo installed");
+	add_command("apt-get", "exit 1");
+	add_command("id", "echo 1000");
+	ck_assert_int_eq(set_up_machine(), 1);
+	ck_assert_int_eq(run("PATH=$PWD/bin scripts/setup --build 2>&1"), 1);
+	ck_assert_ptr_nonnull(strstr(output, "--no-install-recommends clang-22\n"));
+
+	add_command("clang-22", COMPILER("__clang_major__=22"));
+	ck_assert_int_eq(run("PATH=$PWD/bin scripts/requirements --cc"), 0);
+	ck_assert_str_eq(output, "clang-22\n");
+	ck_assert_int_eq(run("CC=cc PATH=$PWD/bin scripts/requirements"), 1);
+	ck_assert_ptr_nonnull(strstr(output, "compiler GCC 16 or Clang 22, or later (CC is cc)\n"));
+
+	add_command("cc", COMPILER("__GNUC__=16"));
+	ck_assert_int_eq(run("PATH=$PWD/bin scripts/requirements --cc"), 0);
+	ck_assert_str_eq(output, "cc\n");
+	ck_assert_int_eq(run("PATH=$PWD/bin scripts/setup --build 2>&1"), 0);
 }
 END_TEST
 
@@ -167,6 +197,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(setup_for_the_quick_tests_adds_only_their_libraries),
 		SUITE_CASE(setup_continues_without_a_browser_except_in_ci),
 		SUITE_CASE(setup_installs_the_npm_clients_once_and_requires_them_only_in_ci),
+		SUITE_CASE(an_old_compiler_is_passed_over_and_setup_installs_a_new_one),
 		SUITE_CASE(lua_is_found_under_each_name_but_only_in_version_5_4),
 		SUITE_LOOP(setup_tells_why_packages_cannot_be_installed, 0,
 			   sizeof(failures) / sizeof(failures[0])),

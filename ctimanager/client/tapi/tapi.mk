@@ -9,7 +9,8 @@ TAPI         := ctimanager/client/tapi
 TAPI_SRC     := $(wildcard $(TAPI)/*.c $(TAPI)/windows/*.c)
 TAPI_HEADERS := jsmn.h uthash.h utlist.h
 TAPI_EXPORTS  = MINGW_x64='$(MINGW_x64)' MINGW_x86='$(MINGW_x86)' $(TAPI)/windows/exports
-TAPI_FLAGS    = -std=c11 -D_GNU_SOURCE -D_WIN32_WINNT=0x0601 -DWIN32_LEAN_AND_MEAN \
+# Debian's mingw-w64 is GCC 12, which has only a draft of C23.
+TAPI_FLAGS    = -std=c2x -D_GNU_SOURCE -D_WIN32_WINNT=0x0601 -DWIN32_LEAN_AND_MEAN \
                 -DREHOME_VERSION='"$(VERSION)"' -I. -isystem $B/tapi/include
 TAPI_LIBS    := -static -Wl,--no-insert-timestamp -lws2_32 -lsecur32 -lcrypt32 -lntdll
 tapi_obj      = $(TAPI_SRC:$(TAPI)/%.c=$B/tapi/$(1)/obj/%.o)

@@ -5,6 +5,14 @@
 
 #include <stddef.h>
 
+/* Hides musl's two declarations of basename, which conflict in C23. */
+#define basename basename_of_libgen
+#include <libgen.h>
+#undef basename
+#define basename basename_of_string
+#include <string.h>
+#undef basename
+
 #define RENAME_NOREPLACE 1
 
 /* Only code for real processes uses these, and it never runs. */
@@ -17,6 +25,7 @@
 #define close_range(...)	 syscall(0)
 #define closefrom(...)		 syscall(0)
 
+char *basename(const char *path);
 long syscall(long number, ...);
 int renameat2(int from_folder, const char *from, int to_folder, const char *to, unsigned flags);
 int malloc_trim(size_t pad);
