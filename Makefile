@@ -337,14 +337,13 @@ check-quick: all quick-tests
 check-rest: all tests client-tests
 	REHOME_TEST_OMIT="$$REHOME_TEST_OMIT $(QUICK_TESTS:$B/tests/%=%)" REHOME_TEST_LOGS=$B/test-logs/rest scripts/run-tests $B
 # With SANITIZED=DIRECTORY, as in CI, `make asan` and `make fuzz` share one build there that is quick to compile.
-# It traps on undefined behavior without a message, and its fuzzers do not trace comparisons. The check for
-# pointer overflow is left to gcc, because clang 14 also reports NULL + 0, the end of an empty array.
+# It traps on undefined behavior without a message, and its fuzzers do not trace comparisons.
 # lld links it in a quarter of the time.
 ifdef SANITIZED
 ASAN := B=$(SANITIZED) CC=$(CLANG) MUTATED= NO_UNDEFINED= OPT='-O0 -g1' HOT_OPT='-O1 -g1 -fno-omit-frame-pointer' \
         TEST_LD=-fuse-ld=lld PROGRAM_LD=-fuse-ld=lld \
         SAN='-DREHOME_SANITIZED -fsanitize=address,undefined,fuzzer-no-link -fsanitize-trap=undefined \
-        -fno-sanitize=pointer-overflow -fno-sanitize-coverage=trace-cmp,stack-depth,indirect-calls,pc-table'
+        -fno-sanitize-coverage=trace-cmp,stack-depth,indirect-calls,pc-table'
 FUZZ := $(ASAN)
 else
 ASAN := B=build-asan CC='$(CC)' MUTATED= OPT='-Og -g1' \

@@ -10,7 +10,7 @@ struct nonce {
 	uint8_t mac[crypto_shorthash_BYTES];
 };
 
-_Static_assert(2 * sizeof(struct nonce) + 1 == CM_NONCE_SIZE, "a nonce is written in hexadecimal");
+static_assert(2 * sizeof(struct nonce) + 1 == CM_NONCE_SIZE, "a nonce is written in hexadecimal");
 
 static void sign(const struct cm_nonces *nonces, uint32_t ip, struct nonce *nonce)
 {

@@ -45,7 +45,7 @@ static void apply_page(struct sdl_process *self, const DbNumbersRes *page)
 /* Not sdl_unpack(), which would keep all pages unpacked until the handler returns. */
 static void apply_kept(struct sdl_process *self, const struct da_page *kept)
 {
-	_Alignas(8) uint8_t memory[SDL_FRAME_MAX];
+	alignas(8) uint8_t memory[SDL_FRAME_MAX];
 	struct msg_space space = { memory, memory + sizeof memory };
 	DbNumbersRes *page = msg_codecs[SIG_DbNumbersRes].unpack(kept->packed,
 								 kept->packed + kept->size, &space);

@@ -23,8 +23,8 @@ void *library_find(void *_Atomic *address, const char *soname, const char *name)
 	(*__extension__({                                                                          \
 		static void *_Atomic address_;                                                     \
 		void *known_ = address_;                                                           \
-		(__typeof__(&(name)))(known_ ? known_                                              \
-					     : library_find(&address_, SONAME_##library, #name));  \
+		(typeof(&(name)))(known_ ? known_                                                  \
+					 : library_find(&address_, SONAME_##library, #name));      \
 	}))
 
 #endif

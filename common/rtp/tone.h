@@ -8,10 +8,10 @@
 enum {
 	TONE_MIN_HZ = 100,
 	TONE_MAX_HZ = 3400,
-	TONE_AMPLITUDE = 6000, /* five tones can be mixed without clipping */
-	TONE_WINDOW = 800,     /* the samples that tone_analyze() looks at: 100 ms */
 	TONES_MAX = 8,
 };
+constexpr int TONE_AMPLITUDE = 6000; /* five tones can be mixed without clipping */
+constexpr int TONE_WINDOW = 800;     /* the samples that tone_analyze() looks at: 100 ms */
 
 /* Writes samples number `first` and up of a tone. hz 0 is silence. */
 void tone_fill(uint32_t hz, uint32_t first, int16_t *samples, size_t n);

@@ -301,7 +301,7 @@ static const struct header known[] = {
 	{ NAME("Server"), 0, ADVISORY, read_text, FIELD(user_agent) },
 };
 #define KNOWN (sizeof(known) / sizeof(known[0]))
-_Static_assert(KNOWN <= 64, "sip_headers.seen has one bit for each header");
+static_assert(KNOWN <= 64, "sip_headers.seen has one bit for each header");
 
 /* Replaces line breaks, and control characters after a backslash, with spaces, and terminates the
  * text. Fails on other control characters. */

@@ -1,5 +1,6 @@
 /* Reduces a session description to a WireSdp in one pass. Lines that Rehome does not use are not
  * checked, so a mistake in one of them does not fail the call. */
+#include <stdckdint.h>
 #include <string.h>
 #include <strings.h>
 
@@ -72,8 +73,7 @@ static bool to_number(struct span word, uint64_t *number)
 	for (const char *c = word.at; c < word.end; c++) {
 		if (*c < '0' || *c > '9')
 			return false;
-		if (__builtin_mul_overflow(*number, 10, number) ||
-		    __builtin_add_overflow(*number, *c - '0', number))
+		if (ckd_mul(number, *number, 10) || ckd_add(number, *number, *c - '0'))
 			*number = UINT64_MAX;
 	}
 	return word.at < word.end;

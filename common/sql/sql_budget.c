@@ -18,8 +18,8 @@ struct budget {
 };
 
 /* Every allocation reads this. In a shared library, the default model would call a function. */
-static _Thread_local struct budget budget __attribute__((tls_model("initial-exec")));
-static _Thread_local struct sql_spares *kept __attribute__((tls_model("initial-exec")));
+static thread_local struct budget budget __attribute__((tls_model("initial-exec")));
+static thread_local struct sql_spares *kept __attribute__((tls_model("initial-exec")));
 static sqlite3_mem_methods heap; /* constant once main() runs */
 
 static int64_t now_ms(void)

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-_Static_assert((int)CTI_ROUTE_POINT == DEVICE_CLASS__ROUTE_POINT, "kinds of devices");
+static_assert((int)CTI_ROUTE_POINT == DEVICE_CLASS__ROUTE_POINT, "kinds of devices");
 
 /* Takes the next piece of a block. Every size is a multiple of a pointer's. */
 static void *take(char **block, size_t size)

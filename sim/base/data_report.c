@@ -22,7 +22,7 @@ static int line_at(const char *code, const char *at)
 __attribute__((format(printf, 3, 4))) static void warn(const struct sim_data *d, int line,
 						       const char *format, ...)
 {
-	static _Thread_local char said[4000];
+	static thread_local char said[4000];
 	char text[500], whole[1000];
 	va_list ap;
 

@@ -9,8 +9,8 @@
 
 #include "sim/base/beside.h"
 
-static _Thread_local const struct sim_gate *current;
-static _Thread_local const char *beside;
+static thread_local const struct sim_gate *current;
+static thread_local const char *beside;
 
 const char *sim_gate_folder(char folder[PATH_MAX], const char *file)
 {

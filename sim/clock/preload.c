@@ -71,8 +71,8 @@ int epoll_pwait2(int fd, struct epoll_event *events, int n, const struct timespe
 	X(aio_suspend64) X(gai_suspend)
 /* clang-format on */
 
-#define DECLARE(name) __typeof__(name) *(name);
-#define RESOLVE(name) libc.name = (__typeof__(name) *)dlsym(RTLD_NEXT, #name);
+#define DECLARE(name) typeof(name) *(name);
+#define RESOLVE(name) libc.name = (typeof(name) *)dlsym(RTLD_NEXT, #name);
 #define LIBC(name)    (load(), libc.name)
 
 static struct {

@@ -175,7 +175,7 @@ void sim_cdr_close(struct sim_host *host, uint8_t node)
 
 void sim_cdr_write(struct sim_host *host, uint8_t node, const struct sdl_envelope *e)
 {
-	_Alignas(8) uint8_t room[SDL_FRAME_MAX];
+	alignas(8) uint8_t room[SDL_FRAME_MAX];
 	struct msg_space space = { room, room + sizeof(room) };
 	const CdrRecord *r = msg_codecs[SIG_CdrInd].unpack(e->bytes, e->bytes + e->len, &space);
 	struct sim_cdr_node *n = &host->cdr->nodes[node];

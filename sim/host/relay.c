@@ -183,7 +183,7 @@ static int spawn_relay(struct sim_host *host, int listening, uint32_t ip, struct
 static json_t *receive(const struct sim_host *host, int *fd)
 {
 	char packet[SIM_RELAY_PACKET_MAX];
-	_Alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(int))];
+	alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(int))];
 	struct iovec data = { packet, sizeof(packet) };
 	struct msghdr m = { .msg_iov = &data,
 			    .msg_iovlen = 1,

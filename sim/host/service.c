@@ -41,7 +41,7 @@ static const struct sim_service services[] = {
 	{ "SOAP -Real-Time Service APIs", "SOAP Services", IN_TOMCAT(TOMCAT) },
 };
 #define SERVICES (sizeof(services) / sizeof(services[0]))
-_Static_assert(SERVICES <= SIM_SERVICES_MAX, "raise SIM_SERVICES_MAX");
+static_assert(SERVICES <= SIM_SERVICES_MAX, "raise SIM_SERVICES_MAX");
 
 const struct sim_service *sim_service_at(size_t i)
 {

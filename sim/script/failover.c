@@ -44,7 +44,7 @@ static const char *const usages[EXPECTED_KINDS] = {
 	"c:wait_for_apps() or c:wait_for_apps { \"ivr\" }",
 };
 
-__attribute__((noreturn)) static void misuse(lua_State *L, enum sim_expected kind)
+[[noreturn]] static void misuse(lua_State *L, enum sim_expected kind)
 {
 	engine_blame(L, sim_expected_name(kind), "%s: write %s", sim_expected_name(kind),
 		     usages[kind]);

@@ -44,7 +44,7 @@ struct film_value {
 	uint32_t number; /* in the JSON that is being written; 0 = not yet */
 	size_t size;
 	UT_hash_handle hh;
-	_Alignas(8) char bytes[];
+	alignas(8) char bytes[];
 };
 
 #define FILM_SMALL_MAX 200 /* devices */

@@ -90,7 +90,7 @@ static const struct kind *kind_of(struct sdl_pid pid)
 /* sim_type_of() is slow, and its results are constants. */
 static const struct sdl_type *type_of(struct sdl_pid pid)
 {
-	static _Thread_local const struct sdl_type *types[KINDS];
+	static thread_local const struct sdl_type *types[KINDS];
 	const struct kind *k = kind_of(pid);
 
 	if (k && !types[k - kinds])

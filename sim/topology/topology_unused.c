@@ -111,7 +111,7 @@ static void warn_of_all(FILE *out, const struct sim_topology *t)
 /* A command can load its topology many times, for example once for each seed. */
 void sim_topology_warn_unused(const struct sim_topology *t)
 {
-	static _Thread_local char said[2000];
+	static thread_local char said[2000];
 	char text[sizeof(said)] = "";
 	FILE *out = fmemopen(text, sizeof(text) - 1, "w");
 

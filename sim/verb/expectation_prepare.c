@@ -47,7 +47,7 @@ const char *sim_inbound_number(const struct sim_topology *t, const char *caller,
 	const struct db_trunk *trunk = sim_topology_trunk(t, caller);
 	TrunkConfig config = TRUNK_CONFIG__INIT;
 
-	_Static_assert(SIM_NAME_SIZE >= CM_DN_SIZE, "a number fits");
+	static_assert(SIM_NAME_SIZE >= CM_DN_SIZE, "a number fits");
 	if (!g && !trunk)
 		return dialed;
 	config.has_significant_digits = true;

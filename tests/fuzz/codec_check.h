@@ -32,7 +32,7 @@ static inline bool codec_packs_to(const ProtobufCMessage *m, const uint8_t *expe
 static inline enum codec_outcome codec_check(const ProtobufCMessageDescriptor *d,
 					     const uint8_t *bytes, size_t len)
 {
-	static _Alignas(8) uint8_t memory[CODEC_SPACE];
+	alignas(8) static uint8_t memory[CODEC_SPACE];
 	struct msg_space space = { memory, memory + sizeof memory };
 	const ProtobufCMessage *ours = msg_codec_of(d)->unpack(bytes, bytes + len, &space);
 	ProtobufCMessage *theirs = ours ? protobuf_c_message_unpack(d, NULL, len, bytes) : NULL;

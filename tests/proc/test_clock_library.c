@@ -31,7 +31,7 @@
 #define WAIT_S 5
 #define HOUR_S 3600
 
-#define FAST(name) ((__typeof__(name) *)symbol(#name))
+#define FAST(name) ((typeof(name) *)symbol(#name))
 #define SPAN	   (&(struct timespec){ .tv_sec = WAIT_S })
 #define UNTIL(c)   (&(struct timespec){ .tv_sec = fast_ns(c) / SECOND + WAIT_S + 1 })
 

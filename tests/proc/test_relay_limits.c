@@ -62,7 +62,7 @@ static void stop(void)
 /* The other end of the next application that says hello. */
 static FILE *accept_bridge(void)
 {
-	_Alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(int))];
+	alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(int))];
 	char packet[SIM_RELAY_PACKET_MAX];
 	struct iovec data = { packet, sizeof(packet) };
 	struct msghdr m = { .msg_iov = &data,

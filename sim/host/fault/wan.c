@@ -17,7 +17,7 @@
 /* Keeps the WAN's cuts of outside peers apart from the user's; see LinkFault. */
 #define CUT_OWNER UINT8_MAX
 
-_Static_assert(SIM_SITES_MAX < SIM_NETWORK_SITES, "SimNetwork has a bit for each site");
+static_assert(SIM_SITES_MAX < SIM_NETWORK_SITES, "SimNetwork has a bit for each site");
 
 /* The device may be one of an earlier topology. */
 unsigned sim_wan_site_of_device(const struct sim_host *host, const struct sim_device *device,

@@ -89,7 +89,7 @@ int ris_select_cti_items(struct live_request *r)
 						  "CtiItems",
 						  write_item,
 						  false };
-	static const char *const tables[] = { "providers", "open-devices", "open-lines", false };
+	static const char *const tables[] = { "providers", "open-devices", "open-lines", NULL };
 	const xmlNode *criteria = envelope_child(r->operation, "CtiSelectionCriteria");
 	json_t *filter = ris_filter(r, criteria, "MaxReturnedItems");
 	int class = filter ? read_criteria(r, criteria, filter) : -1;

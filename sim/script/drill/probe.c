@@ -128,8 +128,8 @@ const char *probe_refusal_text(const struct probe *p, char text[PROBE_TEXT_SIZE]
 	return text;
 }
 
-__attribute__((noreturn)) static void end_run(struct probe *p, enum sim_exit verdict,
-					      const char *code, const char *cause)
+[[noreturn]] static void end_run(struct probe *p, enum sim_exit verdict, const char *code,
+				 const char *cause)
 {
 	struct sim_judged *j = &p->e->run->judged[p->step];
 

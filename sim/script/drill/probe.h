@@ -174,7 +174,7 @@ bool probe_is_usual(const struct probe *p, unsigned action);
 /* The number of requests that only repeat a successful one. */
 unsigned probe_repeats(const struct probe_call *call);
 /* Ends the run because the latest call, which the phrase names, was not handled normally. */
-__attribute__((noreturn)) void probe_fail_work(struct probe *p, const char *phrase, bool busy);
+[[noreturn]] void probe_fail_work(struct probe *p, const char *phrase, bool busy);
 
 /* ---- probe_timers.c: the longest times that are not the application's fault ----------- */
 
@@ -201,7 +201,7 @@ void probe_await_detection(struct probe *p);
 void probe_await_service(struct probe *p);
 /* The names of the devices that should be in service and are not. */
 json_t *probe_missing_devices(const struct probe *p);
-__attribute__((noreturn)) void probe_fail_exited(struct probe *p);
+[[noreturn]] void probe_fail_exited(struct probe *p);
 
 /* ---- probe_tapi.c -------------------------------------------------------------------- */
 

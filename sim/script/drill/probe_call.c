@@ -206,7 +206,7 @@ static void check_destination(struct probe *p)
 	}
 }
 
-__attribute__((noreturn)) static void fail_call(struct probe *p)
+[[noreturn]] static void fail_call(struct probe *p)
 {
 	const struct probe_view *v = &p->view;
 	char normal[PROBE_TEXT_SIZE], done[PROBE_TEXT_SIZE], refusal[PROBE_TEXT_SIZE], what[600];

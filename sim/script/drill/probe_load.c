@@ -205,8 +205,7 @@ static bool try_burst(struct probe *p, struct probe_burst *b)
 	return good;
 }
 
-__attribute__((noreturn)) static void fail_unused(struct probe *p, const char *step,
-						  const char *calls)
+[[noreturn]] static void fail_unused(struct probe *p, const char *step, const char *calls)
 {
 	probe_fail(p, SIM_FAILED, "unused-destination",
 		   "The application no longer does '%s' with %s to %s, as it did in the healthy "

@@ -8,7 +8,7 @@ static void count_loss(struct probe *p, const char *requirement)
 	probe_found(p, "required_by", requirement ? json_string(requirement) : json_null());
 }
 
-__attribute__((noreturn)) static void fail_dropped(struct probe *p)
+[[noreturn]] static void fail_dropped(struct probe *p)
 {
 	count_loss(p, NULL);
 	probe_fail(p, SIM_FAILED, "dropped-call",

@@ -107,7 +107,7 @@ void probe_fail_exited(struct probe *p)
 		   fate->number || *refusal ? "" : " It must keep running, in the foreground.");
 }
 
-__attribute__((noreturn)) static void fail_stranded(struct probe *p)
+[[noreturn]] static void fail_stranded(struct probe *p)
 {
 	char names[500] = "";
 	struct sdl_text text = sdl_text_in(names, sizeof(names));
@@ -135,7 +135,7 @@ static bool has_no_password(const struct probe *p)
 	return db && db_user_by_id(db, p->view.user, &user, NULL) == 0 && !*user.secret;
 }
 
-__attribute__((noreturn)) static void fail_start(struct probe *p)
+[[noreturn]] static void fail_start(struct probe *p)
 {
 	const struct probe_view *v = &p->view;
 	const struct probe_line *line = first_missing(p);
@@ -185,7 +185,7 @@ __attribute__((noreturn)) static void fail_start(struct probe *p)
 		   v->user, waited, refusal);
 }
 
-__attribute__((noreturn)) static void fail_line(struct probe *p, const struct probe_line *line)
+[[noreturn]] static void fail_line(struct probe *p, const struct probe_line *line)
 {
 	const struct probe_view *v = &p->view;
 	enum probe_login login = probe_view_login(v);

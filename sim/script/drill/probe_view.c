@@ -462,7 +462,7 @@ void probe_view_update(struct probe_view *v)
 
 #define FREE_TABLE(table)                                                                          \
 	do {                                                                                       \
-		__typeof__(table) entry = (table), next;                                           \
+		typeof(table) entry = (table), next;                                               \
                                                                                                    \
 		HASH_CLEAR(hh, table);                                                             \
 		for (; entry; entry = next) {                                                      \

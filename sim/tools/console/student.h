@@ -21,7 +21,7 @@ enum { STUDENT_EXIT_CPU = 70, STUDENT_EXIT_MEMORY };
 extern const char console_page[], console_style[], console_script[];
 
 void console_limit(long cpu_s, long memory_mib); /* enforced by STUDENT_EXIT_* */
-_Noreturn void console_student(const char *topology);
+[[noreturn]] void console_student(const char *topology);
 /* Identifies question n of a lesson: the JSON array [lesson, n, text, order, choices], to free().
  * A setting or goal has "setting" or "goal" as a sixth element. */
 char *console_question_id(const char *path, size_t n, const struct sim_question *q);

@@ -21,7 +21,7 @@
 #define TLS_HANDSHAKE 0x16 /* the first byte of a ClientHello */
 
 /* Closing a socket with unread input resets the connection, and the client could lose the last lines. */
-static _Noreturn void finish(const struct relay_client *c)
+[[noreturn]] static void finish(const struct relay_client *c)
 {
 	struct pollfd fds[] = { { .fd = c->fd, .events = POLLIN },
 				{ .fd = c->relay->options.host } };

@@ -64,19 +64,19 @@ size_t relay_client_line(struct relay_client *c, size_t max);
 /* Returns how much could be sent at once. The next call must start with the rest. */
 size_t relay_client_try_send(struct relay_client *c, const char *bytes, size_t n);
 void relay_client_send(struct relay_client *c, const char *bytes, size_t n);
-_Noreturn void relay_client_close(struct relay_client *c);
+[[noreturn]] void relay_client_close(struct relay_client *c);
 /* Closes the connection with a RelayError. */
-_Noreturn void relay_client_fail(struct relay_client *c, const char *format, ...)
+[[noreturn]] void relay_client_fail(struct relay_client *c, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 
 /* ---- session.c ---- */
-_Noreturn void relay_session(struct relay_client *c);
+[[noreturn]] void relay_session(struct relay_client *c);
 /* Sends a request to the host, and returns the socket on which that responds. */
 int relay_ask_host(struct relay_client *c, json_t *request);
 /* Moves lines between the client and the socket, until either is closed. */
-_Noreturn void relay_pump(struct relay_client *c, int fd);
+[[noreturn]] void relay_pump(struct relay_client *c, int fd);
 
 /* ---- command.c ---- */
-_Noreturn void relay_commands(struct relay_client *c, bool exclusive);
+[[noreturn]] void relay_commands(struct relay_client *c, bool exclusive);
 
 #endif

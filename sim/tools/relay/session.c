@@ -27,7 +27,7 @@ struct pump {
 
 int relay_ask_host(struct relay_client *c, json_t *request)
 {
-	_Alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(int))] = { 0 };
+	alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(int))] = { 0 };
 	char packet[SIM_RELAY_PACKET_MAX];
 	struct iovec data = { packet, json_dumpb(request, packet, sizeof(packet), JSON_COMPACT) };
 	struct msghdr m = { .msg_iov = &data,
@@ -165,7 +165,7 @@ void relay_pump(struct relay_client *c, int fd)
 
 /* ---- the hello ---- */
 
-static _Noreturn void serve_application(struct relay_client *c, const json_t *hello)
+[[noreturn]] static void serve_application(struct relay_client *c, const json_t *hello)
 {
 	const struct relay *relay = c->relay;
 	char address[SDL_ADDRESS_SIZE];

@@ -11,11 +11,10 @@
 #include "sim/host/cdr.h"
 #include "sim/host/host_private.h"
 
-#define SECOND_NS	 INT64_C(1000000000)
-#define STATE(v)	 ((v)->ind->call->state)
-#define OF(orig, column) ((orig) ? CDR_orig##column : CDR_dest##column)
-#define EACH_OF(at, list)                                                                          \
-	for (__typeof__ (&*(list))(at) = (list); (at) != (list) + list##_n; (at)++)
+#define SECOND_NS	  INT64_C(1000000000)
+#define STATE(v)	  ((v)->ind->call->state)
+#define OF(orig, column)  ((orig) ? CDR_orig##column : CDR_dest##column)
+#define EACH_OF(at, list) for (typeof (&*(list))(at) = (list); (at) != (list) + list##_n; (at)++)
 
 static bool is_at(const struct leg_view *v, int64_t ns)
 {

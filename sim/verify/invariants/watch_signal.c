@@ -54,7 +54,7 @@ static bool matches(const ProtobufCMessage *m, const char *field, const char *pa
 void watch_signal_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	const struct contract *const end = contracts + sizeof(contracts) / sizeof(contracts[0]);
-	static _Thread_local bool has_none[SIGNAL_COUNT];
+	static thread_local bool has_none[SIGNAL_COUNT];
 	ProtobufCMessage *m = NULL;
 
 	if (!w->strict || (e->kind != SDL_REC_SIGNAL && e->kind != SDL_REC_IN) ||

@@ -70,7 +70,7 @@ static int try_step(const struct test_call *t, const CcRouteStep *step, const st
 	return result;
 }
 
-_Static_assert(DB_ROUTE_MEMBERS_MAX <= 128, "audit_call.turns has a bit for each member");
+static_assert(DB_ROUTE_MEMBERS_MAX <= 128, "audit_call.turns has a bit for each member");
 
 /* The members of a circular group take calls in turn. The result has all of them, and `way` is the
  * first in the configuration, so that it does not depend on earlier calls. */
