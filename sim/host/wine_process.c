@@ -80,7 +80,7 @@ unsigned sim_wine_signal(pid_t group, const char *token, int number)
 		if (getpgid(pid) != group)
 			kill(pid, number);
 	}
-	if (spares)
+	if (dir && spares)
 		rewinddir(dir);
 	for (pid_t pid; spares && (pid = next_started_by(dir, group, token));)
 		if (pid != group && getpgid(pid) == group && !is_shared(pid))

@@ -390,7 +390,7 @@ void state_explain_directory_server(struct state_explanation *x,
 	uint8_t nodes[SIM_TOPOLOGY_NODES];
 	size_t n = 0;
 
-	for (uint8_t node = 1; node <= t->nodes_n; node++)
+	for (uint8_t node = 1; node <= (uint8_t)t->nodes_n; node++)
 		if (*t->nodes[node - 1].name && sim_directory_used(x->state->host, node) == server)
 			nodes[n++] = node;
 	if (!explain_directory_failure(x, server))

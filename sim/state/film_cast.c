@@ -231,7 +231,7 @@ static void cast_configuration(struct sim_film *f)
 					sim_json_text(site ? t->sites[site - 1].id : ""),
 					"directory", directory_servers(t, site)));
 	}
-	for (uint8_t node = 1; node <= t->nodes_n; node++) {
+	for (uint8_t node = 1; node <= (uint8_t)t->nodes_n; node++) {
 		const char *name = t->nodes[node - 1].name;
 
 		if (*name)

@@ -185,7 +185,7 @@ void sim_sites_print(struct sim_host *host, FILE *out)
 	}
 	fputc('\n', out);
 	sim_table_print(&table, out);
-	for (uint8_t node = 1; node <= t->nodes_n; node++)
+	for (uint8_t node = 1; node <= (uint8_t)t->nodes_n; node++)
 		if ((t->nodes_assumed >> node & 1) && sim_wan_site_of(host, node))
 			fprintf(out,
 				"%s is assumed to be at %s, because of its name or description.\n",

@@ -61,7 +61,8 @@ static void open_console(void)
 
 static void set_up(void)
 {
-	ck_assert_int_eq(chdir(mkdtemp(folder)), 0);
+	ck_assert_ptr_nonnull(mkdtemp(folder));
+	ck_assert_int_eq(chdir(folder), 0);
 }
 
 static void tear_down(void)

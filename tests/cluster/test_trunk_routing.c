@@ -2,6 +2,7 @@
 #include "tests/lib/suite.h"
 #include "tests/lib/trunk_bed.h"
 
+#include <stdio.h>
 #include <string.h>
 
 static struct cm_cluster *const k = &trunk_cluster;

@@ -32,7 +32,8 @@ static void set_up(void)
 	char path[PATH_MAX], command[PATH_MAX];
 
 	rehome_set_up();
-	setenv("PYTHONPATH", realpath("ctimanager/client/python", path), 1);
+	ck_assert_ptr_nonnull(realpath("ctimanager/client/python", path));
+	setenv("PYTHONPATH", path, 1);
 	setenv("PYTHONDONTWRITEBYTECODE", "1", 1);
 	snprintf(command, sizeof(command), "cp docs/examples/impatient.py %s", rehome_place);
 	ck_assert_int_eq(system(command), 0);

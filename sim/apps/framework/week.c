@@ -19,7 +19,7 @@ int sim_app_minutes_parse(const char *text)
 	unsigned hour, minute;
 	int len = 0;
 
-	/* NOLINTNEXTLINE(cert-err34-c): two digits cannot overflow */
+	/* NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): two digits cannot overflow */
 	if (sscanf(text, "%2u:%2u%n", &hour, &minute, &len) != 2 || text[len] || hour > 24 ||
 	    minute > 59 || hour * 60 + minute > 24 * 60)
 		return -1;

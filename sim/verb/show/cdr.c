@@ -198,7 +198,7 @@ static bool is_enabled(const struct sim_host *host)
 {
 	struct param_set params;
 
-	for (uint8_t node = 1; node <= host->options.topology->nodes_n; node++) {
+	for (uint8_t node = 1; node <= (uint8_t)host->options.topology->nodes_n; node++) {
 		sim_host_params(host, node, &params);
 		if (params.value[PARAM_CDR_ENABLED] || host->cdr->nodes[node].records)
 			return true;

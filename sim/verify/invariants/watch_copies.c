@@ -1,5 +1,6 @@
 #include "sim/verify/invariants/watch_copies.h"
 
+#include <stdlib.h>
 #include <sys/param.h>
 
 #include "sim/host/fault/replication.h"

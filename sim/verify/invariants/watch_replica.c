@@ -93,7 +93,7 @@ void watch_replica_isolation(struct watch *w)
 	struct sim_error refusal;
 
 	sim_host_params(w->host, 0, &params);
-	for (uint8_t node = 1; node <= w->topology->nodes_n; node++) {
+	for (uint8_t node = 1; node <= (uint8_t)w->topology->nodes_n; node++) {
 		const bool refuses = sim_host_may_configure(w->host, node, "", &refusal) < 0;
 		const bool current = sim_host_replica(w->host, node).state == SIM_REPLICA_CURRENT;
 		const bool cut_off = param_value(&params, PARAM_REPLICATION) &&

@@ -290,7 +290,7 @@ static void check_app(struct watch *w, struct watch_app *a)
 				    !d->lines[i].open || d->lines[i].service != UNTOLD,
 				    "%s was not told that line %s of %s is out of service", a->name,
 				    d->lines[i].dn, d->name);
-	for (uint8_t node = 1; node <= w->topology->nodes_n; node++) {
+	for (uint8_t node = 1; node <= (uint8_t)w->topology->nodes_n; node++) {
 		v.callmanager = progress_running(w, node, SDL_APP_CALLMANAGER);
 		if (is_drained(w, v.ctimanager, v.callmanager, 0))
 			check_callmanager(&v);
@@ -318,7 +318,7 @@ void watch_view_look(struct watch *w)
 		if (__builtin_popcountll(a->in_service) == 1)
 			check_app(w, a);
 	phones = sim_host_program(w->host, "phones");
-	for (uint8_t node = 1; node <= w->topology->nodes_n; node++) {
+	for (uint8_t node = 1; node <= (uint8_t)w->topology->nodes_n; node++) {
 		const struct sim_program *p = progress_running(w, node, SDL_APP_CALLMANAGER);
 
 		if (is_drained(w, p, phones, 0))

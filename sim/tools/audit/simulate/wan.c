@@ -128,7 +128,7 @@ static int64_t registered(const struct audit_cluster *c)
 {
 	int64_t n = 0;
 
-	for (uint8_t node = 1; node <= c->topology.nodes_n; node++) {
+	for (uint8_t node = 1; node <= (uint8_t)c->topology.nodes_n; node++) {
 		const struct sim_program *p =
 			sim_host_program_at(c->host, node, SDL_APP_CALLMANAGER);
 		const struct sdl_program *running = p ? sim_host_running(c->host, p) : NULL;
