@@ -59,20 +59,19 @@ static const char *nested_name(const ProtobufCFieldDescriptor *f)
 	return ((const ProtobufCMessageDescriptor *)f->descriptor)->c_name;
 }
 
-/* The address of the descriptor. protoc-c turns CallEvent into call_event__descriptor. */
-static const char *descriptor_of(const ProtobufCMessageDescriptor *d)
+/* protoc-c turns CallEvent into call_event__descriptor and call_event__init. */
+static const char *prefix_of(const ProtobufCMessageDescriptor *d)
 {
 	static char text[300];
 	size_t n = 0;
 
-	text[n++] = '&';
 	for (const char *c = d->c_name; *c && n < 256; c++) {
 		if (isupper((unsigned char)*c) && c > d->c_name && c[-1] != '_' &&
 		    !isupper((unsigned char)c[-1]))
 			text[n++] = '_';
 		text[n++] = (char)tolower((unsigned char)*c);
 	}
-	snprintf(text + n, sizeof text - n, "__descriptor");
+	text[n] = '\0';
 	return text;
 }
 
@@ -119,10 +118,11 @@ static void print_pack(const ProtobufCMessageDescriptor *d)
 
 	printf("static uint8_t *pack_%s(const ProtobufCMessage *m, uint8_t *out, const uint8_t "
 	       "*end)\n"
-	       "{\n\tif (m->descriptor != %s || m->n_unknown_fields || end - out < %u) return "
+	       "{\n\tif (m->descriptor != &%s__descriptor || m->n_unknown_fields || end - out < "
+	       "%u) return "
 	       "NULL;\n"
 	       "\tend -= %u;\n",
-	       d->c_name, descriptor_of(d), reserved, reserved);
+	       d->c_name, prefix_of(d), reserved, reserved);
 	for (unsigned i = 0; i < d->n_fields; i++)
 		print_put_field(&d->fields[i]);
 	printf("\treturn out;\n}\n");
@@ -169,8 +169,8 @@ static void print_unpack(const ProtobufCMessageDescriptor *d)
 	printf("static void *unpack_%s(const uint8_t *in, const uint8_t *end, struct msg_space "
 	       "*space)\n"
 	       "{\n\tchar *m = codec_take(space, sizeof(MESSAGE));\n\n\tif (!m) return NULL;\n"
-	       "\t(%s)->message_init((void *)m);\n",
-	       d->c_name, descriptor_of(d));
+	       "\t%s__init((void *)m);\n",
+	       d->c_name, prefix_of(d));
 	for (unsigned i = 0; i < d->n_fields; i++)
 		print_get_field(&d->fields[i]);
 	printf("\treturn in == end ? m : NULL;\n}\n");
@@ -220,8 +220,8 @@ static void print_lookup(void)
 			if (KEY(printed[i]) != KEY(printed[first]))
 				continue;
 			done[i] = true;
-			printf("\t\tif (d == %s) return &codecs[%zu];\n", descriptor_of(printed[i]),
-			       i);
+			printf("\t\tif (d == &%s__descriptor) return &codecs[%zu];\n",
+			       prefix_of(printed[i]), i);
 		}
 		printf("\t\tbreak;\n");
 	}
