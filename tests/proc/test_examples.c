@@ -169,7 +169,7 @@ START_TEST(the_shared_library_shows_cti_names_only)
 	char command[300];
 
 	snprintf(command, sizeof(command),
-		 "nm -D --defined-only %s/libcti.so | grep -qv -e ' cti_' -e ___sancov_",
+		 "nm -D --defined-only %s/libcti.so | grep -qvE ' cti_|___sancov_|_asan_globals'",
 		 example_build());
 	ck_assert_int_ne(system(command), 0);
 }

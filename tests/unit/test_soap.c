@@ -174,7 +174,7 @@ START_TEST(an_answer_is_well_formed_whatever_is_in_it)
 	phone.n_lines = 2;
 	m.phones = &phones;
 	m.n_phones = 1;
-	for (int o = 0; o < SOAP_OPERATIONS * SOAP_DIALECTS; o++)
+	for (int o = 0; o < (int)SOAP_OPERATIONS * SOAP_DIALECTS; o++)
 		for (m.code = 0; m.code < 10; m.code++) {
 			bool fault;
 			char *text =

@@ -102,7 +102,7 @@ static void write_tone(const struct format *format)
 		const double angle = 2 * M_PI * number / format->rate;
 
 		put_sample(f, format,
-			   (float)(sin(angle * HZ) / 2 +
+			   (float)(sin(angle * (int)HZ) / 2 +
 				   (format->quirk == ALIASED ? sin(angle * 7000) / 3 : 0)));
 	}
 	if (format->quirk == CHUNKS)
