@@ -22,6 +22,7 @@ struct audit_finding {
 	json_t *devices, *commands;	/* arrays of strings */
 	json_t *cucm, *about;		/* the same; see menu.c and audit_finding_about */
 	json_t *listed;			/* see audit_finding_device */
+	json_t *command_set, *cucm_set; /* see audit_add_once */
 	json_t *objects;		/* the same: what its decision names, if not the subject */
 	json_t *words, *fix;		/* of its admin commands; and those as an edit, or NULL */
 	const char *label;		/* of the fix; by default the action of the check */
@@ -69,6 +70,8 @@ struct audit_finding *audit_finding_of(const struct audit *a, const char *kind, 
 struct audit_finding *audit_last_finding(const struct audit *a);
 /* Adds a name to an array of strings, unless it is there. */
 void audit_add_name(json_t *list, const char *name);
+/* The same for a long list, with `*set` as its index. Takes `text`, and returns whether it was new. */
+bool audit_add_once(struct audit *a, json_t *list, json_t **set, json_t *text);
 /* "A, B, C and 7 more". */
 const char *audit_some_names(struct audit *a, const json_t *list);
 /* --baseline identifies a finding by its kind and subject. Where the subject is ambiguous or can change

@@ -106,6 +106,23 @@ void audit_add_name(json_t *list, const char *name)
 		json_array_append_new(list, sim_json_text(name));
 }
 
+bool audit_add_once(struct audit *a, json_t *list, json_t **set, json_t *text)
+{
+	/* The list may have been cleared or extended directly. */
+	if (!*set || json_object_size(*set) != json_array_size(list)) {
+		*set = audit_json_scratch(a, json_object());
+		AUDIT_EACH_OF (item, list)
+			json_object_set_nocheck(*set, json_string_value(item), json_true());
+	}
+	if (json_object_get(*set, json_string_value(text))) {
+		json_decref(text);
+		return false;
+	}
+	json_object_set_nocheck(*set, json_string_value(text), json_true());
+	json_array_append_new(list, text);
+	return true;
+}
+
 /* ---- texts --------------------------------------------------------------------------- */
 
 const char *audit_quoted(struct audit *a, const char *word)
@@ -154,11 +171,10 @@ json_t *audit_admin_command(struct audit *a, const char *const *words)
 
 bool audit_add_command(struct audit *a, struct audit_finding *finding, const char *const *words)
 {
-	json_t *command = audit_json_scratch(a, audit_admin_command(a, words)), *list;
+	json_t *command = audit_admin_command(a, words), *list;
 
-	if (audit_lists(finding->commands, json_string_value(command)))
+	if (!audit_add_once(a, finding->commands, &finding->command_set, command))
 		return false;
-	json_array_append(finding->commands, command);
 	json_array_append_new(finding->words, list = json_array());
 	for (; *words; words++)
 		json_array_append_new(list, sim_json_text(*words));

@@ -136,8 +136,7 @@ static void add(struct audit *a, struct audit_finding *finding, const char *kind
 
 	if (then && existing && *settings)
 		text = audit_format(a, "%s; then %s", text, then);
-	if (!audit_lists(finding->cucm, text))
-		json_array_append_new(finding->cucm, sim_json_text(text));
+	audit_add_once(a, finding->cucm, &finding->cucm_set, sim_json_text(text));
 }
 
 void audit_fix_menu(struct audit *a, struct audit_finding *finding, const char *kind,
