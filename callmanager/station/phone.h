@@ -114,8 +114,8 @@ struct cm_station_call *cm_phone_current(const struct cm_station *s);
 struct cm_station_call *cm_phone_incoming(const struct cm_station *s, uint32_t line);
 /* A phone has one voice: what the user was in gives way to that call (NULL: to a new one). */
 void cm_phone_make_way(struct sdl_process *self, const struct cm_station_call *for_call);
-/* A leg has spoken. A shared line's call may take its time until it is answered, or resumed here: when it is
- * connected, what the user has gone to meanwhile gives way. */
+/* Call after each state of a leg. An answer or a retrieve can be delayed, as on a shared line or during a
+ * transfer. When the call connects, any call that the user has gone to meanwhile gives way. */
 void cm_phone_connected(struct sdl_process *self, struct cm_station_call *call);
 /* Digits of a connected call: tones for the other side. */
 void cm_phone_play_dtmf(struct sdl_process *self, const struct cm_station_call *call, char *digits);

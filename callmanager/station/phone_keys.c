@@ -55,9 +55,11 @@ void cm_phone_make_way(struct sdl_process *self, const struct cm_station_call *f
 
 void cm_phone_connected(struct sdl_process *self, struct cm_station_call *call)
 {
-	if (call->connected || call->state != CTI_CALL_STATE__CONNECTED)
+	if (call->state == CTI_CALL_STATE__ONHOLD)
+		call->has_voice = false;
+	if (call->has_voice || call->state != CTI_CALL_STATE__CONNECTED)
 		return;
-	call->connected = true;
+	call->connected = call->has_voice = true;
 	cm_phone_make_way(self, call);
 }
 

@@ -68,6 +68,7 @@ struct cm_station_call {
 	bool outgoing;
 	bool preserved;	  /* the other side's CallManager or device is lost (CAL-02) */
 	bool connected;	  /* phones: it is, or was before somebody sent it on */
+	bool has_voice;	  /* phones: it has connected, and has not been on hold since */
 	bool held;	  /* while nobody has answered whom it was sent on to */
 	bool ringing;	  /* a phone's bell is on for it */
 	bool tone;	  /* a tone is played for it */
