@@ -127,7 +127,7 @@ static struct called final_called(struct columns *c, struct leg *leg)
 	} else if (!r->far_node && *leg->digits) {
 		final.number = final.pattern = leg->digits;
 	}
-	if (r->analysis) {
+	if (r->analysis && r->originates) { /* it describes the far party */
 		final.number = r->analysis->hunt ? r->analysis->called : final.number;
 		final.pattern = r->analysis->dn;
 		final.partition = r->analysis->partition;

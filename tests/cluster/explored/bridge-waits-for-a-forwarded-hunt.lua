@@ -1,0 +1,61 @@
+-- A conference party transfers its call to a hunt pilot, which forwards it to another one. The
+-- record keeps the bridge as its called party.
+local c = cluster([[
+return {
+	nodes = { "ccm2", "ccm3" },
+	groups = {
+		g1 = { "ccm3" },
+		g2 = { "ccm2" },
+	},
+	pools = { p1 = "g1", p2 = "g2" },
+	phones = {
+		{ "SEP000000000001", pool = "p2", dn = "1001" },
+		{ "SEP000000000002", pool = "p1", dn = "1002" },
+		{ "SEP000000000003", pool = "p1", dn = "1003" },
+	},
+	ports = {
+		{ "CTIP_6002", pool = "p2", dn = "6002" },
+	},
+	route_points = {
+		{ "CTIRP_5000", pool = "p1", dn = "5000", cfna = "7100" },
+	},
+	users = {
+		user1 = { application = true, password = "secret",
+			groups = { "Standard CTI Enabled" },
+			devices = { "SEP000000000002", "CTIP_6002", "CTIRP_5000" } },
+	},
+	parameters = {
+		["CDR Enabled Flag"] = true,
+	},
+	line_groups = {
+		{ "lg1", members = { "6002" } },
+		{ "lg2", members = { "6002" } },
+	},
+	hunt_lists = {
+		{ "hl1", group = "g2", line_groups = { "lg1", "lg2" } },
+		{ "hl2", group = "g1", line_groups = { "lg2" } },
+	},
+	hunt_pilots = {
+		{ "7100", hunt_list = "hl1" },
+		{ "710X", hunt_list = "hl2", cfna = "5000" },
+	},
+}
+]], { seed = "76010250", speed = 10 })
+local app2 = c:app("app2", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm2", "ccm3" }, wait = false })
+
+app2:open("CTIP_6002", { media = "watch" })
+c:phone("SEP000000000002"):call("1003")
+advance "10ms"
+c:phone("SEP000000000003"):answer()
+advance "1ms"
+c:phone("SEP000000000003"):conference("1001")
+advance "1ms"
+c:phone("SEP000000000001"):answer()
+c:phone("SEP000000000003"):conference()
+advance "10ms"
+c:phone("SEP000000000001"):transfer("7101")
+advance "1ms"
+c:phone("SEP000000000001"):transfer()
+c:at("ccm3:callmanager", "CcHuntNextRes", "freeze ccm3:callmanager", { nth = "2", moment = "after_handled" })
+advance "5s"
+c:rest({ prove = true })
