@@ -310,7 +310,8 @@ static void app_lost(struct watch *w, const struct sdl_record_entry *e, struct w
 {
 	const struct station *s = station_of(w->calls, leg->device);
 
-	leg->app_lost = e->state != LEG_REDIRECT_REQUEST;
+	/* In these states, the peer may still have an earlier redirect to handle. */
+	leg->app_lost = e->state != LEG_REDIRECT_REQUEST && e->state != LEG_RELEASE_REQUEST;
 	/* A close causes it at once or, if the CallManager froze in between, at the thaw. */
 	if (s && e->state != LEG_RELEASE_REQUEST)
 		watch_check(w, WATCH_CALLS_GO_ON,
