@@ -28,6 +28,7 @@ enum excuse {
 	UNASKED = 2, /* no INVITE of the far end awaits a response */
 	PROBING = 4, /* the station knows that its phone is unreachable */
 	WAITING = 8, /* the leg has saved a request to hold or end it */
+	CROSSED = 16, /* the sending dialog has had a BYE since, and has responded itself */
 };
 /* Besides a certain signal, these can be required to follow. */
 enum { EFFECT = SIGNAL_COUNT, TO_USER, NOTHING };
@@ -82,7 +83,7 @@ static const struct duty {
 	{ SIG_CtiLoginTimer, SIG_Response, HANDLER, NULL, NEVER },
 	/* A key has an effect or is refused. */
 	{ SIG_StationSoftKeyEvent, EFFECT, PHONE, acts, NEVER },
-	{ SIG_SipRefer, EFFECT, PHONE, acts, NEVER },
+	{ SIG_SipRefer, EFFECT, PHONE, acts, CROSSED },
 	{ SIG_StationDeviceToUserData, EFFECT, PHONE, NULL, NEVER },
 	/* The user learns of its failure, and of what others do. */
 	{ SIG_CtiLineCallTransferSetupRes, TO_USER, PHONE, failed, NEVER },
@@ -112,7 +113,7 @@ static const struct duty {
 	{ SIG_CcCallInd, TO_USER, TRUNK, closes, HUNG_UP },
 	{ SIG_CtiLineCallHoldRes, TO_USER, TRUNK, NULL, HUNG_UP | UNASKED },
 	{ SIG_CtiLineCallRetrieveRes, TO_USER, TRUNK, failed, HUNG_UP | UNASKED },
-	{ SIG_SipRefer, SIG_SipReferRes, SIP | TRUNK, NULL, NEVER },
+	{ SIG_SipRefer, SIG_SipReferRes, SIP | TRUNK, NULL, CROSSED },
 	{ SIG_SipRinging, EFFECT, DIALOG, NULL, NEVER },
 	{ SIG_SipReferRes, EFFECT, DIALOG, NULL, NEVER },
 	{ SIG_SipWireRespond, EFFECT, DIALOG, NULL, NEVER },
@@ -207,6 +208,8 @@ static void follow_excuses(struct watch *w, const struct sdl_record_entry *e)
 	if (e->number == SIG_SipBye || e->number == SIG_SipCancel || e->number == SIG_SipFailure) {
 		if (e->to.app == SDL_APP_CALLMANAGER)
 			excuse(w, e->to, HUNG_UP, true);
+		if (e->number == SIG_SipBye && e->to.type == WIRE_DIALOG)
+			excuse(w, e->to, CROSSED, true);
 	} else if (e->number == SIG_SipOk || e->number == SIG_SipAck ||
 		   e->number == SIG_SipInvite) {
 		if (e->to.type == CM_SIP_CDPC)
@@ -285,7 +288,7 @@ void watch_relay_entry(struct watch *w, const struct sdl_record_entry *e)
 		ProtobufCMessage *m;
 
 		if (d->signal != e->number || !(d->places & place) ||
-		    is_excused(w, e->to, d->unless))
+		    is_excused(w, d->unless == CROSSED ? e->from : e->to, d->unless))
 			continue;
 		m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
 		if (!d->applies || d->applies(e, m))
