@@ -157,26 +157,32 @@ void state_explain_gateway(struct state_explanation *x, const char *name)
 	const struct state_program *phones =
 		state_program_at(x->state, SIM_NODE_PHONES, SDL_APP_PHONES);
 	struct subject g = { .is = sim_topology_gateway(t, name) };
+	int64_t boot_ns;
 
 	x->standing = STANDING_OUT;
 	if (!g.is || !phones)
 		return;
 	g.self = state_next(x->state, NULL, g.is->name, ROLE_GATEWAY);
+	boot_ns = g.self ? state_timer(g.self, SIG_GatewayBootTimer) : -1;
 	g.site = sim_site_of_pool(t, g.is->pool, NULL);
 	sim_host_params(x->state->host, SIM_NODE_PHONES, &g.params);
 	if (sim_host_is_unplugged(x->state->host, g.is->name))
 		STEP(UNPLUGGED, ADMINISTRATOR, -1, "It is unplugged; 'plug' restores it.");
 	else if (explain_failure(x, phones))
 		NEXT(SERVER, -1, "That program simulates the gateway.");
+	else if (boot_ns >= 0)
+		DUE(UNDER_WAY, "has booted", boot_ns, "It is booting, and will be ready in %s.",
+		    LASTS(boot_ns));
 	else if (!g.self || g.self->phase == PHASE_OFF || g.self->phase == PHASE_STARTING)
-		DUE(UNDER_WAY, "has booted",
-		    g.self ? state_timer(g.self, SIG_GatewayBootTimer) : -1, "It is booting.");
+		STEP(UNDER_WAY, TURN, -1, "It is being switched on.");
 	else if (!g.self->group_n)
 		STEP(CONFIGURATION, ADMINISTRATOR, -1, "Its CallManager group has no members.");
 	else
 		(db_gateway_is_mgcp(g.is) ? explain_mgcp : explain_h323)(x, &g);
 	if (g.self && g.self->cause)
 		explain_last_call(x, &g);
+	if (x->standing == STANDING_OUT) /* what follows would read like the cause */
+		return;
 	if (g.is->srst_patterns && !sim_gateway_router(t, g.is))
 		FACT("Its SRST patterns have no effect, because its site has no SRST router.");
 	else if (!g.is->srst_patterns && g.site && t->sites[g.site - 1].router)

@@ -208,6 +208,22 @@ static void say_unregistered(struct state_explanation *x, const struct state_pro
 	}
 }
 
+/* Whether the router is the only server that the phone can reach. */
+static bool has_only_router(const struct state_explanation *x, const struct state_process *phone,
+			    unsigned site)
+{
+	struct state_explanation unsaid = { .state = x->state };
+	bool only = phone->details->router && phone->details->knows_numbers &&
+		    !explain_obstacle(&unsaid, phone->program, site, phone->details->router,
+				      SDL_APP_CALLMANAGER);
+
+	for (unsigned i = 0; only && i < phone->group_n; i++)
+		only = explain_obstacle(&unsaid, phone->program, site, phone->group[i],
+					SDL_APP_CALLMANAGER);
+	state_explanation_free(&unsaid);
+	return only;
+}
+
 static void say_registered(struct state_explanation *x, const struct state_process *phone,
 			   unsigned usable, unsigned site)
 {
@@ -218,6 +234,8 @@ static void say_registered(struct state_explanation *x, const struct state_proce
 	if (explain_obstacle(x, phone->program, site, phone->at, SDL_APP_CALLMANAGER)) {
 		x->standing = STANDING_OUT;
 		say_unnoticed(x, phone, site);
+		if (has_only_router(x, phone, site))
+			FACT("It can reach no CallManager, so it will turn to its SRST router.");
 	} else if (phone->phase == PHASE_LEAVING && !phone->details->target) {
 		STEP(UNDER_WAY, ANSWER, state_timer(phone, SIG_StationAnswerTimer),
 		     "The phone is unregistering, and will then register again.");

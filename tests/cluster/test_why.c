@@ -55,6 +55,36 @@ START_TEST(cmf_11_why_names_the_refusal_for_which_a_port_is_opened_at_the_next_m
 }
 END_TEST
 
+START_TEST(why_names_the_router_before_a_phone_has_noticed_the_outage)
+{
+	verbs_up_as("return { nodes = { 'ccm1', 'ccm2' }, groups = { g = { 'ccm1', 'ccm2' } },"
+		    " pools = { p = 'g' }, phones = { { 'SEP000000001001', dn = '1001' } },"
+		    " sites = { far = { pools = { { 'p', srst = true } } } } }");
+	done(SIM_ON_CLUSTER, "freeze", "", "ccm1:callmanager");
+	done(SIM_ON_CLUSTER, "why", "", "1001");
+	verb_explains("The phone has not noticed yet.");
+	verb_says_not("SRST");
+	done(SIM_ON_CLUSTER, "fail-wan", "", "far");
+	done(SIM_ON_CLUSTER, "why", "", "1001");
+	verb_explains("It can reach no CallManager, so it will turn to its SRST router.");
+}
+END_TEST
+
+START_TEST(why_gives_the_boot_time_of_a_gateway_and_no_unrelated_cause)
+{
+	up_with("sites = { far = { pools = { { 'p', srst = true } } } }, realistic = true,"
+		" gateways = { { 'gw', protocol = 'MGCP', pool = 'p' } },");
+	done(SIM_ON_CLUSTER, "why", "", "gw");
+	verb_explains("It has no SRST patterns");
+	done(SIM_ON_CLUSTER, "unplug", "", "gw");
+	done(SIM_ON_CLUSTER, "plug", "", "gw");
+	verbs_advance(10);
+	done(SIM_ON_CLUSTER, "why", "", "gw");
+	verb_explains("It is booting, and will be ready in 49.9 s.");
+	verb_says_not("SRST");
+}
+END_TEST
+
 START_TEST(why_explains_a_site_and_a_node_and_faults_name_a_missing_power)
 {
 	up_with("sites = { far = { nodes = { 'ccm2' }, pools = { { 'p', srst = true } } } },");
@@ -439,6 +469,10 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(
 			cmf_08_why_says_that_a_port_waits_for_the_end_of_its_call_until_its_callmanager_is_frozen,
 			NULL, verbs_down),
+		SUITE_CASE_WITH(why_names_the_router_before_a_phone_has_noticed_the_outage, NULL,
+				verbs_down),
+		SUITE_CASE_WITH(why_gives_the_boot_time_of_a_gateway_and_no_unrelated_cause, NULL,
+				verbs_down),
 		SUITE_CASE_WITH(why_explains_a_site_and_a_node_and_faults_name_a_missing_power,
 				NULL, verbs_down),
 		SUITE_CASE_WITH(why_names_the_refusal_of_a_phone_that_no_callmanager_takes, NULL,
