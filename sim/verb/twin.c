@@ -132,7 +132,7 @@ static void replay(struct twin *t, int64_t now_ns)
 
 static bool differs(struct sim_error *err, const char *name)
 {
-	sim_fail(err, SIM_UNKNOWN, "a simulation could not reproduce the state of %s", name);
+	sim_fail(err, SIM_UNKNOWN, "predictions cannot follow what has happened to %s", name);
 	return false;
 }
 

@@ -131,7 +131,7 @@ START_TEST(a_twin_repeats_the_calls_and_faults_of_a_real_cluster)
 	/* No command tells the twin of this. */
 	ck_assert_int_eq(rehome_processes("callmanager", "sub2", &pid), 1);
 	kill(pid, SIGKILL);
-	why_says("1003 --from 1002 --json", "could not reproduce the state of sub2:callmanager");
+	why_says("1003 --from 1002 --json", "cannot follow what has happened to sub2:callmanager");
 	rehome_says("\"followed\": \"callmanager\"");
 }
 END_TEST
