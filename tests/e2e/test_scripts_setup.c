@@ -139,6 +139,8 @@ START_TEST(an_old_compiler_is_passed_over_and_setup_installs_a_new_one)
 	ck_assert_str_eq(output, "clang-22\n");
 	ck_assert_int_eq(run("CC=cc PATH=$PWD/bin scripts/requirements"), 1);
 	ck_assert_ptr_nonnull(strstr(output, "compiler GCC 16 or Clang 22, or later (CC is cc)\n"));
+	ck_assert_int_eq(run("CC=cc PATH=$PWD/bin scripts/setup --build 2>&1"), 1);
+	ck_assert_ptr_nonnull(strstr(output, "CC is cc, which is missing or too old; unset CC"));
 
 	add_command("cc", COMPILER("__GNUC__=16"));
 	ck_assert_int_eq(run("PATH=$PWD/bin scripts/requirements --cc"), 0);
