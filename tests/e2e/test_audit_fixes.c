@@ -358,12 +358,15 @@ START_TEST(the_backup_of_an_only_server_is_a_new_one)
 }
 END_TEST
 
-START_TEST(a_new_gateway_is_hardware_to_buy)
+START_TEST(a_new_gateway_is_hardware_to_buy_and_answers_like_the_old_one)
 {
 	const json_t *k = audit_element(audit_json(0, "call-center"), "findings", "kind",
 					"emergency-call-lost");
+	char *fix = json_dumps(json_object_get(k, "fix"), JSON_COMPACT);
 
 	ck_assert_ptr_nonnull(strstr(audit_text(k, "advice"), "hardware that must be bought"));
+	ck_assert_msg(strstr(fix, "\"--answer\",\"t\""), "%s", fix);
+	free(fix);
 }
 END_TEST
 
@@ -373,7 +376,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(each_common_fix_removes_its_finding_and_makes_nothing_worse),
 		CASE(the_backup_of_an_only_server_is_a_new_one),
-		CASE(a_new_gateway_is_hardware_to_buy),
+		CASE(a_new_gateway_is_hardware_to_buy_and_answers_like_the_old_one),
 	};
 
 	if (!realpath(".", root))

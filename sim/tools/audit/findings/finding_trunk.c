@@ -374,7 +374,7 @@ static const char *srst_patterns(struct audit *a, struct audit_finding *k,
 	return list + (*list == ',');
 }
 
-/* It takes inbound calls as `like` does. With H.323, a router can use it whatever its CallManagers do. */
+/* It takes and answers calls as `like` does. With H.323, a router can use it whatever its CallManagers do. */
 static void add_gateway(struct audit *a, struct audit_finding *k, const char *name,
 			const char *pool, const struct audit_way *like, const char *patterns)
 {
@@ -383,10 +383,12 @@ static void add_gateway(struct audit *a, struct audit_finding *k, const char *na
 		audit_finding_of(a, "group-of-one", group_of(a, pool), NULL),
 		audit_finding_of(a, "gateway-on-one", like->name, NULL)
 	};
+	const bool answers = !like->trunk && a->topology->gateways[like - a->ways].answer;
 
 	AUDIT_ADD(a, k, "add", "gateway", name, "H.323", "--pool", pool, "--css", like->css,
 		  "--prefix", like->prefix, "--significant-digits",
-		  audit_format(a, "%zu", like->significant_digits), "--srst-patterns", patterns);
+		  audit_format(a, "%zu", like->significant_digits), "--srst-patterns", patterns,
+		  answers ? "--answer" : NULL, "t");
 	audit_fix_menu(a, k, "gateway", "Add New", NULL);
 	k->unless = "inbound-calls-fail";
 	for (size_t i = 0; i < 2; i++)
