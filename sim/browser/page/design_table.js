@@ -208,7 +208,7 @@ function findSelected() {
 function selectedWords() {
 	const { failure, column } = !isStale() && findSelected() || {}, { label } = survival.audit?.survival.abilities[column] ?? {};
 	return failure && { cause: `If ${shortLabel(failure.label)} fails,`, repair: failure.cells[column].result === 'ok',
-		effect: (failure.cells[column].title ?? `\u201c${label}\u201d still works`) + '.' };
+		effect: (failure.cells[column].title ?? `\u201c${label}\u201d still works, after any failover`) + '.' };
 }
 
 function drawSurvival() {
