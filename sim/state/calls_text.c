@@ -365,7 +365,8 @@ static void put_step(const struct telling *t)
 	case NOTED(RELEASED):
 		tell_party(t);
 		/* The CallManager also logs this when it gives up on a far end. */
-		if (t->step->fault || t->step->prev->note->kind == NOTED(DESTINATION_FAILED))
+		if (t->step->fault || n->cause == CAUSE_CALL_TEMPORARYFAILURE ||
+		    t->step->prev->note->kind == NOTED(DESTINATION_FAILED))
 			PUT(" %s carry the call: ", TENSE("could not", "cannot"));
 		else
 			PUT(" %s the call with ", TENSE("released", "releases"));

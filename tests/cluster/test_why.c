@@ -20,7 +20,7 @@ static void administer(const char *command)
 
 static void up_with(const char *parameters)
 {
-	char topology[600];
+	char topology[1024];
 
 	snprintf(topology, sizeof(topology),
 		 "return { nodes = { 'ccm1', 'ccm2' }, groups = { g = { 'ccm1', 'ccm2' } },"
@@ -82,6 +82,38 @@ START_TEST(why_gives_the_boot_time_of_a_gateway_and_no_unrelated_cause)
 	done(SIM_ON_CLUSTER, "why", "", "gw");
 	verb_explains("It is booting, and will be ready in 49.9 s.");
 	verb_says_not("SRST");
+}
+END_TEST
+
+START_TEST(why_tells_gateways_that_serve_a_router_from_those_that_are_off)
+{
+	up_with("sites = { far = { pools = { { 'p', srst = true } } } },"
+		" phones = { { 'SEP000000001001', dn = '1001' } }, gateways = {"
+		" { 'gw1', protocol = 'H.323', pool = 'p', srst_patterns = { '911' } },"
+		" { 'gw2', protocol = 'MGCP', pool = 'p', srst_patterns = { '911' } } },"
+		" route_groups = { { 'rg', trunks = { 'gw1', 'gw2' } } },"
+		" route_lists = { { 'rl', route_groups = { 'rg' }, group = 'g' } },"
+		" route_patterns = { { '911', route_list = 'rl' } }, realistic = true,");
+	done(SIM_ON_CLUSTER, "fail-wan", "", "far");
+	verbs_advance(100);
+	done(SIM_ON_CLUSTER, "why", "", "911");
+	verb_explains("gw1    No Service (SRST only)");
+	verb_explains("gw2    No Service (SRST only)");
+	done(SIM_ON_CLUSTER, "restore-wan", "", "far");
+	verbs_advance(300);
+	done(SIM_ON_CLUSTER, "unplug", "", "gw1");
+	done(SIM_ON_CLUSTER, "unplug", "", "gw2");
+	verbs_advance(100);
+	done(SIM_ON_CLUSTER, "why", "", "911");
+	verb_says_not("SRST only");
+	ck_assert_int_eq(verb_typed(SIM_ON_CLUSTER, "why", "", "name", "911", "from", "1001", NULL),
+			 0);
+	verb_explains("gw1 is unplugged");
+	verb_explains("gw2 is unplugged");
+	done(SIM_ON_CLUSTER, "plug", "", "gw1");
+	ck_assert_int_eq(verb_typed(SIM_ON_CLUSTER, "why", "", "name", "911", "from", "1001", NULL),
+			 0);
+	verb_explains("The gateway gw1 cannot carry the call");
 }
 END_TEST
 
@@ -473,6 +505,8 @@ int main(int argc, char **argv)
 				verbs_down),
 		SUITE_CASE_WITH(why_gives_the_boot_time_of_a_gateway_and_no_unrelated_cause, NULL,
 				verbs_down),
+		SUITE_CASE_WITH(why_tells_gateways_that_serve_a_router_from_those_that_are_off,
+				NULL, verbs_down),
 		SUITE_CASE_WITH(why_explains_a_site_and_a_node_and_faults_name_a_missing_power,
 				NULL, verbs_down),
 		SUITE_CASE_WITH(why_names_the_refusal_of_a_phone_that_no_callmanager_takes, NULL,

@@ -1,5 +1,6 @@
 #include "sim/verb/show/trunk_state.h"
 #include "common/base/media_type.h"
+#include "common/base/srst.h"
 
 #include <string.h>
 
@@ -169,6 +170,20 @@ static json_t *channels_of(const struct cluster_state *view, const char *gateway
 	return channels;
 }
 
+static bool serves_router(const struct cluster_state *view, const char *gateway)
+{
+	struct state_explanation x = { .state = (struct cluster_state *)view };
+
+	state_explain_gateway(&x, gateway);
+	state_explanation_free(&x);
+	return x.server && srst_is_router(x.server->node);
+}
+
+const char *sim_service_remark(const json_t *member)
+{
+	return json_is_true(json_object_get(member, "srst_only")) ? " (SRST only)" : "";
+}
+
 json_t *sim_gateway_state(const struct cluster_state *view, const struct db_gateway *gateway)
 {
 	const struct state_process *self = state_next(view, NULL, gateway->name, ROLE_GATEWAY);
@@ -187,7 +202,7 @@ json_t *sim_gateway_state(const struct cluster_state *view, const struct db_gate
 	for (const struct state_program *p = view->programs; p; p = p->next)
 		if (p->source == SOURCE_ANSWER)
 			add_calls(view, p, gateway->name, ROLE_GATEWAY_CALL, calls);
-	return json_pack("{s:o, s:s, s:s, s:b, s:o, s:o, s:b, s:o, s:o}", "name",
+	return json_pack("{s:o, s:s, s:s, s:b, s:o, s:o, s:b, s:o, s:o, s:b}", "name",
 			 sim_json_text(gateway->name), "service",
 			 service_names[!serves	? SERVICE_NONE
 				       : up < n ? SERVICE_PARTIAL
@@ -195,7 +210,8 @@ json_t *sim_gateway_state(const struct cluster_state *view, const struct db_gate
 			 "transport", db_gateway_is_mgcp(gateway) ? "MGCP" : "H.323", "ping", false,
 			 "nodes", nodes, "calls", calls, "gateway", true, "at",
 			 sim_json_text(at ? state_node_name(view, at).text : ""), "channels",
-			 channels_of(view, gateway->name));
+			 channels_of(view, gateway->name), "srst_only",
+			 !serves && serves_router(view, gateway->name));
 }
 
 json_t *sim_member_state(const struct cluster_state *view, const char *name)
@@ -318,7 +334,7 @@ static void add_trunk(struct sim_table *table, const json_t *trunk)
 		if (i == 0)
 			sim_table_row(table, "%s\t%s%s\t%zu\t%s\t%s",
 				      sim_json_string(trunk, "name"), service,
-				      unpinged ? " (no ping)" : "",
+				      unpinged ? " (no ping)" : sim_service_remark(trunk),
 				      json_array_size(channels ? channels
 							       : json_object_get(trunk, "calls")),
 				      node ? sim_json_string(node, "node") : "-", details);

@@ -21,6 +21,8 @@ json_t *sim_gateway_state(const struct cluster_state *view, const struct db_gate
 /* Of the trunk or gateway with that name; NULL if there is none. */
 json_t *sim_member_state(const struct cluster_state *view, const char *name);
 json_t *sim_route_list_state(const struct cluster_state *view, const struct db_route_list *list);
+/* What follows the service of that trunk or gateway in a text; may be "". */
+const char *sim_service_remark(const json_t *member);
 
 /* Prints the tables of `rehome status`, each after an empty line. */
 void sim_trunks_print(const struct cluster_state *view, bool compared, FILE *out);

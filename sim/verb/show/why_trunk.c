@@ -123,7 +123,9 @@ static void explain_gateway(struct sim_why *w, const struct cluster_state *view,
 		    "%s is an %s gateway in pool %s, and its status is %s%s.", gateway->name,
 		    sim_json_string(state, "transport"), gateway->pool,
 		    sim_json_string(state, "service"),
-		    w->terse && !gateway->answer ? "; its calls ring and are never answered" : "");
+		    !w->terse	      ? sim_service_remark(state)
+		    : gateway->answer ? ""
+				      : "; its calls ring and are never answered");
 	if (!w->terse)
 		state_explain_gateway(&x, gateway->name);
 	if (w->json && x.server && db_gateway_is_mgcp(gateway))
@@ -144,7 +146,7 @@ static void explain_gateway(struct sim_why *w, const struct cluster_state *view,
 /* ---- route lists ---------------------------------------------------------------------------- */
 
 static void add_group(struct sim_table *table, const struct cluster_state *view, const char *label,
-		      const struct db_route_group *g)
+		      const struct db_route_group *g, bool terse)
 {
 	const char *order = g->algorithm == DB_TOP_DOWN ? "top down" : "circular";
 
@@ -153,8 +155,9 @@ static void add_group(struct sim_table *table, const struct cluster_state *view,
 	for (size_t i = 0; i < g->trunks_n; i++) {
 		json_t *state = sim_member_state(view, g->trunks[i]);
 
-		sim_table_row(table, "%s\t%s\t%s\t%s", label, order, g->trunks[i],
-			      sim_json_string(state, "service"));
+		sim_table_row(table, "%s\t%s\t%s\t%s%s", label, order, g->trunks[i],
+			      sim_json_string(state, "service"),
+			      terse ? "" : sim_service_remark(state));
 		json_decref(state);
 	}
 }
@@ -170,7 +173,7 @@ static void add_member(struct sim_why *w, struct sim_table *table, const struct 
 	for (size_t at = 0; (g = sim_route_member_next(topology_of(w), member, &at, &pool)); n++) {
 		if (pool)
 			snprintf(label, sizeof(label), "%s (%s in pool %s)", g->name, member, pool);
-		add_group(table, view, pool ? label : g->name, g);
+		add_group(table, view, pool ? label : g->name, g, w->terse);
 		say_unchecked(w, OF_OBJECT("'routegroup'"), g->name);
 	}
 	if (!n)

@@ -24,10 +24,10 @@ enum place {
 };
 enum excuse {
 	NEVER = 0,
-	HUNG_UP = 1, /* a SIP dialog has ended, but its leg has yet to */
-	UNASKED = 2, /* no INVITE of the far end awaits a response */
-	PROBING = 4, /* the station knows that its phone is unreachable */
-	WAITING = 8, /* the leg has saved a request to hold or end it */
+	HUNG_UP = 1,  /* a SIP dialog has ended, but its leg has yet to */
+	UNASKED = 2,  /* no INVITE of the far end awaits a response */
+	PROBING = 4,  /* the station knows that its phone is unreachable */
+	WAITING = 8,  /* the leg has saved a request to hold or end it */
 	CROSSED = 16, /* the sending dialog has had a BYE since, and has responded itself */
 };
 /* Besides a certain signal, these can be required to follow. */

@@ -52,7 +52,7 @@ predict("1007", "5000", "unknown", "callmanager", "is unplugged")
 predict("1001", "1007", "failed", "end", "no CallManager serves the caller")
 c:unplug "gw"
 advance "5m"
-predict("8100", "1001", "failed", "end", "It is unplugged")
+predict("8100", "1001", "failed", "end", "gw is unplugged")
 c:fail_wan "branch"
 c:phone("3001"):wait_for_node("branch:srst", within "2m")
 predict("3001", "1001", "failed", "end", "SRST fallback")
