@@ -36,6 +36,7 @@ struct station {
 	struct sdl_pid pid;
 	uint8_t state;
 	int64_t closed_ns; /* when somebody last closed it */
+	int64_t lost_ns;   /* when it last lost a link */
 };
 
 struct watch_calls {
@@ -312,8 +313,11 @@ static void app_lost(struct watch *w, const struct sdl_record_entry *e, struct w
 
 	/* In these states, the peer may still have an earlier redirect to handle. */
 	leg->app_lost = e->state != LEG_REDIRECT_REQUEST && e->state != LEG_RELEASE_REQUEST;
-	/* A close causes it at once or, if the CallManager froze in between, at the thaw. */
-	if (s && e->state != LEG_RELEASE_REQUEST)
+	/* A close causes it at once or, if the CallManager froze in between, at the thaw. A call that
+	 * begins just as the port loses its registration is refused (APF-04). */
+	if (s && e->state != LEG_RELEASE_REQUEST &&
+	    !(watch_same_instant(w, e->node, e->app, s->lost_ns) &&
+	      watch_same_instant(w, e->node, e->app, leg->created_ns)))
 		watch_check(w, WATCH_CALLS_GO_ON,
 			    s->state != CTI_STATION_OWNER_ALIVE ||
 				    watch_same_instant(w, e->node, e->app, s->closed_ns),
@@ -511,6 +515,8 @@ void watch_call_entry(struct watch *w, const struct sdl_record_entry *e)
 		w->calls->handling = e->number;
 		if (e->number == SIG_CtiDeviceCloseDeviceReq && station_of(w->calls, e->to))
 			station_of(w->calls, e->to)->closed_ns = e->time_ns;
+		if (e->number == SIG_SdlLinkOutOfService && station_of(w->calls, e->to))
+			station_of(w->calls, e->to)->lost_ns = e->time_ns;
 		if (e->number == SIG_OwnerAliveTimer)
 			expect(w, e->to, S(CTI_STATION_LEAVING), WATCH_OWNER_LOST);
 		/* fall through */
