@@ -27,7 +27,7 @@ enum excuse {
 	HUNG_UP = 1,  /* a SIP dialog has ended, but its leg has yet to */
 	UNASKED = 2,  /* no INVITE of the far end awaits a response */
 	PROBING = 4,  /* the station knows that its phone is unreachable */
-	WAITING = 8,  /* the leg has saved a request to hold or end it */
+	WAITING = 8,  /* the leg has saved a request to hold, retrieve or end it */
 	CROSSED = 16, /* the sending dialog has had a BYE since, and has responded itself */
 };
 /* Besides a certain signal, these can be required to follow. */
@@ -221,7 +221,7 @@ static void follow_excuses(struct watch *w, const struct sdl_record_entry *e)
 		excuse(w, e->from, PROBING, true);
 	} else if (e->number == SIG_StationPathAck && e->from.app == SDL_APP_PHONES) {
 		excuse(w, e->to, PROBING, false);
-	} else if (e->number == SIG_CtiLineCallHoldReq ||
+	} else if (e->number == SIG_CtiLineCallHoldReq || e->number == SIG_CtiLineCallRetrieveReq ||
 		   e->number == SIG_CtiLineCallDisconnectReq) {
 		excuse(w, e->to, WAITING, e->kind == SDL_REC_SAVED);
 	}

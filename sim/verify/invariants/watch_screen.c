@@ -117,7 +117,8 @@ static void check_sip(struct watch *w, struct sdl_process *station, struct sip_p
 			expect(w, s, "ringing", true, c->state == CTI_CALL_STATE__ACCEPTED);
 		if (shown && shown->state == SIP_CALLING)
 			expect(w, s, "ringback", false, c->state == CTI_CALL_STATE__RINGBACK);
-		if (shown && !shown->try_again && shown->state > SIP_CANCELLING)
+		if (shown && !shown->try_again && shown->state > SIP_CANCELLING &&
+		    !(shown->state == SIP_RESUMING && watch_leg_waits(w, c->leg)))
 			expect(w, s, "held", shown->state == SIP_HELD,
 			       c->state == CTI_CALL_STATE__ONHOLD || c->held);
 	}
