@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "common/base/same_text.h"
+#include "common/db/db_record.h"
 #include "common/msg/clone.h"
 #include "common/msg/cti_relay.h"
 #include "ctimanager/client/client.h"
@@ -105,15 +106,25 @@ static bool was_watching(const struct app_device *d, const struct app_due *due)
 	return due->node == d->node && lines == (*due->dn ? 1 : d->device->lines_n);
 }
 
+/* Whether several devices or device profiles have the number. */
+static bool is_shared(const struct sim_topology *t, const char *dn)
+{
+	size_t n = 0;
+
+	for (const struct sim_device *d = t->devices; d < t->devices + t->devices_n; d++)
+		for (size_t i = 0; i < d->lines_n; i++)
+			n += !strcmp(d->lines[i].dn, dn);
+	for (size_t p = 0; p < t->device_profiles_n; p++)
+		for (size_t i = 0; i < t->device_profiles[p].lines_n; i++)
+			n += !strcmp(t->device_profiles[p].lines[i], dn);
+	return n > 1;
+}
+
 /* On a shared line, a call that moves to another device changes the kinds of its events. */
 static bool may_differ(const struct watch *w, const struct app_device *d, const struct app_due *due)
 {
-	const struct sim_topology *t = w->topology;
-
-	for (const struct sim_device *o = t->devices; o < t->devices + t->devices_n; o++)
-		for (size_t i = 0; o != d->device && i < o->lines_n; i++)
-			if (!strcmp(o->lines[i].dn, due->dn))
-				return signal_def(due->event)->message == &call_event__descriptor;
+	if (is_shared(w->topology, due->dn))
+		return signal_def(due->event)->message == &call_event__descriptor;
 	return due->event == SIG_DeviceCallOpenLogicalChannel &&
 	       (!d->registered || d->uncertain || d->media.type != MEDIA_REGISTRATION__DYNAMIC ||
 		d->registered_ns >= due->at_ns);
