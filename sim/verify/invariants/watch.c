@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "common/msg/address.h"
 #include "sim/base/grow.h"
@@ -248,6 +249,10 @@ static void skewed(struct watch *w, const char *name, long long ppm)
 	p->clock.base = sdl_skewed(&p->clock, w->now_ns);
 	p->clock.true_base = w->now_ns;
 	p->clock.ppm = (int32_t)ppm;
+	if (p->app == SDL_APP_PHONES)
+		w->phones_lag_ppm = MAX(w->phones_lag_ppm, -p->clock.ppm);
+	else if (p->app == SDL_APP_CALLMANAGER)
+		w->server_lead_ppm = MAX(w->server_lead_ppm, p->clock.ppm);
 	/* A frozen program's new rate applies from its last turn, so current intervals are inexact. */
 	for (size_t i = 0; p->app == SDL_APP_PHONES && i < w->topology->devices_n; i++) {
 		w->places[i].keepalive.sent_ns = w->places[i].keepalive.polled_ns = 0;

@@ -106,7 +106,8 @@ struct watch {
 	struct watch_place *places; /* by device of the topology */
 	struct watch_use *uses;	    /* likewise */
 	bool strict;
-	bool fresh;		  /* the proof ends with fresh_check() */
+	int32_t phones_lag_ppm, server_lead_ppm; /* the largest clock skews so far */
+	bool fresh;				 /* the proof ends with fresh_check() */
 	bool partial;		  /* servers that are down stay down while the cluster quiesces */
 	bool reset;		  /* an administrator has reset a device */
 	bool guessed;		  /* a wrong password may have been tried */
