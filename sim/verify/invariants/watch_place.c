@@ -37,6 +37,15 @@ int64_t watch_registered(const struct watch *w, const struct sim_device *d, uint
 	return w->now_ns;
 }
 
+int64_t watch_was_registered(const struct watch *w, const struct sim_device *d, uint32_t node)
+{
+	const struct watch_use *use = &w->uses[d - w->topology->devices];
+
+	if (use->left_node == node && w->now_ns - use->left_ns < HEARD_OF_WITHIN_NS)
+		return use->left_since_ns;
+	return watch_registered(w, d, node);
+}
+
 static bool is_station(const struct sdl_record_entry *e)
 {
 	return e->to.type == CM_STATION_D || e->to.type == CM_SIP_STATION_D ||
@@ -106,6 +115,13 @@ static bool is_recent(const struct watch *w, int64_t at_ns)
 	return at_ns && w->now_ns - at_ns < HEARD_OF_WITHIN_NS;
 }
 
+/* A registration that crosses a rehome recreates the device at its old place for a moment. */
+static bool may_be_recreated(const struct watch *w, const struct watch_station *s)
+{
+	return w->uses[s->device - w->topology->devices].register_asked &&
+	       is_recent(w, w->register_ns);
+}
+
 static void one_place(struct watch *w, const struct watch_station *s)
 {
 	const struct watch_use *use = &w->uses[s->device - w->topology->devices];
@@ -114,8 +130,7 @@ static void one_place(struct watch *w, const struct watch_station *s)
 	unsigned late = is_recent(w, w->app_gone_ns[0]) || is_recent(w, use->closed_ns);
 
 	late += is_recent(w, w->app_gone_ns[1]);
-	/* A registration that crosses a rehome recreates the device at its old place for a moment. */
-	late += use->register_asked && is_recent(w, w->register_ns);
+	late += may_be_recreated(w, s);
 	for (size_t i = 0; i < w->stations_n; i++) {
 		const struct watch_station *o = &w->stations[i];
 
@@ -140,7 +155,8 @@ static void one_place(struct watch *w, const struct watch_station *s)
 
 static void of_group(struct watch *w, const struct watch_station *s)
 {
-	watch_check(w, WATCH_IS_GROUP, watch_in_group(w, s->device, s->pid.node, w->now_ns),
+	watch_check(w, WATCH_IS_GROUP,
+		    watch_in_group(w, s->device, s->pid.node, w->now_ns) || may_be_recreated(w, s),
 		    "%s is registered at %s, which is not in its group", s->device->name,
 		    w->topology->nodes[s->pid.node - 1].name);
 }
@@ -163,6 +179,13 @@ static void station_state(struct watch *w, const struct sdl_record_entry *e)
 	if (s->serves && !before && !s->leaves) {
 		s->since_ns = e->time_ns;
 		of_group(w, s);
+	}
+	if (before && !s->serves) {
+		struct watch_use *use = &w->uses[s->device - w->topology->devices];
+
+		use->left_node = s->pid.node;
+		use->left_since_ns = s->since_ns;
+		use->left_ns = w->now_ns;
 	}
 	s->leaves = !strcmp(state, "unregistering");
 }

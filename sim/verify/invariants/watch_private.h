@@ -60,6 +60,9 @@ struct watch_use {
 	int64_t closed_ns;   /* when one of them last gave it up or lost it; 0 = never */
 	int64_t rehomed_ns;  /* when it last left for a better member */
 	unsigned rehomes;    /* in quick succession, without a fault in between */
+	/* The last registration that has ended. */
+	uint8_t left_node;
+	int64_t left_since_ns, left_ns;
 };
 
 struct watch_program {
@@ -209,6 +212,8 @@ const char *watch_state_name(struct watch *w, struct sdl_pid pid, int state);
 
 /* Since when it has been registered there; now, if it is not. */
 int64_t watch_registered(const struct watch *w, const struct sim_device *d, uint32_t node);
+/* The same, but also for a registration that has ended while an event was on its way. */
+int64_t watch_was_registered(const struct watch *w, const struct sim_device *d, uint32_t node);
 /* Whether the CTIManager that last asked the station to rehome has closed the device since. */
 bool watch_rehomer_left(const struct watch *w, struct sdl_pid station);
 
