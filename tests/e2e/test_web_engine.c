@@ -20,13 +20,14 @@ static size_t compare_trace_hashes(const char *arguments)
 {
 	json_t *files = json_array(), *native = json_object(), *runs;
 	struct sim_error err;
-	char *line = NULL;
+	char *command, *line = NULL;
 	size_t size = 0;
 	FILE *f;
 
-	ck_assert_int_ge(asprintf(&line, "%s run --json --no-report %s", rehome_program, arguments),
-			 0);
-	f = popen(line, "r");
+	ck_assert_int_ge(
+		asprintf(&command, "%s run --json --no-report %s", rehome_program, arguments), 0);
+	f = popen(command, "r");
+	free(command);
 	while (getline(&line, &size, f) > 0) {
 		json_t *event = json_loads(line, 0, NULL);
 		const char *path = sim_json_string(event, "scenario");
