@@ -212,15 +212,13 @@ static void say_unregistered(struct state_explanation *x, const struct state_pro
 static bool has_only_router(const struct state_explanation *x, const struct state_process *phone,
 			    unsigned site)
 {
-	struct state_explanation unsaid = { .state = x->state };
 	bool only = phone->details->router && phone->details->knows_numbers &&
-		    !explain_obstacle(&unsaid, phone->program, site, phone->details->router,
-				      SDL_APP_CALLMANAGER);
+		    !explain_is_blocked(x->state, phone->program, site, phone->details->router,
+					SDL_APP_CALLMANAGER);
 
 	for (unsigned i = 0; only && i < phone->group_n; i++)
-		only = explain_obstacle(&unsaid, phone->program, site, phone->group[i],
-					SDL_APP_CALLMANAGER);
-	state_explanation_free(&unsaid);
+		only = explain_is_blocked(x->state, phone->program, site, phone->group[i],
+					  SDL_APP_CALLMANAGER);
 	return only;
 }
 
