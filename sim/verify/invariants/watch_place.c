@@ -155,8 +155,11 @@ static void one_place(struct watch *w, const struct watch_station *s)
 
 static void of_group(struct watch *w, const struct watch_station *s)
 {
-	watch_check(w, WATCH_IS_GROUP,
-		    watch_in_group(w, s->device, s->pid.node, w->now_ns) || may_be_recreated(w, s),
+	const int64_t at_ns = may_be_recreated(w, s)
+				      ? watch_was_registered(w, s->device, s->pid.node)
+				      : w->now_ns;
+
+	watch_check(w, WATCH_IS_GROUP, watch_in_group(w, s->device, s->pid.node, at_ns),
 		    "%s is registered at %s, which is not in its group", s->device->name,
 		    w->topology->nodes[s->pid.node - 1].name);
 }
