@@ -44,6 +44,8 @@ PKGCFLAGS := $(call pkg,--cflags $(PKGS) libxml-2.0 libarchive zlib sndfile samp
 # For GCC on x86, whose `rep stos` clears a message or an event more slowly than a direct call of memset.
 TUNING := -mstringop-strategy=libcall -fno-plt
 TUNING := $(shell $(CC) -Werror $(TUNING) -E -x c /dev/null >/dev/null 2>&1 && echo $(TUNING))
+# GCC would turn a malloc whose block is then cleared into calloc, which bypasses glibc's cache of free blocks.
+TUNING += -fno-builtin-malloc
 # CPPFLAGS, CFLAGS, LDFLAGS and LDLIBS belong to the user. They follow the project's flags and so override
 # them, except for -fPIC, which the shared libraries need.
 ALL_CFLAGS = -std=c23 -D_GNU_SOURCE -pthread -fno-semantic-interposition $(OPT) $(WARN) $(SAN) -I. -I$B/gen \
