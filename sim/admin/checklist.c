@@ -105,9 +105,7 @@ static int keep_name(void *arg, const char *device)
 {
 	struct names *names = arg;
 
-	names->all = realloc(names->all, (names->n + 1) * sizeof(*names->all));
-	if (!names->all)
-		abort();
+	names->all = checked_realloc(names->all, (names->n + 1) * sizeof(*names->all));
 	snprintf(names->all[names->n++], DB_NAME, "%s", device);
 	return 0;
 }
@@ -117,9 +115,7 @@ static int read_devices(struct checklist *c, struct db_error *e)
 	struct names names = { 0 };
 	int rc = db_each_controlled(c->request->db, c->user, keep_name, &names, e);
 
-	c->devices = calloc(names.n + 1, sizeof(*c->devices));
-	if (!c->devices)
-		abort();
+	c->devices = checked_calloc(names.n + 1, sizeof(*c->devices));
 	for (size_t i = 0; i < names.n && !rc; i++) {
 		rc = db_device_by_name(c->request->db, names.all[i], &c->devices[c->devices_n], e);
 		if (!rc && c->devices[c->devices_n].device_class == DB_CLASS_DEVICE_PROFILE)

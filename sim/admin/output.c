@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/admin/bat/bat.h"
 #include "sim/admin/field.h"
 #include "sim/admin/work.h"
@@ -64,9 +65,7 @@ static void add_cell(struct listing *l, size_t *n, const char *text, bool upper)
 			length--;
 	if (*n + length + 8 > l->room) {
 		l->room = (*n + length + 8) * 2;
-		l->line = realloc(l->line, l->room);
-		if (!l->line)
-			abort();
+		l->line = checked_realloc(l->line, l->room);
 	}
 	if (*n)
 		l->line[(*n)++] = '\t';

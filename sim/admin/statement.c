@@ -7,6 +7,7 @@
 
 #include <sqlite3.h>
 
+#include "common/base/checked.h"
 #include "common/base/quick_text.h"
 
 struct admin_statement {
@@ -65,10 +66,8 @@ static sqlite3_stmt *prepared(struct admin *a, const char *sql)
 		return a->statements[i].stmt;
 	if (sqlite3_prepare_v3(db_sqlite(a->db), sql, -1, SQLITE_PREPARE_PERSISTENT, &s.stmt, NULL))
 		return NULL;
-	a->statements = realloc(a->statements, (i + 1) * sizeof(s));
-	s.sql = strdup(sql);
-	if (!a->statements || !s.sql)
-		abort();
+	a->statements = checked_realloc(a->statements, (i + 1) * sizeof(s));
+	s.sql = checked_strdup(sql);
 	a->statements[a->statements_n++] = s;
 	return s.stmt;
 }

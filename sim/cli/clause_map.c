@@ -11,6 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/base/clauses.h"
 #include "sim/cli/cli.h"
 #include "sim/base/places.h"
@@ -282,9 +283,7 @@ int sim_cmd_clauses(struct sim_command *command, struct sim_error *err)
 				"cannot find docs/internals/clauses.md in this directory, its "
 				"parents or the "
 				"installation");
-	m.rows = calloc(m.n, sizeof(*m.rows));
-	if (!m.rows)
-		abort();
+	m.rows = checked_calloc(m.n, sizeof(*m.rows));
 	for (size_t i = 0; i < m.n; i++)
 		m.rows[i] = (struct row){ .clause = &clauses[i],
 					  .scenarios = json_array(),

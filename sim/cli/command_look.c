@@ -8,6 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/checked.h"
 #include "common/db/db_cluster.h"
 #include "common/sql/sql.h"
 #include "common/db/db.h"
@@ -128,9 +129,7 @@ static void list(const char *dir, struct records *r)
 
 		if (n < 5 || strcmp(e->d_name + n - 4, ".rec") != 0)
 			continue;
-		r->names = realloc(r->names, (r->n + 1) * sizeof(*r->names));
-		if (!r->names)
-			abort();
+		r->names = checked_realloc(r->names, (r->n + 1) * sizeof(*r->names));
 		r->names[r->n++] = strdup(e->d_name);
 	}
 	if (d)

@@ -40,10 +40,8 @@ static char quote_for(const struct look *l, const char *word, size_t length)
 static char *typed(const struct look *l, const char *word, size_t length)
 {
 	const char quote[2] = { quote_for(l, word, length) };
-	char *text = malloc(length + 3);
+	char *text = checked_malloc(length + 3);
 
-	if (!text)
-		abort();
 	snprintf(text, length + 3, "%s%.*s%s", quote, (int)length, word, quote);
 	memmove(text, text + l->had, strlen(text + l->had) + 1);
 	return text;
@@ -61,9 +59,7 @@ static void tell(struct look *l, const char *word, size_t length)
 			free(copy);
 			return;
 		}
-	l->told = realloc(l->told, (l->told_n + 1) * sizeof(*l->told));
-	if (!l->told)
-		abort();
+	l->told = checked_realloc(l->told, (l->told_n + 1) * sizeof(*l->told));
 	l->told[l->told_n++] = copy;
 }
 

@@ -14,6 +14,7 @@
 
 #include <editline/readline.h>
 
+#include "common/base/checked.h"
 #include "sim/base/blank.h"
 
 #define HISTORY_LINES 1000
@@ -33,9 +34,8 @@ static void keep(void *arg, const char *word)
 {
 	struct candidates *c = arg;
 
-	c->word = realloc(c->word, (c->n + 1) * sizeof(*c->word));
-	if (!c->word || !(c->word[c->n++] = strdup(word)))
-		abort();
+	c->word = checked_realloc(c->word, (c->n + 1) * sizeof(*c->word));
+	c->word[c->n++] = checked_strdup(word);
 }
 
 /* Those of the line up to its last word; the editor asks for one after the other and frees each. */

@@ -11,6 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
+
 struct talk {
 	char *key; /* both programs, and the device */
 	const struct saved_row **rows[2];
@@ -71,9 +73,8 @@ static void take(struct talk **talks, const struct saved_report *run, int side,
 		 run->programs[row->to->program].name, device);
 	HASH_FIND_STR(*talks, key, t);
 	if (!t) {
-		t = calloc(1, sizeof(*t));
-		if (!t || !(t->key = strdup(key)))
-			abort();
+		t = checked_calloc(1, sizeof(*t));
+		t->key = checked_strdup(key);
 		HASH_ADD_KEYPTR(hh, *talks, t->key, strlen(t->key), t);
 	}
 	REPORT_GROW(t->rows[side], t->n[side], t->size[side]);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/cti_error.h"
 #include "sim/state/state.h"
 
@@ -25,9 +26,7 @@ static struct report_device *device_of(struct report_model *m, const char *name)
 	HASH_FIND(hh, m->devices, &number, sizeof(number), d);
 	if (d)
 		return d;
-	d = calloc(1, sizeof(*d));
-	if (!d)
-		abort();
+	d = checked_calloc(1, sizeof(*d));
 	d->name = number;
 	HASH_ADD(hh, m->devices, name, sizeof(d->name), d);
 	return d;

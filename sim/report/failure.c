@@ -57,9 +57,7 @@ static void keep(struct last_lines *l, const char *line)
 	char **at = &l->lines[l->n++ % l->max];
 
 	free(*at);
-	*at = strdup(line);
-	if (!*at)
-		abort();
+	*at = checked_strdup(line);
 }
 
 void sim_report_squeeze(char *line)
@@ -114,9 +112,7 @@ static char *last_records(struct report_model *m, const struct sim_report_concer
 	size_t n;
 	FILE *f = text_open(&text, &n);
 
-	l.lines = calloc(l.max, sizeof(*l.lines));
-	if (!l.lines)
-		abort();
+	l.lines = checked_calloc(l.max, sizeof(*l.lines));
 	read_last(m, c, &l);
 	for (size_t i = l.n > l.max ? l.n - l.max : 0; i < l.n; i++)
 		fprintf(f, "%s\n", l.lines[i % l.max]);

@@ -40,9 +40,7 @@ static struct report_flight *flight_of(struct report_model *m, const struct sdl_
 	HASH_FIND(hh, m->flights, &find.key, sizeof(find.key), f);
 	if (f || !make)
 		return f;
-	f = calloc(1, sizeof(*f));
-	if (!f)
-		abort();
+	f = checked_calloc(1, sizeof(*f));
 	f->key = find.key;
 	f->first = f->last = REPORT_NONE;
 	HASH_ADD(hh, m->flights, key, sizeof(f->key), f);

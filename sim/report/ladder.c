@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/log/pattern_note.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
@@ -52,9 +53,7 @@ uint32_t report_process(struct report_model *m, struct sdl_pid pid)
 	HASH_FIND(hh, m->processes, &find.key, sizeof(find.key), p);
 	if (p)
 		return p->number;
-	p = calloc(1, sizeof(*p));
-	if (!p)
-		abort();
+	p = checked_calloc(1, sizeof(*p));
 	p->key = find.key;
 	p->number = (uint32_t)m->processes_n;
 	p->type = type ? report_name(&m->names, type->name) : 0;

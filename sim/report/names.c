@@ -4,23 +4,20 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
+
 void *report_grow(void *array, size_t n, size_t *size, size_t element)
 {
 	if (n < *size)
 		return array;
 	*size = *size ? *size * 2 : 2;
-	array = realloc(array, *size * element);
-	if (!array)
-		abort();
-	return array;
+	return checked_realloc(array, *size * element);
 }
 
 static struct report_name *add(struct report_names *names, const char *text, size_t len)
 {
-	struct report_name *name = malloc(sizeof(*name) + len + 1);
+	struct report_name *name = checked_malloc(sizeof(*name) + len + 1);
 
-	if (!name)
-		abort();
 	memcpy(name->text, text, len);
 	name->text[len] = '\0';
 	name->number = (uint32_t)names->n;

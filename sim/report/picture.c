@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
+
 #define PHONES_MAX 4
 
 struct lives {
@@ -146,16 +148,14 @@ static bool phones_are_few(const struct saved_report *run, const struct picture_
 void picture_choose(struct picture *p, const struct saved_report *run,
 		    const struct picture_choice *choice)
 {
-	struct lives l = { calloc(run->programs_n + 1, sizeof(size_t)),
-			   calloc(run->programs_n + 1, 1) };
+	struct lives l = { checked_calloc(run->programs_n + 1, sizeof(size_t)),
+			   checked_calloc(run->programs_n + 1, 1) };
 	size_t first = choice->first;
 
 	p->run = run;
 	p->device = choice->device;
-	p->rows = calloc(choice->rows_max + 1, sizeof(*p->rows));
-	p->lives = calloc(choice->rows_max + 1, run->programs_n + 1);
-	if (!l.next || !l.now || !p->rows || !p->lives)
-		abort();
+	p->rows = checked_calloc(choice->rows_max + 1, sizeof(*p->rows));
+	p->lives = checked_calloc(choice->rows_max + 1, run->programs_n + 1);
 	while (choice->after_fault && first < run->rows_n && run->rows[first].kind != REPORT_FAULT)
 		first++;
 	if (first == run->rows_n)

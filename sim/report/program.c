@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
+
 static uint32_t made_up_name(struct report_model *m, uint8_t node, uint16_t app)
 {
 	static const struct {
@@ -90,9 +92,7 @@ void report_label_set(struct report_model *m, const struct sdl_record_entry *e)
 
 	HASH_FIND(hh, m->labels, &key, sizeof(key), label);
 	if (!label) {
-		label = calloc(1, sizeof(*label));
-		if (!label)
-			abort();
+		label = checked_calloc(1, sizeof(*label));
 		label->pid = key;
 		HASH_ADD(hh, m->labels, pid, sizeof(label->pid), label);
 	}

@@ -10,6 +10,7 @@
 #include <strings.h>
 #include <sys/stat.h>
 
+#include "common/base/checked.h"
 #include "sim/base/nearest.h"
 #include "sim/base/output.h"
 
@@ -28,9 +29,7 @@ static char *read_all(const char *path, struct sim_error *err)
 		return NULL;
 	}
 	sim_output_protect(path);
-	text = calloc((size_t)st.st_size + 1, 1);
-	if (!text)
-		abort();
+	text = checked_calloc((size_t)st.st_size + 1, 1);
 	st.st_size = (off_t)fread(text, 1, (size_t)st.st_size, f);
 	fclose(f);
 	return text;
@@ -38,11 +37,7 @@ static char *read_all(const char *path, struct sim_error *err)
 
 static void *list(size_t n, size_t size)
 {
-	void *p = calloc(n + 1, size);
-
-	if (!p)
-		abort();
-	return p;
+	return checked_calloc(n + 1, size);
 }
 
 static int64_t number(const json_t *array, size_t i)

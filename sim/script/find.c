@@ -18,9 +18,8 @@ struct found {
 
 static void add(struct found *f, const char *path)
 {
-	f->paths = realloc(f->paths, (f->n + 1) * sizeof(*f->paths));
-	if (!f->paths || !(f->paths[f->n++] = strdup(path)))
-		abort();
+	f->paths = checked_realloc(f->paths, (f->n + 1) * sizeof(*f->paths));
+	f->paths[f->n++] = checked_strdup(path);
 }
 
 static int by_name(const void *a, const void *b)

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/json_text.h"
 #include "sim/base/wrap.h"
 #include "sim/script/engine.h"
@@ -98,9 +99,7 @@ static int do_step(lua_State *L)
 		run->steps_total++;
 		return 0;
 	}
-	run->steps = realloc(run->steps, (run->steps_n + 1) * sizeof(*step));
-	if (!run->steps)
-		abort();
+	run->steps = checked_realloc(run->steps, (run->steps_n + 1) * sizeof(*step));
 	step = &run->steps[run->steps_n];
 	*step = (struct sim_step){ e->host ? sim_host_now(e->host) : 0, reflow(title),
 				   reflow(text) };

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "common/base/checked.h"
 #include "sdl/view/trace.h"
 #include "sim/host/host_private.h"
 #include "sim/host/process_types.h"
@@ -46,10 +47,8 @@ struct live_trace *live_trace_new(FILE *out, const struct sim_watch *next)
 	struct sdl_trace_options o = { .type = sim_type_of,
 				       .day_ns = SDL_TRACE_VIRTUAL_DAY_NS,
 				       .details = true };
-	struct live_trace *live = calloc(1, sizeof(*live));
+	struct live_trace *live = checked_calloc(1, sizeof(*live));
 
-	if (!live)
-		abort();
 	live->out = out;
 	live->next = next;
 	live->watch = (struct sim_watch){ on_stepped, live };

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/msg/messages.h"
 #include "common/msg/released.h"
 #include "sim/base/json_text.h"
@@ -19,9 +20,7 @@
 void engine_tell(struct sim_told **list, size_t *n, int64_t at_ns, const char *text,
 		 int64_t took_ns, int64_t budget_ns)
 {
-	*list = realloc(*list, (*n + 1) * sizeof(**list));
-	if (!*list)
-		abort();
+	*list = checked_realloc(*list, (*n + 1) * sizeof(**list));
 	(*list)[*n] = (struct sim_told){
 		.at_ns = at_ns, .text = strdup(text), .took_ns = took_ns, .budget_ns = budget_ns
 	};

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/wrap.h"
 #include "sim/host/fault/outside_cut.h"
 #include "sim/script/engine.h"
@@ -58,9 +59,7 @@ void engine_ask(struct engine *e, const char *what)
 	sim_wrap("  next: %s. What will happen, and what will the application see? (Enter) ", what);
 	for (int c = getchar(); c != '\n' && c != EOF;)
 		c = getchar();
-	e->pauses = realloc(e->pauses, (e->pauses_n + 1) * sizeof(*e->pauses));
-	if (!e->pauses)
-		abort();
+	e->pauses = checked_realloc(e->pauses, (e->pauses_n + 1) * sizeof(*e->pauses));
 	e->pauses[e->pauses_n++] = (struct engine_pause){ from_ns, sim_host_now(e->host) };
 }
 

@@ -42,10 +42,7 @@ struct sim_saw {
 
 static void *grown(void *list, size_t n, size_t size)
 {
-	list = realloc(list, (n + 1) * size);
-	if (!list)
-		abort();
-	return list;
+	return checked_realloc(list, (n + 1) * size);
 }
 
 /* ---- sorting ------------------------------------------------------------------------- */
@@ -82,10 +79,8 @@ static void add(struct stream *s, const struct told *like)
 {
 	s->told = grown(s->told, s->n, sizeof(*s->told));
 	s->told[s->n] = *like;
-	s->told[s->n].text = strdup(like->text);
-	s->told[s->n].line = strdup(like->line);
-	if (!s->told[s->n].text || !s->told[s->n].line)
-		abort();
+	s->told[s->n].text = checked_strdup(like->text);
+	s->told[s->n].line = checked_strdup(like->line);
 	s->n++;
 }
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/mutant.h"
 #include "common/base/shell_text.h"
 #include "common/db/db.h"
@@ -416,10 +417,8 @@ static void judge_clock(struct engine *e)
 /* One run on the host that the options name. bundle: leaves one. */
 static void run_once(struct sim_run *run, bool bundle)
 {
-	struct engine *e = malloc(sizeof(*e));
+	struct engine *e = checked_malloc(sizeof(*e));
 
-	if (!e)
-		abort();
 	forget(run);
 	engine_begin(e, run, ENGINE_RUN);
 	run->engine = e;

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/checked.h"
 #include "common/log/alarm.h"
 #include "common/msg/address.h"
 #include "sdl/view/fields.h"
@@ -46,9 +47,7 @@ static bool alarm_is(const struct wanted_step *step, const struct sim_event *eve
 	bool is;
 
 	snprintf(line, sizeof(line), "%.*s", (int)event->len, (const char *)event->bytes);
-	alarm = malloc(sizeof(*alarm));
-	if (!alarm)
-		abort();
+	alarm = checked_malloc(sizeof(*alarm));
 	is = alarm_parse(alarm, line) == 0 && !strcmp(alarm->name, step->name);
 	for (unsigned i = 0; is && i < step->fields_n; i++) {
 		const char *value = alarm_value(alarm, step->fields[i]);

@@ -519,15 +519,11 @@ static int do_transcript(lua_State *L)
 
 void transcript_open(struct engine *e)
 {
-	struct transcript *t = calloc(1, sizeof(*t));
+	struct transcript *t = checked_calloc(1, sizeof(*t));
 
-	if (!t)
-		abort();
 	for (const char *line = e->source; *line; line = next_line(line))
 		t->n++;
-	t->outputs = calloc(t->n + 1, sizeof(*t->outputs));
-	if (!t->outputs)
-		abort();
+	t->outputs = checked_calloc(t->n + 1, sizeof(*t->outputs));
 	e->transcript = t;
 	e->run->options.timing = MSG_TIMING_FORMAT_1; /* unless it states another */
 	lua_register(e->L, "transcript", do_transcript);

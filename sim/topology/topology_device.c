@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/e164.h"
 #include "sim/base/counted.h"
 #include "sim/base/data_check.h"
@@ -102,9 +103,8 @@ static struct sim_device *add_device(struct loader *l)
 	}
 	if (l->t->devices_n == l->devices_size) {
 		l->devices_size = l->devices_size ? l->devices_size * 2 : 32;
-		l->t->devices = realloc(l->t->devices, l->devices_size * sizeof(*l->t->devices));
-		if (!l->t->devices)
-			abort();
+		l->t->devices =
+			checked_realloc(l->t->devices, l->devices_size * sizeof(*l->t->devices));
 	}
 	return &l->t->devices[l->t->devices_n++];
 }

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/phone_model.h"
 #include "common/base/shell_text.h"
 #include "common/db/db_bulk.h"
@@ -136,9 +137,7 @@ struct sim_device *sim_reading_room(struct sim_reading *r)
 
 	if (t->devices_n == r->room) {
 		r->room = r->room ? r->room * 2 : 256;
-		t->devices = realloc(t->devices, r->room * sizeof(*t->devices));
-		if (!t->devices)
-			abort();
+		t->devices = checked_realloc(t->devices, r->room * sizeof(*t->devices));
 	}
 	return &t->devices[t->devices_n];
 }
@@ -171,9 +170,7 @@ static int keep_name(void *arg, const char *name)
 {
 	struct names *names = arg;
 
-	names->names = realloc(names->names, (names->n + 1) * sizeof(*names->names));
-	if (!names->names)
-		abort();
+	names->names = checked_realloc(names->names, (names->n + 1) * sizeof(*names->names));
 	names->names[names->n++] = kept(names->r, name);
 	return 0;
 }

@@ -12,6 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "common/db/db_bulk.h"
 #include "common/db/db_file.h"
 #include "common/db/db_phone_rights.h"
@@ -429,10 +430,8 @@ static int show(const struct report *r, const struct sim_up *up, struct sim_erro
 
 static struct supervisor *supervisor_new(const struct sim_up *up)
 {
-	struct supervisor *s = calloc(1, sizeof(*s));
+	struct supervisor *s = checked_calloc(1, sizeof(*s));
 
-	if (!s)
-		abort();
 	s->up = up;
 	s->owner = s->control = s->signals = s->dir.lock = s->dir.number = -1;
 	return s;

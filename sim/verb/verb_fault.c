@@ -205,9 +205,7 @@ int sim_do_at(struct sim_call *call)
 		return sim_fail(call->err, SIM_USAGE, "%s is down", p->name);
 	if (kills_itself(call, &words, p))
 		return crash_at(call, p, &place);
-	copy = strdup(fault);
-	if (!copy)
-		abort();
+	copy = checked_strdup(fault);
 	sim_host_note(call->host, FAULT_POINT, "%s %s %u: %s", p->name, call->args[1], place.nth,
 		      fault);
 	return sim_host_at(call->host, p, &place, strike, copy, call->err);

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
+
 char *web_to_utf8(const char *encoding, const char *prefix, const char *text, size_t *n)
 {
 	iconv_t converter = iconv_open("UTF-8", encoding);
@@ -15,9 +17,7 @@ char *web_to_utf8(const char *encoding, const char *prefix, const char *text, si
 
 	if ((intptr_t)converter == -1)
 		return NULL;
-	result = calloc(1, strlen(prefix) + room + 1);
-	if (!result)
-		abort();
+	result = checked_calloc(1, strlen(prefix) + room + 1);
 	out = stpcpy(result, prefix);
 	iconv(converter, &in, &left, &out, &room);
 	iconv_close(converter);

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
+
 #define BEHIND_MAX (8u << 20)
 #define PIECE	   16384
 
@@ -19,9 +21,7 @@ static struct told *told_new(const char *event, const char *data)
 
 	for (const char *p = data; (p = strchr(p, '\n')); p++)
 		lines++;
-	t = malloc(sizeof(*t) + size + lines * 6);
-	if (!t)
-		abort();
+	t = checked_malloc(sizeof(*t) + size + lines * 6);
 	to = t->bytes + sprintf(t->bytes, "event: %s\n", event);
 	while (lines--) {
 		size_t n = strcspn(data, "\n");
@@ -74,9 +74,7 @@ static void add(struct visit *v, struct told *t)
 		web_resume(v);
 		return;
 	}
-	link = calloc(1, sizeof(*link));
-	if (!link)
-		abort();
+	link = checked_calloc(1, sizeof(*link));
 	link->told = t;
 	t->refs++;
 	if (f->first)
@@ -133,10 +131,8 @@ void web_follow(const struct web_request *request, const char *channel)
 
 void web_follower_nudge(struct visit *v)
 {
-	struct told *t = malloc(sizeof(*t) + 3);
+	struct told *t = checked_malloc(sizeof(*t) + 3);
 
-	if (!t)
-		abort();
 	t->refs = 1;
 	t->n = 3;
 	memcpy(t->bytes, ":\n\n", 3);

@@ -16,6 +16,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
+
 #define SWEEP_NS     1000000000LL
 #define NUDGE_NS     15000000000LL
 #define DRAIN_MS     500
@@ -235,9 +237,7 @@ static bool take_body(struct visit *v, const char *bytes, size_t n)
 		v->refused = MHD_HTTP_CONTENT_TOO_LARGE;
 	if (v->refused)
 		return v->body_n <= PASSED_OVER * max;
-	v->body = realloc(v->body, v->body_n + 1);
-	if (!v->body)
-		abort();
+	v->body = checked_realloc(v->body, v->body_n + 1);
 	memcpy(v->body + before, bytes, n);
 	v->body[v->body_n] = '\0';
 	return true;

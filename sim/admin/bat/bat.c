@@ -7,12 +7,12 @@
 
 #include <sqlite3.h>
 
+#include "common/base/checked.h"
+
 struct bat *bat_new(void)
 {
-	struct bat *bat = calloc(1, sizeof(*bat));
+	struct bat *bat = checked_calloc(1, sizeof(*bat));
 
-	if (!bat)
-		abort();
 	bat->memory = sim_memory_new();
 	bat->input = json_pack("{s:[], s:[], s:[]}", "ignored_files", "ignored_columns", "remarks");
 	bat->progress = sim_progress_on(STDERR_FILENO);

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
+
 #define KNOWN_MAX 5000
 
 void people_end(struct people *people)
@@ -33,10 +35,8 @@ const char *people_name(const struct people *people, const char *number)
 
 static struct person *add(struct people *people, const char *number)
 {
-	struct person *p = calloc(1, sizeof(*p));
+	struct person *p = checked_calloc(1, sizeof(*p));
 
-	if (!p)
-		abort();
 	snprintf(p->number, sizeof(p->number), "%s", number);
 	HASH_ADD_STR(people->known, number, p);
 	return p;

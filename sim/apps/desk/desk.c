@@ -7,6 +7,7 @@
 
 #include <utlist.h>
 
+#include "common/base/checked.h"
 #include "common/base/cti_error.h"
 #include "sim/apps/desk/command.h"
 #include "sim/media/media.h"
@@ -229,10 +230,8 @@ static void tell_state(struct sim_desk *desk, struct cti *cti, const struct desk
 
 static struct desk_call *add_call(struct sim_desk *desk, struct cti *cti, const struct cti_event *e)
 {
-	struct desk_call *c = calloc(1, sizeof(*c));
+	struct desk_call *c = checked_calloc(1, sizeof(*c));
 
-	if (!c)
-		abort();
 	c->call = e->call;
 	c->line = add_line(desk, e);
 	c->state = CTI_UNKNOWN_CALL_STATE;
@@ -467,10 +466,8 @@ void sim_desk_other(struct sim_desk *desk, struct cti *cti, const struct sdl_sig
 
 void sim_desk_begin(struct sim_desk *desk)
 {
-	struct desk_history *history = calloc(1, sizeof(*history));
+	struct desk_history *history = checked_calloc(1, sizeof(*history));
 
-	if (!history)
-		abort();
 	*desk = (struct sim_desk){ 0 };
 	sim_desk_lasts(desk, history);
 	desk->own_history = true;
@@ -500,9 +497,8 @@ void sim_desk_open(struct sim_desk *desk, struct cti *cti, const struct sim_app_
 {
 	struct desk_device *d;
 
-	desk->devices = realloc(desk->devices, (desk->devices_n + 1) * sizeof(*desk->devices));
-	if (!desk->devices)
-		abort();
+	desk->devices =
+		checked_realloc(desk->devices, (desk->devices_n + 1) * sizeof(*desk->devices));
 	d = &desk->devices[desk->devices_n++];
 	snprintf(d->name, sizeof(d->name), "%s", device->name);
 	d->watched = device->media == CTI_WATCH;

@@ -7,6 +7,7 @@
 
 #include <utlist.h>
 
+#include "common/base/checked.h"
 #include "common/base/cti_error.h"
 #include "sim/apps/framework/book.h"
 #include "sim/apps/framework/commands.h"
@@ -398,19 +399,13 @@ const struct cti_app sim_app_callbacks = {
 
 static const char *copy(const char *text)
 {
-	char *own = strdup(text ? text : "");
-
-	if (!own)
-		abort();
-	return own;
+	return checked_strdup(text ? text : "");
 }
 
 struct sim_app *sim_app_new(const struct sim_app_options *options)
 {
-	struct sim_app *app = calloc(1, sizeof(*app));
+	struct sim_app *app = checked_calloc(1, sizeof(*app));
 
-	if (!app)
-		abort();
 	app->callbacks = sim_app_callbacks;
 	if (options->kind)
 		sim_app_begin(app, options);

@@ -6,13 +6,11 @@
 
 #include <utlist.h>
 
+#include "common/base/checked.h"
+
 static void *new_entry(size_t size)
 {
-	void *p = calloc(1, size);
-
-	if (!p)
-		abort();
-	return p;
+	return checked_calloc(1, size);
 }
 
 struct app_device *sim_app_book_device(const struct app_book *book, const char *name)

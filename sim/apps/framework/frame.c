@@ -9,6 +9,7 @@
 
 #include <utlist.h>
 
+#include "common/base/checked.h"
 #include "common/base/cti_error.h"
 #include "common/rtp/packet.h"
 #include "ctimanager/client/client.h"
@@ -52,9 +53,7 @@ static void note_lines(struct sim_app *app, const char *device, const struct cti
 	if (!k)
 		return;
 	free(k->lines);
-	k->lines = calloc(e->names_n + 1, sizeof(*k->lines));
-	if (!k->lines)
-		abort();
+	k->lines = checked_calloc(e->names_n + 1, sizeof(*k->lines));
 	for (k->lines_n = 0; k->lines_n < e->names_n; k->lines_n++)
 		snprintf(k->lines[k->lines_n], sizeof(*k->lines), "%s", e->names[k->lines_n]);
 }
@@ -90,9 +89,7 @@ void sim_app_open(struct cti *cti, const struct sim_app_device *device)
 
 	if (k)
 		return;
-	k = calloc(1, sizeof(*k));
-	if (!k)
-		abort();
+	k = checked_calloc(1, sizeof(*k));
 	snprintf(k->name, sizeof(k->name), "%s", device->name);
 	k->media = device->media;
 	k->one_of_many = device->one_of_many;
@@ -229,10 +226,9 @@ static void tell_asker(const struct cti *cti, const char *text)
 
 	if (!answer)
 		return;
-	copy = strdup(text);
-	answer->shown = realloc(answer->shown, (answer->n_shown + 1) * sizeof(*answer->shown));
-	if (!answer->shown || !copy)
-		abort();
+	copy = checked_strdup(text);
+	answer->shown =
+		checked_realloc(answer->shown, (answer->n_shown + 1) * sizeof(*answer->shown));
 	answer->shown[answer->n_shown++] = copy;
 }
 
@@ -496,9 +492,7 @@ void sim_app_begin(struct sim_app *app, const struct sim_app_options *options)
 	app->callbacks.on_start = on_start;
 	app->callbacks.on_event = on_event;
 	app->callbacks.on_timer = NULL;
-	app->callbacks.data = calloc(1, kind->data_size + 1);
-	if (!app->callbacks.data)
-		abort();
+	app->callbacks.data = checked_calloc(1, kind->data_size + 1);
 }
 
 void sim_app_end(struct sim_app *app)

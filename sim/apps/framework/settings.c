@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/apps/framework/kind.h"
 #include "sim/base/gate.h"
 #include "sim/base/nearest.h"
@@ -108,15 +109,6 @@ const void *sim_app_settings(const struct sim_app_kind *kind, struct sim_memory 
 	return sim_data_read(&r.d, read_settings, &r) == 0 ? r.settings : NULL;
 }
 
-static char *copy(const char *text)
-{
-	char *own = strdup(text);
-
-	if (!own)
-		abort();
-	return own;
-}
-
 bool sim_app_bundled(const char *name, const char *extension, char path[SIM_APP_PATH],
 		     struct sim_nearest *near)
 {
@@ -159,7 +151,7 @@ char *sim_app_file_find(const char *config, char path[SIM_APP_PATH], struct sim_
 
 	if (!strncmp(config, "return", 6)) {
 		snprintf(path, SIM_APP_PATH, INLINE_NAME);
-		return copy(config);
+		return checked_strdup(config);
 	}
 	if (sim_app_config_is_path(config) && sim_gate_read(path, config, err) < 0)
 		return NULL;

@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/cti_error.h"
 
 #define COMES_MS    5000       /* from the redirect to the call at the agent's phone, at most */
@@ -58,9 +59,7 @@ static char *record_of(const struct caller *c)
 
 	for (size_t i = 0; i < c->facts_n; i++)
 		size += strlen(c->facts[i].name) + strlen(c->facts[i].value) + strlen(", : ");
-	text = calloc(1, size);
-	if (!text)
-		abort();
+	text = checked_calloc(1, size);
 	for (size_t i = 0; i < c->facts_n; i++)
 		n += (size_t)snprintf(text + n, size - n, "%s%s: %s", i ? ", " : "",
 				      c->facts[i].name, c->facts[i].value);
@@ -298,9 +297,7 @@ void agents_begin(struct cti *cti, struct ivr *ivr)
 
 	for (size_t g = 0; g < f->groups_n; g++)
 		all += f->groups[g].phones_n;
-	ivr->agents = calloc(all + 1, sizeof(*ivr->agents));
-	if (!ivr->agents)
-		abort();
+	ivr->agents = checked_calloc(all + 1, sizeof(*ivr->agents));
 	for (size_t g = 0; g < f->groups_n; g++)
 		for (size_t i = 0; i < f->groups[g].phones_n; i++) {
 			struct sim_app_device phone = { .name = f->groups[g].phones[i],

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/cti_error.h"
 
 #define CALLMANAGER_DIED 508
@@ -29,10 +30,8 @@ struct caller *voice_caller(const struct voice *v, uint64_t call)
 
 static struct caller *add(struct voice *v, const struct cti_event *e)
 {
-	struct caller *c = calloc(1, sizeof(*c));
+	struct caller *c = checked_calloc(1, sizeof(*c));
 
-	if (!c)
-		abort();
 	c->call = e->call;
 	c->global_call = e->global_call;
 	snprintf(c->number, sizeof(c->number), "%s", *e->calling ? e->calling : "somebody");
@@ -60,15 +59,6 @@ void caller_timer(struct cti *cti, struct caller *c, int seconds)
 	cti_timer_start(cti, c->timer, (uint32_t)seconds * 1000);
 }
 
-static char *copy(const char *text)
-{
-	char *own = strdup(text);
-
-	if (!own)
-		abort();
-	return own;
-}
-
 void voice_know(struct caller *c, const char *name, const char *value, bool collected)
 {
 	size_t i = 0;
@@ -78,9 +68,9 @@ void voice_know(struct caller *c, const char *name, const char *value, bool coll
 	if (i == VOICE_FACTS_MAX)
 		return;
 	if (i == c->facts_n)
-		c->facts[c->facts_n++].name = copy(name);
+		c->facts[c->facts_n++].name = checked_strdup(name);
 	free(c->facts[i].value);
-	c->facts[i].value = copy(value);
+	c->facts[i].value = checked_strdup(value);
 	c->facts[i].collected = collected;
 }
 
@@ -494,9 +484,7 @@ void voice_begin(struct cti *cti, struct voice *v, const struct voice_file *file
 
 	v->file = file;
 	v->kind = kind;
-	v->ports = calloc(file->ports_n, sizeof(*v->ports));
-	if (!v->ports)
-		abort();
+	v->ports = checked_calloc(file->ports_n, sizeof(*v->ports));
 	sim_app_open(cti, &device);
 	for (size_t i = 0; i < file->ports_n; i++) {
 		snprintf(v->ports[i].name, sizeof(v->ports[i].name), "%s", file->ports[i]);

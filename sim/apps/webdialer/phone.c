@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "common/base/cause.h"
+#include "common/base/checked.h"
 #include "common/base/cti_error.h"
 
 #define AWAY_MS		2000 /* that a phone may be out of service before its user is told so */
@@ -47,11 +48,7 @@ struct wd_phone {
 
 static void *zeroed(size_t n, size_t size)
 {
-	void *p = calloc(n + 1, size);
-
-	if (!p)
-		abort();
-	return p;
+	return checked_calloc(n + 1, size);
 }
 
 static struct wd_phone *phone_of(const struct webdialer *wd, const char *name)

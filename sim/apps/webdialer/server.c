@@ -10,6 +10,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "common/base/checked.h"
 #include "common/sip/default_password.h"
 #include "sim/apps/framework/frame.h"
 #include "sim/base/json_text.h"
@@ -152,10 +153,8 @@ static void on_answer(void *desk, const WebdialerAnswer *m)
 
 static struct waiting *pass_on(struct server *s, const struct web_request *request, AppCommand *m)
 {
-	struct waiting *w = calloc(1, sizeof(*w));
+	struct waiting *w = checked_calloc(1, sizeof(*w));
 
-	if (!w)
-		abort();
 	w->number = ++s->last_number;
 	w->request = request->id;
 	HASH_ADD_INT(s->waiting, number, w);

@@ -13,6 +13,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/checked.h"
 #include "common/base/cti_error.h"
 #include "common/base/e164.h"
 #include "common/base/hash.h"
@@ -316,10 +317,8 @@ static bool too_many(const struct cti *cti)
 static struct wd_request *add_request(struct cti *cti, const AppCommand *m, enum wd_wish wish)
 {
 	struct webdialer *wd = wd_of(cti);
-	struct wd_request *r = calloc(1, sizeof(*r));
+	struct wd_request *r = checked_calloc(1, sizeof(*r));
 
-	if (!r)
-		abort();
 	r->number = ++wd->last_number;
 	r->wish = wish;
 	r->desk = m->desk;

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/checked.h"
+
 #define TEXT_MAX   2048 /* characters, if the schema gives no limit */
 #define DIGITS_MAX 9
 
@@ -48,10 +50,8 @@ int axl_finish(struct axl_work *w, int rc)
 
 void *axl_allocate(struct axl_work *w, size_t size)
 {
-	struct axl_block *block = calloc(1, sizeof(*block) + size);
+	struct axl_block *block = checked_calloc(1, sizeof(*block) + size);
 
-	if (!block)
-		abort();
 	block->next = w->blocks;
 	w->blocks = block;
 	return block->data;

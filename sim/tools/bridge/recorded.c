@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "common/msg/address.h"
 #include "ctimanager/client/client.h"
 #include "sdl/view/fields.h"
@@ -83,9 +84,7 @@ static void open_if_new(struct follower *f, const char *file)
 	record = sdl_record_attach(path);
 	if (!record)
 		return; /* still being created */
-	*end = calloc(1, sizeof(**end));
-	if (!*end)
-		abort();
+	*end = checked_calloc(1, sizeof(**end));
 	(*end)->record = record;
 	snprintf((*end)->file, sizeof((*end)->file), "%s", file);
 }

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/blank.h"
 #include "sim/base/json_text.h"
 #include "sim/tools/bridge/hosts.h"
@@ -560,9 +561,7 @@ void bridge_request(struct bridge *b, const char *text, size_t len)
 	} else if (!r) {
 		refuse(b, line, "there is no such request; rehome app-bridge --help lists them");
 	} else {
-		values = calloc(ARGS_MAX, sizeof(*values));
-		if (!values)
-			abort();
+		values = checked_calloc(ARGS_MAX, sizeof(*values));
 		if (read_values(b, line, r, values))
 			make(b, line, r, values);
 		free(values);

@@ -17,9 +17,7 @@ static int take(void *arg, const struct db_number *n)
 
 	if (!n->device[0])
 		return 0;
-	who->parties = realloc(who->parties, (who->n + 1) * sizeof(*who->parties));
-	if (!who->parties)
-		abort();
+	who->parties = checked_realloc(who->parties, (who->n + 1) * sizeof(*who->parties));
 	p = &who->parties[who->n++];
 	p->dn = checked_strdup(n->dn);
 	p->device = checked_strdup(n->device);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/shell_text.h"
 #include "sim/base/json_text.h"
 #include "sim/tools/console/rows.h"
@@ -78,10 +79,8 @@ struct pending {
 
 static struct pending *pending_new(struct console *c, uint64_t id, const char *event, char *line)
 {
-	struct pending *p = calloc(1, sizeof(*p));
+	struct pending *p = checked_calloc(1, sizeof(*p));
 
-	if (!p)
-		abort();
 	*p = (struct pending){ c, id, event, line, c->now.session, 0, c->now.stage->now_ns };
 	return p;
 }

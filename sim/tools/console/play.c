@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/state/film.h"
 
 struct play {
@@ -99,10 +100,8 @@ static void *live(void *arg)
 
 struct play *play_new(const char *path, const struct sim_lesson_taker *taker)
 {
-	struct play *p = calloc(1, sizeof(*p));
+	struct play *p = checked_calloc(1, sizeof(*p));
 
-	if (!p)
-		abort();
 	snprintf(p->path, sizeof(p->path), "%s", path);
 	p->watch = (struct sim_watch){ .stepped = stepped, .arg = p };
 	p->options = (struct sim_run_options){ .lesson = taker,

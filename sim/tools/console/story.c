@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/tools/console/play.h"
 #include "sim/base/json_text.h"
 #include "sim/tools/lesson/lesson.h"
@@ -96,10 +97,8 @@ int story_answer(struct story *s, size_t question, const char *words, struct sim
 int story_new(struct story **story, const char *name, bool lesson, struct sim_error *err)
 {
 	static const struct lesson_seat seat = { .hear = hear, .revealed = revealed };
-	struct story *s = calloc(1, sizeof(*s));
+	struct story *s = checked_calloc(1, sizeof(*s));
 
-	if (!s)
-		abort();
 	snprintf(s->path, sizeof(s->path), "%s", name);
 	s->student.seat = &seat;
 	s->student.arg = s;

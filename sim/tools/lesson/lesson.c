@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "common/base/shell_text.h"
 #include "sim/base/json_text.h"
 #include "sim/base/nearest.h"
@@ -391,9 +392,7 @@ int sim_lesson_command(struct sim_command *command, struct sim_error *err)
 		sim_output_protect(answers);
 	if (export && lesson_can_export(export, name ? name : "", err) < 0)
 		return err->status;
-	s = calloc(1, sizeof(*s));
-	if (!s)
-		abort();
+	s = checked_calloc(1, sizeof(*s));
 	s->solutions = sim_command_value(command, "solutions") != NULL;
 	result = lesson_sit(s, &at, answers, err) < 0 ? err->status : take(command, s, path, err);
 	lesson_stand(&at);

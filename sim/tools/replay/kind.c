@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "callmanager/base/callmanager.h"
+#include "common/base/checked.h"
 #include "common/msg/messages.h"
 #include "ctimanager/ctimanager.h"
 #include "sim/apps/framework/app.h"
@@ -13,11 +14,7 @@
 
 static void *zeroed(size_t size)
 {
-	void *p = calloc(1, size);
-
-	if (!p)
-		abort();
-	return p;
+	return checked_calloc(1, size);
 }
 
 /* The provider that it opened first is that of its command line. */

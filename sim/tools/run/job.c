@@ -13,6 +13,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "common/db/db.h"
 #include "common/db/db_recycle.h"
 #include "sim/base/json_text.h"
@@ -122,9 +123,7 @@ static void take(int *fd, char **text, size_t *n)
 			continue;
 		if (*n + (size_t)got > OUTPUT_MAX) /* the note takes the text over the limit */
 			got = stpcpy(bytes + got, note) - bytes;
-		*text = realloc(*text, *n + (size_t)got + 1);
-		if (!*text)
-			abort();
+		*text = checked_realloc(*text, *n + (size_t)got + 1);
 		memcpy(*text + *n, bytes, (size_t)got);
 		*n += (size_t)got;
 		(*text)[*n] = '\0';

@@ -84,9 +84,7 @@ static const char *skip_reason(const struct series *s, const struct sim_run *run
 
 void series_skip(struct series *s, const char *path, const char *reason)
 {
-	s->skips = realloc(s->skips, (s->skips_n + 1) * sizeof(*s->skips));
-	if (!s->skips)
-		abort();
+	s->skips = checked_realloc(s->skips, (s->skips_n + 1) * sizeof(*s->skips));
 	s->skips[s->skips_n++] = (struct series_skip){ checked_strdup(path), reason };
 }
 
@@ -107,10 +105,8 @@ static bool selected(const struct sim_run *run, const struct series_choice *choi
 static void look(struct series *s, const char *path, const struct series_choice *choice,
 		 struct tally *t, struct sim_error *err)
 {
-	struct sim_run *run = calloc(1, sizeof(*run));
+	struct sim_run *run = checked_calloc(1, sizeof(*run));
 
-	if (!run)
-		abort();
 	run->options.real = s->options.real && !sim_scenario_is_transcript(path);
 	run->options.allow_spawn = s->options.allow_spawn || s->parity; /* it is left out */
 	run->options.relay.on = s->options.relay.on || s->parity;
@@ -172,9 +168,7 @@ static void tell_apart(struct series *s, char *const *paths, size_t n)
 		if (same < 2)
 			continue;
 		title_of(item->path, &len);
-		item->bundle = strdup(item->path + strspn(item->path, "./"));
-		if (!item->bundle)
-			abort();
+		item->bundle = checked_strdup(item->path + strspn(item->path, "./"));
 		/* A transcript may lie beside a scenario of its name. */
 		dot = strrchr(item->bundle, '.');
 		if (dot)
@@ -198,9 +192,7 @@ static void nothing(const struct series_choice *choice, size_t found, struct sim
 /* Each path that is missing or has no scenario becomes an item with an input error. */
 static void list_bad_paths(struct series *s, const char *const *paths, size_t paths_n)
 {
-	s->items = calloc(paths_n + 1, sizeof(*s->items));
-	if (!s->items)
-		abort();
+	s->items = checked_calloc(paths_n + 1, sizeof(*s->items));
 	for (size_t i = 0; i < paths_n; i++) {
 		struct sim_error err;
 		char **found = NULL;
@@ -230,9 +222,7 @@ int series_select(struct series *s, const struct series_choice *choice, const ch
 		list_bad_paths(s, paths, paths_n);
 		return -1;
 	}
-	s->items = calloc(n + 1, sizeof(*s->items));
-	if (!s->items)
-		abort();
+	s->items = checked_calloc(n + 1, sizeof(*s->items));
 	for (size_t i = 0; i < n; i++)
 		look(s, found[i], choice, &t, err);
 	if (!t.invalid && !t.chosen && !t.skipped)

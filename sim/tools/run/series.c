@@ -8,6 +8,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "common/base/checked.h"
 #include "sim/base/json_text.h"
 
 #define LOOK_MS	 100	       /* what runs is shown that often */
@@ -56,9 +57,7 @@ static void keep_result(struct series *s, const struct series_result *r)
 {
 	if (s->results_n == s->results_size) {
 		s->results_size = s->results_size ? s->results_size * 2 : 64;
-		s->results = realloc(s->results, s->results_size * sizeof(*s->results));
-		if (!s->results)
-			abort();
+		s->results = checked_realloc(s->results, s->results_size * sizeof(*s->results));
 	}
 	s->results[s->results_n++] = *r;
 	s->count[r->verdict]++;
@@ -276,10 +275,8 @@ static int status_of(const struct series *s)
 
 int series_run(struct series *s, const volatile sig_atomic_t *interrupted)
 {
-	struct course *c = calloc(1, sizeof(*c));
+	struct course *c = checked_calloc(1, sizeof(*c));
 
-	if (!c)
-		abort();
 	c->s = s;
 	c->interrupted = interrupted;
 	s->began_ns = series_now();
