@@ -108,6 +108,12 @@ void explain_add(struct state_explanation *x, struct state_reason reason, const 
 		*last = memcpy(checked_malloc(sizeof(reason)), &reason, sizeof(reason));
 }
 
+void explain_unplugged(struct state_explanation *x, const char *name)
+{
+	STEP(UNPLUGGED, ADMINISTRATOR, -1, "%s is unplugged; 'plug' restores it.",
+	     x->names_peer ? name : "It");
+}
+
 void state_explanation_free(struct state_explanation *x)
 {
 	for (struct state_reason *next; x->reasons; x->reasons = next) {

@@ -167,8 +167,7 @@ void state_explain_gateway(struct state_explanation *x, const char *name)
 	g.site = sim_site_of_pool(t, g.is->pool, NULL);
 	sim_host_params(x->state->host, SIM_NODE_PHONES, &g.params);
 	if (sim_host_is_unplugged(x->state->host, g.is->name))
-		STEP(UNPLUGGED, ADMINISTRATOR, -1, "%s is unplugged; 'plug' restores it.",
-		     x->names_peer ? g.is->name : "It");
+		explain_unplugged(x, g.is->name);
 	else if (explain_failure(x, phones))
 		NEXT(SERVER, -1, "That program simulates the gateway.");
 	else if (boot_ns >= 0)

@@ -37,6 +37,8 @@ struct state_text explain_title(const struct state_explanation *x, const struct 
 /* "ccm1, ccm2" */
 struct state_text explain_nodes(const struct state_explanation *x, const uint8_t *nodes, size_t n);
 
+/* For a gateway or media resource. */
+void explain_unplugged(struct state_explanation *x, const char *name);
 /* These add the cause and return true if the program is not working, or if a party at that site, which
  * runs in `from` (NULL = outside the cluster), cannot use the server. */
 bool explain_failure(struct state_explanation *x, const struct state_program *p);

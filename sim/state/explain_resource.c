@@ -53,7 +53,7 @@ void explain_resource(struct state_explanation *x, const struct db_media_resourc
 		FACT("The %s %s is not registered, so new calls do not use it.",
 		     media_type(is->type, server)->noun, is->name);
 	if (sim_host_is_unplugged(host, is->name))
-		STEP(UNPLUGGED, ADMINISTRATOR, -1, "It is unplugged; 'plug' restores it.");
+		explain_unplugged(x, is->name);
 	else if (server && sim_host_power(host, server) != SIM_POWER_ON)
 		STEP(DOWN, SERVER, -1, "It runs on %s, which %s.", NODE(server),
 		     sim_host_power(host, server) == SIM_POWER_OFF ? "has no power" : "is booting");

@@ -85,6 +85,26 @@ START_TEST(why_gives_the_boot_time_of_a_gateway_and_no_unrelated_cause)
 }
 END_TEST
 
+START_TEST(the_story_of_a_call_names_each_unplugged_resource)
+{
+	up_with("phones = { { 'SEP000000001001', count = 2, dn = '1001' } }, media_resources = {"
+		" { 'MOH1', type = 'music', node = 'ccm1' },"
+		" { 'MOH2', type = 'music', node = 'ccm2' } },");
+	done(SIM_ON_CLUSTER, "unplug", "", "MOH1");
+	done(SIM_ON_CLUSTER, "unplug", "", "MOH2");
+	verbs_advance(200);
+	done(SIM_ON_PHONE, "call", "1001", "1002");
+	verbs_advance(1);
+	done(SIM_ON_PHONE, "answer", "1002", NULL);
+	verbs_advance(1);
+	done(SIM_ON_PHONE, "hold", "1001", NULL);
+	verbs_advance(1);
+	done(SIM_ON_CLUSTER, "why", "", "1002");
+	verb_explains("MOH1 is unplugged");
+	verb_explains("MOH2 is unplugged");
+}
+END_TEST
+
 START_TEST(why_tells_gateways_that_serve_a_router_from_those_that_are_off)
 {
 	up_with("sites = { far = { pools = { { 'p', srst = true } } } },"
@@ -524,6 +544,8 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(why_predicts_the_failover_of_phones_that_share_a_link, up_with_ivr,
 				verbs_down),
 		SUITE_CASE_WITH(why_names_a_second_cause_and_a_removed_node, up_with_ivr,
+				verbs_down),
+		SUITE_CASE_WITH(the_story_of_a_call_names_each_unplugged_resource, NULL,
 				verbs_down),
 		SUITE_CASE_WITH(why_names_the_cut_of_a_trunk, NULL, verbs_down),
 		SUITE_CASE_WITH(usr_07_why_says_that_a_change_of_group_awaits_a_reset, NULL,
