@@ -148,7 +148,8 @@ START_TEST(status_and_why_show_gateways_and_local_route_groups)
 {
 	ask("status", NULL);
 	shows(WEST " Full Service 0 ccm3");
-	shows("local in service ccm1, ccm2, ccm3 " HQ ", " WEST);
+	shows("local in service ccm1, ccm2, ccm3 Local (per device pool)");
+	shows("west-first in service ccm1, ccm2, ccm3 " WEST ", " HQ);
 	ask("why", "911");
 	verb_explains("rg-west (Local in pool west) ORDER         circular TRUNK         " WEST
 		      " SERVICE       Full Service");

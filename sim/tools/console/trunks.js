@@ -53,7 +53,7 @@ function trunkRows(trunk) {
 const routeListRow = list => el('tbody', {}, el('tr', { class: !list.in_service && 'grave' },
 	el('th', { scope: 'row' }, whyButton(list.name)),
 	el('td', {}, list.in_service ? 'in service' : 'out of service: ' + list.reason),
-	el('td', {}, list.nodes.join(', ')), el('td', {}, list.trunks.map(t => t.name).join(', '))));
+	el('td', {}, list.nodes.join(', ')), el('td', {}, list.choices.join(', '))));
 
 function drawTrunks() {
 	$('pane-trunks').replaceChildren(

@@ -249,6 +249,23 @@ static bool add_members(const struct cluster_state *view, const struct db_route_
 	return usable;
 }
 
+/* What one call can try. Of a local route group, it gets only the trunks of the caller's pool. */
+static json_t *choices_of(const struct sim_topology *t, const struct db_route_list *list)
+{
+	json_t *choices = json_array();
+
+	for (size_t i = 0; i < list->route_groups_n; i++) {
+		const struct db_route_group *g = sim_topology_route_group(t, list->route_groups[i]);
+
+		if (!g)
+			json_array_append_new(choices, json_sprintf("%s (per device pool)",
+								    list->route_groups[i]));
+		for (size_t k = 0; g && k < g->trunks_n; k++)
+			json_array_append_new(choices, sim_json_text(g->trunks[k]));
+	}
+	return choices;
+}
+
 json_t *sim_route_list_state(const struct cluster_state *view, const struct db_route_list *list)
 {
 	const struct sim_topology *t = topology_of(view);
@@ -278,9 +295,9 @@ json_t *sim_route_list_state(const struct cluster_state *view, const struct db_r
 		reason = "none of its trunks has service";
 	else
 		reason = "";
-	return json_pack("{s:o, s:b, s:s, s:o, s:o}", "name", sim_json_text(list->name),
-			 "in_service", !*reason, "reason", reason, "nodes", nodes, "trunks",
-			 trunks);
+	return json_pack("{s:o, s:b, s:s, s:o, s:o, s:o}", "name", sim_json_text(list->name),
+			 "in_service", !*reason, "reason", reason, "nodes", nodes, "trunks", trunks,
+			 "choices", choices_of(t, list));
 }
 
 /* ---- rehome status -------------------------------------------------------------------------- */
@@ -346,7 +363,7 @@ static void add_trunk(struct sim_table *table, const json_t *trunk)
 		sim_table_row(table, "\t\t\t%s\tfallback", at);
 }
 
-static void add_route_list(struct sim_table *table, const json_t *list)
+static void add_route_list(struct sim_table *table, const json_t *list, bool compared)
 {
 	const char *reason = sim_json_string(list, "reason");
 	char nodes[CELL_SIZE], trunks[CELL_SIZE];
@@ -354,7 +371,9 @@ static void add_route_list(struct sim_table *table, const json_t *list)
 	sim_table_row(table, "%s\t%s\t%s\t%s\t%s", sim_json_string(list, "name"),
 		      *reason ? "out of service" : "in service",
 		      joined(json_object_get(list, "nodes"), NULL, nodes),
-		      joined(json_object_get(list, "trunks"), "name", trunks), reason);
+		      compared ? joined(json_object_get(list, "trunks"), "name", trunks)
+			       : joined(json_object_get(list, "choices"), NULL, trunks),
+		      reason);
 }
 
 static void print_resources(const struct cluster_state *view, FILE *out)
@@ -416,7 +435,7 @@ void sim_trunks_print(const struct cluster_state *view, bool compared, FILE *out
 		for (size_t i = 0; i < t->route_lists_n; i++) {
 			json_t *list = sim_route_list_state(view, &t->route_lists[i]);
 
-			add_route_list(table, list);
+			add_route_list(table, list, compared);
 			json_decref(list);
 		}
 		fputc('\n', out);
