@@ -122,7 +122,8 @@ END_TEST
 
 #define KILL_CCM2 "c:kill 'ccm2' advance '1s' "
 #define ROUTES                                                                                     \
-	"2 phones still out of service; 1 trunk went out of service; 1 trunk lost a node; 1 hunt " \
+	"2 phones lost service (not yet restored); 1 trunk went out of service; 1 trunk lost a "   \
+	"node; 1 hunt "                                                                            \
 	"list went out of service"
 
 static const struct {
@@ -137,7 +138,8 @@ static const struct {
 	  "'CTIRP_5000' advance '1s' call('1001', '5000') "
 	  "c:kill 'app:ivr' c:phone('1007'):wait_for_state 'RINGING' c:phone('1007'):answer() "
 	  "c:phone('1001'):wait_for_state 'CONNECTED'",
-	  "1 route point still out of service; 1 provider still out of service; 1 call rerouted" },
+	  "1 route point lost service (not yet restored); 1 provider lost service (not yet "
+	  "restored); 1 call rerouted" },
 };
 
 START_TEST(an_effect_line_counts_new_calls_and_routes)

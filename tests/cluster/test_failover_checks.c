@@ -239,7 +239,8 @@ static const struct {
 	  "c:phone('1002'):wait_for_state 'IDLE' advance '1s'",
 	  "kill ccm1: 8 phones moved to ccm2; 1 call dropped|", NULL },
 	{ IVR "local call = c:talk('1002', '6001') c:kill 'app:ivr' " DROPPED,
-	  "kill app:ivr: 1 port still out of service; 1 provider still out of service; 1 call "
+	  "kill app:ivr: 1 port lost service (not yet restored); 1 provider lost service (not yet "
+	  "restored); 1 call "
 	  "dropped|",
 	  NULL },
 	{ THREE

@@ -239,11 +239,11 @@ static const struct {
 	size_t column;
 	const char *title, *finding, *says, *half_fix, *fix;
 } losses[] = {
-	{ "a", 0, "2 phones at main cannot call inside", "group-of-one", "no CallManager serves",
+	{ "a", 0, "2 phones at main cannot call inside", "group-of-one", "caller is out of service",
 	  NULL, "s/one = { 'a' }/one = { 'a', 'b' }/" },
 	{ "gateway g1", 1, "4 phones at 2 sites cannot call 911", "emergency-call-lost",
 	  "to 911 would fail", NULL, "s/trunks = { 'g1' }/trunks = { 'g1', 'g2' }/" },
-	{ "WAN of west", 1, "west cannot call 911", "site-without-srst", "no CallManager serves",
+	{ "WAN of west", 1, "west cannot call 911", "site-without-srst", "caller is out of service",
 	  "s/pools = { 'west' }/pools = { { 'west', srst = true } }/", "s/'9.!'/'911'/" },
 	{ "application ivr", 2, "4 phones at 2 sites cannot call ivr", "no-failure-forward",
 	  "to 5000 would fail", NULL, "s/dn = '5000'/&, cfna = '2002', cfof = '2002'/" },

@@ -270,7 +270,7 @@ static void show_stale(const struct sim_call *call, FILE *out)
 static void show_effects(const struct sim_call *call)
 {
 	struct effects *all = effects_of(call->host, false);
-	json_t *list = effects_json(all, 0);
+	json_t *list = effects_json(all, 0, call->compared);
 
 	if (call->args[ARG_JSON]) {
 		sim_json_print(call->out,

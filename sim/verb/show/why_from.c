@@ -132,8 +132,9 @@ static int tell_stranded(struct sim_why *w, const struct question *q)
 	json_object_set_new(w->json, "story", sim_why_story_json(NULL, &c));
 	sim_why_followed(w, REACH_END, NULL);
 	sim_why_say(w, "A call from %s to %s would fail%s.", q->caller.name, q->number,
-		    served ? " before it reaches a CallManager"
-			   : ", because no CallManager serves the caller");
+		    served		? " before it reaches a CallManager"
+		    : q->call->compared ? ", because no CallManager serves the caller"
+					: ", because the caller is out of service");
 	if (served)
 		sim_why_now(w, sim_why_present(w, suspects));
 	json_decref(suspects);

@@ -49,7 +49,7 @@ hangup "1007"
 c:phone("1007"):unplug()
 predict("7001", "1001", "offered", "end", "would be offered to 2002 after", "is unplugged")
 predict("1007", "5000", "unknown", "callmanager", "is unplugged")
-predict("1001", "1007", "failed", "end", "no CallManager serves the caller")
+predict("1001", "1007", "failed", "end", "because the caller is out of service")
 c:unplug "gw"
 advance "5m"
 predict("8100", "1001", "failed", "end", "gw is unplugged")

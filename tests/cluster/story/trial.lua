@@ -36,4 +36,4 @@ advance "1s"
 try("7001", "1001", "Sales is out of service", "due to 'kill ccm2'", "rehome start")
 try("7000", "1001", "The Not Available hunt option of the line group Agents is 'stop'")
 try("912125550100", "1001", "no link to ccm2, one of the nodes of the trunk main", "the trunk spare")
-try("1001", "1006", "no CallManager serves the caller", "ccm2 was killed")
+try("1001", "1006", "because the caller is out of service", "ccm2 was killed")
