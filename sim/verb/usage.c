@@ -16,6 +16,11 @@ const char *sim_arg_short(const struct sim_arg *arg)
 	return strcmp(arg->name, "command") == 0 ? "-c" : NULL;
 }
 
+const char *sim_arg_title(const struct sim_arg *arg)
+{
+	return arg->type == SIM_ARG_DEVICE ? "device" : arg->name;
+}
+
 static void put_upper(struct sdl_text *text, const char *name)
 {
 	for (; *name; name++)
@@ -48,7 +53,7 @@ static const char *value_name(const struct sim_arg *option)
 static void put_arg(struct sdl_text *text, const struct sim_arg *arg)
 {
 	if (arg->use < SIM_OPTION) {
-		put_upper(text, arg->name);
+		put_upper(text, sim_arg_title(arg));
 		return;
 	}
 	sdl_text_put(text, "--%s", sim_hyphenated(arg->name).text);

@@ -221,7 +221,7 @@ int sim_verb_check(const struct sim_verb *verb, const char *const *args,
 
 		if (!args[i] && verb->args[i].use == SIM_NEEDED) {
 			sim_blame(err, verb->name, "%s: %s is missing", verb->name,
-				  verb->args[i].name);
+				  sim_arg_title(&verb->args[i]));
 			return sim_usage_append(verb, "usage: ", err);
 		}
 		if (args[i] &&

@@ -220,6 +220,7 @@ START_TEST(a_fault_at_a_signal_is_a_verb_that_strikes_with_its_arguments)
 		      { "kill ccm1 callmanager now", "unexpected argument 'now'" },
 		      { "kill ccm1 --gently", "there is no option '--gently'" },
 		      { "cut ccm1", "b is missing" },
+		      { "unplug", "device is missing; usage: unplug DEVICE" },
 		      { "cut ccm1 app:other", "there is no target" },
 		      { "slow ccm1 ccm2 soon", "not a time" },
 		      { "skew ccm1 2", "not a rate" } };
