@@ -40,7 +40,7 @@ static void explain(struct engine *e, const char *subject, const struct sim_chec
 	if (rest != said)
 		sdl_text_put(&out, "\n  (The beginning is left out.)");
 	for (char *line; (line = strtok_r(rest, "\n", &rest));)
-		sdl_text_put(&out, "\n  %s", line);
+		sdl_text_put(&out, "\n%s%s", strcmp(line, SIM_WHY_STORY_HEADING) ? "  " : "", line);
 	free(said);
 }
 

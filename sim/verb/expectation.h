@@ -87,6 +87,9 @@ struct sim_checked {
 /* Returns false if the check is about no call. */
 bool sim_expectation_checked(const struct sim_expectation *x, struct sim_checked *checked);
 
+/* The line between the explanation of a name and the story of a checked call. */
+#define SIM_WHY_STORY_HEADING "story of the call:"
+
 struct sim_why_query {
 	const char *name;		   /* "": only the checked call */
 	const char *from;		   /* may be NULL */

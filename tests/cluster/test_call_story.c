@@ -99,6 +99,9 @@ static const struct {
 	{ "c:outside('spare', { respond = 'answer' }) "
 	  "c:talk('1001', '912125550100', { gateway = 'main' }, within '3m')",
 	  "but the call left through spare as 12125550100" },
+	{ "c:outside('spare', { respond = 'answer' }) "
+	  "c:talk('1001', '912125550100', { gateway = 'main' }, within '3m')",
+	  "\nstory of the call:\n  1001 called 912125550100" },
 	/* The end of a long story is kept. */
 	{ "c:talk('1001', '1007') for _ = 1, 90 do c:phone('1007'):hold() advance '50ms' "
 	  "c:phone('1007'):resume() advance '50ms' end c:phone('1007'):unplug() "

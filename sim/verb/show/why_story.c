@@ -308,6 +308,14 @@ static void explain_caller(struct sim_why *w, const char *caller)
 	state_destroy(&state);
 }
 
+/* Without a heading, the story would seem to be about the subject. */
+static void tell_checked(struct sim_why *w, const struct call *c)
+{
+	if (*w->name)
+		sim_why_say(w, SIM_WHY_STORY_HEADING);
+	sim_why_story(w, c, NULL);
+}
+
 void sim_why_checked_call(struct sim_why *w, const struct sim_checked *checked)
 {
 	const struct calls *all = effects_state(effects_of(w->call->host, false))->calls;
@@ -326,10 +334,10 @@ void sim_why_checked_call(struct sim_why *w, const struct sim_checked *checked)
 		return;
 	}
 	if (c && own != w->told && (checked->caller || !call_is_over(c) || own == all->made))
-		sim_why_story(w, c, NULL);
+		tell_checked(w, c);
 	/* The call that the subject was waiting for may never have reached it. */
 	newest = calls_numbered(all, all->made);
 	if (newest && !checked->caller && !newest->trial && newest->number != own &&
 	    (!newest->answered || went_wrong(newest)))
-		sim_why_story(w, newest, NULL);
+		tell_checked(w, newest);
 }
