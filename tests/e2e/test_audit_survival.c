@@ -299,6 +299,7 @@ START_TEST(branches_fold_into_one_row_and_few_cells_have_tests)
 	audit_assert(audit_element(table, "rows", "label", "WAN of 200 sites"), "cells",
 		     "[{'result':'lost','word':'That site'}]");
 	audit_assert(audit_element(table, "rows", "label", "a, b"), "failures", "[0,1,2,3,4,5]");
+	ck_assert_ptr_nonnull(strstr(audit_text(table, "note"), "rows include 4 failures of only"));
 	AUDIT_EACH (f, table, "failures")
 		tests +=
 			*audit_text(json_array_get(json_object_get(f, "cells"), 0), "test") != '\0';

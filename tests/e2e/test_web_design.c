@@ -110,6 +110,7 @@ START_TEST(three_sites_are_built_from_nothing_and_keep_their_emergency_calls)
 		add("gateway", sites[i], "-gw2");
 	}
 	browser_shows("!" LOSES_EMERGENCY_CALLS " && survival.audit.sites.length === 3");
+	says(TABLE, "rows include 4 failures of only a CallManager or CTIManager");
 	download("#download-design", "my-design.lua");
 	has_the_native_table("my-design.lua");
 }

@@ -68,9 +68,13 @@ function trendsOf({ survival: table, sites }, before) {
 }
 
 // A node stands for its programs.
+function namedOf(failures) {
+	const nodes = failures.filter(({ kind }) => kind === 'node');
+	return failures.filter(({ name }) => !nodes.some(node => name.startsWith(node.name + ':')));
+}
+
 function labelOf(failures) {
-	const nodes = failures.filter(({ kind }) => kind === 'node'), isImplied = ({ name }) => nodes.some(node => name.startsWith(node.name + ':'));
-	const labels = failures.filter(failure => !isImplied(failure)).map(failure => failure.label);
+	const labels = namedOf(failures).map(failure => failure.label);
 	return labels.length > 1 && labels.join().length > ROW_LABEL_MAX ? `${labels[0]} and ${labels.length - 1} more` : labels.join(', ');
 }
 
@@ -215,10 +219,13 @@ function drawSurvival() {
 	const { audit } = survival, stale = isStale(), table = audit?.survival, found = findSelected(), box = $('survival');
 	const focus = box.contains(document.activeElement) && document.activeElement.dataset.focus, scroll = $('results')?.scrollTop;
 	const absent = table?.abilities.length ? table.absent.map(kind => ABSENT_WORDS[kind]) : [];
+	const unnamed = survival.rows.reduce((n, { failures }) => n + failures.length - namedOf(failures).length, 0);
 	survival.selected = found && survival.selected;
 	box.classList.toggle('stale', stale);
 	box.replaceChildren(design.exercise ? drawExercise() : '', el('header', {}, drawHeading(table), changesButton()), el('div', { id: 'results' }, el('div', { class: 'current', inert: stale },
-		table?.abilities.length > 0 && [drawTable(table), el('details', { class: 'hint' }, el('summary', {}, SYMBOL_LEGEND), ROW_LEGEND)],
+		table?.abilities.length > 0 && [drawTable(table),
+			unnamed > 0 && el('p', { class: 'hint' }, `The servers\u2019 rows include ${plural(unnamed, 'failure')} of only a CallManager or CTIManager.`),
+			el('details', { class: 'hint' }, el('summary', {}, SYMBOL_LEGEND), ROW_LEGEND)],
 		absent.length > 0 && !design.exercise && el('p', { class: 'hint' }, `The dial plan has no ${absent.join(' or ')}. A gateway adds them.`),
 		table?.omitted?.length > 0 && el('p', { class: 'hint' }, `These applications have no column: ${listOf(table.omitted)}.`),
 		audit && !hidesAnswers() && drawFindings(audit).flat()), designNotes()), found ? el('footer', { class: 'current', inert: stale }, drawSelected(found)) : '');

@@ -86,6 +86,7 @@ struct table {
 	int tests, survived, not_checked;
 	json_t *by_failure;	/* the indexes of findings, by the name of a failure or "" */
 	size_t *visited, visit; /* by site */
+	size_t unnamed;		/* failures of programs that their node's label stands for */
 };
 
 static const struct audit_site *site_of(const struct audit_failure *f)
@@ -402,6 +403,8 @@ static int add_failure(struct table *t, const struct audit_failure *f, struct si
 	t->not_checked += !lost && doubt;
 	if (!audit_has(row->nodes, node))
 		json_array_append(row->labels, label);
+	else
+		t->unnamed++;
 	row->nodes |= f->nodes;
 	json_array_append_new(row->failures,
 			      json_integer((json_int_t)audit_size(t->json, "failures")));
@@ -439,10 +442,14 @@ static json_t *row_json(struct audit *a, struct row *row)
 }
 
 /* Explains the symbols, and says what the table does not show. */
-static json_t *note(struct audit *a, const json_t *table)
+static json_t *note(struct audit *a, const json_t *table, size_t unnamed)
 {
 	const char *text = "\u2713 works, \u25d0 reduced, \u2717 lost, \u2013 not checked.";
 
+	if (unnamed)
+		text = audit_format(
+			a, "%s The servers' rows include %s of only a CallManager or CTIManager.",
+			text, audit_count(a, unnamed, "failure"));
 	AUDIT_EACH (kind, table, "absent")
 		text = audit_format(a, "%s No %s number was found.", text,
 				    strcmp(json_string_value(kind), "out") ? "emergency"
@@ -506,7 +513,7 @@ int audit_add_survival(struct audit *a, json_t *result, const char *directory,
 			     audit_size(t.json, "failures"),
 			     t.not_checked ? audit_format(a, "; %d not checked", t.not_checked)
 					   : ""));
-	json_object_set_new(t.json, "note", note(a, t.json));
+	json_object_set_new(t.json, "note", note(a, t.json, t.unnamed));
 	json_object_set_new(result, "survival", t.json);
 	return rc;
 }
