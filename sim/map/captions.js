@@ -97,6 +97,13 @@ function callIdAt(film, device, t) {
 	return calls.values[lastAtMost(calls.times, t)]?.at(-1)?.gci;
 }
 
+// The last two steps. Their texts only say "the call", so a call that meets an obstacle is named first.
+function stepSentences(steps) {
+	const told = [...new Map(steps.map(step => [step.text, step])).values()].slice(-2);
+	const named = told.map(step => step.obstacle && step.calling && step.dialed && `${step.calling} called ${step.dialed}.`);
+	return [...new Set(told.flatMap((step, i) => [named[i] || [], step.text].flat()))].join(' ');
+}
+
 // In the order of a caption. Each gets the event's words: `who` for its subjects, verb() to agree with them, and
 // the titles of `node`, `from` and `app`.
 const SENTENCES = {
@@ -110,7 +117,7 @@ const SENTENCES = {
 	connects: e => `${e.who} ${e.verb('connect')} to the CTIManager on ${e.node}`,
 	switches: e => `${e.who} ${e.verb('switches', 'switch')} to the CTIManager on ${e.node}`,
 	givenUp: e => `the CTIManager on ${e.node} hears nothing from ${e.who}, and gives it up`,
-	callStep: e => [...new Set(e.subjects.map(step => step.text))].slice(-2).join(' '),
+	callStep: e => stepSentences(e.subjects),
 	dropped: e => `the call of ${e.who} is dropped`,
 	preserved: e => `${e.who} ${e.verb('lose')} ${e.node}, but the call goes on`,
 	hangsUp: e => `the call ends for ${e.who}`,

@@ -34,7 +34,8 @@
  *	                                       peer}],
  *	                                       failure: {outcome, why}}
  *	["event", application]                {event, request, device, dn, node, cause, error, ...}
- *	["event", ""]                         a step of a call: {gci, device, number, text, obstacle}
+ *	["event", ""]                         a step of a call: {gci, device, number, text, obstacle,
+ *	                                      calling, dialed}; dialed is "" after the answer
  *	["wait", name of a thing]             {awaits, brief, until, actor}
  *	["fault", name, a, b]                 {on, wording, detail, end, label, properties}
  *	["mark", "story" or "line"]           what sim_film_mark() got, or a fault with "role",

@@ -188,10 +188,12 @@ void film_on_call(void *arg, const struct call_event *event)
 	if (step && f->devices_n <= FILM_SMALL_MAX && is_notable(c, step) &&
 	    (text = sentence(f, c, step))) {
 		film_event(f, "",
-			   json_pack("{s:o, s:o, s:o, s:o, s:b}", "gci", gci_json(c), "device",
-				     sim_json_text(step->note->device), "number",
+			   json_pack("{s:o, s:o, s:o, s:o, s:b, s:o, s:o}", "gci", gci_json(c),
+				     "device", sim_json_text(step->note->device), "number",
 				     sim_json_text(step->note->number), "text", text, "obstacle",
-				     call_step_is_obstacle(step)));
+				     call_step_is_obstacle(step), "calling",
+				     sim_json_text(c->calling), "dialed",
+				     sim_json_text(c->answered ? "" : c->dialed)));
 		film_blame(f, step->cause);
 	}
 }

@@ -56,6 +56,19 @@ START_TEST(a_node_says_that_it_reaches_no_directory_server)
 }
 END_TEST
 
+START_TEST(a_caption_names_the_call_that_meets_an_obstacle)
+{
+	const char *captions = "film.beats.map(beat => caption(film, beat, 0).effect).join('|')";
+	char path[PATH_MAX + 50];
+
+	snprintf(path, sizeof(path), "%s/sim/browser/disasters/gateway-failure.lua",
+		 console_page_root);
+	open_report_of(path, 1, "");
+	has(captions, "|2003 called 912125550123. The gateway boston-gw could not carry the call");
+	has(captions, "|2004 called 911. The gateway boston-gw could not carry the call");
+}
+END_TEST
+
 /* ---- fitting ---- */
 
 static void fits(int width, int height, int least_percent, const char *faults)
@@ -298,6 +311,7 @@ int main(int argc, char **argv)
 #define CASE(t) SUITE_CASE_WITH(t, console_page_set_up, console_page_tear_down)
 	const struct suite_case cases[] = {
 		CASE(a_node_says_that_it_reaches_no_directory_server),
+		CASE(a_caption_names_the_call_that_meets_an_obstacle),
 		CASE(the_example_company_fits_a_laptop_and_fills_a_projector),
 		CASE(among_many_sites_each_fault_stays_in_view),
 		CASE(generated_clusters_are_laid_out_cleanly_at_three_widths),
