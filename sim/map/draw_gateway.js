@@ -1,5 +1,5 @@
 // Draws gateways and trunks, their stems to the public network, and the parties that they reach there.
-/* global el, symbol, boxAt, middleOf, classes, plural, capital, fillSlots, restPart, putDevice, callsOf, callWords, TEXT */
+/* global el, symbol, boxAt, middleOf, classes, plural, capital, withoutDomain, fillSlots, restPart, putDevice, callsOf, callWords, TEXT */
 /* exported drawGateways, drawSea */
 const PARTY_SIZE = 26, SEA_NAME_WIDTH = 118;
 
@@ -19,11 +19,21 @@ function drawOutsideParty(map, site, device, legs, slot) {
 	map.parts.put(key, box, attributes, el('i', {}, symbol(emergency ? 'siren' : 'person')), name && el('b', {}, name));
 }
 
-// Makes a box as wide as the title needs, and gives it a stem. Returns { box, name }.
-function placeGateway(map, site, title, slot, stemLook) {
+// Titles for less and less room. After its name come whole words from either end that no other gateway of the site has there.
+// One without such words, like "Boston-gw" beside "Boston-gw-backup", gets its type.
+function gatewayTitles(site, device) {
+	const name = withoutDomain(device.name), others = site.gateways.flatMap(({ thing }) => thing === device ? [] : withoutDomain(thing.name));
+	const gaps = [...name.matchAll(/[-_ @]/g)].map(gap => gap.index), isGeneric = words => /^(gw|gateway|trunk|)$/i.test(words);
+	const ends = gaps.map(i => name.slice(i + 1)).filter(end => !isGeneric(end) && !others.some(other => other.endsWith(end)));
+	const starts = gaps.map(i => name.slice(0, i)).filter(start => !isGeneric(start) && !others.some(other => other.startsWith(start)));
+	const own = [...ends, ...starts.reverse()];
+	return [name, ...own.length ? own : gaps.length ? [capital(device.type)] : []];
+}
+
+// Makes a box as wide as the first title that fits needs, and gives it a stem. Returns { box, name }.
+function placeGateway(map, site, titles, slot, stemLook) {
 	const { ruler, layout: { sea, trench } } = map, { x } = middleOf(slot);
-	const ownPart = title.toLowerCase().startsWith(site.name.toLowerCase().replaceAll(' ', '-') + '-') && title.slice(site.name.length + 1);
-	const name = ruler.firstOrFit([title, ownPart || title], slot.w - 42, TEXT.strong);
+	const name = ruler.firstOrFit(titles, slot.w - 42, TEXT.strong);
 	const width = Math.min(Math.max(ruler.width(name, TEXT.strong), 52) + 44, slot.w);
 	const box = boxAt(x - width / 2, slot.y, width, slot.h);
 	const below = site.main && trench ? [{ x, y: trench.y }, trench, { x: trench.x, y: sea.y }] : [{ x, y: sea.y }];
@@ -46,8 +56,8 @@ function stemLookOf(place, legs) {
 
 function drawGateway(map, site, item, slot, tagKey) {
 	const { thing: device, place } = item, legs = callsOf(map.film, device);
-	const title = site.gateways.length === 1 && !map.asked.includes(device) ? capital(device.type) : map.wording.short(device);
-	const { box, name } = placeGateway(map, site, title, slot, stemLookOf(place, legs));
+	const titles = site.gateways.length === 1 && !map.asked.includes(device) ? [capital(device.type)] : gatewayTitles(site, device);
+	const { box, name } = placeGateway(map, site, titles, slot, stemLookOf(place, legs));
 	const icon = el('i', {}, symbol(place.look === 'off' ? 'cross' : device.type));
 	putDevice(map, device, place, box, { class: 'gateway' }, icon, el('b', {}, name));
 	map.anchors.set(device, { box, gateway: item });
@@ -59,7 +69,7 @@ function drawGateway(map, site, item, slot, tagKey) {
 
 function drawOtherGateways(map, site, { items }, slot, tagKey) {
 	const noun = items.length < site.gateways.length ? 'more' : 'gateways', troubled = items.filter(item => item.urgency).length;
-	const { box, name } = placeGateway(map, site, `${items.length} ${noun}`, slot, 'stem');
+	const { box, name } = placeGateway(map, site, [`${items.length} ${noun}`], slot, 'stem');
 	const part = restPart(map, 'More gateways and trunks', items);
 	map.parts.put('gateways ' + site.name, box, { class: 'gateway', part }, el('b', {}, name));
 	if (troubled)

@@ -1,7 +1,7 @@
 // How the map writes names and times.
 /* global plural, listOf */
-/* exported capital, ROLE_NAMES, deviceLabel, abridged, shortLabels, devicesTitle, nodeTitle, serverTitle, programTitle, programLabel, clockOf,
-   countdown, duration */
+/* exported capital, ROLE_NAMES, deviceLabel, withoutDomain, abridged, shortLabels, devicesTitle, nodeTitle, serverTitle, programTitle,
+   programLabel, clockOf, countdown, duration */
 const ROLE_NAMES = { callmanager: 'CallManager', ctimanager: 'CTIManager' };
 const LABEL_MAX = 7, HOST_MAX = 16; // characters of a number and of a node's name
 

@@ -107,6 +107,34 @@ START_TEST(the_example_company_fits_a_laptop_and_fills_a_projector)
 }
 END_TEST
 
+static const struct {
+	const char *names, *titles;
+} gateway_names[] = {
+	{ "'Branch-gw', 'Branch-gw-backup'",
+	  "Branch-gw Gateway, Branch-gw-backup gw-backup backup" },
+	{ "'east-gw', 'west-gw'", "east-gw east, west-gw west" },
+	{ "'Headquarters-gw-backup', 'gw1'",
+	  "Headquarters-gw-backup gw-backup backup Headquarters-gw Headquarters, gw1" },
+};
+
+START_TEST(a_gateway_name_is_shortened_to_whole_words_that_tell_it_apart)
+{
+	char topology[400];
+
+	snprintf(topology, sizeof(topology),
+		 "local g = {} for i, name in ipairs { %s } do "
+		 "g[i] = { name, protocol = 'MGCP', pool = 'p' } end return { nodes = { 'a' }, "
+		 "groups = { g = { 'a' } }, pools = { p = 'g' }, gateways = g }",
+		 gateway_names[_i].names);
+	rehome_write("lab.lua", topology);
+	open_report("cluster 'lab.lua' advance '1s'");
+	ck_assert_str_eq(browser_ask("film.present('device').map((device, _, all) => gatewayTitles("
+				     "{ gateways: all.map(thing => ({ thing })) }, device).join(' "
+				     "')).sort().join(', ')"),
+			 gateway_names[_i].titles);
+}
+END_TEST
+
 START_TEST(among_many_sites_each_fault_stays_in_view)
 {
 	open_report("local c = cluster [[ local t = { nodes = { 'a', 'b' }, groups = { g = { 'a', "
@@ -313,6 +341,9 @@ int main(int argc, char **argv)
 		CASE(a_node_says_that_it_reaches_no_directory_server),
 		CASE(a_caption_names_the_call_that_meets_an_obstacle),
 		CASE(the_example_company_fits_a_laptop_and_fills_a_projector),
+		{ "a_gateway_name_is_shortened_to_whole_words_that_tell_it_apart",
+		  a_gateway_name_is_shortened_to_whole_words_that_tell_it_apart,
+		  console_page_set_up, console_page_tear_down, .loop_to = 3 },
 		CASE(among_many_sites_each_fault_stays_in_view),
 		CASE(generated_clusters_are_laid_out_cleanly_at_three_widths),
 		CASE(a_pool_has_one_block_for_each_state_and_a_pulse_stops_at_a_torn_link),
