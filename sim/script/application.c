@@ -328,6 +328,18 @@ static int existing_app(lua_State *L, const char *name)
 		     t->name, name, sim_nearest_says(&near));
 }
 
+static void check_user(lua_State *L, const struct sim_app_spec *spec)
+{
+	const struct sim_topology *t = engine_topology(engine_of(L));
+	struct sim_nearest near;
+
+	if (spec->user && !spec->password && !sim_topology_user(t, spec->user))
+		engine_blame(L, spec->user,
+			     "there is no user '%s' in %s (give a password to attempt the login "
+			     "anyway)%s",
+			     spec->user, t->name, sim_nearest_user(&near, t, spec->user));
+}
+
 int engine_new_app(lua_State *L)
 {
 	static const char *const known[] = { "user",   "password", "ctimanagers", "heartbeat",
@@ -337,7 +349,6 @@ int engine_new_app(lua_State *L)
 	struct engine *e = engine_of(L);
 	const char *names[10];
 	struct sim_app_spec spec = { .ctimanagers = names };
-	struct sim_nearest near;
 	const char *heartbeat;
 	char what[100];
 
@@ -366,12 +377,7 @@ int engine_new_app(lua_State *L)
 	spec.ctimanagers_n = read_managers(L, 3, names);
 	if (!spec.user)
 		spec.user = spec.name;
-	if (!sim_topology_user(engine_topology(e), spec.user) && !spec.password)
-		engine_blame(L, spec.user,
-			     "there is no user '%s' in %s (give a password to attempt the login "
-			     "anyway)%s",
-			     spec.user, engine_topology(e)->name,
-			     sim_nearest_user(&near, engine_topology(e), spec.user));
+	check_user(L, &spec);
 	engine_add_app(L, spec.name);
 	snprintf(what, sizeof(what), "start application %s", spec.name);
 	return start(L, &spec, 3, what);
@@ -531,7 +537,6 @@ int engine_spawn(lua_State *L)
 	struct engine *e = engine_of(L);
 	struct spawning *s;
 	struct sim_app_spec spec = { 0 };
-	struct sim_nearest near;
 	char what[400];
 
 	if (!lua_istable(L, 2) || lua_gettop(L) != 2)
@@ -549,12 +554,7 @@ int engine_spawn(lua_State *L)
 	spec.site = read_site(L, 2, spec.name);
 	spec.user = engine_option_text(L, 2, "user");
 	spec.password = engine_option_text(L, 2, "password");
-	if (spec.user && !spec.password && !sim_topology_user(engine_topology(e), spec.user))
-		engine_blame(L, spec.user,
-			     "there is no user '%s' in %s (give a password to attempt the login "
-			     "anyway)%s",
-			     spec.user, engine_topology(e)->name,
-			     sim_nearest_user(&near, engine_topology(e), spec.user));
+	check_user(L, &spec);
 	if (lua_getfield(L, 2, "ctimanagers") == LUA_TNIL)
 		spec.ctimanagers_n = all_managers(engine_topology(e), s->managers);
 	else

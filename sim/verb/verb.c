@@ -81,6 +81,14 @@ int sim_verb_option(const struct sim_verb *verb, const char *text, size_t n)
 	return -1;
 }
 
+const char *sim_call_value(const struct sim_call *call, const char *name)
+{
+	for (unsigned i = 0; i < sim_verb_args(call->verb); i++)
+		if (!strcmp(call->verb->args[i].name, name))
+			return call->args[i];
+	return NULL;
+}
+
 const char *sim_call_wording(const struct sim_call *call, const char *plain, const char *released)
 {
 	return call->interactive ? plain : released;

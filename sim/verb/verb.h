@@ -157,6 +157,8 @@ const struct sim_verb *sim_verb(enum sim_subject subject, const char *name);
 unsigned sim_verb_args(const struct sim_verb *verb);
 /* The index of the option named by n bytes of text, in either spelling, or -1. */
 int sim_verb_option(const struct sim_verb *verb, const char *text, size_t n);
+/* The argument with that name, or NULL if it was not given or the verb has none. */
+const char *sim_call_value(const struct sim_call *call, const char *name);
 /* Scenarios and format 1 transcripts can match errors, so they keep the first release's wording.
  * Returns `plain` for an interactive call, and `released` otherwise. */
 const char *sim_call_wording(const struct sim_call *call, const char *plain, const char *released);

@@ -29,18 +29,10 @@
 #define PATIENT_NS  5000000000LL
 #define FILE_NS	    20000000000LL
 
-static const char *value(const struct sim_call *call, const char *name)
-{
-	for (unsigned i = 0; i < sim_verb_args(call->verb); i++)
-		if (!strcmp(call->verb->args[i].name, name))
-			return call->args[i];
-	return NULL;
-}
-
 /* The generated messages take texts that are not const; they are only read. */
 static char *text(const struct sim_call *call, const char *name)
 {
-	return (char *)(uintptr_t)value(call, name);
+	return (char *)(uintptr_t)sim_call_value(call, name);
 }
 
 /* ---- what came of a command ---------------------------------------------------------- */
@@ -86,7 +78,7 @@ static int command(struct sim_call *call, uint8_t type, uint16_t number, const v
 {
 	struct answer a = { .call = call };
 	bool patient = call->patient && number == SIG_AppCommand;
-	int64_t wait_ns = patient ? PATIENT_NS : value(call, "file") ? FILE_NS : ANSWER_NS;
+	int64_t wait_ns = patient ? PATIENT_NS : sim_call_value(call, "file") ? FILE_NS : ANSWER_NS;
 	int result;
 
 	sim_task_lock(call->program, call->verb); /* a result names nothing but its command */
@@ -114,7 +106,8 @@ static int command(struct sim_call *call, uint8_t type, uint16_t number, const v
 static int check_line(const struct sim_call *call)
 {
 	struct db *db = sim_host_options(call->host)->db;
-	unsigned long line = value(call, "line") ? strtoul(value(call, "line"), NULL, 10) : 0;
+	unsigned long line =
+		sim_call_value(call, "line") ? strtoul(sim_call_value(call, "line"), NULL, 10) : 0;
 	struct db_error unread;
 	struct db_device d;
 	char there[200] = "";
@@ -136,7 +129,7 @@ static int check_line(const struct sim_call *call)
 /* The arguments of play, record and audio. */
 static int read_audio(const struct sim_call *call, PhoneCommand *m, char path[PATH_MAX])
 {
-	const char *file = value(call, "file"), *tone = value(call, "tone");
+	const char *file = sim_call_value(call, "file"), *tone = sim_call_value(call, "tone");
 	const unsigned long hz = tone ? strtoul(tone, NULL, 10) : 0;
 
 	if (file && tone)
@@ -152,7 +145,7 @@ static int read_audio(const struct sim_call *call, PhoneCommand *m, char path[PA
 	m->file = file ? path : NULL;
 	m->has_tone_hz = tone != NULL;
 	m->tone_hz = (uint32_t)hz;
-	m->has_reset = m->reset = value(call, "reset") != NULL;
+	m->has_reset = m->reset = sim_call_value(call, "reset") != NULL;
 	return 0;
 }
 
@@ -189,8 +182,8 @@ int sim_do_phone(struct sim_call *call)
 	m.number = text(call, "number");
 	if (call->verb->run == sim_do_outside)
 		m.number = (char *)call->args[0];
-	m.has_line = value(call, "line") != NULL;
-	m.line = m.has_line ? (uint32_t)strtoul(value(call, "line"), NULL, 10) : 0;
+	m.has_line = sim_call_value(call, "line") != NULL;
+	m.line = m.has_line ? (uint32_t)strtoul(sim_call_value(call, "line"), NULL, 10) : 0;
 	if (call->verb == sim_verb(SIM_ON_PHONE, "show") && call->interactive && !call->compared)
 		for (m.node_names = names; m.n_node_names < t->nodes_n; m.n_node_names++)
 			names[m.n_node_names] = (char *)(uintptr_t)t->nodes[m.n_node_names].name;
@@ -206,8 +199,8 @@ int sim_do_phone(struct sim_call *call)
 static bool media_of(const struct sim_call *call, MediaRegistration *media)
 {
 	const struct sim_topology *t = sim_host_options(call->host)->topology;
-	const struct sim_device *d = sim_topology_device(t, value(call, "device"));
-	const char *said = value(call, "media");
+	const struct sim_device *d = sim_topology_device(t, sim_call_value(call, "device"));
+	const char *said = sim_call_value(call, "media");
 
 	if (!said)
 		said = !d || d->kind == SIM_PHONE ? "watch"
@@ -246,14 +239,14 @@ int sim_do_app(struct sim_call *call)
 	m.has_address_css = m.address_css = css && !strcmp(css, "address");
 	m.original_called = text(call, "original_called");
 	m.has_reset_original_called = m.reset_original_called =
-		value(call, "reset_original_called") != NULL;
+		sim_call_value(call, "reset_original_called") != NULL;
 	m.user = text(call, "user");
 	m.password = text(call, "password");
 	m.key = text(call, "key");
 	m.partition = text(call, "partition");
 	if (!strcmp(call->verb->name, "open") || !strcmp(call->verb->name, "register"))
 		m.has_media = media_of(call, &m.media);
-	m.has_auto_accept = m.auto_accept = value(call, "auto_accept") != NULL;
+	m.has_auto_accept = m.auto_accept = sim_call_value(call, "auto_accept") != NULL;
 	m.has_patient = m.patient = call->patient;
 	return command(call, APP_CTI_APPLICATION, SIG_AppCommand, &m);
 }
@@ -388,16 +381,16 @@ static int check_names(const struct sim_call *call, const struct sim_app_spec *s
 int sim_do_start_app(struct sim_call *call)
 {
 	const char *names[10];
-	const char *list = value(call, "ctimanagers");
+	const char *list = sim_call_value(call, "ctimanagers");
 	char *own = list ? strdup(list) : NULL;
-	struct sim_app_spec spec = { .name = value(call, "name"),
-				     .user = value(call, "user"),
-				     .password = value(call, "password"),
-				     .instance = value(call, "instance"),
-				     .kind = value(call, "kind"),
-				     .key = value(call, "key"),
-				     .config = value(call, "config"),
-				     .clock = value(call, "clock"),
+	struct sim_app_spec spec = { .name = sim_call_value(call, "name"),
+				     .user = sim_call_value(call, "user"),
+				     .password = sim_call_value(call, "password"),
+				     .instance = sim_call_value(call, "instance"),
+				     .kind = sim_call_value(call, "kind"),
+				     .key = sim_call_value(call, "key"),
+				     .config = sim_call_value(call, "config"),
+				     .clock = sim_call_value(call, "clock"),
 				     .ctimanagers = names };
 	int64_t begun = sim_host_now(call->host);
 	struct sim_program *p;
@@ -436,19 +429,20 @@ int sim_do_start_app(struct sim_call *call)
 
 int sim_do_spawn(struct sim_call *call)
 {
-	const char *directory = value(call, "directory"), *list = value(call, "ctimanagers");
+	const char *directory = sim_call_value(call, "directory"),
+		   *list = sim_call_value(call, "ctimanagers");
 	const char *argv[] = { "/bin/sh",
 			       "-c",
 			       "cd -- \"$1\" && exec /bin/sh -c \"$2\"",
 			       "sh",
 			       directory ? directory : ".",
-			       value(call, "command"),
+			       sim_call_value(call, "command"),
 			       NULL };
 	const char *names[10];
 	char *own = list ? strdup(list) : NULL;
-	struct sim_app_spec spec = { .name = value(call, "name"),
-				     .user = value(call, "user"),
-				     .password = value(call, "password"),
+	struct sim_app_spec spec = { .name = sim_call_value(call, "name"),
+				     .user = sim_call_value(call, "user"),
+				     .password = sim_call_value(call, "password"),
 				     .command = argv,
 				     .ctimanagers = names };
 	struct sim_program *p;

@@ -8,14 +8,6 @@
 #include "sim/host/login.h"
 #include "sim/state/state.h"
 
-static const char *value(const struct sim_call *call, const char *name)
-{
-	for (unsigned i = 0; i < sim_verb_args(call->verb); i++)
-		if (!strcmp(call->verb->args[i].name, name))
-			return call->args[i];
-	return NULL;
-}
-
 /* Where the phone believes that it is registered, or 0. */
 static uint8_t registered_at(struct sim_call *call)
 {
@@ -43,14 +35,15 @@ int sim_do_login(struct sim_call *call)
 {
 	const struct sim_topology *t = sim_host_options(call->host)->topology;
 	const bool hunt = *call->verb->name == 'h', in = strstr(call->verb->name, "login");
-	const char *node = value(call, "node"), *duration = value(call, "duration");
+	const char *node = sim_call_value(call, "node"),
+		   *duration = sim_call_value(call, "duration");
 	struct sim_login_request r = {
 		.action = hunt ? (in ? SIM_HUNT_LOG_IN : SIM_HUNT_LOG_OUT)
 			  : in ? SIM_LOG_IN
 			       : SIM_LOG_OUT,
 		.phone = call->subject,
-		.user = value(call, "user"),
-		.profile = value(call, "profile"),
+		.user = sim_call_value(call, "user"),
+		.profile = sim_call_value(call, "profile"),
 		.duration_s = duration ? (sim_time_parse(duration) + 999999999) / 1000000000 : 0,
 		.node = (uint8_t)(node ? sim_topology_node(t, node) : 0),
 	};
@@ -64,7 +57,7 @@ int sim_do_login(struct sim_call *call)
 		r.registered = registered_at(call);
 	result = sim_login(call->host, &r);
 	sim_login_describe(call->host, result, text, sizeof(text));
-	if (value(call, "json"))
+	if (sim_call_value(call, "json"))
 		fprintf(call->out, "{\"code\":%d,\"text\":\"%s\"}\n", result->code,
 			sim_login_text(result->code));
 	else if (result->code)
