@@ -36,11 +36,14 @@ static void close_connection(const struct manage *m, struct manage_connection *c
 static int use_file(const struct manage *m, struct manage_connection *c, const char *file,
 		    struct db_error *err)
 {
-	struct manage_connection opened = { .db = m->options.db };
-	int rc;
-
 	if (c->db && !strcmp(c->file, file) && !db_is_replaced(c->db, file))
 		return 0;
+
+	struct manage_connection opened = {
+		.db = m->options.db
+	}; /* too large to clear for nothing */
+	int rc;
+
 	if (!opened.db) {
 		rc = db_open(&opened.db, file, DB_READ_WRITE, err);
 		if (rc)
