@@ -419,8 +419,10 @@ void sim_trunks_print(const struct cluster_state *view, bool compared, FILE *out
 		for (size_t i = 0; i < t->gateways_n; i++) {
 			json_t *gateway = sim_gateway_state(view, &t->gateways[i]);
 
-			if (compared)
+			if (compared) {
 				json_object_del(gateway, "at");
+				json_object_del(gateway, "srst_only");
+			}
 			add_trunk(table, gateway);
 			json_decref(gateway);
 		}

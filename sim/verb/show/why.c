@@ -310,7 +310,7 @@ static bool why_device(struct sim_why *w)
 		known |= is_party(p);
 	if (!known)
 		return false;
-	x = (struct state_explanation){ .state = w->state };
+	x = (struct state_explanation){ .state = w->state, .compared = w->call->compared };
 	if (w->terse && !state_next(w->state, NULL, w->name, ROLE_RESOURCE))
 		sim_why_terse_device(w);
 	else

@@ -165,7 +165,8 @@ json_t *sim_why_present(struct sim_why *w, const json_t *suspects)
 	x.state = state_read(w->call->host, n == 1 ? json_object_iter_key(json_object_iter(names))
 					    : n	   ? NULL
 						   : "-");
-	x.names_peer = !w->call->compared;
+	x.compared = w->call->compared;
+	x.names_peer = !x.compared;
 	explain_nodes(&x, nodes);
 	json_object_foreach(names, name, unread)
 		explain_culprit(w, &x, name, json_is_true(json_object_get(suspects, "srst")));
