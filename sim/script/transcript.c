@@ -1,5 +1,6 @@
 #include "sim/script/transcript.h"
 
+#include <jansson.h>
 #include <lauxlib.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -440,6 +441,51 @@ static const char *next_nonblank_line(const char *line)
 	return line;
 }
 
+/* Whether actual is the same as expected, except that its objects may have more keys. */
+static bool extends(json_t *actual, json_t *expected)
+{
+	bool same = actual && json_typeof(actual) == json_typeof(expected) &&
+		    json_array_size(actual) == json_array_size(expected);
+	const char *key;
+	json_t *value;
+
+	if (!json_is_object(expected) && !json_is_array(expected))
+		return json_equal(actual, expected);
+	json_object_foreach(expected, key, value)
+	{
+		same = same && extends(json_object_get(actual, key), value);
+	}
+	for (size_t i = 0; i < json_array_size(expected); i++)
+		same = same && extends(json_array_get(actual, i), json_array_get(expected, i));
+	return same;
+}
+
+/* Reads a JSON document that fills its lines, and moves *text to its end. NULL if there is none. */
+static json_t *read_document(const char **text)
+{
+	json_error_t error;
+	json_t *document = json_loads(*text, JSON_DISABLE_EOF_CHECK, &error);
+
+	if (document && !trimmed_length(*text += error.position))
+		return document;
+	json_decref(document);
+	return NULL;
+}
+
+/* Moves both past their JSON documents if those agree. A later release may have added keys. */
+static bool skip_same_json(const char **want, const char **output)
+{
+	const char *want_end = *want, *output_end = *output;
+	json_auto_t *actual = read_document(&output_end);
+	json_auto_t *expected = actual ? read_document(&want_end) : NULL;
+
+	if (!expected || !extends(actual, expected))
+		return false;
+	*want = want_end;
+	*output = output_end;
+	return true;
+}
+
 static void compare(lua_State *L, const char *line, const char *output)
 {
 	const char *want = next_nonblank_line(line);
@@ -449,7 +495,7 @@ static void compare(lua_State *L, const char *line, const char *output)
 		bool is = expected_line(want);
 		size_t k = is ? line_length(want) : 0;
 
-		if (!is || !same_line(want, output))
+		if (!is || (!skip_same_json(&want, &output) && !same_line(want, output)))
 			engine_raise(L, SIM_FAILED,
 				     "the output differs; use --rewrite to accept it\nexpected: "
 				     "%.*s\nactual:   %.*s",
@@ -497,9 +543,7 @@ static int do_transcript(lua_State *L)
 	t->begun = true;
 	if (e->mode == ENGINE_CHECK)
 		return 0;
-	out = open_memstream(&output, &size);
-	if (!out)
-		abort();
+	out = checked_memstream(&output, &size);
 	if (has)
 		run(e, &c, out);
 	if (!strcmp(words.word[0], "cluster")) {

@@ -72,6 +72,33 @@ START_TEST(what_comes_of_each_line_is_written_below_it_and_compared_from_then_on
 }
 END_TEST
 
+START_TEST(json_output_may_only_have_more_keys)
+{
+	static const struct {
+		const char *expected;
+		int status;
+	} cases[] = {
+		{ "{\"effects\": [{\"fault\": \"kill ccm1\"}]}", 0 },
+		{ "{\r\n  \"effects\": [{}]\r\n  } \r", 0 },
+		{ "{\"effects\": [{\"fault\": \"kill ccm2\"}]}", 1 },
+		{ "{\"effects\": [{\"cause\": null}]}", 1 },
+		{ "{\"effects\": []}", 1 },
+		{ "{\"effects\": [{}, {}]}", 1 },
+		{ "{\"effects\": {}}", 1 },
+		{ "{} and more", 1 },
+		{ "{}\n  {}", 1 },
+	};
+
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		snprintf(text, sizeof(text),
+			 "> cluster three-nodes\n> kill ccm1\n> status --effects --json\n  %s\n",
+			 cases[i].expected);
+		write_it(text);
+		ck_assert_msg(run_it("") == cases[i].status, "%s\n%s", text, rehome_output);
+	}
+}
+END_TEST
+
 START_TEST(the_transcript_of_the_manual_passes_as_it_stands)
 {
 	FILE *f = fopen("docs/reference/transcripts.md", "re");
@@ -265,6 +292,7 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		CASE(what_comes_of_each_line_is_written_below_it_and_compared_from_then_on),
+		CASE(json_output_may_only_have_more_keys),
 		CASE(the_transcript_of_the_manual_passes_as_it_stands),
 		CASE(what_a_verb_shows_and_refuses_is_part_of_it),
 		CASE(a_transcript_is_checked_before_anything_starts),
