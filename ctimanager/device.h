@@ -135,6 +135,8 @@ struct pending {
 enum member_turn { TURN_NONE, TURN_ASKED, TURN_HELD };
 struct member {
 	struct sdl_pid link; /* its CmLink, once that has answered */
+	uint64_t phone; /* a phone: its process there, as the member told last; 0 = not there */
+	uint32_t ip;	/* a phone: its address, as the member told last */
 	uint8_t node;
 	bool in_service;
 	bool met;	/* it has been in service since this program began */
@@ -143,14 +145,12 @@ struct member {
 	bool no_rehome; /* it has refused the device since it came into service */
 	bool for_line;	/* with no_rehome: it refused only a line */
 	bool interest;	/* a phone: it knows that we want to hear of it */
-	uint32_t ip;	/* a phone: its address, as the member told last */
-	uint64_t phone; /* a phone: its process there, as the member told last; 0 = not there */
 	bool closing;	/* a close is not answered yet */
 	uint8_t turn;	/* enum member_turn */
 	bool may_have;	/* an open was on its way there when the device left, and may succeed */
-	bool newer;	/* it may know of a change that was made after the configuration was read */
-	bool full;	/* it refused for lack of room */
-	bool retried;	/* it was asked again in this round after refusing */
+	bool newer : 1; /* it may know of a change that was made after the configuration was read */
+	bool full : 1;	/* it refused for lack of room */
+	bool retried : 1; /* it was asked again in this round after refusing */
 };
 
 /* Ordered by size: there are tens of thousands. */

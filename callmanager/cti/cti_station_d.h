@@ -23,11 +23,11 @@ enum {
 struct cti_station_d {
 	struct cm_station station;
 	struct cm_openers openers;
-	uint8_t target; /* node to move to when idle, 0 = none */
 	int ordered; /* to register anew when idle: enum cause of UNREG; 0 = nobody has said so */
 	OutOfServiceCause cause;
 	int64_t reopened_ns; /* when it last got an opener after it had none; 0 = never */
 	uint64_t settings;   /* the hash of the lines in the last open; 0 = none yet */
+	uint8_t target;	     /* node to move to when idle, 0 = none */
 	bool vacant;
 	bool open_saved; /* while it is leaving */
 };
