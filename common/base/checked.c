@@ -20,6 +20,9 @@ void *checked_malloc(size_t size)
 
 void *checked_calloc(size_t n, size_t size)
 {
+	/* Before 2.41, glibc's calloc bypasses the cache of the blocks that were freed last. */
+	if (n == 1 && size && size <= 1024)
+		return memset(checked_malloc(size), 0, size);
 	return check(calloc(n, size), n && size);
 }
 
