@@ -5,14 +5,7 @@
 #include <string.h>
 #include <utlist.h>
 
-static void *must_calloc(size_t size)
-{
-	void *p = calloc(1, size);
-
-	if (!p)
-		abort();
-	return p;
-}
+#include "common/base/checked.h"
 
 /* Each kind of entry begins with its handle or seq. */
 static struct roster_key key_of_handle(const void *row)
@@ -65,7 +58,7 @@ void ctim_provider_add_call(struct provider *p, struct ctim_provider_line *l, ui
 
 	if (c)
 		ctim_provider_remove_call(p, c);
-	c = must_calloc(sizeof(*c));
+	c = checked_calloc(1, sizeof(*c));
 	c->handle = handle;
 	c->line = l;
 	roster_add(&by_handle, &p->calls, &c);
@@ -88,7 +81,7 @@ void ctim_provider_forget_ended(struct provider *p, struct ctim_provider_device 
 struct ctim_provider_line *ctim_provider_add_line(struct provider *p, uint8_t node,
 						  struct ctim_provider_device *d)
 {
-	struct ctim_provider_line *l = must_calloc(sizeof(*l));
+	struct ctim_provider_line *l = checked_calloc(1, sizeof(*l));
 
 	l->handle = new_handle(p, node);
 	l->device = d;
@@ -121,7 +114,7 @@ struct ctim_provider_device *ctim_provider_add_device(struct provider *p, uint8_
 {
 	size_t length = strlen(name) + 1;
 	struct ctim_provider_device *d =
-		must_calloc(offsetof(struct ctim_provider_device, name) + length);
+		checked_calloc(1, offsetof(struct ctim_provider_device, name) + length);
 
 	memcpy(d->name, name, length);
 	d->handle = new_handle(p, node);
@@ -166,7 +159,7 @@ bool ctim_provider_add_pending(struct provider *p, uint32_t seq, enum provider_r
 
 	if (ctim_provider_pending(p, seq))
 		return false;
-	r = must_calloc(sizeof(*r));
+	r = checked_calloc(1, sizeof(*r));
 	r->seq = seq;
 	r->kind = kind;
 	r->device = d;

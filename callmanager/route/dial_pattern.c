@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
+
 #define DIGITS 0x3ffu /* 0 to 9 in CM_PATTERN_KEYS */
 
 static uint32_t bit_of(char key)
@@ -252,13 +254,6 @@ struct cm_trie_node {
 	struct cm_pattern_element element;
 };
 
-static void *must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
-}
-
 static struct cm_trie_node *child_of(struct cm_trie_node **children, struct cm_pattern_element e)
 {
 	struct cm_trie_node *node;
@@ -267,7 +262,7 @@ static struct cm_trie_node *child_of(struct cm_trie_node **children, struct cm_p
 		if (node->element.set == e.set && node->element.many == e.many &&
 		    node->element.optional == e.optional)
 			return node;
-	node = must(calloc(1, sizeof *node));
+	node = checked_calloc(1, sizeof *node);
 	node->element = e;
 	node->sibling = *children;
 	*children = node;
@@ -286,7 +281,7 @@ bool cm_trie_add(struct cm_trie *t, const char *text, void *what)
 		node = child_of(children, p.element[i]);
 		children = &node->child;
 	}
-	thing = must(calloc(1, sizeof *thing));
+	thing = checked_calloc(1, sizeof *thing);
 	thing->what = what;
 	thing->next = node->things;
 	node->things = thing;

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
+
 static struct roster_key key_of_device(const void *row)
 {
 	const struct place *const *place = row;
@@ -16,16 +18,9 @@ static struct roster_key key_of_device(const void *row)
 
 static const struct roster_kind by_name = { sizeof(struct place *), key_of_device };
 
-void *registry_must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
-}
-
 struct cm_registry *cm_registry_new(uint8_t node)
 {
-	struct cm_registry *r = registry_must(calloc(1, sizeof *r));
+	struct cm_registry *r = checked_calloc(1, sizeof *r);
 
 	r->node = node;
 	return r;
@@ -86,8 +81,7 @@ static struct place *place_new(uint8_t node, const DaRegistration *d)
 {
 	size_t lines_n = d->n_line < UINT16_MAX ? d->n_line : UINT16_MAX;
 	size_t name_size = strlen(d->device) + 1;
-	struct place *p =
-		registry_must(calloc(1, sizeof *p + lines_n * sizeof p->lines[0] + name_size));
+	struct place *p = checked_calloc(1, sizeof *p + lines_n * sizeof p->lines[0] + name_size);
 
 	p->is.device = memcpy(&p->lines[lines_n], d->device, name_size);
 	p->is.node = node;
@@ -248,8 +242,8 @@ static void own(const struct cm_registry *r, struct place *p,
 		void (*each)(void *arg, DaRegistration *d), void *arg)
 {
 	DaRegistration d = DA_REGISTRATION__INIT;
-	DaLine *line = registry_must(calloc(p->is.lines_n + 1u, sizeof *line));
-	DaLine **at = registry_must(calloc(p->is.lines_n + 1u, sizeof *at));
+	DaLine *line = checked_calloc(p->is.lines_n + 1u, sizeof *line);
+	DaLine **at = checked_calloc(p->is.lines_n + 1u, sizeof *at);
 	uint32_t group[3];
 
 	for (uint16_t i = 0; i < p->is.lines_n; i++) {

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/same_text.h"
 
 static struct roster_key key_of_number(const void *row)
@@ -49,7 +50,7 @@ static const char *set(const char *text)
 
 static char *copy(const char *text)
 {
-	return set(text) ? registry_must(strdup(text)) : NULL;
+	return set(text) ? checked_strdup(text) : NULL;
 }
 
 /* ---- partitions and spaces ------------------------------------------------------------------ */
@@ -72,17 +73,17 @@ static uint16_t partition_get(struct cm_registry *r, const char *name)
 		return known->id;
 	if (r->partitions_n == UINT16_MAX)
 		abort();
-	p = registry_must(calloc(1, offsetof(struct partition, name) + size));
+	p = checked_calloc(1, offsetof(struct partition, name) + size);
 	memcpy(p->name, name, size);
 	p->id = r->partitions_n ? r->partitions_n : 1;
 	r->partitions_n = (uint16_t)(p->id + 1);
 	roster_add(&by_partition, &r->partitions, &p);
-	r->by_id = registry_must(realloc(r->by_id, r->partitions_n * sizeof(struct partition *)));
-	r->turns = registry_must(realloc(r->turns, r->partitions_n * sizeof *r->turns));
-	r->ranks = registry_must(realloc(r->ranks, r->partitions_n * sizeof *r->ranks));
-	r->reached = registry_must(realloc(r->reached, r->partitions_n * sizeof *r->reached));
+	r->by_id = checked_realloc(r->by_id, r->partitions_n * sizeof(struct partition *));
+	r->turns = checked_realloc(r->turns, r->partitions_n * sizeof *r->turns);
+	r->ranks = checked_realloc(r->ranks, r->partitions_n * sizeof *r->ranks);
+	r->reached = checked_realloc(r->reached, r->partitions_n * sizeof *r->reached);
 	if (p->id == 1) {
-		r->by_id[0] = registry_must(calloc(1, offsetof(struct partition, name) + 1));
+		r->by_id[0] = checked_calloc(1, offsetof(struct partition, name) + 1);
 		r->turns[0] = 0;
 	}
 	r->by_id[p->id] = p;
@@ -120,15 +121,15 @@ void cm_registry_load_space(struct cm_registry *r, const SearchSpaceConfig *conf
 	struct space *s = space_find(r, config->name);
 
 	if (!s) {
-		s = registry_must(calloc(1, offsetof(struct space, name) + size));
+		s = checked_calloc(1, offsetof(struct space, name) + size);
 		memcpy(s->name, config->name, size);
 		roster_add(&by_space, &r->spaces, &s);
 	}
 	if (!s->seen)
 		s->n = 0;
 	s->seen = true;
-	s->partitions = registry_must(
-		realloc(s->partitions, (s->n + config->n_partition + 1) * sizeof *s->partitions));
+	s->partitions = checked_realloc(s->partitions,
+					(s->n + config->n_partition + 1) * sizeof *s->partitions);
 	for (size_t i = 0; i < config->n_partition; i++)
 		s->partitions[s->n++] = partition_get(r, config->partition[i]);
 }
@@ -152,7 +153,7 @@ static struct number **later_row(const struct cm_registry *r, const char *dn, ui
 {
 	const size_t n = strlen(dn);
 	char small[sizeof(id) + CM_DN_SIZE];
-	char *key = n < CM_DN_SIZE ? small : registry_must(malloc(sizeof(id) + n + 1));
+	char *key = n < CM_DN_SIZE ? small : checked_malloc(sizeof(id) + n + 1);
 	struct number **row;
 
 	memcpy(key, &id, sizeof(id));
@@ -191,7 +192,7 @@ struct number *registry_number_get(struct cm_registry *r, const char *dn, const 
 
 	if (n)
 		return n;
-	n = registry_must(calloc(1, offsetof(struct number, dn) + size));
+	n = checked_calloc(1, offsetof(struct number, dn) + size);
 	memcpy(n->dn, dn, size);
 	n->partition = id;
 	n->usage = DB_USAGE_DEVICE;
@@ -290,7 +291,7 @@ static void load_forwards(struct number *n, const NumberConfig *c)
 	if (!set(c->cfa) && !cfna_int && !set(c->cfna) && !cfur_int && !set(c->cfur) && !c->n_css &&
 	    !c->name)
 		return;
-	n->forwards = registry_must(calloc(1, sizeof *n->forwards));
+	n->forwards = checked_calloc(1, sizeof *n->forwards);
 	n->forwards->name = copy(c->name);
 	n->forwards->cfa = forwarded(c->cfa, c->cfa_css);
 	n->forwards->cfna = cfna_int ? forwarded(c->cfna_int, c->cfna_int_css)
@@ -298,7 +299,7 @@ static void load_forwards(struct number *n, const NumberConfig *c)
 	n->forwards->cfur = cfur_int ? forwarded(c->cfur_int, c->cfur_int_css)
 				     : forwarded(c->cfur, c->cfur_css);
 	if (cfna_int || cfur_int) {
-		n->forwards->external = registry_must(malloc(sizeof *n->forwards->external));
+		n->forwards->external = checked_malloc(sizeof *n->forwards->external);
 		n->forwards->external->cfna = forwarded(c->cfna, c->cfna_css);
 		n->forwards->external->cfur = forwarded(c->cfur, c->cfur_css);
 	}
@@ -314,7 +315,7 @@ void cm_registry_set_forward_all(struct cm_registry *r, const char *dn, const ch
 	if (!n)
 		return;
 	if (!n->forwards)
-		n->forwards = registry_must(calloc(1, sizeof *n->forwards));
+		n->forwards = checked_calloc(1, sizeof *n->forwards);
 	free(n->forwards->cfa.to);
 	free(n->forwards->cfa.css);
 	n->forwards->cfa = forwarded(to, css);
@@ -435,8 +436,7 @@ static void sort(struct cm_registry *r)
 	for (size_t i = 0; i < r->partitions_n; i++) {
 		struct partition *p = r->by_id[i];
 
-		p->sorted =
-			registry_must(realloc(p->sorted, (p->sorted_n + 1) * sizeof *p->sorted));
+		p->sorted = checked_realloc(p->sorted, (p->sorted_n + 1) * sizeof *p->sorted);
 		p->sorted_n = 0;
 	}
 	each_plain(r, true);

@@ -94,8 +94,6 @@ static inline const struct place *registry_place_of(const struct line *line)
 	return (const void *)((const char *)first - offsetof(struct place, lines));
 }
 
-void *registry_must(void *p);
-
 /* registry_numbers.c. partition: its name, or NULL. */
 struct number *registry_number(const struct cm_registry *r, const char *dn, const char *partition);
 struct number *registry_first_of(const struct cm_registry *r, const char *dn);

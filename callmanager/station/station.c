@@ -6,15 +6,9 @@
 #include "callmanager/route/facts.h"
 #include "callmanager/station/appearance.h"
 #include "callmanager/station/phone.h"
+#include "common/base/checked.h"
 #include "common/base/quick_text.h"
 #include "sdl/view/text.h"
-
-static void *must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
-}
 
 /* ---- the device ----------------------------------------------------------------------------- */
 
@@ -34,13 +28,13 @@ static void set_line(struct cm_station_line *line, const LineConfig *config)
 	line->auto_answer = config->has_auto_answer && config->auto_answer;
 	line->headset = config->has_auto_answer_headset && config->auto_answer_headset;
 	free(line->pickup_group);
-	line->pickup_group = config->pickup_group ? must(strdup(config->pickup_group)) : NULL;
+	line->pickup_group = config->pickup_group ? checked_strdup(config->pickup_group) : NULL;
 	free_css(line);
 	if (!config->n_css)
 		return;
-	line->css = must(calloc(config->n_css, sizeof *line->css));
+	line->css = checked_calloc(config->n_css, sizeof *line->css);
 	while (line->css_n < config->n_css) {
-		line->css[line->css_n] = must(strdup(config->css[line->css_n]));
+		line->css[line->css_n] = checked_strdup(config->css[line->css_n]);
 		line->css_n++;
 	}
 }
@@ -51,11 +45,11 @@ static void line_init(struct sdl_process *self, struct cm_station *s, struct cm_
 	CcLineInit init = CC_LINE_INIT__INIT;
 
 	line->index = config->index;
-	line->dn = must(strdup(config->dn));
-	line->partition = config->partition ? must(strdup(config->partition)) : NULL;
+	line->dn = checked_strdup(config->dn);
+	line->partition = config->partition ? checked_strdup(config->partition) : NULL;
 	set_line(line, config);
 	cm_station_set_lamp(self, s, line, config->message_waiting);
-	line->cfa = config->cfa && config->cfa[0] ? must(strdup(config->cfa)) : NULL;
+	line->cfa = config->cfa && config->cfa[0] ? checked_strdup(config->cfa) : NULL;
 	line->control = sdl_create(self, &cm_line_control);
 	init.device = s->name;
 	init.kind = s->kind;
@@ -70,7 +64,7 @@ void cm_station_setup(struct sdl_process *self, struct cm_station *s, const Devi
 	s->name = (char *)sdl_label(self, config->name);
 	s->kind = (uint8_t)config->kind;
 	s->model = config->has_model ? config->model : 0;
-	s->description = config->description ? must(strdup(config->description)) : NULL;
+	s->description = config->description ? checked_strdup(config->description) : NULL;
 	s->profile = config->profile;
 	s->generation = generation;
 	s->encrypted = config->has_encrypted && config->encrypted;
@@ -78,7 +72,7 @@ void cm_station_setup(struct sdl_process *self, struct cm_station *s, const Devi
 	s->group_n = (uint8_t)(config->n_group < 3 ? config->n_group : 3);
 	for (size_t i = 0; i < s->group_n; i++)
 		s->group[i] = (uint8_t)config->group[i];
-	s->lines = must(calloc(config->n_line ? config->n_line : 1, sizeof *s->lines));
+	s->lines = checked_calloc(config->n_line ? config->n_line : 1, sizeof *s->lines);
 	s->lines_n = (uint32_t)config->n_line;
 	for (size_t i = 0; i < s->lines_n; i++)
 		line_init(self, s, &s->lines[i], config->line[i]);
@@ -181,8 +175,8 @@ void cm_station_free(struct cm_station *s)
 void cm_station_register(struct sdl_process *self, struct cm_station *s, bool orphan)
 {
 	DaRegistration d = DA_REGISTRATION__INIT;
-	DaLine *lines = must(malloc((s->lines_n + 1) * sizeof *lines));
-	DaLine **list = must(malloc((s->lines_n + 1) * sizeof *list));
+	DaLine *lines = checked_malloc((s->lines_n + 1) * sizeof *lines);
+	DaLine **list = checked_malloc((s->lines_n + 1) * sizeof *list);
 	uint32_t group[3];
 
 	for (size_t i = 0; i < s->lines_n; i++) {
@@ -215,8 +209,8 @@ void cm_station_tell_registrar(struct sdl_process *self, const struct cm_station
 			       uint8_t registrar, uint16_t number, OutOfServiceCause cause)
 {
 	CcDevice d = CC_DEVICE__INIT;
-	LineConfig *lines = must(calloc(s->lines_n + 1, sizeof *lines));
-	LineConfig **list = must(calloc(s->lines_n + 1, sizeof *list));
+	LineConfig *lines = checked_calloc(s->lines_n + 1, sizeof *lines);
+	LineConfig **list = checked_calloc(s->lines_n + 1, sizeof *list);
 
 	for (size_t i = 0; i < s->lines_n; i++) {
 		line_config__init(&lines[i]);
@@ -309,7 +303,7 @@ static struct cm_station_call *call_new(struct sdl_process *self, struct cm_stat
 					const struct sdl_signal *sig, const CcCallInd *ind)
 {
 	struct cm_station *s = sdl_data(self);
-	struct cm_station_call *call = must(calloc(1, sizeof *call));
+	struct cm_station_call *call = checked_calloc(1, sizeof *call);
 	struct cm_station_call **end = &s->calls;
 
 	while (*end)

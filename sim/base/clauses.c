@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/base/places.h"
 
 static struct {
@@ -26,14 +27,10 @@ static void add(const char *item)
 {
 	struct sim_clause *c;
 
-	clauses.list = realloc(clauses.list, (clauses.n + 1) * sizeof(*clauses.list));
-	if (!clauses.list)
-		abort();
+	clauses.list = checked_realloc(clauses.list, (clauses.n + 1) * sizeof(*clauses.list));
 	c = &clauses.list[clauses.n++];
 	snprintf(c->id, sizeof(c->id), "%.6s", item);
-	c->text = strdup(item + 6 + strspn(item + 6, " "));
-	if (!c->text)
-		abort();
+	c->text = checked_strdup(item + 6 + strspn(item + 6, " "));
 }
 
 /* The item goes on over lines that are indented. */
@@ -42,9 +39,7 @@ static void go_on(const char *line)
 	struct sim_clause *c = &clauses.list[clauses.n - 1];
 	size_t n = strlen(c->text);
 
-	c->text = realloc(c->text, n + strlen(line) + 2);
-	if (!c->text)
-		abort();
+	c->text = checked_realloc(c->text, n + strlen(line) + 2);
 	c->text[n] = ' ';
 	strcpy(c->text + n + 1, line);
 }

@@ -21,10 +21,8 @@ struct sim_table {
 
 struct sim_table *sim_table_new(void)
 {
-	struct sim_table *t = calloc(1, sizeof(*t));
+	struct sim_table *t = checked_calloc(1, sizeof(*t));
 
-	if (!t)
-		abort();
 	return t;
 }
 

@@ -175,10 +175,8 @@ void sim_wrap_report(const char *text)
 
 void sim_wrap_prose(const char *text)
 {
-	char *own = strdup(text);
+	char *own = checked_strdup(text);
 
-	if (!own)
-		abort();
 	for (char *c = own; *c && isatty(STDOUT_FILENO); c++)
 		if (*c == '\n' && c > own && c[-1] != '\n' && !strchr("\n ", c[1]))
 			*c = ' ';

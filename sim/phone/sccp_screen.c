@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sdl/view/text.h"
 
 struct sccp_call *sim_sccp_call(struct sccp_phone *phone, uint32_t reference)
@@ -50,9 +51,8 @@ static struct sccp_call *add_call(struct sccp_phone *phone, uint32_t reference, 
 		unsigned size = phone->calls_size ? 2u * phone->calls_size : 2;
 
 		phone->calls_size = size > UINT8_MAX ? UINT8_MAX : (uint8_t)size;
-		phone->calls = realloc(phone->calls, phone->calls_size * sizeof(*phone->calls));
-		if (!phone->calls)
-			abort();
+		phone->calls =
+			checked_realloc(phone->calls, phone->calls_size * sizeof(*phone->calls));
 	}
 	struct sccp_call *call = &phone->calls[phone->calls_n++];
 
@@ -167,9 +167,7 @@ int sim_sccp_on_prompt(struct sdl_process *self, const struct sdl_signal *sig)
 	if (!sim_phone_from_station(self, sig))
 		return sdl_state(self);
 	free(phone->prompt);
-	phone->prompt = strdup(prompt->text);
-	if (!phone->prompt)
-		abort();
+	phone->prompt = checked_strdup(prompt->text);
 	if (prompt->has_timeout_ms)
 		sdl_timer_start(self, SIG_StationPromptTimer,
 				(int64_t)prompt->timeout_ms * 1000000);

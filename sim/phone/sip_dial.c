@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/phone_model.h"
 
 #define NS_PER_MS INT64_C(1000000)
@@ -30,9 +31,7 @@ static void take_hotlines(struct sip_phone *phone, const SipRegisterOk *ok)
 	phone->hotline_n = ok->n_hotline_ms;
 	if (!phone->hotline_n)
 		return;
-	phone->hotline_ms = calloc(phone->hotline_n, sizeof(*phone->hotline_ms));
-	if (!phone->hotline_ms)
-		abort();
+	phone->hotline_ms = checked_calloc(phone->hotline_n, sizeof(*phone->hotline_ms));
 	memcpy(phone->hotline_ms, ok->hotline_ms, phone->hotline_n * sizeof(*phone->hotline_ms));
 }
 
@@ -44,9 +43,7 @@ void sim_sip_take_rules(struct sip_phone *phone, const SipRegisterOk *ok)
 		return; /* to a refresh */
 	free(phone->rules);
 	phone->rules_n = 0;
-	phone->rules = calloc(ok->n_dial_rule + 1, sizeof(*phone->rules));
-	if (!phone->rules)
-		abort();
+	phone->rules = checked_calloc(ok->n_dial_rule + 1, sizeof(*phone->rules));
 	for (size_t i = 0; i < ok->n_dial_rule && phone->rules_n < DIAL_RULES_MAX; i++) {
 		const DialRule *rule = ok->dial_rule[i];
 		struct dial_rule *to = &phone->rules[phone->rules_n];

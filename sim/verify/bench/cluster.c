@@ -257,10 +257,8 @@ static int make_app(struct bench_cluster *c, struct sim_error *err)
 struct bench_cluster *bench_cluster_new(const struct bench_cluster_spec *spec,
 					struct sim_error *err)
 {
-	struct bench_cluster *c = calloc(1, sizeof(*c));
+	struct bench_cluster *c = checked_calloc(1, sizeof(*c));
 
-	if (!c)
-		abort();
 	c->spec = *spec;
 	c->spec.spread = spec->spread ? spec->spread : 1;
 	c->dir.lock = c->dir.number = -1;

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "common/base/checked.h"
 #include "common/base/param.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
@@ -261,9 +262,7 @@ static int forwarded(struct bench *bench, const struct bench_samples *trip, size
 	int result = -1;
 
 	t.cluster = bench_cluster_new(&spec, err);
-	t.ms = calloc(n, sizeof(*t.ms));
-	if (!t.ms)
-		abort();
+	t.ms = checked_calloc(n, sizeof(*t.ms));
 	if (t.cluster && bench_cluster_open(t.cluster, 0, 2 * n, err) == 0 &&
 	    start_victim(t.cluster, n, &victim, err) == 0) {
 		bench_load_forwards(&t.cluster->load, n, 2 * n);
@@ -318,9 +317,7 @@ int bench_row_failures(struct bench *bench, struct sim_error *err)
 		t.cluster = bench_cluster_new(&spec, err);
 		if (!t.cluster)
 			return -1;
-		t.ms = calloc(t.n, sizeof(*t.ms));
-		if (!t.ms)
-			abort();
+		t.ms = checked_calloc(t.n, sizeof(*t.ms));
 		t.silences = t.n < 10000 ? bench->repeat_slow : bench->repeat;
 		t.callmanager = sim_host_program(t.cluster->host, "ccm1:callmanager");
 		result = strike(&t, err);
