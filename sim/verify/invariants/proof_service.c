@@ -121,14 +121,17 @@ static void add_device(struct survey *s, const struct sim_device *d)
 	add(s, p, d->kind != SIM_PHONE || best_node(w, &p, d->pool));
 }
 
-/* A node that an MGCP gateway has left sends it calls until the node's own timer expires. */
+/* A node that an MGCP gateway has left, or whose acceptance was cut off, sends it calls until the node's
+ * own timer expires. */
 static bool has_stale_registration(const struct watch *w, const struct party *p)
 {
 	struct cluster_state *state = state_read(w->host, p->name);
 	bool stale = false;
 
 	STATE_EACH (r, state, p->name, ROLE_TRUNK)
-		stale |= r->program->node != p->node && r->born_ns < p->since_ns &&
+		stale |= r->program->node != p->node &&
+			 (r->born_ns < p->since_ns ||
+			  !watch_gateway_reaches(w, p->gateway, r->program->node)) &&
 			 progress_running(w, r->program->node, SDL_APP_CALLMANAGER);
 	state_destroy(&state);
 	return stale;
