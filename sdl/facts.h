@@ -23,6 +23,7 @@ struct sdl_facts {
 	 * string is the same as "". */
 	void (*add)(struct sdl_facts *facts, enum sdl_fact_kind kind, const void *message,
 		    const char *format, ...) __attribute__((format(printf, 4, 5)));
+	bool after_stale; /* a node has had an old copy of the database */
 };
 
 #define SDL_FACT(facts, kind, ...) (facts)->add(facts, SDL_FACT_##kind, __VA_ARGS__)

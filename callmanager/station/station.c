@@ -128,6 +128,8 @@ void cm_station_facts(struct sdl_process *self, bool orphan, struct sdl_facts *f
 	for (const struct cm_station_line *l = s->lines; l < s->lines + s->lines_n; l++) {
 		SDL_FACT(f, FOR_CALLMANAGERS, NULL, CM_FACT_LINE, l->dn, l->partition, s->name,
 			 pid.node, l->control.inst);
+		if (orphan && f->after_stale) /* only its next open can correct its settings */
+			continue;
 		if (!orphan)
 			SDL_FACT(f, SETTING, NULL, CM_FACT_BUTTON, l->index, s->name, l->dn,
 				 l->partition);

@@ -137,7 +137,9 @@ bool fact_set_covers(const struct sim_program *p)
 
 struct fact_set fact_set_read(struct sim_host *host, unsigned how)
 {
-	struct reading r = { .sink.add = add, .how = how, .db = sim_host_options(host)->db };
+	struct reading r = { .sink = { add, how & FACTS_AFTER_STALE },
+			     .how = how,
+			     .db = sim_host_options(host)->db };
 	size_t n;
 	const struct sim_program *p = sim_host_programs(host, &n);
 

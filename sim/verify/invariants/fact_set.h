@@ -21,6 +21,7 @@ enum {
 		1, /* also which lines a device must have; a phone can delay that (EXM-21) */
 	FACTS_LOCAL = 2,
 	FACTS_WITH_TEXT = 4,
+	FACTS_AFTER_STALE = 8,
 };
 
 struct fact_set fact_set_read(struct sim_host *host, unsigned how);

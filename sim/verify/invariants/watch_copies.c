@@ -94,7 +94,9 @@ static bool agree(const struct watch *w, const struct fact *f, const struct fact
 static uint64_t compare(const struct watch *w, unsigned how, uint64_t suspect, char *why,
 			size_t size)
 {
-	struct fact_set set = fact_set_read(w->host, how | (why ? FACTS_WITH_TEXT : 0));
+	struct fact_set set =
+		fact_set_read(w->host, how | (why ? FACTS_WITH_TEXT : 0) |
+					       (w->replicas.any ? FACTS_AFTER_STALE : 0));
 	uint64_t found = 0;
 
 	for (size_t i = 0, end = 0; i < set.n; i = end) {
