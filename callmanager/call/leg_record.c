@@ -91,6 +91,10 @@ static void add_redirect(struct leg_record *r, struct leg_redirect redirect)
 
 void leg_record_forwarded(struct leg *leg, FeatureReason reason, NoteForward setting)
 {
+	DaRes **kept = leg->undo ? &leg->undo->analysis : &leg->record.analysis;
+
+	free(*kept); /* the call can end before its new number is analyzed */
+	*kept = NULL;
 	if (leg->undo) /* a redirect counts once it has succeeded */
 		leg->undo->then = redirect_of(reason, setting);
 	else
