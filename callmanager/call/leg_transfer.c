@@ -318,6 +318,8 @@ static int go_on(struct sdl_process *self, LegStand far)
 		leg_tell(self, leg->cti, 0);
 		return back(self);
 	}
+	if (rings) /* the party can ring for longer than an application waits */
+		leg_answer_unpark(self, CTIERR_SUCCESS);
 	switch (far) {
 	case LEG_STAND__STAND_OFFERED:
 		leg_tell(self, CTI_CALL_STATE__PROCEEDING, 0);

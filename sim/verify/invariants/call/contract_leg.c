@@ -290,6 +290,7 @@ static void moved(struct call_leg *l, const CcTransfer *m, LegStand far)
 	if (controller && l->holds) {
 		must_hold(l, true);
 	} else if (IN(far, LEG_STAND__STAND_OFFERED, LEG_STAND__STAND_RINGING)) {
+		must_complete(l, &l->unpark, CTIERR_SUCCESS);
 		l->stays_held |= l->holds;
 		l->state =
 			far == LEG_STAND__STAND_RINGING ? LEG_CALL_DELIVERED : LEG_CALL_PROCEEDING;
