@@ -148,7 +148,10 @@ void watch_answer_entry(struct watch *w, const struct sdl_record_entry *e)
 		asked.due =
 			e->from.app != SDL_APP_CTIMANAGER || !w->unlinked[e->node][e->from.node];
 		asked.station = watch_is_station(e->to) ? e->to : (struct sdl_pid){ 0 };
-		update(w, asked); /* a relayed request is logged again */
+		/* A relayed request is logged again. At a station it is new, although a CTIManager
+		 * can have used its number before a restart. */
+		if (is_of_device(e->number) || !watch_is_station(e->to))
+			update(w, asked);
 		if (!is_of_device(e->number) || e->to.type == CM_CTI_REGISTRAR)
 			add(w, asked);
 	} else if (sent && (e->number == SIG_CtiDeviceUnregisterNotify ||
