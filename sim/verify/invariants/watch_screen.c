@@ -1,12 +1,14 @@
 /* What a simulated phone shows, compared with its station when the cluster is quiet. */
 #include "sim/verify/invariants/watch_view.h"
 
+#include "callmanager/call/leg.h"
 #include "callmanager/sip/sip_station_view.h"
 #include "callmanager/station/phone.h"
 #include "common/base/hash.h"
 #include "sdl/view/fields.h"
 #include "sim/phone/sccp_phone.h"
 #include "sim/phone/sip_phone.h"
+#include "sim/verify/invariants/progress.h"
 
 static uint64_t parties(const char *calling, const char *called)
 {
@@ -126,6 +128,15 @@ static void check_sip(struct watch *w, struct sdl_process *station, struct sip_p
 	}
 }
 
+/* Such a call goes on beside the phone's next one, until that takes its audio (MRS-06). */
+static bool refused_hold(const struct watch *w, struct sdl_pid pid)
+{
+	const struct sim_program *p = progress_running(w, pid.node, pid.app);
+	struct sdl_process *leg = p ? sdl_program_process(sim_host_running(w->host, p), pid) : NULL;
+
+	return leg && pid.type == CM_LINE_CDPC && ((struct leg *)sdl_data(leg))->media.hold_refused;
+}
+
 void watch_screen_check(struct watch *w, struct sdl_process *station)
 {
 	const struct cm_phone *s = sdl_data(station);
@@ -143,7 +154,8 @@ void watch_screen_check(struct watch *w, struct sdl_process *station)
 		return;
 	for (const struct cm_station_call *c = s->station.calls; c; c = c->next)
 		active += !cm_phone_call_waits(c) && c->state != CTI_CALL_STATE__ONHOLD &&
-			  !c->held && !c->preserved && !watch_leg_waits(w, c->leg);
+			  !c->held && !c->preserved && !watch_leg_waits(w, c->leg) &&
+			  !refused_hold(w, c->leg);
 	watch_check(w, WATCH_SCREEN, active <= 1, "%s has %u active calls", s->station.name,
 		    active);
 	for (size_t i = 0; i < s->station.lines_n; i++)
