@@ -14,6 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/cti_error.h"
 #include "common/base/roster.h"
 #include "common/msg/messages.h"
@@ -112,10 +113,8 @@ static struct device *device_of(struct cti_manager *m, const char *name)
 static struct device *device_new(const char *name)
 {
 	size_t size = strlen(name) + 1;
-	struct device *d = calloc(1, offsetof(struct device, name) + size);
+	struct device *d = checked_calloc(1, offsetof(struct device, name) + size);
 
-	if (!d)
-		abort();
 	memcpy(d->name, name, size);
 	return d;
 }
@@ -272,9 +271,7 @@ static bool claim(struct cti_manager *m, struct connection *c, const char *certi
 	for (uint32_t at = 0; (other = roster_next(&by_pid, &m->handlers, &at));)
 		if (other->certificate && !strcmp(other->certificate, certificate))
 			return false;
-	c->certificate = strdup(certificate);
-	if (!c->certificate)
-		abort();
+	c->certificate = checked_strdup(certificate);
 	return true;
 }
 

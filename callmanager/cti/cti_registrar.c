@@ -9,6 +9,7 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/roster.h"
 #include "common/msg/device_list.h"
 
@@ -109,9 +110,7 @@ static struct device *device_get(struct registrar *r, const char *name)
 
 	if (d)
 		return d;
-	d = calloc(1, offsetof(struct device, name) + size);
-	if (!d)
-		abort();
+	d = checked_calloc(1, offsetof(struct device, name) + size);
 	memcpy(d->name, name, size);
 	roster_add(&by_name, &r->devices, &d);
 	return d;
@@ -177,9 +176,8 @@ static struct interest *interest_of(struct device *d, struct sdl_pid who)
 	for (uint32_t i = 0; i < d->interested_n; i++)
 		if (sdl_pid_equal(d->interested[i].who, who))
 			return &d->interested[i];
-	d->interested = realloc(d->interested, (d->interested_n + 1) * sizeof *d->interested);
-	if (!d->interested)
-		abort();
+	d->interested =
+		checked_realloc(d->interested, (d->interested_n + 1) * sizeof *d->interested);
 	d->interested[d->interested_n].who = who;
 	return &d->interested[d->interested_n++];
 }

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/quick_text.h"
 
 enum { READY = 0, LOADING = 1 };
@@ -121,9 +122,7 @@ static void add_appearance(void *arg, const struct cm_registration *is)
 {
 	struct appearances *all = arg;
 
-	all->rows = realloc(all->rows, (all->n + 1) * sizeof *all->rows);
-	if (!all->rows)
-		abort();
+	all->rows = checked_realloc(all->rows, (all->n + 1) * sizeof *all->rows);
 	da_appearance__init(&all->rows[all->n]);
 	all->rows[all->n].device = (char *)is->device;
 	all->rows[all->n++].node = is->node;
@@ -137,9 +136,7 @@ static void list_appearances(struct sdl_process *self, const struct cm_route *ro
 	if (route->result != DA_RESULT__DA_SHARED)
 		return;
 	cm_registry_each_appearance(da->registry, route->dn, route->partition, add_appearance, all);
-	all->list = calloc(all->n, sizeof *all->list);
-	if (!all->list)
-		abort();
+	all->list = checked_calloc(all->n, sizeof *all->list);
 	for (size_t i = 0; i < all->n; i++)
 		all->list[i] = &all->rows[i];
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/data.h"
 
 /* Small allocations share a block, unless AddressSanitizer needs to see their bounds. */
@@ -24,16 +25,9 @@ struct sim_memory {
 	size_t left, shared_size;
 };
 
-static void *must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
-}
-
 struct sim_memory *sim_memory_new(void)
 {
-	return must(calloc(1, sizeof(struct sim_memory)));
+	return checked_calloc(1, sizeof(struct sim_memory));
 }
 
 void sim_memory_free(struct sim_memory **memory)
@@ -50,7 +44,7 @@ void sim_memory_free(struct sim_memory **memory)
 
 static void *add_block(struct sim_memory *memory, size_t size)
 {
-	struct block *b = must(calloc(1, sizeof(*b) + size));
+	struct block *b = checked_calloc(1, sizeof(*b) + size);
 
 	b->next = memory->blocks;
 	memory->blocks = b;

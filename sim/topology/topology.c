@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/base/data.h"
 #include "sim/base/nearest.h"
 #include "sim/base/output.h"
@@ -19,16 +20,9 @@
 #include "sim/topology/topology_field.h"
 #include "sim/topology/topology_sip.h"
 
-static void *must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
-}
-
 struct sim_topology *sim_topology_new(void)
 {
-	struct sim_topology *t = must(calloc(1, sizeof(*t)));
+	struct sim_topology *t = checked_calloc(1, sizeof(*t));
 
 	t->memory = sim_memory_new();
 	return t;
@@ -211,7 +205,7 @@ int sim_topology_generate(struct sim_topology **topology, int nodes, struct sim_
 	if (nodes < 1 || nodes > SIM_TOPOLOGY_NODES)
 		return sim_fail(err, SIM_USAGE, "--nodes %d: a cluster has 1 to %d nodes", nodes,
 				SIM_TOPOLOGY_NODES);
-	f = must(open_memstream(&text, &size));
+	f = checked_memstream(&text, &size);
 	fprintf(f, "return {\n\tnodes = {");
 	for (int i = 1; i <= nodes; i++)
 		fprintf(f, "%s \"ccm%d\"", i > 1 ? "," : "", i);
@@ -296,7 +290,7 @@ void sim_topology_expect(struct sim_topology *topology, const char *kind, const 
 	for (int i = 0; i < 3; i++) {
 		if (strcmp(kinds[i], kind) != 0)
 			continue;
-		t->devices = must(realloc(t->devices, (t->devices_n + 1) * sizeof(*t->devices)));
+		t->devices = checked_realloc(t->devices, (t->devices_n + 1) * sizeof(*t->devices));
 		t->devices[t->devices_n++] =
 			(struct sim_device){ .name = sim_topology_text(t, name),
 					     .kind = (enum sim_kind)i };

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/srst.h"
 #include "sim/host/fault/fault.h"
 #include "sim/host/host_private.h"
@@ -15,13 +16,6 @@
 #define RECORD_SIZE (64u << 20)
 #define HARNESS	    "harness.rec"
 #define VIRTUAL	    "virtual.rec" /* of all programs of a run of the virtual host */
-
-static void *must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
-}
 
 /* ---- the host that stands for them --------------------------------------------------- */
 
@@ -94,7 +88,7 @@ static int add(struct recorded *r, const char *dir, const char *file, struct sim
 {
 	struct recorded_start *s;
 
-	r->starts = must(realloc(r->starts, (r->n + 1) * sizeof(*r->starts)));
+	r->starts = checked_realloc(r->starts, (r->n + 1) * sizeof(*r->starts));
 	s = &r->starts[r->n];
 	*s = (struct recorded_start){ 0 };
 	snprintf(s->file, sizeof(s->file), "%.199s", file);
@@ -175,7 +169,7 @@ static int add_all(struct recorded *r, const char *dir, struct sim_error *err)
 
 int recorded_open(struct recorded *r, const char *dir, struct sim_error *err)
 {
-	struct host *h = must(calloc(1, sizeof(*h)));
+	struct host *h = checked_calloc(1, sizeof(*h));
 	char logs[PATH_MAX];
 
 	snprintf(logs, sizeof(logs), "%s/logs", dir);
