@@ -29,6 +29,7 @@ enum excuse {
 	PROBING = 4,  /* the station knows that its phone is unreachable */
 	WAITING = 8,  /* the leg has saved a request to hold, retrieve or end it */
 	CROSSED = 16, /* the sending dialog has had a BYE since, and has responded itself */
+	ENDING = 32,  /* the leg has saved a request to end it */
 };
 /* Besides a certain signal, these can be required to follow. */
 enum { EFFECT = SIGNAL_COUNT, TO_USER, NOTHING };
@@ -192,6 +193,11 @@ bool watch_leg_waits(const struct watch *w, struct sdl_pid leg)
 	return is_excused(w, leg, WAITING);
 }
 
+bool watch_leg_ends(const struct watch *w, struct sdl_pid leg)
+{
+	return is_excused(w, leg, ENDING);
+}
+
 static void excuse(struct watch *w, struct sdl_pid at, enum excuse why, bool on)
 {
 	for (size_t i = w->excuses_n; i-- > 0;)
@@ -224,6 +230,8 @@ static void follow_excuses(struct watch *w, const struct sdl_record_entry *e)
 	} else if (e->number == SIG_CtiLineCallHoldReq || e->number == SIG_CtiLineCallRetrieveReq ||
 		   e->number == SIG_CtiLineCallDisconnectReq) {
 		excuse(w, e->to, WAITING, e->kind == SDL_REC_SAVED);
+		if (e->number == SIG_CtiLineCallDisconnectReq)
+			excuse(w, e->to, ENDING, e->kind == SDL_REC_SAVED);
 	}
 }
 

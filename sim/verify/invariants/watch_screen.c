@@ -112,7 +112,7 @@ static void check_sip(struct watch *w, struct sdl_process *station, struct sip_p
 		const struct sip_call *shown =
 			sim_sip_call(phone, sip_station_call_id(station, c->ci));
 
-		if (!shown && watch_leg_waits(w, c->leg)) /* it has yet to handle the phone's BYE */
+		if (!shown && watch_leg_ends(w, c->leg)) /* it has yet to handle the phone's BYE */
 			continue;
 		if (c->state == CTI_CALL_STATE__CONNECTED || c->state == CTI_CALL_STATE__ONHOLD ||
 		    cm_phone_call_waits(c))

@@ -45,8 +45,9 @@ bool watch_is_asked(uint16_t signal);
 /* watch_relay.c */
 void watch_relay_entry(struct watch *w, const struct sdl_record_entry *e);
 void watch_relays_quiet(struct watch *w);
-/* Whether the leg has saved a request to hold or end it. */
+/* Whether the leg has saved a request to hold, retrieve or end it; or one to end it. */
 bool watch_leg_waits(const struct watch *w, struct sdl_pid leg);
+bool watch_leg_ends(const struct watch *w, struct sdl_pid leg);
 
 /* watch_result.c: each request gets its answer. */
 void watch_result(struct watch *w, struct watch_app *a, const struct app_request *r,
