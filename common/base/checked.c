@@ -41,6 +41,11 @@ FILE *checked_memstream(char **text, size_t *size)
 	return check(open_memstream(text, size), true);
 }
 
+void *checked_pointer(void *memory)
+{
+	return check(memory, true);
+}
+
 static void *allocate(void *arg, size_t size)
 {
 	(void)arg;

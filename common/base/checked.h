@@ -13,6 +13,8 @@ void *checked_calloc(size_t n, size_t size);
 void *checked_realloc(void *old, size_t size);
 char *checked_strdup(const char *text);
 FILE *checked_memstream(char **text, size_t *size);
+/* For the result of another function that allocates. */
+void *checked_pointer(void *memory);
 /* Without this, a lack of memory would look like a malformed message. */
 ProtobufCMessage *checked_protobuf_c_message_unpack(const ProtobufCMessageDescriptor *descriptor,
 						    ProtobufCAllocator *allocator, size_t len,

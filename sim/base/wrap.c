@@ -225,10 +225,8 @@ static bool set_filter(struct filter *f, FILE **stream, bool on)
 
 	if (on && !f->wrapping && isatty(fileno(*stream))) {
 		f->plain = *stream;
-		f->wrapping =
-			fopencookie(f, "w", (cookie_io_functions_t){ .write = write_wrapped });
-		if (!f->wrapping)
-			abort();
+		f->wrapping = checked_pointer(
+			fopencookie(f, "w", (cookie_io_functions_t){ .write = write_wrapped }));
 		setlinebuf(f->wrapping);
 	}
 	if (f->wrapping) {

@@ -59,9 +59,7 @@ char *reference_refresh(const char *page)
 		line = page;
 		while (*page == '|')
 			page = next_line(page);
-		rows = strndup(line, (size_t)(page - line));
-		if (!rows)
-			abort();
+		rows = checked_pointer(strndup(line, (size_t)(page - line)));
 		reference_table(&(struct reference_table){ out, arguments, rows }, name);
 		free(rows);
 	}

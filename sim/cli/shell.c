@@ -181,9 +181,7 @@ static char *without_page(const struct shell_words *words, const char *line)
 		return NULL;
 	while (n && strchr(" \t\r", line[n - 1]))
 		n--;
-	rest = strndup(line, n < 4 ? 0 : n - 4);
-	if (!rest)
-		abort();
+	rest = checked_pointer(strndup(line, n < 4 ? 0 : n - 4));
 	return rest;
 }
 

@@ -8,6 +8,7 @@
 #include <unistd.h>
 #include <utlist.h>
 
+#include "common/base/checked.h"
 #include "sdl/log_file.h"
 #include "sdl/real.h"
 #include "sim/host/reader.h"
@@ -35,19 +36,12 @@ struct sim_reader {
 	size_t places_n, places_size;
 };
 
-static void *must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
-}
-
 struct sim_log *sim_host_log(struct sim_host *host, struct sdl_record *record, const char *path,
 			     const char *name)
 {
 	struct sim_log *log;
 
-	host->logs = must(realloc(host->logs, (host->logs_n + 1) * sizeof(*host->logs)));
+	host->logs = checked_realloc(host->logs, (host->logs_n + 1) * sizeof(*host->logs));
 	log = &host->logs[host->logs_n++];
 	*log = (struct sim_log){ .record = record };
 	snprintf(log->path, sizeof(log->path), "%s", path);
@@ -57,7 +51,7 @@ struct sim_log *sim_host_log(struct sim_host *host, struct sdl_record *record, c
 
 struct sim_reader *sim_reader_new(struct sim_host *host)
 {
-	struct sim_reader *r = must(calloc(1, sizeof(*r)));
+	struct sim_reader *r = checked_calloc(1, sizeof(*r));
 
 	r->host = host;
 	LL_PREPEND(host->readers, r);
@@ -91,11 +85,11 @@ static void keep(struct sim_reader *r, const struct sdl_record_entry *entry)
 {
 	if (r->used + entry->len > r->size) {
 		r->size = (r->used + entry->len) * 2;
-		r->bytes = must(realloc(r->bytes, r->size));
+		r->bytes = checked_realloc(r->bytes, r->size);
 	}
 	if (r->places_n == r->places_size) {
 		r->places_size = r->places_size ? r->places_size * 2 : 256;
-		r->places = must(realloc(r->places, r->places_size * sizeof(*r->places)));
+		r->places = checked_realloc(r->places, r->places_size * sizeof(*r->places));
 	}
 	r->places[r->places_n] = (struct place){ entry->time_ns, r->places_n, r->used };
 	r->places_n++;
@@ -125,7 +119,7 @@ static void grow(struct sim_reader *r)
 
 	if (n == r->cursors_n)
 		return;
-	r->cursors = must(realloc(r->cursors, n * sizeof(*r->cursors)));
+	r->cursors = checked_realloc(r->cursors, n * sizeof(*r->cursors));
 	memset(r->cursors + r->cursors_n, 0, (n - r->cursors_n) * sizeof(*r->cursors));
 	r->cursors_n = n;
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/srst.h"
 #include "sim/base/json_text.h"
 #include "sim/report/report_private.h"
@@ -26,13 +27,6 @@ struct report_chart {
 	bool unsampled; /* a device has changed since the last sample */
 };
 
-static void *must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
-}
-
 static void note_change(void *arg, const struct state_process *p, enum state_phase before)
 {
 	(void)p;
@@ -47,9 +41,9 @@ static bool is_server(unsigned node, unsigned app)
 
 struct report_chart *report_chart_new(void)
 {
-	struct report_chart *c = must(calloc(1, sizeof(*c)));
+	struct report_chart *c = checked_calloc(1, sizeof(*c));
 
-	c->faults = must(json_array());
+	c->faults = checked_pointer(json_array());
 	c->state = state_new(NULL);
 	c->state->ignored = ~(1U << ROLE_STATION | 1U << ROLE_PHONE);
 	c->state->changed = note_change;
@@ -166,7 +160,7 @@ void report_chart_add(struct report_chart *c, const struct sdl_record_entry *e)
 	char *text;
 
 	if (e->kind == SDL_REC_FAULT) {
-		text = must(strndup((const char *)e->payload, e->payload_len));
+		text = checked_pointer(strndup((const char *)e->payload, e->payload_len));
 		report_chart_fault(c, e->time_ns, text);
 		free(text);
 		return;

@@ -15,10 +15,9 @@
 
 static char *text_of(json_t *value)
 {
-	char *text = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY | JSON_REAL_PRECISION(15));
+	char *text = checked_pointer(
+		json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY | JSON_REAL_PRECISION(15)));
 
-	if (!text)
-		abort();
 	json_decref(value);
 	return text;
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <uthash.h>
 
+#include "common/base/checked.h"
 #include "common/msg/address.h"
 #include "common/msg/signal.h"
 #include "sdl/view/fields.h"
@@ -41,16 +42,9 @@ struct sim_history {
 
 #define BLOCK_SIZE (1u << 20)
 
-static void *must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
-}
-
 struct sim_history *sim_history_new(struct sim_host *host)
 {
-	struct sim_history *h = must(calloc(1, sizeof(*h)));
+	struct sim_history *h = checked_calloc(1, sizeof(*h));
 
 	h->host = host;
 	h->reader = sim_reader_new(host);
@@ -102,7 +96,7 @@ static uint8_t *keep(struct sim_history *h, const void *bytes, size_t n)
 	if (!b || b->size - b->used < n) {
 		size_t size = n > BLOCK_SIZE ? n : BLOCK_SIZE;
 
-		b = must(malloc(sizeof(*b) + size));
+		b = checked_malloc(sizeof(*b) + size);
 		*b = (struct block){ .next = h->blocks, .size = size };
 		h->blocks = b;
 	}
@@ -131,7 +125,7 @@ static void set_label(struct sim_history *h, const struct sdl_record_entry *e)
 		text[e->payload_len] = '\0';
 	}
 	if (!l) {
-		l = must(calloc(1, sizeof(*l)));
+		l = checked_calloc(1, sizeof(*l));
 		l->pid = sdl_pid_pack(e->to);
 		HASH_ADD(hh, h->labels, pid, sizeof(l->pid), l);
 	}
@@ -160,7 +154,7 @@ static void add(struct sim_history *h, const struct sdl_record_entry *e, enum si
 
 	if (h->n == h->size) {
 		h->size = h->size ? h->size * 2 : 256;
-		h->events = must(realloc(h->events, h->size * sizeof(*h->events)));
+		h->events = checked_realloc(h->events, h->size * sizeof(*h->events));
 	}
 	event = &h->events[h->n++];
 	*event = (struct sim_event){

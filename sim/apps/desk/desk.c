@@ -61,9 +61,7 @@ static struct desk_line *add_line(struct sim_desk *desk, const struct cti_event 
 	if ((line = line_in(desk->removed, e)))
 		DL_DELETE(desk->removed, line);
 	else
-		line = calloc(1, sizeof(*line));
-	if (!line)
-		abort();
+		line = checked_calloc(1, sizeof(*line));
 	snprintf(line->device, sizeof(line->device), "%s", e->device);
 	snprintf(line->dn, sizeof(line->dn), "%s", e->dn);
 	line->watched = device_of(desk, e->device)->watched;

@@ -145,9 +145,7 @@ static void remember(struct manage_window *w, int64_t now)
 			memmove(w->times, w->times + w->first, w->n * sizeof(*w->times));
 		w->first = 0;
 		w->room = 2 * w->n + 16;
-		w->times = reallocarray(w->times, w->room, sizeof(*w->times));
-		if (!w->times)
-			abort();
+		w->times = checked_pointer(reallocarray(w->times, w->room, sizeof(*w->times)));
 	}
 	w->times[w->first + w->n++] = now;
 }

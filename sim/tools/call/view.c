@@ -7,6 +7,7 @@
 
 #include <uthash.h>
 
+#include "common/base/checked.h"
 #include "common/base/cause.h"
 #include "common/msg/messages.h"
 #include "sdl/real.h"
@@ -52,13 +53,6 @@ struct call_view {
 	size_t shown_n;
 };
 
-static void *must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
-}
-
 /* ---- records ---------------------------------------------------------------------------- */
 
 static bool is_looked_at(const char *name)
@@ -93,13 +87,13 @@ static void look_for_records(struct call_view *v, bool from_end)
 		if (s || !is_looked_at(e->d_name))
 			continue;
 		snprintf(path, sizeof(path), "%s/%s", v->dir, e->d_name);
-		s = must(calloc(1, sizeof(*s)));
+		s = checked_calloc(1, sizeof(*s));
 		s->record = sdl_record_attach(path);
 		if (!s->record) {
 			free(s);
 			continue;
 		}
-		s->name = must(strdup(e->d_name));
+		s->name = checked_strdup(e->d_name);
 		if (from_end)
 			s->shown_from = sdl_record_head(s->record);
 		if (sdl_real_record_app(s->name, &length) == SDL_APP_CALLMANAGER) {
@@ -128,10 +122,10 @@ static void show(struct call_view *v, int64_t time_ns, const char *who, const ch
 		 (int)(ms / 60000 % 60), (int)(ms / 1000 % 60), (int)(ms % 1000), who, what);
 	for (size_t n = strlen(text); n && text[n - 1] == ' '; n--)
 		text[n - 1] = '\0';
-	v->shown = must(realloc(v->shown, (v->shown_n + 1) * sizeof(*v->shown)));
+	v->shown = checked_realloc(v->shown, (v->shown_n + 1) * sizeof(*v->shown));
 	v->shown[v->shown_n] = (struct shown){ .time_ns = time_ns,
 					       .order = v->shown_n,
-					       .text = must(strdup(text)) };
+					       .text = checked_strdup(text) };
 	v->shown_n++;
 }
 
@@ -218,7 +212,7 @@ static void on_label(struct call_view *v, const struct sdl_record_entry *e)
 
 	HASH_FIND(hh, v->phones, &e->to, sizeof(e->to), p);
 	if (!p) {
-		p = must(calloc(1, sizeof(*p)));
+		p = checked_calloc(1, sizeof(*p));
 		p->pid = e->to;
 		HASH_ADD(hh, v->phones, pid, sizeof(p->pid), p);
 	}
@@ -305,7 +299,7 @@ static void read_source(struct call_view *v, struct source *s)
 
 struct call_view *call_view_new(const char *dir)
 {
-	struct call_view *v = must(calloc(1, sizeof(*v)));
+	struct call_view *v = checked_calloc(1, sizeof(*v));
 
 	snprintf(v->dir, sizeof(v->dir), "%s", dir);
 	v->day_ns = sim_record_day_ns();

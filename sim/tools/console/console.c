@@ -30,10 +30,8 @@ void console_send(struct console *c, uint64_t follower, const char *event, const
 /* Takes the value. */
 static void send_json(struct console *c, uint64_t follower, const char *event, json_t *value)
 {
-	char *text = json_dumps(value, JSON_COMPACT | JSON_REAL_PRECISION(15));
+	char *text = checked_pointer(json_dumps(value, JSON_COMPACT | JSON_REAL_PRECISION(15)));
 
-	if (!text)
-		abort();
 	console_send(c, follower, event, text);
 	free(text);
 	json_decref(value);

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <uthash.h>
 
+#include "common/base/checked.h"
 #include "common/msg/messages.h"
 #include "sim/base/json_text.h"
 #include "sim/report/report.h"
@@ -45,18 +46,11 @@ struct news {
 	void *alarm_arg;
 };
 
-static void *must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
-}
-
 static call_observer on_call;
 
 struct news *news_new(void)
 {
-	struct news *n = must(calloc(1, sizeof(*n)));
+	struct news *n = checked_calloc(1, sizeof(*n));
 
 	for (int i = 0; i < LISTS; i++)
 		n->lists[i] = json_array();
@@ -207,7 +201,7 @@ static void on_signal(struct news *n, const struct sdl_record_entry *e)
 	find.key.to_app = e->to.app;
 	HASH_FIND(hh, n->flows, &find.key, sizeof(find.key), f);
 	if (!f) {
-		f = must(calloc(1, sizeof(*f)));
+		f = checked_calloc(1, sizeof(*f));
 		f->key = find.key;
 		HASH_ADD(hh, n->flows, key, sizeof(f->key), f);
 	}

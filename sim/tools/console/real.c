@@ -15,6 +15,7 @@
 #include <unistd.h>
 #include <uthash.h>
 
+#include "common/base/checked.h"
 #include "sdl/database.h"
 #include "sim/verb/control.h"
 #include "sim/host/run_dir.h"
@@ -55,13 +56,6 @@ static struct real *real_of(const struct stage *stage)
 	return (struct real *)(uintptr_t)stage;
 }
 
-static void *must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
-}
-
 static int64_t now_ns(void)
 {
 	struct timespec t;
@@ -98,9 +92,9 @@ static void look_for_records(struct real *r)
 		record = sdl_record_attach(path);
 		if (!record)
 			continue; /* it is just being made */
-		s = must(calloc(1, sizeof(*s)));
+		s = checked_calloc(1, sizeof(*s));
 		s->record = record;
-		s->name = must(strdup(e->d_name));
+		s->name = checked_strdup(e->d_name);
 		HASH_ADD_KEYPTR(hh, r->sources, s->name, strlen(s->name), s);
 	}
 	if (d)
@@ -172,7 +166,7 @@ static void real_ask(struct stage *stage, const json_t *request, stage_answer *d
 	struct asked *a;
 	struct epoll_event e = { .events = EPOLLIN };
 	int fd = sim_control_connect(r->dir, &err);
-	char *line = must(json_dumps(request, JSON_COMPACT));
+	char *line = checked_pointer(json_dumps(request, JSON_COMPACT));
 	size_t n = strlen(line);
 	/* A request fits into the socket, so this does not wait. */
 	bool sent = fd >= 0 && n < SIM_CONTROL_MAX &&
@@ -187,7 +181,7 @@ static void real_ask(struct stage *stage, const json_t *request, stage_answer *d
 			     n < SIM_CONTROL_MAX ? STAGE_GONE : "the request is too long");
 		return;
 	}
-	a = must(calloc(1, sizeof(*a)));
+	a = checked_calloc(1, sizeof(*a));
 	a->fd = fd;
 	a->done = done;
 	a->arg = arg;
@@ -223,7 +217,7 @@ static void take(struct real *r, struct asked *a)
 
 	if (a->size - a->n < 65536) {
 		a->size = a->size * 2 + 131072;
-		a->text = must(realloc(a->text, a->size));
+		a->text = checked_realloc(a->text, a->size);
 	}
 	got = recv(a->fd, a->text + a->n, a->size - a->n - 1, MSG_DONTWAIT);
 	if (got < 0 && (errno == EAGAIN || errno == EINTR))
@@ -291,7 +285,7 @@ static const struct stage_ops real_ops = {
 
 int stage_real(struct stage **stage, const char *cluster, struct news *news, struct sim_error *err)
 {
-	struct real *r = must(calloc(1, sizeof(*r)));
+	struct real *r = checked_calloc(1, sizeof(*r));
 
 	r->stage.ops = &real_ops;
 	if (sim_run_dir_find(r->dir, cluster, err) < 0) {

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "common/base/shell_text.h"
 #include "common/db/db_snapshot.h"
 #include "sim/base/nearest.h"
@@ -44,16 +45,9 @@ struct session {
 	size_t n, capacity, last_number;
 };
 
-static void *must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
-}
-
 struct session *session_new(void)
 {
-	return must(calloc(1, sizeof(struct session)));
+	return checked_calloc(1, sizeof(struct session));
 }
 
 static void free_act(struct act *a)
@@ -87,9 +81,9 @@ void session_destroy(struct session **session)
 void session_topology(struct session *s, const char *name, const char *text)
 {
 	free(s->topology);
-	s->topology = must(strdup(name));
+	s->topology = checked_strdup(name);
 	free(s->text);
-	s->text = text ? must(strdup(text)) : NULL;
+	s->text = text ? checked_strdup(text) : NULL;
 }
 
 void session_timing(struct session *s, bool realistic, int speed)
@@ -208,14 +202,14 @@ static int app_line(const struct sim_verb *verb, const char *const *args, char *
 		    struct sim_error *err)
 {
 	size_t size;
-	FILE *f = must(open_memstream(line, &size));
+	FILE *f = checked_memstream(line, &size);
 
 	fputs("c:app(", f);
 	put_text(f, args[0]);
 	fputs(", { user = ", f);
 	put_text(f, args[1] ? args[1] : args[0]);
 	if (args[2]) {
-		char *list = must(strdup(args[2])), *rest;
+		char *list = checked_strdup(args[2]), *rest;
 
 		fputs(", ctimanagers = {", f);
 		for (char *node = strtok_r(list, ", ", &rest); node;
@@ -264,7 +258,7 @@ int session_line(const json_t *request, char **line, struct sim_error *err)
 		return app_line(verb, args, line, err);
 	if (!(verb->where & SIM_SCENARIO))
 		return 0;
-	f = must(open_memstream(line, &size));
+	f = checked_memstream(line, &size);
 	put_subject(f, subject, whom ? whom : "");
 	fprintf(f, ":%s", verb->name);
 	put_args(f, verb, args);
@@ -285,14 +279,14 @@ size_t session_begin(struct session *s, int64_t now_ns, const char *line, bool h
 		return 0;
 	if (s->n == s->capacity) {
 		s->capacity = s->capacity ? 2 * s->capacity : 16;
-		s->acts = must(realloc(s->acts, s->capacity * sizeof(*s->acts)));
+		s->acts = checked_realloc(s->acts, s->capacity * sizeof(*s->acts));
 	}
 	s->acts[s->n++] = (struct act){ .number = ++s->last_number,
 					.began_ns = now_ns,
 					.held = held,
 					.kind = kind,
 					.after_fault = after_fault,
-					.line = must(strdup(line)) };
+					.line = checked_strdup(line) };
 	return s->last_number;
 }
 
@@ -347,7 +341,7 @@ char *session_json(const struct session *s)
 			json_array_append_new(all,
 					      json_pack("[f, s]", (double)s->acts[i].began_ns / 1e6,
 							s->acts[i].line));
-	text = must(json_dumps(all, JSON_COMPACT));
+	text = checked_pointer(json_dumps(all, JSON_COMPACT));
 	json_decref(all);
 	return text;
 }
@@ -461,7 +455,7 @@ static char *scenario_text(const struct session *s, int64_t now_ns, const char *
 	bool unchecked = false;
 	char *text = NULL;
 	size_t size;
-	FILE *f = must(open_memstream(&text, &size));
+	FILE *f = checked_memstream(&text, &size);
 
 	if (s->before)
 		fprintf(f, "%s\n-- Recorded in the console, after that.", s->before);
@@ -540,7 +534,7 @@ static int write_database(const struct session *s, const char *path, struct sim_
 /* Scenarios of others may call their cluster something else than c, or end in a return. */
 static int check_file(const char *path, struct sim_error *err)
 {
-	struct sim_run *run = must(calloc(1, sizeof(*run)));
+	struct sim_run *run = checked_calloc(1, sizeof(*run));
 	struct sim_error why = { 0 };
 	int rc = sim_scenario_check(run, path, &why);
 

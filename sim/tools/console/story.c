@@ -286,10 +286,8 @@ char *story_tell(struct story *s, int64_t now_ns, bool all)
 						    run->asserts, "effects", run->effects));
 	if (reached && waits(s))
 		json_object_set_new(o, "asks", question(s->asked));
-	text = json_dumps(o, JSON_COMPACT);
+	text = checked_pointer(json_dumps(o, JSON_COMPACT));
 	json_decref(o);
-	if (!text)
-		abort();
 	if (!all && s->told && !strcmp(text, s->told)) {
 		free(text);
 		return NULL;

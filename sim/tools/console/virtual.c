@@ -9,6 +9,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "common/base/checked.h"
 #include "common/db/db.h"
 #include "sim/state/film.h"
 #include "sim/state/mesh.h"
@@ -59,13 +60,6 @@ struct virtual
 static struct virtual *virtual_of(const struct stage *stage)
 {
 	return (struct virtual *)(uintptr_t)stage;
-}
-
-static void *must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
 }
 
 static int64_t wall_ns(void)
@@ -129,7 +123,7 @@ static bool turn(struct virtual *v, int64_t deadline_ns)
 		return true;
 	if (v->stops_n == v->stops_size) {
 		v->stops_size = v->stops_size * 2 + 1024;
-		v->stops = must(realloc(v->stops, v->stops_size * sizeof(*v->stops)));
+		v->stops = checked_realloc(v->stops, v->stops_size * sizeof(*v->stops));
 	}
 	v->stops[v->stops_n++] = v->turns;
 	return true;
@@ -212,10 +206,10 @@ static char *obey(struct virtual *v, const char *request)
 
 static void keep(struct virtual *v, const char *request)
 {
-	v->deeds = must(realloc(v->deeds, (v->deeds_n + 1) * sizeof(*v->deeds)));
+	v->deeds = checked_realloc(v->deeds, (v->deeds_n + 1) * sizeof(*v->deeds));
 	v->deeds[v->deeds_n++] = (struct deed){ .turns = v->turns,
 						.at_ns = sim_host_now(v->host),
-						.request = must(strdup(request)) };
+						.request = checked_strdup(request) };
 	v->stage.deeds = v->deeds_n;
 }
 
@@ -235,7 +229,7 @@ static void virtual_ask(struct stage *stage, const json_t *request, stage_answer
 			     "the cluster is read-only until the scenario finishes");
 		return;
 	}
-	line = must(json_dumps(request, JSON_COMPACT));
+	line = checked_pointer(json_dumps(request, JSON_COMPACT));
 	if (!read_only) {
 		catch_up(v);
 		keep(v, line);
@@ -442,7 +436,7 @@ static const struct stage_ops virtual_ops = {
 
 static struct virtual *virtual_new(struct news *news)
 {
-	struct virtual *v = must(calloc(1, sizeof(*v)));
+	struct virtual *v = checked_calloc(1, sizeof(*v));
 
 	v->stage = (struct stage){ .ops = &virtual_ops, .speed = 1 };
 	v->news = news;

@@ -4,15 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sdl/view/trace.h"
 #include "sim/host/process_types.h"
-
-static void *must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
-}
 
 bool journal_counts(const struct sdl_record_entry *entry)
 {
@@ -85,10 +79,10 @@ static void add_fault(struct journal *j, const struct sdl_record_entry *e)
 {
 	struct journal_fault *f;
 
-	j->faults = must(realloc(j->faults, (j->faults_n + 1) * sizeof(*j->faults)));
+	j->faults = checked_realloc(j->faults, (j->faults_n + 1) * sizeof(*j->faults));
 	f = &j->faults[j->faults_n++];
 	f->signals = j->signals;
-	f->text = must(strndup((const char *)e->payload, e->payload_len));
+	f->text = checked_pointer(strndup((const char *)e->payload, e->payload_len));
 }
 
 static void add_stop(struct journal *j, int64_t time_ns)
@@ -97,7 +91,7 @@ static void add_stop(struct journal *j, int64_t time_ns)
 		return; /* nothing was handled: discarded, or put aside */
 	if (j->stops_n == j->stops_size) {
 		j->stops_size = j->stops_size ? j->stops_size * 2 : 1024;
-		j->stops = must(realloc(j->stops, j->stops_size * sizeof(*j->stops)));
+		j->stops = checked_realloc(j->stops, j->stops_size * sizeof(*j->stops));
 	}
 	j->stops[j->stops_n++] = (struct journal_stop){ j->signals, time_ns };
 }

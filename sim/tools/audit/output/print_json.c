@@ -17,10 +17,8 @@ static const char *const lists[LISTS] = { "route_points", "hunt_pilots", "dial" 
 /* Prints an object that has members, without its closing brace. */
 static void put_open(const json_t *object, size_t flags)
 {
-	char *text = json_dumps(object, flags);
+	char *text = checked_pointer(json_dumps(object, flags));
 
-	if (!text)
-		abort();
 	fwrite(text, 1, strlen(text) - strlen(flags ? "\n}" : "}"), stdout);
 	free(text);
 }
