@@ -21,6 +21,7 @@ struct question {
 	const char *number;
 	struct sim_caller caller;
 	bool stays_inside; /* see struct call_order */
+	bool unserved;	   /* a trial has found no CallManager for the caller */
 };
 
 struct questions {
@@ -66,7 +67,8 @@ static int prepare(struct question *q, struct sim_call *call, const struct sim_d
 	*q = (struct question){ call,
 				asked->number,
 				{ .name = asked->from },
-				call->compared || !sim_host_is_virtual(call->host) };
+				call->compared || !sim_host_is_virtual(call->host),
+				false };
 	if (!sim_why_is_number(q->number))
 		return sim_fail(call->err, SIM_USAGE,
 				"why: with --from, give the number that is dialed: up to 50 of "
@@ -120,11 +122,12 @@ static int tell_stranded(struct sim_why *w, const struct question *q)
 {
 	struct sim_host *host = q->call->host;
 	const bool served =
-		call_has_keys(host, q->caller.device) &&
+		!q->unserved && call_has_keys(host, q->caller.device) &&
 		!sim_topology_trunk(sim_host_options(host)->topology, q->caller.device) &&
 		sim_why_server(host, q->caller.device);
 	struct call c = { .outcome = CALL_FAILED };
 	json_t *suspects = json_pack("{s:{s:b}}", "names", q->caller.device, true);
+	const char *number = w->name;
 	int result;
 
 	text_copy(c.calling, sizeof(c.calling), q->caller.name);
@@ -140,9 +143,9 @@ static int tell_stranded(struct sim_why *w, const struct question *q)
 	json_decref(suspects);
 	w->name = q->caller.device;
 	w->no_last_call = true;
-	w->state = state_new(host);
+	w->state = w->state ? w->state : state_new(host);
 	result = sim_why_name(w);
-	state_destroy(&w->state);
+	w->name = number;
 	return result;
 }
 
@@ -274,19 +277,41 @@ static json_t *answer(struct question *q, json_t *of_twin, const char *no_twin)
 	return NULL;
 }
 
-/* Adds what the cluster itself must tell: the copy's state is that after the call. */
-static int complete(const struct question *q, json_t *found)
+static bool fails(const json_t *found)
 {
-	struct sim_why w = { .call = q->call, .name = q->number, .json = found, .gathers = true };
+	const json_t *story = json_object_get(found, "story");
 
-	if (json_object_get(found, "suspects"))
-		sim_why_now(&w, sim_why_present(&w, json_object_get(found, "suspects")));
-	json_object_del(found, "suspects");
-	json_object_del(found, "uses");
-	return json_object_get(found, "story") ? 0 : tell_stranded(&w, q);
+	return !story || !strcmp(sim_json_string(story, "outcome"), "failed");
 }
 
-json_t *sim_predict(struct sim_call *call, const struct sim_dialed *asked, size_t n)
+/* A transcript keeps the trial's wording and timing, unless the trial promises a call that fails. */
+static json_t *compare(struct question *q, json_t *predicted)
+{
+	json_t *tried = try(q, NULL);
+	const bool corrected = tried && fails(predicted) && !fails(tried);
+
+	q->unserved = !json_object_get(tried, "story");
+	json_decref(corrected ? tried : predicted);
+	return corrected ? predicted : tried;
+}
+
+/* Tells and frees an answer. The cluster itself adds its state: the copy's is that after the call. */
+static int complete(struct sim_why *w, const struct question *q, json_t *found)
+{
+	json_auto_t *suspects = json_incref(json_object_get(found, "suspects"));
+	const bool stranded = !json_object_get(found, "story");
+
+	json_object_del(found, "suspects");
+	json_object_del(found, "uses");
+	sim_why_repeat(w, found);
+	if (suspects)
+		sim_why_now(w, sim_why_present(w, suspects));
+	return stranded ? tell_stranded(w, q) : 0;
+}
+
+/* The answers are told through `to`, or gathered if that is NULL. */
+static json_t *predict(struct sim_call *call, const struct sim_dialed *asked, size_t n,
+		       struct sim_why *to)
 {
 	struct questions all = { checked_calloc(n + 1, sizeof(*all.of)), n };
 	json_t *answers = json_array(), *of_twin = NULL;
@@ -302,9 +327,13 @@ json_t *sim_predict(struct sim_call *call, const struct sim_dialed *asked, size_
 		of_twin = sim_twin_ask(call->host, place_in_twin, &all, n * ANSWER_SIZE, &no_twin);
 	for (size_t i = 0; i < n && !result; i++) {
 		json_t *found = answer(&all.of[i], json_array_get(of_twin, i), no_twin.text);
+		struct sim_why own = sim_why_gather(call, asked[i].number);
 
-		result = found ? complete(&all.of[i], found) : -1;
-		json_array_append_new(answers, found);
+		if (found && to && call->compared)
+			found = compare(&all.of[i], found);
+		result = found ? complete(to ? to : &own, &all.of[i], found) : -1;
+		json_array_append_new(answers, own.json);
+		state_destroy(&own.state);
 	}
 	json_decref(of_twin);
 	free(all.of);
@@ -313,36 +342,14 @@ json_t *sim_predict(struct sim_call *call, const struct sim_dialed *asked, size_
 	return result < 0 ? NULL : answers;
 }
 
-static bool fails(const json_t *found)
+json_t *sim_predict(struct sim_call *call, const struct sim_dialed *asked, size_t n)
 {
-	return !strcmp(sim_json_string(json_object_get(found, "story"), "outcome"), "failed");
-}
-
-/* A transcript keeps the trial's wording and timing, unless the trial promises a call that fails. */
-static int compare(struct sim_why *w, const struct sim_dialed *asked, json_t *predicted)
-{
-	struct question q;
-	json_t *tried = prepare(&q, w->call, asked) < 0 ? NULL : try(&q, NULL);
-
-	if (!tried || complete(&q, tried) < 0) {
-		json_decref(tried);
-		return -1;
-	}
-	sim_why_repeat(w, json_incref(fails(predicted) && !fails(tried) ? predicted : tried));
-	json_decref(tried);
-	return 0;
+	return predict(call, asked, n, NULL);
 }
 
 int sim_why_from(struct sim_why *w, const char *from)
 {
-	const struct sim_dialed asked = { w->name, from };
-	json_t *answers = sim_predict(w->call, &asked, 1);
-	int result = answers ? 0 : -1;
+	json_auto_t *told = predict(w->call, &(struct sim_dialed){ w->name, from }, 1, w);
 
-	if (answers && w->call->compared)
-		result = compare(w, &asked, json_array_get(answers, 0));
-	else if (answers)
-		sim_why_repeat(w, json_incref(json_array_get(answers, 0)));
-	json_decref(answers);
-	return result;
+	return told ? 0 : -1;
 }
