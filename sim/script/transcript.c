@@ -1,6 +1,5 @@
 #include "sim/script/transcript.h"
 
-#include <jansson.h>
 #include <lauxlib.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,12 +13,12 @@
 #include "sdl/view/fields.h"
 #include "sim/base/blank.h"
 #include "sim/base/output.h"
+#include "sim/script/transcript_text.h"
 #include "sim/verb/command.h"
 #include "sim/base/words.h"
 
 #define LINE_MAX_SIZE 1000
 #define WORDS_MAX     32
-#define OUTPUT_BEGINS "  "
 
 struct transcript {
 	char **outputs; /* by line of the file; NULL = nothing is done there */
@@ -33,23 +32,6 @@ bool transcript_is(const char *text)
 	const char *first = text + sim_blank_span(text);
 
 	return (*first == '>' || *first == '#') && (first == text || strchr("\r\n", first[-1]));
-}
-
-static size_t line_length(const char *line)
-{
-	return strcspn(line, "\r\n");
-}
-
-static size_t trimmed_length(const char *line)
-{
-	return sim_blank_end(line, line_length(line));
-}
-
-static const char *next_line(const char *line)
-{
-	line += line_length(line);
-	line += *line == '\r';
-	return line + (*line == '\n');
 }
 
 /* ---- as a scenario ------------------------------------------------------------------- */
@@ -387,142 +369,6 @@ static bool read_command(lua_State *L, struct words *w, struct sim_command *c)
 	return true;
 }
 
-/* ---- what is expected ---------------------------------------------------------------- */
-
-/* The line without trailing blanks and with ASCII spaces; free(). */
-static char *normalized_line(const char *line)
-{
-	char *text = strndup(line, trimmed_length(line));
-
-	if (!text)
-		abort();
-	sim_blank_normalize(text, strlen(text), SIM_SYNTAX_PLAIN);
-	return text;
-}
-
-static bool expected_line(const char *line)
-{
-	char *text = normalized_line(line);
-	bool indented = !strncmp(text, OUTPUT_BEGINS, strlen(OUTPUT_BEGINS));
-
-	free(text);
-	return indented;
-}
-
-/* Removes the SIGNALS column from a row of status. It counts internal signals, which vary between
- * releases. */
-static void drop_signal_count(char *row)
-{
-	int from = 0, to = 0;
-
-	sscanf(row, " %*s ready - %*[0-9.] %*[a-z]%n %*[0-9] %n", &from, &to);
-	if (to)
-		memmove(row + from, row + to, strlen(row + to) + 1);
-}
-
-static bool same_line(const char *a, const char *b)
-{
-	char *x = normalized_line(a), *y = normalized_line(b);
-	bool same;
-
-	drop_signal_count(x);
-	drop_signal_count(y);
-	same = !strcmp(x, y);
-	free(x);
-	free(y);
-	return same;
-}
-
-static const char *next_nonblank_line(const char *line)
-{
-	do
-		line = next_line(line);
-	while (*line && !trimmed_length(line));
-	return line;
-}
-
-/* Whether actual is the same as expected, except that its objects may have more keys. */
-static bool extends(json_t *actual, json_t *expected)
-{
-	bool same = actual && json_typeof(actual) == json_typeof(expected) &&
-		    json_array_size(actual) == json_array_size(expected);
-	const char *key;
-	json_t *value;
-
-	if (!json_is_object(expected) && !json_is_array(expected))
-		return json_equal(actual, expected);
-	json_object_foreach(expected, key, value)
-	{
-		same = same && extends(json_object_get(actual, key), value);
-	}
-	for (size_t i = 0; i < json_array_size(expected); i++)
-		same = same && extends(json_array_get(actual, i), json_array_get(expected, i));
-	return same;
-}
-
-/* Reads a JSON document that fills its lines, and moves *text to its end. NULL if there is none. */
-static json_t *read_document(const char **text)
-{
-	json_error_t error;
-	json_t *document = json_loads(*text, JSON_DISABLE_EOF_CHECK, &error);
-
-	if (document && !trimmed_length(*text += error.position))
-		return document;
-	json_decref(document);
-	return NULL;
-}
-
-/* Moves both past their JSON documents if those agree. A later release may have added keys. */
-static bool skip_same_json(const char **want, const char **output)
-{
-	const char *want_end = *want, *output_end = *output;
-	json_auto_t *actual = read_document(&output_end);
-	json_auto_t *expected = actual ? read_document(&want_end) : NULL;
-
-	if (!expected || !extends(actual, expected))
-		return false;
-	*want = want_end;
-	*output = output_end;
-	return true;
-}
-
-static void compare(lua_State *L, const char *line, const char *output)
-{
-	const char *want = next_nonblank_line(line);
-
-	for (; *output || expected_line(want); output = next_line(output)) {
-		size_t n = line_length(output);
-		bool is = expected_line(want);
-		size_t k = is ? line_length(want) : 0;
-
-		if (!is || (!skip_same_json(&want, &output) && !same_line(want, output)))
-			engine_raise(L, SIM_FAILED,
-				     "the output differs; use --rewrite to accept it\nexpected: "
-				     "%.*s\nactual:   %.*s",
-				     (int)k, k ? want : "", (int)n, output);
-		want = next_nonblank_line(want);
-	}
-}
-
-/* Each line indented, empty ones left out. */
-static char *indented(const char *text)
-{
-	char *result = NULL;
-	size_t size = 0;
-	FILE *f = checked_memstream(&result, &size);
-
-	for (; *text; text = next_line(text)) {
-		size_t n = line_length(text);
-
-		while (n && text[n - 1] == ' ')
-			n--;
-		if (n)
-			fprintf(f, OUTPUT_BEGINS "%.*s\n", (int)n, text);
-	}
-	fclose(f);
-	return result;
-}
-
 static int do_transcript(lua_State *L)
 {
 	struct engine *e = engine_of(L);
@@ -554,10 +400,10 @@ static int do_transcript(lua_State *L)
 	if (e->history)
 		tell_events(e, t, out);
 	fclose(out);
-	t->outputs[number - 1] = indented(output);
+	t->outputs[number - 1] = transcript_indent(output);
 	free(output);
 	if (!e->run->options.rewrite)
-		compare(L, line, t->outputs[number - 1]);
+		transcript_compare(L, line, t->outputs[number - 1]);
 	return 0;
 }
 
@@ -581,7 +427,7 @@ int transcript_rewrite(struct engine *e)
 	if (sim_output_open(&out, e->path, SIM_OUTPUT_REWRITE, &e->err) < 0)
 		return -1;
 	for (size_t i = 0; i < e->transcript->n; i++, line = next_line(line)) {
-		if (!expected_line(line))
+		if (!transcript_expects(line))
 			fprintf(out.file, "%.*s\n", (int)line_length(line), line);
 		if (e->transcript->outputs[i])
 			fputs(e->transcript->outputs[i], out.file);

@@ -99,6 +99,20 @@ START_TEST(json_output_may_only_have_more_keys)
 }
 END_TEST
 
+START_TEST(a_new_key_is_noted_and_not_blamed_for_a_wrong_value)
+{
+	write_it("> cluster three-nodes\n> kill ccm1\n> status --effects --json\n  {}\n");
+	ck_assert_int_eq(run_it("--strict"), 0);
+	ck_assert_msg(strstr(rehome_output, ":3: note: keys that the transcript lacks"), "%s",
+		      rehome_output);
+	write_it("> cluster three-nodes\n> kill ccm1\n> status --effects --json\n"
+		 "  {\"effects\": [{\"fault\": \"kill ccm2\"}]}\n");
+	ck_assert_int_eq(run_it(""), 1);
+	ck_assert_msg(strstr(rehome_output, "actual:         \"fault\": \"kill ccm1\""), "%s",
+		      rehome_output);
+}
+END_TEST
+
 START_TEST(the_transcript_of_the_manual_passes_as_it_stands)
 {
 	FILE *f = fopen("docs/reference/transcripts.md", "re");
@@ -293,6 +307,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(what_comes_of_each_line_is_written_below_it_and_compared_from_then_on),
 		CASE(json_output_may_only_have_more_keys),
+		CASE(a_new_key_is_noted_and_not_blamed_for_a_wrong_value),
 		CASE(the_transcript_of_the_manual_passes_as_it_stands),
 		CASE(what_a_verb_shows_and_refuses_is_part_of_it),
 		CASE(a_transcript_is_checked_before_anything_starts),

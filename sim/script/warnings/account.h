@@ -3,7 +3,7 @@
  *
  * The language's functions report here what they did. At the end of a run that has passed so far,
  * account_judge compares that with the scenario's text and fills run->warnings. docs/reference/scenarios.md
- * lists the rules. Every function does nothing in the check pass and for a transcript.
+ * lists the rules. Every function does nothing in the check pass, and all but one for a transcript.
  */
 #ifndef SIM_SCRIPT_ACCOUNT_ACCOUNT_H
 #define SIM_SCRIPT_ACCOUNT_ACCOUNT_H
@@ -53,6 +53,8 @@ void account_late(lua_State *L, int64_t late_ns, const struct sim_pace *pace);
 void account_cut(struct engine *e, size_t judged, bool on_purpose);
 /* The scenario has read a field that the event never has, or (own) has stored one in it. */
 void account_field(lua_State *L, const char *event, const char *field, bool own);
+/* The JSON output of a transcript's command has a key that the transcript lacks. */
+void account_new_key(lua_State *L, const char *key);
 /* A command is about to run. account_acted includes this, for one that the scenario names. */
 void account_command(lua_State *L, const struct sim_call *call);
 void account_acted(lua_State *L, const struct actor *actor, const struct sim_call *call);

@@ -22,7 +22,7 @@ void warning_add(struct engine *e, enum severity severity, int line, const char 
 	size_t at = run->warnings_n;
 	va_list ap;
 
-	if (line <= e->lines_n && (e->account->lines[line] & LINE_NOWARN))
+	if (e->account && line <= e->lines_n && (e->account->lines[line] & LINE_NOWARN))
 		return;
 	va_start(ap, format);
 	vsnprintf(w.message, sizeof(w.message), format, ap);
@@ -46,6 +46,14 @@ void warning_add(struct engine *e, enum severity severity, int line, const char 
 	for (; at > 0 && run->warnings[at - 1].line > line; at--)
 		run->warnings[at] = run->warnings[at - 1];
 	run->warnings[at] = w;
+}
+
+void account_new_key(lua_State *L, const char *key)
+{
+	warning_add(engine_of(L), NOTE, engine_line(L), "new-key",
+		    "keys that the transcript lacks, such as '%s', were not compared; "
+		    "--rewrite adds them",
+		    key);
 }
 
 /* A check with a warning does not count as passed, in the report or for its requirements. */
