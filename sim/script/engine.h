@@ -207,6 +207,10 @@ const char *failover_methods(enum sim_subject subject);
 bool failover_has_method(enum sim_subject subject, const char *key);
 void failover_push_method(lua_State *L, const char *key);
 
+/* question.c: the method that its upvalue names; and a string, whole number or actor, else NULL. */
+int engine_question(lua_State *L);
+const char *engine_name_at(lua_State *L, int i);
+
 /* By file. */
 void sandbox_open(struct engine *e); /* sandbox.c */
 lua_State *sandbox_state(struct engine *e);
