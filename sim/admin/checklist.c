@@ -149,11 +149,9 @@ static int read_all(struct checklist *c, struct db_error *e)
 int checklist_run(const struct check_request *request, struct check_line lines[CHECK_LINES_MAX],
 		  struct db_error *e)
 {
-	struct checklist *c = calloc(1, sizeof(*c));
+	struct checklist *c = checked_calloc(1, sizeof(*c));
 	int rc;
 
-	if (!c)
-		abort();
 	c->request = request;
 	c->user = request->user;
 	c->lines = lines;

@@ -345,15 +345,13 @@ static void add_changes(const struct work *w, struct sim_host *host)
 static int do_line(const char *line, struct db *db, struct sim_host *host,
 		   struct sim_topology *topology, struct sim_error *err)
 {
-	struct work *w = calloc(1, sizeof(*w));
+	struct work *w = checked_calloc(1, sizeof(*w));
 	struct shell_words words = { 0 };
 	struct db_error e = { 0 };
 	char *listed = NULL;
 	size_t size;
 	int rc;
 
-	if (!w)
-		abort();
 	w->err = err;
 	w->db = db;
 	w->out = checked_memstream(&listed, &size);
@@ -418,11 +416,9 @@ int sim_admin_expect(const char *line, struct sim_topology *topology, struct sim
 int sim_admin_run(const char *cluster, const char *const *words, size_t n, sim_admin_ask *ask,
 		  struct sim_error *err)
 {
-	struct work *w = calloc(1, sizeof(*w));
+	struct work *w = checked_calloc(1, sizeof(*w));
 	int status;
 
-	if (!w)
-		abort();
 	w->cluster = cluster;
 	w->ask = ask;
 	w->out = stdout;

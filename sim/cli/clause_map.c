@@ -61,11 +61,9 @@ static void worse(int *verdict, const char *text)
 
 static int ask_scenario(struct map *m, const char *path, struct sim_error *err)
 {
-	struct sim_run *run = calloc(1, sizeof(*run));
+	struct sim_run *run = checked_calloc(1, sizeof(*run));
 	int result;
 
-	if (!run)
-		abort();
 	result = sim_scenario_check(run, path, err);
 	for (size_t i = 0; i < run->judged_n; i++) {
 		const char *id = run->judged[i].clause;

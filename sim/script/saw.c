@@ -169,11 +169,9 @@ static void look(struct sim_saw *saw, struct engine *e, size_t i, int64_t *last_
 
 struct sim_saw *saw_new(struct engine *e)
 {
-	struct sim_saw *saw = calloc(1, sizeof(*saw));
+	struct sim_saw *saw = checked_calloc(1, sizeof(*saw));
 	int64_t last_ns = 0;
 
-	if (!saw)
-		abort();
 	engine_rest(e, QUIET_NS + sim_host_slack(e->host, NULL), REST_NS);
 	saw->end_ns = sim_host_now(e->host);
 	for (size_t i = 0; i < sim_history_n(e->history); i++)

@@ -437,15 +437,13 @@ static int open_server(struct sim_app *app, struct sdl_real *real)
 {
 	const struct sdl_config *config = sdl_program_config(sdl_real_program(real));
 	struct webdialer *wd = wd_of(app->cti);
-	struct server *s = calloc(1, sizeof(*s));
+	struct server *s = checked_calloc(1, sizeof(*s));
 	const struct public_addresses *listen = &config->params->listen;
 	const struct public_address here =
 		public_address_of(listen, app->cluster, config->node, PUBLIC_PORT_HTTPS);
 	char address[SDL_ADDRESS_SIZE], socket[200];
 	struct sim_error err;
 
-	if (!s)
-		abort();
 	sdl_address_text((struct sdl_address){ here.ip, 0 }, address);
 	s->exposed = listen->n > 0;
 	snprintf(socket, sizeof(socket), WD_SOCKET, sdl_real_run_dir(real), config->node);

@@ -55,14 +55,12 @@ static void note_lesson(void *arg, const struct sim_lesson *lesson, bool check)
 /* An element of lesson_list, from the check pass. It has no title if the file is not a lesson. */
 static json_t *describe(const char *path, const json_t *progress, struct sim_error *err)
 {
-	struct sim_run *run = calloc(1, sizeof(*run));
+	struct sim_run *run = checked_calloc(1, sizeof(*run));
 	json_t *o = json_object();
 	const struct sim_lesson_taker taker = { .begin = note_lesson, .arg = o };
 	long points, max;
 	char name[64];
 
-	if (!run)
-		abort();
 	name_of(path, name);
 	json_object_set_new(o, "name", sim_json_text(name));
 	run->options.lesson = &taker;
@@ -286,13 +284,11 @@ int lesson_find(const char *name, char *path, struct sim_error *err)
 /* An answer file is matched with all the questions at once, and only a run tells what they are. */
 static void collect_questions(struct lesson_terminal *at, const char *path)
 {
-	struct sim_run *run = calloc(1, sizeof(*run));
+	struct sim_run *run = checked_calloc(1, sizeof(*run));
 	struct student s = { 0 };
 	struct sim_lesson_taker taker;
 	const struct sim_run_options o = { .seed = 1, .quiet = true, .lesson = &taker };
 
-	if (!run)
-		abort();
 	lesson_preview(&s, at);
 	lesson_taker(&s, &taker);
 	sim_scenario_run(run, path, &o);
@@ -326,14 +322,12 @@ static int take(struct sim_command *c, struct student *s, const char *path, stru
 	const char *export = sim_command_value(c, "export");
 	const char *name = sim_command_value(c, "student");
 	const char *report = sim_command_value(c, "report");
-	struct sim_run *run = calloc(1, sizeof(*run));
+	struct sim_run *run = checked_calloc(1, sizeof(*run));
 	struct sim_lesson_taker taker;
 	struct sim_run_options o = { .seed = 1, .lesson = &taker };
 	char lesson[64];
 	int result;
 
-	if (!run)
-		abort();
 	if (!at->typing)
 		collect_questions(at, path);
 	lesson_taker(s, &taker);

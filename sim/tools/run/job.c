@@ -191,11 +191,9 @@ static void keep_words(const struct series *s, const struct series_result *r, co
 /* The line that repeats it, as the run would have told it. */
 static json_t *repeat_of(const struct series *s, const struct series_result *r)
 {
-	struct sim_run *run = calloc(1, sizeof(*run));
+	struct sim_run *run = checked_calloc(1, sizeof(*run));
 	json_t *line;
 
-	if (!run)
-		abort();
 	run->options = s->options;
 	run->options.seed = r->seed;
 	run->spawns = s->options.allow_spawn;
