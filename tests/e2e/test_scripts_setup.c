@@ -124,7 +124,6 @@ END_TEST
 
 START_TEST(an_old_compiler_is_passed_over_and_setup_installs_a_new_one)
 {
-	unsetenv("CC");
 	ck_assert_int_eq(run("mkdir bin"), 0);
 	add_command("cc", COMPILER("__GNUC__=15"));
 	add_command("dpkg-query", "[ \"${!#}\" = clang-22 ] || echo installed");
@@ -205,6 +204,8 @@ int main(int argc, char **argv)
 			   sizeof(failures) / sizeof(failures[0])),
 	};
 
+	/* `make asan` exports it, but the stand-in machines lack that compiler. */
+	unsetenv("CC");
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		cases[i].setup = set_up;
 		cases[i].teardown = tear_down;
