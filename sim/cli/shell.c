@@ -348,11 +348,9 @@ static int obey(struct shell *shell, struct sim_error *err)
 
 static int obey_text(struct shell *shell, const char *text)
 {
-	char *lines = strdup(text), *save = NULL;
+	char *lines = checked_strdup(text), *save = NULL;
 	int status = 0;
 
-	if (!lines)
-		abort();
 	for (char *l = strtok_r(lines, "\n", &save); l && !shell->over;
 	     l = strtok_r(NULL, "\n", &save)) {
 		int one = do_and_tell(shell, l);

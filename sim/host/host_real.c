@@ -322,12 +322,10 @@ static int check_kernel(struct sim_error *err)
 int sim_host_real(struct sim_host **host, const struct sim_host_options *options,
 		  struct sim_error *err)
 {
-	struct host_real *r = calloc(1, sizeof(*r));
+	struct host_real *r = checked_calloc(1, sizeof(*r));
 	char path[256];
 
 	*host = NULL;
-	if (!r)
-		abort();
 	for (size_t i = 0; i < SIM_PROGRAMS_MAX; i++)
 		r->children[i] =
 			(struct host_child){ .pidfd = -1, .control = -1, .spawned = SPAWNED_NONE };

@@ -74,11 +74,9 @@ static void add_folder(struct found *f, const char *folder, int depth)
 /* Named twice, by itself and by its folder, it is still one: two runs would write into one bundle. */
 static void keep_first(struct found *f)
 {
-	struct stat *files = calloc(f->n + 1, sizeof(*files));
+	struct stat *files = checked_calloc(f->n + 1, sizeof(*files));
 	size_t n = 0;
 
-	if (!files)
-		abort();
 	for (size_t i = 0; i < f->n; i++) {
 		size_t k = 0;
 

@@ -36,10 +36,8 @@ static const char *field(lua_State *L, const char *name, const char *absent)
 /* Turns each run of whitespace into one space or, if it has a blank line, into "\n\n". To free(). */
 static char *reflow(const char *text)
 {
-	char *all = malloc(strlen(text) + 1), *end = all;
+	char *all = checked_malloc(strlen(text) + 1), *end = all;
 
-	if (!all)
-		abort();
 	while (*text) {
 		const char *word = text;
 		int lines = 0;

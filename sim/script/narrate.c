@@ -21,11 +21,10 @@ void engine_tell(struct sim_told **list, size_t *n, int64_t at_ns, const char *t
 		 int64_t took_ns, int64_t budget_ns)
 {
 	*list = checked_realloc(*list, (*n + 1) * sizeof(**list));
-	(*list)[*n] = (struct sim_told){
-		.at_ns = at_ns, .text = strdup(text), .took_ns = took_ns, .budget_ns = budget_ns
-	};
-	if (!(*list)[*n].text)
-		abort();
+	(*list)[*n] = (struct sim_told){ .at_ns = at_ns,
+					 .text = checked_strdup(text),
+					 .took_ns = took_ns,
+					 .budget_ns = budget_ns };
 	(*n)++;
 }
 

@@ -304,11 +304,9 @@ static void name_run(struct sim_run *run, const char *path)
 
 int sim_scenario_check(struct sim_run *run, const char *path, struct sim_error *err)
 {
-	struct engine *e = malloc(sizeof(*e));
+	struct engine *e = checked_malloc(sizeof(*e));
 	int result;
 
-	if (!e)
-		abort();
 	name_run(run, path);
 	engine_begin(e, run, ENGINE_CHECK);
 	result = execute(e);

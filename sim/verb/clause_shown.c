@@ -59,11 +59,9 @@ static size_t count_asserted(const char *text, size_t *counts)
 /* What is asserted often, among little else, is shown well. */
 static void take(const char *path, const char *text)
 {
-	size_t *counts = calloc(shown.n, sizeof(*counts));
+	size_t *counts = checked_calloc(shown.n, sizeof(*counts));
 	size_t n;
 
-	if (!counts)
-		abort();
 	n = count_asserted(text, counts);
 	for (size_t i = 0; i < shown.n; i++) {
 		size_t score = counts[i] ? 1000 * counts[i] * counts[i] / n : 0;
