@@ -26,7 +26,7 @@ function gatewayTitles(site, device) {
 	const gaps = [...name.matchAll(/[-_ @]/g)].map(gap => gap.index), isGeneric = words => /^(gw|gateway|trunk|)$/i.test(words);
 	const ends = gaps.map(i => name.slice(i + 1)).filter(end => !isGeneric(end) && !others.some(other => other.endsWith(end)));
 	const starts = gaps.map(i => name.slice(0, i)).filter(start => !isGeneric(start) && !others.some(other => other.startsWith(start)));
-	const own = [...ends, ...starts.reverse()];
+	const own = [...ends.map(end => '…' + end), ...starts.reverse().map(start => start + '…')];
 	return [name, ...own.length ? own : gaps.length ? [capital(device.type)] : []];
 }
 

@@ -111,10 +111,10 @@ static const struct {
 	const char *names, *titles;
 } gateway_names[] = {
 	{ "'Branch-gw', 'Branch-gw-backup'",
-	  "Branch-gw Gateway, Branch-gw-backup gw-backup backup" },
-	{ "'east-gw', 'west-gw'", "east-gw east, west-gw west" },
+	  "Branch-gw Gateway, Branch-gw-backup …gw-backup …backup" },
+	{ "'east-gw', 'west-gw'", "east-gw east…, west-gw west…" },
 	{ "'Headquarters-gw-backup', 'gw1'",
-	  "Headquarters-gw-backup gw-backup backup Headquarters-gw Headquarters, gw1" },
+	  "Headquarters-gw-backup …gw-backup …backup Headquarters-gw… Headquarters…, gw1" },
 };
 
 START_TEST(a_gateway_name_is_shortened_to_whole_words_that_tell_it_apart)
