@@ -142,6 +142,17 @@ START_TEST(a_cell_plays_its_failure_and_its_test_passes_after_the_fix)
 }
 END_TEST
 
+/* The number of sites in a cell is not compared then. */
+START_TEST(a_new_site_is_not_said_to_make_nothing_worse)
+{
+	add("server", "main", "ccm");
+	says(TABLE, "No cell is better or worse");
+	add("site", "", "Branch");
+	browser_ask("survival.rows.forEach(row => row.trends.fill(0))");
+	says("changeWords().join('')", "No cell has changed color");
+}
+END_TEST
+
 START_TEST(servers_are_ordered_by_mouse_touch_and_keyboard)
 {
 	browser_drag("[data-server=ccm1]", CHIP("Office", "ccm3"), false);
@@ -425,6 +436,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(three_sites_are_built_from_nothing_and_keep_their_emergency_calls),
 		CASE(a_cell_plays_its_failure_and_its_test_passes_after_the_fix),
+		CASE(a_new_site_is_not_said_to_make_nothing_worse),
 		CASE(servers_are_ordered_by_mouse_touch_and_keyboard),
 		CASE(a_removal_says_what_depends_on_it_and_a_name_stays_text),
 		CASE(the_text_is_the_truth_and_its_original_is_kept),

@@ -137,7 +137,7 @@ function changeWords() {
 	if (!survival.before)
 		return ['Click a cell to play that failure.'];
 	return parts.length ? [...parts.flatMap(([, look, text], i) => [i ? ', ' : '', el('b', { class: look }, text)]), ` since ${survival.since}.`] :
-		[`No cell is better or worse since ${survival.since}.`];
+		[`No cell ${survival.before.sites.length === survival.audit.sites.length ? 'is better or worse' : 'has changed color'} since ${survival.since}.`];
 }
 
 function drawHeading(table) {
