@@ -204,6 +204,9 @@ static bool is_ready(struct look *l, const char *name)
 		    : phone && phone->role == ROLE_GATEWAY && phone->phase != PHASE_STANDBY) &&
 		 !sim_device_node(l->host, name))
 		say(l, EXPECTATION_PENDING, name, "%s is not registered", who);
+	else if (phone && d && !is_free(phone, true) && shown_in(phone, DISPLAY_CHANGING))
+		say(l, EXPECTATION_PENDING, name, "%s is still ending or changing another call",
+		    who);
 	else if (phone && d && !is_free(phone, true))
 		say(l, EXPECTATION_PENDING, name, "%s is %s in another call", who, state_of(phone));
 	else
@@ -304,7 +307,9 @@ static int look_connected(struct look *l, const struct state_process *caller,
 		return say(l, EXPECTATION_PENDING, *x->other ? x->other : x->subject, "%s is %s%s",
 			   who, state_of(caller),
 			   a ? ", without audio"
-			     : "; only a simulated phone with that number is answered for you");
+			   : shown_in(caller, DISPLAY_RINGBACK)
+				   ? "; only a simulated phone with that number is answered for you"
+				   : " after dialing");
 	}
 	if (x->step != TALK_FLOW)
 		go_to(l, TALK_FLOW);

@@ -77,6 +77,10 @@ static const struct {
 	{ THREE TALK "call:hangup() advance '1s' c:kill 'ccm1' " DROPPED, "before any fault" },
 	{ THREE "c:talk('1001', '1099')", "1001 hears reorder tone" },
 	{ THREE TALK "c:talk('1003', '1002', within '2s')", "1002 is CONNECTED in another call" },
+	{ ON("company") "c:talk('2001', '2002'):hangup() c:fail_wan 'boston' c:talk('2001', '911', "
+			"within '1s')",
+	  "2001 is still ending or changing another call" },
+	{ ON("company") "c:fail_wan 'boston' c:talk('2001', '911')", "2001 is IDLE after dialing" },
 	{ THREE "c:phone('1002'):forward '1003' advance '1s' " TALK, "1002 is IDLE" },
 	{ THREE "local a = c:phone '1001' a:call '1002' a:wait_for_state('IDLE', within '1s')",
 	  "it is RINGBACK" },
