@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "common/base/phone_model.h"
+#include "sim/topology/trunk_place.h"
 
 const char *sim_nearest_node(struct sim_nearest *n, const struct sim_topology *t, const char *word)
 {
@@ -49,6 +50,15 @@ const char *sim_nearest_device(struct sim_nearest *n, const struct sim_topology 
 	}
 	for (size_t i = 0; i < t->devices_n; i++)
 		sim_nearest_try(n, t->devices[i].name);
+	return sim_nearest_says(n);
+}
+
+const char *sim_nearest_appliance(struct sim_nearest *n, const struct sim_topology *t)
+{
+	for (size_t i = 0; i < t->gateways_n; i++)
+		sim_nearest_try(n, t->gateways[i].name);
+	for (size_t i = 0; i < t->media_resources_n; i++)
+		sim_nearest_try(n, t->media_resources[i].name);
 	return sim_nearest_says(n);
 }
 

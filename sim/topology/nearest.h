@@ -10,6 +10,8 @@ const char *sim_nearest_node(struct sim_nearest *n, const struct sim_topology *t
 /* For a directory number, names the device that has it. */
 const char *sim_nearest_device(struct sim_nearest *n, const struct sim_topology *t,
 			       const char *word);
+/* Adds the gateways and media resources to a search that has begun. */
+const char *sim_nearest_appliance(struct sim_nearest *n, const struct sim_topology *t);
 const char *sim_nearest_user(struct sim_nearest *n, const struct sim_topology *t, const char *word);
 
 #endif

@@ -141,11 +141,14 @@ int sim_arg_check(const struct sim_arg *arg, const char *text, const struct sim_
 	case SIM_ARG_DEVICE:
 		if (topology && sim_device_resolve(topology, NULL, &text, err) < 0)
 			return -1;
-		if (topology && !sim_topology_device(topology, text) &&
-		    !(!strcmp(arg->name, "phone") && sim_appliance_named(topology, text)))
-			return sim_blame(err, text, "there is no device '%s' in %s%s", text,
-					 topology->name, sim_nearest_device(&near, topology, text));
-		return 0;
+		if (!topology || sim_topology_device(topology, text) ||
+		    (!strcmp(arg->name, "phone") && sim_appliance_named(topology, text)))
+			return 0;
+		sim_nearest_device(&near, topology, text);
+		if (near.tried && !strcmp(arg->name, "phone"))
+			sim_nearest_appliance(&near, topology);
+		return sim_blame(err, text, "there is no device '%s' in %s%s", text, topology->name,
+				 near.says);
 	case SIM_ARG_DIGITS:
 		text = e164_plain(text);
 		if (!*text || strlen(text) > 50 || strspn(text, "0123456789*#+") != strlen(text))

@@ -149,6 +149,8 @@ static int resolve_numbers(struct sim_call *call)
 		sim_nearest_begin(&near, *name);
 		for (size_t k = 0; k < o->topology->devices_n; k++)
 			sim_nearest_try(&near, o->topology->devices[k].name);
+		if (call->verb->run == sim_do_unplug)
+			sim_nearest_appliance(&near, o->topology);
 		return sim_blame(call->err, *name, "%s: there is no device '%s' in %s%s",
 				 call->verb->name, *name, o->topology->name,
 				 sim_nearest_listed_by(&near, "rehome status"));

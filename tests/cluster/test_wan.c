@@ -127,6 +127,8 @@ START_TEST(wan_01_mistakes_in_a_scenario_are_refused_with_their_line)
 	scenario_refused(WITH("far = {}") "c:kill 'far:srst'", 5, "there is no target");
 	scenario_refused(WITH("far = {}") "c:power_off 'far'", 5, "for a site, use fail_wan");
 	scenario_refused("local c = cluster 'company'\nc:kill 'hq-gw1'", 2, "use unplug and plug");
+	scenario_refused("local c = cluster 'company'\nc:unplug 'bostongw'", 2,
+			 "did you mean 'boston-gw'");
 	scenario_refused(WITH("far = {}") "c:app('ivr', { ctimanagers = { 'ccm1' }, site = 'x' })",
 			 5, "there is no site 'x'");
 	scenario_ends(WITH("far = {}") "c:restore_wan 'far'", SIM_USAGE, 5, "already up");
