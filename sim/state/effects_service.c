@@ -75,17 +75,25 @@ enum noun view_noun(const struct view *v)
 	return v->role == ROLE_OBSERVER ? NOUN_NONE : v->device->noun;
 }
 
+/* Tallies are sorted, so that their text does not depend on the order of simultaneous signals. */
+static int compare_tallies(const struct tally *a, const struct tally *b)
+{
+	if (a->noun != b->noun)
+		return (int)a->noun - (int)b->noun;
+	if (a->fate != b->fate)
+		return (int)a->fate - (int)b->fate;
+	return a->node - b->node;
+}
+
 struct tally *tally_add(struct tally **list, struct tally like)
 {
 	struct tally **t = list;
 
 	if (like.noun == NOUN_NONE)
 		return NULL;
-	while (*t &&
-	       ((*t)->noun < like.noun ||
-		((*t)->noun == like.noun && ((*t)->fate != like.fate || (*t)->node != like.node))))
+	while (*t && compare_tallies(*t, &like) < 0)
 		t = &(*t)->next;
-	if (*t && (*t)->noun == like.noun) {
+	if (*t && compare_tallies(*t, &like) == 0) {
 		(*t)->count += like.count;
 		(*t)->longest_ns = MAX((*t)->longest_ns, like.longest_ns);
 		return *t;
