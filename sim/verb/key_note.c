@@ -1,6 +1,7 @@
 #include "sim/verb/key_note.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "callmanager/base/key_refused.h"
 #include "callmanager/call/throttle.h"
@@ -181,13 +182,28 @@ static bool is_answered(void *arg)
 	return is_settled(arg) || !is_unanswered(arg);
 }
 
+/* A simulation tests a condition only after a signal, so the end of a silence needs a deadline. */
+static void await_settled(struct key *k)
+{
+	struct sim_host *host = k->call->host;
+	const int64_t end_ns = sim_host_now(host) + LIMIT_NS;
+	enum sim_until result = SIM_DEADLINE;
+
+	while (result == SIM_DEADLINE && !is_settled(k)) {
+		if (sim_host_now(host) >= end_ns || sim_host_interrupted(host))
+			return;
+		result = sim_host_await(host, is_settled, k,
+					MIN(end_ns, sim_host_now(host) + QUIET_NS + 1),
+					"the CallManager to handle the key");
+	}
+}
+
 void sim_key_note(struct sim_call *call, struct sim_reader *reader)
 {
 	struct key k = { .call = call, .reader = reader, .active_ns = sim_host_now(call->host) };
 	const enum phone_key key = sim_phone_key(call->verb->name);
 
-	sim_host_await(call->host, is_settled, &k, k.active_ns + LIMIT_NS,
-		       "the CallManager to handle the key");
+	await_settled(&k);
 	/* A phone can hang up without its CallManager. */
 	if (key == KEY_HANG_UP)
 		return;
