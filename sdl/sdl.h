@@ -197,6 +197,10 @@ int64_t sdl_now(const struct sdl_process *self);
 int64_t sdl_began(const struct sdl_process *self);
 /* A draw from the stream of this program and purpose; uniform in 0..below-1. */
 uint64_t sdl_random(struct sdl_process *self, const char *purpose, uint64_t below);
+/* A random number that follows from the seed, a name and a key, and not from earlier draws. Use it for
+ * a time that must not depend on the order in which processes ask. */
+uint64_t sdl_random_for(struct sdl_process *self, const char *subject, uint64_t key,
+			uint64_t below);
 /* The program's parameters (service parameters and timers). Borrowed. */
 const struct param_set *sdl_params(const struct sdl_process *self);
 /* The program's own context as given at its creation: read by all, written by one process. */

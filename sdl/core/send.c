@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/hash.h"
 #include "common/base/quick_text.h"
 #include "common/msg/codec.h"
 #include "sdl/link/link.h"
@@ -53,16 +54,30 @@ static struct stream *stream_of(struct sdl_program *p, const char *purpose)
 	return &p->streams[p->streams_n++];
 }
 
-uint64_t sdl_random(struct sdl_process *self, const char *purpose, uint64_t below)
+static uint64_t draw(struct sdl_process *self, struct prng *prng, uint64_t below)
 {
 	const struct sdl_config *config = &self->type->program->config;
-	uint64_t drawn = prng_below(&stream_of(self->type->program, purpose)->prng, below);
+	uint64_t drawn = prng_below(prng, below);
 
 	if (config->world->draw)
 		drawn = config->world->draw(config->world_data, drawn, below);
 	program_note(self->type->program, SDL_REC_DRAW, self->pid, self->pid, 0, self->state,
 		     &drawn, sizeof drawn);
 	return drawn;
+}
+
+uint64_t sdl_random(struct sdl_process *self, const char *purpose, uint64_t below)
+{
+	return draw(self, &stream_of(self->type->program, purpose)->prng, below);
+}
+
+uint64_t sdl_random_for(struct sdl_process *self, const char *subject, uint64_t key, uint64_t below)
+{
+	const struct sdl_program *p = self->type->program;
+	struct prng prng;
+
+	prng_key(&prng, hash64_u64(p->config.seed, key), p->name, subject);
+	return draw(self, &prng, below);
 }
 
 const struct param_set *sdl_params(const struct sdl_process *self)

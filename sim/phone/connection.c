@@ -219,8 +219,10 @@ static int64_t keepalive_ns(struct sdl_process *self)
 static void start_early(struct sdl_process *self, uint16_t timer, int64_t interval_ns,
 			int64_t spread_ns)
 {
+	const struct sim_phone *phone = sdl_data(self);
+	const uint64_t key = (uint64_t)timer << 8 | phone->place.at;
 	const uint64_t early_ms =
-		sdl_random(self, "keepalive", (uint64_t)(spread_ns / NS_PER_MS) + 1);
+		sdl_random_for(self, phone->name, key, (uint64_t)(spread_ns / NS_PER_MS) + 1);
 
 	sdl_timer_start(self, timer, interval_ns - (int64_t)early_ms * NS_PER_MS);
 }
