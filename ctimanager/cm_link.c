@@ -23,8 +23,7 @@
 #include "common/msg/messages.h"
 
 /* Several batches fit in the default window, so that the CallManager need not wait for the next one. */
-#define BATCH_MAX	256
-#define RELEASED_WINDOW 256 /* the default that transcripts were recorded with */
+#define BATCH_MAX 256
 
 enum { OUT_OF_SERVICE = 0, LINK_UP = 1, IN_SERVICE = 2 };
 
@@ -85,17 +84,14 @@ struct cm_link {
 
 static int64_t window(const struct sdl_process *self)
 {
-	const int64_t value = param_value(sdl_params(self), PARAM_OPENS_OUTSTANDING_MAX);
-	const bool by_default = value == param_def(PARAM_OPENS_OUTSTANDING_MAX)->value;
-
-	return by_default && sdl_released_timing(self) ? RELEASED_WINDOW : value;
+	return param_value(sdl_params(self), PARAM_OPENS_OUTSTANDING_MAX);
 }
 
 static int64_t batch(const struct sdl_process *self)
 {
 	const int64_t most = window(self);
 
-	return most < BATCH_MAX || sdl_released_timing(self) ? most : BATCH_MAX;
+	return most < BATCH_MAX ? most : BATCH_MAX;
 }
 
 static void tell(struct sdl_process *self, struct sdl_pid to, bool in_service, bool backlog)
@@ -124,7 +120,7 @@ static void tell_change(struct sdl_process *self, size_t place, bool in_service)
 
 	if (l->watchers[place].turn != TURN_GONE)
 		tell(self, device_pid(self, &l->watchers[place]), in_service,
-		     l->told++ >= batch(self) && !sdl_released_timing(self));
+		     l->told++ >= batch(self) && sdl_may_combine(self));
 }
 
 /* ---- who watches ---------------------------------------------------------------------------- */

@@ -436,12 +436,10 @@ int ctim_device_on_call_preserved(struct sdl_process *self, const struct sdl_sig
 
 /* A CallManager also reports the parties when, for example, a call tries its next trunk. After a new
  * global call handle they are always reported. */
-static bool is_repeated(const struct sdl_process *self, const struct call *c,
-			const CtiCallNotify *now)
+static bool is_repeated(const struct call *c, const CtiCallNotify *now)
 {
 	return c && !c->new_gci && !msg_parties_change(&c->parties, now) &&
-	       c->reason == now->reason && c->outgoing == (bool)now->outgoing &&
-	       !sdl_released_events(self);
+	       c->reason == now->reason && c->outgoing == (bool)now->outgoing;
 }
 
 static void tell_own_call(struct sdl_process *self, const struct sdl_signal *sig,
@@ -469,7 +467,7 @@ int ctim_device_on_call_notify(struct sdl_process *self, const struct sdl_signal
 	bool was_remote = c && c->remote;
 	const bool repeated = (sig->number == SIG_CtiCallPartyInfoNotify ||
 			       sig->number == SIG_CtiCallMembersNotify) &&
-			      is_repeated(self, c, notify);
+			      is_repeated(c, notify);
 
 	if (!is_current(self, sig) || repeated)
 		return sdl_state(self);
@@ -507,7 +505,7 @@ int ctim_device_on_remote_call(struct sdl_process *self, const struct sdl_signal
 	struct call *c = ctim_device_call(d, now.ci);
 	uint16_t event = remote_event(c, &now);
 	bool ended = now.state == CTI_CALL_STATE__IDLE;
-	const bool repeated = event == SIG_CallPartyInfoChanged && is_repeated(self, c, &now);
+	const bool repeated = event == SIG_CallPartyInfoChanged && is_repeated(c, &now);
 
 	if (!is_current(self, sig) || (ended && !c))
 		return sdl_state(self);

@@ -75,8 +75,6 @@ struct sdl_world {
 	bool (*hold)(void *w, uint32_t point);
 	/* NULL, or: what counts in place of that draw. For a program that is repeated. */
 	uint64_t (*draw)(void *w, uint64_t drawn, uint64_t below);
-	/* Optional. True if the frame must not postpone a heartbeat; see sdl_virt_options. */
-	bool (*is_untimed)(void *w, const void *frame, size_t len);
 };
 
 /* The dispatch tables that have been built. They are never changed or freed, and any programs and
@@ -108,7 +106,6 @@ struct sdl_config {
 	struct sdl_indexes *indexes; /* NULL: the program builds and frees its own */
 	bool real_time;		     /* see sdl_shares_network() */
 	bool repeated;	 /* in a replay, where signals to unrecorded processes are dropped */
-	bool released;	 /* see sdl_released_timing() */
 	uint8_t cluster; /* c of 127.c.0.n; 0 = 1 */
 };
 

@@ -211,10 +211,8 @@ void *sdl_context(const struct sdl_process *self);
 #else
 bool sdl_mutant(const struct sdl_process *self, enum mutant_id id);
 #endif
-/* Whether the run must reproduce the signals of an earlier release (common/msg/released.h). */
-bool sdl_released_timing(const struct sdl_process *self);
-/* Whether a transcript or an older bundle needs even the redundant events of its release. */
-bool sdl_released_events(const struct sdl_process *self);
+/* Whether one signal may replace several. It may not after a breakpoint has asked for one of those. */
+bool sdl_may_combine(const struct sdl_process *self);
 /* The address of the singleton (instance 1) of a type of this very program. */
 struct sdl_pid sdl_local(const struct sdl_process *self, uint8_t type);
 /* Is the link to that program in service? True for the program itself. */

@@ -37,9 +37,6 @@ struct sdl_virt_options {
 	void (*met)(void *arg, int program, uint32_t point);
 	/* Is there a key of that name? NULL = of every name. */
 	bool (*has_key)(void *arg, const char *identity);
-	/* Optional. Selects signals that must leave the timing of all others unchanged. A frame that
-	 * has only such signals gets no jitter and does not postpone a heartbeat. */
-	bool (*is_untimed)(void *arg, const struct sdl_envelope *e);
 	/* A signal was taken from a queue and is done with. Looks at everything, changes nothing.
 	 */
 	void (*stepped)(void *arg);

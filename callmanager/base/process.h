@@ -88,14 +88,11 @@ static inline struct cm_context *cm_context(const struct sdl_process *self)
 }
 
 /* The identifier of this incarnation's nth leg. JTAPI shows only its low 24 bits, and programs use them
- * as a key for the whole cluster, so bits 19 to 23 give each node its own range. Transcripts compare
- * identifiers, and keep those of their release. */
+ * as a key for the whole cluster, so bits 19 to 23 give each node its own range. */
 static inline uint32_t cm_call_id(const struct sdl_process *self, uint32_t nth)
 {
 	const uint32_t n = cm_context(self)->ci_base + nth, range = 1u << 19;
 
-	if (sdl_released_timing(self))
-		return n;
 	return n % range + (sdl_self(self).node - 1u) % 32 * range + n / range * 32 * range;
 }
 

@@ -10,7 +10,6 @@
 
 #include "common/base/node_name.h"
 #include "common/db/db_field.h"
-#include "common/db/db_wording.h"
 
 struct rule { /* see db_rule.def */
 	const char *key;
@@ -116,24 +115,6 @@ static const struct cause causes[] = {
 	{ SQLITE_IOERR, DB_EIO, "the system failed to read or write the file" },
 };
 
-void db_use_released_wording(struct db *db)
-{
-	if (db)
-		db->released_wording = true;
-}
-
-static const char *wording(const struct db *db, const char *key, const char *current)
-{
-	static const char *const released[][2] = {
-#include "common/db/db_wording.def"
-	};
-
-	for (size_t i = 0; db->released_wording && i < sizeof(released) / sizeof(released[0]); i++)
-		if (!strcmp(released[i][0], key))
-			return released[i][1];
-	return current;
-}
-
 static int explain_constraint(struct db *db, struct db_error *err, const char *message,
 			      const struct db_fact facts[DB_FACTS_MAX])
 {
@@ -144,7 +125,7 @@ static int explain_constraint(struct db *db, struct db_error *err, const char *m
 
 	if (rule.key && !missing) {
 		snprintf(err->key, sizeof(err->key), "%s", rule.key);
-		fill(err->text, sizeof(err->text) - 1, wording(db, rule.key, rule.sentence), facts);
+		fill(err->text, sizeof(err->text) - 1, rule.sentence, facts);
 		/* These rules stand in for foreign keys. */
 		return strcmp(rule.key, "RH_ROUTE_IN_USE") && strcmp(rule.key, "RH_MEDIA_IN_USE")
 			       ? DB_ECONSTRAINT
@@ -153,10 +134,9 @@ static int explain_constraint(struct db *db, struct db_error *err, const char *m
 	if (sqlite3_extended_errcode(db->sq) == SQLITE_CONSTRAINT_FOREIGNKEY) {
 		snprintf(err->key, sizeof(err->key), "RH_REFERENCE");
 		snprintf(err->text + n, sizeof(err->text) - n, "%s",
-			 wording(db, err->key,
-				 "foreign key violation: a row that is in use cannot be removed, "
-				 "and a referenced row must exist; change the referring rows "
-				 "first"));
+			 "foreign key violation: a row that is in use cannot be removed, "
+			 "and a referenced row must exist; change the referring rows "
+			 "first");
 		return DB_EINUSE;
 	}
 	if (missing)

@@ -136,7 +136,6 @@ int db_reopen(struct db *db, const char *path, struct db_error *err)
 	*db = *other;
 	*other = old;
 	db->cluster = old.cluster;
-	db->released_wording = old.released_wording;
 	db_add_functions(db);
 	db_break(db, old.broken);
 	db_close(&other);

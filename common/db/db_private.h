@@ -48,11 +48,10 @@ struct db {
 	sqlite3_stmt *stmts[DB_S_COUNT]; /* prepared at first use */
 	struct prng prng;		 /* of pkids */
 	bool seeded;
-	bool own_transaction;  /* the running writer began it */
-	unsigned broken;       /* see db_break */
-	bool bulk;	       /* between db_begin and db_commit or db_rollback */
-	bool released_wording; /* see db_wording.h */
-	void *mapping;	       /* holds the pages of a replica in memory */
+	bool own_transaction; /* the running writer began it */
+	unsigned broken;      /* see db_break */
+	bool bulk;	      /* between db_begin and db_commit or db_rollback */
+	void *mapping;	      /* holds the pages of a replica in memory */
 	size_t mapping_size;
 	struct db_cluster cluster;
 	struct db_load load;

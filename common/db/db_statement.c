@@ -192,10 +192,6 @@ int db_need(struct db *db, enum db_stmt id, const char *kind, const char *name, 
 	}
 	if (rc)
 		return db_explain(db, err, "Looking up a name", none);
-	if (db->released_wording)
-		return db_error_set(err, DB_ENOTFOUND,
-				    "There is no %s '%s'; add it first, or correct the name.", kind,
-				    name);
 	return db_error_set(
 		err, DB_ENOTFOUND,
 		"There is no %s '%s'; add it first, or correct the name ('rehome %s' lists them).",

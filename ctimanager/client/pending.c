@@ -25,14 +25,6 @@ void cti_pending_name(struct cti_pending *pending, const char *name)
 		abort();
 }
 
-void cti_pending_renumber(struct cti_pending_table *t, struct cti_pending *pending,
-			  uint32_t wire_seq)
-{
-	HASH_DEL(t->first, pending);
-	pending->wire_seq = wire_seq;
-	HASH_ADD(hh, t->first, wire_seq, sizeof(pending->wire_seq), pending);
-}
-
 struct cti_pending *cti_pending_find(const struct cti_pending_table *t, uint32_t wire_seq)
 {
 	struct cti_pending *pending;

@@ -37,9 +37,6 @@ struct cti_pending_table {
 struct cti_pending *cti_pending_add(struct cti_pending_table *t, uint16_t signal, uint32_t seq,
 				    int64_t deadline);
 void cti_pending_name(struct cti_pending *pending, const char *name);
-/* Changes the number of a request that has not been sent yet. */
-void cti_pending_renumber(struct cti_pending_table *t, struct cti_pending *pending,
-			  uint32_t wire_seq);
 struct cti_pending *cti_pending_find(const struct cti_pending_table *t, uint32_t wire_seq);
 void cti_pending_remove(struct cti_pending_table *t, struct cti_pending *pending);
 /* The first in the order of sending whose deadline is not after now, or NULL. */

@@ -11,7 +11,6 @@
 
 #include "common/base/cti_error.h"
 #include "common/msg/device_list.h"
-#include "common/msg/released.h"
 
 static bool is_extended(const struct provider *p)
 {
@@ -62,8 +61,6 @@ static void ask_list(struct sdl_process *self, const char *after)
 	ProviderGetDeviceInfo get = PROVIDER_GET_DEVICE_INFO__INIT;
 	struct cti_pending *pending = cti_provider_pending(self, SIG_ProviderGetDeviceInfo, 0);
 
-	if (p->nodes_n == 1 && !p->is_known && !(p->capabilities & CTI_MAY_CONTROL_ALL_DEVICES))
-		cti_pending_renumber(&p->pending, pending, pending->wire_seq | MSG_NEW_LIST_SEQ);
 	get.seq = pending->wire_seq;
 	get.after = (char *)(uintptr_t)after;
 	sdl_send(self, p->far, SIG_ProviderGetDeviceInfo, &get);

@@ -93,14 +93,9 @@ void *sdl_context(const struct sdl_process *self)
 	return self->type->program->config.context;
 }
 
-bool sdl_released_timing(const struct sdl_process *self)
+bool sdl_may_combine(const struct sdl_process *self)
 {
-	return self->type->program->config.released || self->type->program->uncombined;
-}
-
-bool sdl_released_events(const struct sdl_process *self)
-{
-	return self->type->program->config.released;
+	return !self->type->program->uncombined;
 }
 
 struct sdl_pid sdl_local(const struct sdl_process *self, uint8_t type)

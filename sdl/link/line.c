@@ -139,11 +139,7 @@ void peer_line_conn_release(struct links *l, struct peer *peer, uint32_t conn)
 
 void peer_line_transmit(struct links *l, struct peer *peer, const uint8_t *frame, size_t len)
 {
-	const struct sdl_config *config = &l->program->config;
-
-	if (!config->world->is_untimed ||
-	    !config->world->is_untimed(config->world_data, frame, len))
-		peer->sent = l->program->now;
+	peer->sent = l->program->now;
 	peer_await_ack(l, peer);
 	if (!hold(l, peer, frame, len) && line_send(l, peer, frame, len) == SDL_SEND_FULL)
 		peer_out_of_service(l, peer, LINK_REASON__LINK_QUEUE_FULL);

@@ -128,7 +128,6 @@ int net_line_send(void *w, uint8_t node, uint16_t app, const void *frame, size_t
 void net_conn_open(void *w, uint32_t conn, uint8_t node, const char *identity);
 void net_conn_close(void *w, uint32_t conn);
 int net_conn_send(void *w, uint32_t conn, const void *frame, size_t len);
-bool net_is_untimed(void *w, const void *frame, size_t len);
 void net_datagram(void *w, const struct sdl_envelope *e);
 void net_program_up(struct sdl_virt *v, struct program *p);
 void net_program_down(struct sdl_virt *v, struct program *p);

@@ -133,7 +133,6 @@ static const struct sdl_world world = {
 	.conn_close = net_conn_close,
 	.conn_send = net_conn_send,
 	.datagram = net_datagram,
-	.is_untimed = net_is_untimed,
 	.socket_open = net_socket_open,
 	.socket_send = net_socket_send,
 	.socket_close = net_socket_close,
@@ -193,7 +192,6 @@ int sdl_virt_start(struct sdl_virt *v, int program, char *why, size_t why_size)
 		abort();
 	*p->seat = (struct seat){ v, program };
 	config.world_data = p->seat;
-	config.released = v->options.is_untimed != NULL;
 	p->spec.make(p->spec.arg, &config);
 	if (sdl_program_check(config.types, config.types_n, why, why_size)) {
 		close_resource(p);

@@ -29,48 +29,6 @@ static int64_t arrival(struct sdl_virt *v, int64_t *last)
 	return at;
 }
 
-/* A draw for an untimed signal would change the delays of all later ones. */
-static int64_t arrival_without_jitter(const struct sdl_virt *v, int64_t *last)
-{
-	if (*last < v->now + v->options.latency_ns)
-		*last = v->now + v->options.latency_ns;
-	return *last;
-}
-
-static bool is_untimed(const struct sdl_virt *v, const struct sdl_envelope *e)
-{
-	return v->options.is_untimed && v->options.is_untimed(v->options.arg, e);
-}
-
-static bool frame_is_untimed(const struct sdl_virt *v, const void *frame, size_t len)
-{
-	struct sdl_envelope e;
-	struct frame f;
-	size_t at = 0;
-
-	if (!v->options.is_untimed || frame_read(&f, frame, len) != FRAME_OK ||
-	    f.kind != FRAME_DATA)
-		return false;
-	while (at < f.body_len) {
-		int64_t n = envelope_read(&e, f.body + at, f.body_len - at);
-
-		if (n < 0 || !is_untimed(v, &e))
-			return false;
-		at += (size_t)n;
-	}
-	return true;
-}
-
-bool net_is_untimed(void *w, const void *frame, size_t len)
-{
-	return frame_is_untimed(seat_program(w)->virt, frame, len);
-}
-
-static int64_t frame_arrival(struct sdl_virt *v, int64_t *last, const void *frame, size_t len)
-{
-	return frame_is_untimed(v, frame, len) ? arrival_without_jitter(v, last) : arrival(v, last);
-}
-
 /* A moment between now and the last arrival, after which nothing of a dead program arrives. */
 static int64_t loss_point(struct sdl_virt *v, int64_t last)
 {
@@ -147,7 +105,7 @@ int net_line_send(void *w, uint8_t node, uint16_t app, const void *frame, size_t
 		return SDL_SEND_DOWN;
 	if (line->in_flight >= p->virt->options.queue_max)
 		return SDL_SEND_FULL;
-	e = event_new(EVENT_FRAME, frame_arrival(p->virt, &line->last, frame, len), frame, len);
+	e = event_new(EVENT_FRAME, arrival(p->virt, &line->last), frame, len);
 	e->to = sdl_virt_find(p->virt, node, app);
 	e->life = p->virt->programs[e->to].life;
 	e->from = p->index;
@@ -273,8 +231,7 @@ int net_conn_send(void *w, uint32_t number, const void *frame, size_t len)
 	if (c->in_flight[to_server ? 0 : 1] >= v->options.queue_max)
 		return SDL_SEND_FULL;
 	c->in_flight[to_server ? 0 : 1]++;
-	e = event_new(EVENT_CONN_FRAME, frame_arrival(v, &c->last[to_server ? 0 : 1], frame, len),
-		      frame, len);
+	e = event_new(EVENT_CONN_FRAME, arrival(v, &c->last[to_server ? 0 : 1]), frame, len);
 	e->to = to_server ? c->server : c->client;
 	e->life = to_server ? c->server_life : c->client_life;
 	e->from = p->index;
@@ -299,7 +256,7 @@ static void post_at(struct sdl_virt *v, struct program *p, const struct sdl_enve
 
 void post_later(struct sdl_virt *v, struct program *p, const struct sdl_envelope *e, int64_t *until)
 {
-	post_at(v, p, e, is_untimed(v, e) ? arrival_without_jitter(v, until) : arrival(v, until));
+	post_at(v, p, e, arrival(v, until));
 }
 
 void net_datagram(void *w, const struct sdl_envelope *e)

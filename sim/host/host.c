@@ -347,7 +347,7 @@ void sim_host_state(struct sim_host *host, struct sim_program *program, enum sim
 		sim_cdr_close(host, program->node);
 	/* It may have written a forward without telling the others. A simulation does not poll. */
 	host->unpolled |= state == SIM_DOWN && program->app == SDL_APP_CALLMANAGER &&
-			  sim_host_is_virtual(host) && host->options.timing == MSG_TIMING_UNIFORM;
+			  sim_host_is_virtual(host);
 	program->state = state;
 	if (state == SIM_READY)
 		sim_host_set_server(host, program->node, true);

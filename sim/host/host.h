@@ -30,7 +30,6 @@
 #include <sys/types.h>
 
 #include "common/base/node_name.h"
-#include "common/msg/released.h"
 #include "sdl/program.h"
 #include "sdl/record.h"
 #include "sim/base/error.h"
@@ -138,7 +137,6 @@ struct sim_host_options {
 	struct mutant_set *asked; /* gets the mutants that were asked for; may be NULL */
 	const struct sim_watch *watch; /* borrowed while the host lives; NULL = nobody */
 	int64_t busy_ns; /* so long programs wait for a processor now and then; 0 = never */
-	enum msg_timing timing;
 	/* real host */
 	struct sim_relay_options relay;
 	const char *dir;      /* the run directory, made by sim_run_dir_new */

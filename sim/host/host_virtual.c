@@ -592,13 +592,6 @@ static bool has_key(void *arg, const char *identity)
 	return sim_topology_user(v->initial, identity) != NULL;
 }
 
-static bool is_untimed(void *arg, const struct sdl_envelope *e)
-{
-	const struct host_virtual *v = arg;
-
-	return msg_is_untimed(v->host.options.timing, e->number, e->bytes, e->len);
-}
-
 /* Nobody reads the event log while the cluster starts, so it must hold all registrations. */
 static size_t record_size(const struct sim_topology *t)
 {
@@ -626,7 +619,6 @@ int sim_host_virtual(struct sim_host **host, const struct sim_host_options *opti
 		.met = on_met,
 		.alarm = on_alarm,
 		.has_key = has_key,
-		.is_untimed = options->timing == MSG_TIMING_UNIFORM ? NULL : is_untimed,
 		.stepped = options->watch ? on_stepped : NULL,
 		.arg = v,
 	};

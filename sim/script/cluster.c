@@ -46,7 +46,6 @@ static void make_host(lua_State *L, struct engine *e)
 		.record_size = e->run->options.record_size,
 		.watch = e->run->options.watch,
 		.busy_ns = e->run->options.busy_ms * INT64_C(1000000),
-		.timing = e->run->options.timing,
 		.relay = e->run->options.relay,
 		.all_alarms = e->bundle,
 		.dir = e->dir.path,
@@ -236,10 +235,6 @@ int engine_new_cluster(lua_State *L)
 	if (e->on_database && e->source && strstr(e->source, "\n-- Written by rehome audit. "))
 		sim_topology_parse_sites(e->topology, "return {}", &e->err);
 	cluster_options(L, e);
-	/* A transcript lists the devices of a database by name. */
-	if (e->on_database && e->transcript && e->topology->devices_n)
-		qsort(e->topology->devices, e->topology->devices_n, sizeof(*e->topology->devices),
-		      sim_device_by_name);
 	if (e->mode == ENGINE_RUN && e->run->options.attached) {
 		borrow_host(L, e);
 	} else if (e->mode == ENGINE_RUN) {

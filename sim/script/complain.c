@@ -167,12 +167,12 @@ static void show(const struct place *at, char *buf, size_t size)
 
 /* ---- raising ------------------------------------------------------------------------- */
 
-__attribute__((noreturn)) static void raise_at(lua_State *L, enum sim_exit status,
+__attribute__((noreturn)) static void raise_at(lua_State *L, int line, enum sim_exit status,
 					       const char *culprit, const char *text)
 {
 	struct engine *e = engine_of(L);
 	char shown[1000] = "", ended[400], inner[LUA_IDSIZE + 20] = "";
-	int line = engine_line(L), helper_line;
+	int helper_line;
 	const struct helper *helper = helper_running(L, &helper_line);
 	struct place at = { 0 };
 
@@ -218,7 +218,18 @@ void engine_raise(lua_State *L, enum sim_exit status, const char *format, ...)
 	va_start(ap, format);
 	vsnprintf(text, sizeof(text), format, ap);
 	va_end(ap);
-	raise_at(L, status, "", text);
+	raise_at(L, engine_line(L), status, "", text);
+}
+
+void engine_fail_at(lua_State *L, int line, const char *format, ...)
+{
+	char text[3800];
+	va_list ap;
+
+	va_start(ap, format);
+	vsnprintf(text, sizeof(text), format, ap);
+	va_end(ap);
+	raise_at(L, line, SIM_FAILED, "", text);
 }
 
 void engine_interrupted(lua_State *L)
@@ -237,14 +248,14 @@ void engine_blame(lua_State *L, const char *culprit, const char *format, ...)
 	va_start(ap, format);
 	vsnprintf(text, sizeof(text), format, ap);
 	va_end(ap);
-	raise_at(L, SIM_USAGE, culprit, text);
+	raise_at(L, engine_line(L), SIM_USAGE, culprit, text);
 }
 
 void engine_raise_error(lua_State *L, const struct sim_error *err)
 {
 	struct sim_error copy = *err; /* err may be the engine's own, which raise_at overwrites */
 
-	raise_at(L, (enum sim_exit)copy.status, copy.culprit, copy.text);
+	raise_at(L, engine_line(L), (enum sim_exit)copy.status, copy.culprit, copy.text);
 }
 
 void engine_mistake(struct engine *e, int line, const char *culprit, const char *format, ...)

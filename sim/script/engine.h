@@ -138,6 +138,9 @@ const struct sim_topology *engine_names(const struct engine *e);
  */
 __attribute__((noreturn, format(printf, 3, 4))) void
 engine_raise(lua_State *L, enum sim_exit status, const char *format, ...);
+/* The same for a failure that belongs to an earlier line. */
+__attribute__((noreturn, format(printf, 3, 4))) void engine_fail_at(lua_State *L, int line,
+								    const char *format, ...);
 /* The same for a mistake in the scenario, and the word that it is about: it is underlined. */
 __attribute__((noreturn, format(printf, 3, 4))) void engine_blame(lua_State *L, const char *culprit,
 								  const char *format, ...);

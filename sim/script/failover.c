@@ -183,7 +183,7 @@ static int look(lua_State *L, int status, lua_KContext ctx)
 	if (w->n > 1)
 		describe(w, j);
 	j->deadline_ns = x->within_ns;
-	if (x->verdict == EXPECTATION_TIMEOUT && !w->timed && !e->transcript)
+	if (x->verdict == EXPECTATION_TIMEOUT && !w->timed)
 		snprintf(waited, sizeof(waited),
 			 "\nthe default deadline was %lld s; within sets another",
 			 (long long)(x->within_ns / 1000000000));

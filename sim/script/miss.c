@@ -27,9 +27,7 @@ static void explain(struct engine *e, const char *subject, const struct sim_chec
 	struct sdl_text out = sdl_text_in(text, size);
 	struct sim_error unread;
 	char *rest;
-	/* A transcript compares its errors. */
-	char *said = e->transcript || (!*subject && !checked) ? checked_strdup("")
-							      : engine_why(e, &question, &unread);
+	char *said = !*subject && !checked ? checked_strdup("") : engine_why(e, &question, &unread);
 
 	if (*said)
 		sdl_text_put(&out, "\nwhy%s%s:", *subject ? " " : "", subject);

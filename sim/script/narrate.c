@@ -6,7 +6,6 @@
 
 #include "common/base/checked.h"
 #include "common/msg/messages.h"
-#include "common/msg/released.h"
 #include "sim/base/json_text.h"
 #include "sim/base/wrap.h"
 #include "sim/script/warnings/account.h"
@@ -154,12 +153,11 @@ static bool is_background(const char *signal)
 }
 
 /* Timers, heartbeats and keepalives go on for ever; they say nothing, so they have no fields. */
-static bool is_news(const struct engine *e, const struct sim_event *event)
+static bool is_news(const struct sim_event *event)
 {
 	if (event->kind != SIM_EVENT_SIGNAL)
 		return event->kind != SIM_EVENT_JTAPI; /* which only repeats a signal */
-	if (msg_is_untimed(e->run->options.timing, event->number, event->bytes, event->len) ||
-	    is_background(signal_def(event->number)->name))
+	if (is_background(signal_def(event->number)->name))
 		return false;
 	return signal_def(event->number)->message != &empty__descriptor;
 }
@@ -172,7 +170,7 @@ static bool is_quiet(void *arg)
 
 	sim_history_update(h);
 	for (; q->n < sim_history_n(h); q->n++)
-		if (is_news(q->e, sim_history_at(h, q->n)))
+		if (is_news(sim_history_at(h, q->n)))
 			q->since = now;
 	return now - q->since >= q->quiet_ns;
 }

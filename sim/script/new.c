@@ -129,8 +129,8 @@ static void write_transcript(FILE *f, const struct cast *c)
 	fprintf(f,
 		"# Describe what this transcript tests. `rehome run --rewrite FILE` fills in the "
 		"expected output.\n"
-		"> format %d\n> cluster %s\n",
-		MSG_TIMING_LATEST, SHELL_WORD(c->topology));
+		"> cluster %s\n",
+		SHELL_WORD(c->topology));
 	if (c->caller && c->called)
 		fprintf(f,
 			"> phone %s call %s\n> settle 10s\n> phone %s answer\n> settle 10s\n"

@@ -8,7 +8,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
-#include "sim/script/transcript.h"
+#include "sim/script/transcript_events.h"
 
 #define KEY_SIZE (2 * SIM_NAME_SIZE + 170)
 

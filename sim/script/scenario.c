@@ -77,7 +77,7 @@ static void judge_run(struct engine *e)
 	}
 	refusals_judge(e);
 	if (e->account && effects_seq(e->host))
-		e->run->effects = effects_json(effects_of(e->host, false), e->effects_from, false);
+		e->run->effects = effects_json(effects_of(e->host, false), e->effects_from);
 	account_judge(e);
 }
 

@@ -66,7 +66,6 @@ struct sim_run_options {
 	bool real;
 	uint64_t seed;
 	struct mutant_set mutants; /* virtual host only */
-	enum msg_timing timing;	   /* a transcript sets it to its format */
 	int speed;
 	int clock_rate;	      /* real host, in a process of its own; 0 or 1 = the real clock */
 	bool realistic;	      /* unless the scenario's cluster option turns it off */

@@ -2,7 +2,6 @@
  * transcript.h - a command line a line, and below each what comes of it.
  *
  *	# A phone calls another.
- *	> format 2
  *	> cluster three-nodes
  *	> phone SEP000000000001 call 1002
  *	> settle 10s
@@ -12,8 +11,6 @@
  * advance as in scenarios. Indented lines are what is expected of the line above them: what the verb
  * says, and what phones, applications and alarms told until it was done. The rest is remarks. A
  * transcript runs as a scenario that has a line for each of its lines; virtual host only.
- *
- * The format, 1 by default, becomes the timing of the run (common/msg/released.h).
  */
 #ifndef SIM_SCRIPT_TRANSCRIPT_H
 #define SIM_SCRIPT_TRANSCRIPT_H
@@ -28,9 +25,5 @@ void transcript_open(struct engine *e);
 /* Writes the file anew, with what came below each line. 0, or -1 and e->err. */
 int transcript_rewrite(struct engine *e);
 void transcript_end(struct engine *e);
-
-/* " field=value" into a FILE, unless the number only tells one thing from another: for
- * sdl_fields_each. */
-void transcript_field(void *arg, const char *field, const char *text);
 
 #endif

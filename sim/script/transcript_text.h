@@ -1,11 +1,10 @@
-/* transcript_text.h - the lines of a transcript, and the comparison of its expected output. */
+/* transcript_text.h - the lines of a transcript. */
 #ifndef SIM_SCRIPT_TRANSCRIPT_TEXT_H
 #define SIM_SCRIPT_TRANSCRIPT_TEXT_H
 
 #include <string.h>
 
 #include "sim/base/blank.h"
-#include "sim/script/engine.h"
 
 static inline size_t line_length(const char *line)
 {
@@ -24,11 +23,13 @@ static inline const char *next_line(const char *line)
 	return line + (*line == '\n');
 }
 
+/* The line without trailing blanks and with ASCII spaces; free(). */
+char *transcript_normalized(const char *line);
 /* Whether the line is expected output. */
 bool transcript_expects(const char *line);
+/* The lines of expected output between a command and the next one; free(). */
+char *transcript_expected(const char *command);
 /* Output in the form of a transcript: indented, and without empty lines; free(). */
 char *transcript_indent(const char *text);
-/* Raises an error unless the lines below the command on that line match the output. */
-void transcript_compare(lua_State *L, const char *line, const char *output);
 
 #endif

@@ -291,7 +291,6 @@ static bool earlier(const struct telling *t, NoteKind kind)
 static void put_step(const struct telling *t)
 {
 	const CallNote *n = t->n, *next = t->step->next ? t->step->next->note : NULL;
-	const bool recorded = t->call->trial > CALL_FORETOLD; /* a transcript may compare it */
 
 	switch (n->kind) {
 	case NOTED(TRANSLATED):
@@ -317,16 +316,14 @@ static void put_step(const struct telling *t)
 		break;
 	case NOTED(BUSY_TRIGGER):
 	case NOTED(MAX_CALLS):
-		PUT(!recorded && n->kind == NOTED(MAX_CALLS)
-			    ? "%s %s busy: it %s reached its %s (%u)."
-			    : "%s %s busy: it %s reached its %s of %u.",
+		PUT(n->kind == NOTED(MAX_CALLS) ? "%s %s busy: it %s reached its %s (%u)."
+						: "%s %s busy: it %s reached its %s of %u.",
 		    n->number, WAS, HAD,
 		    n->kind == NOTED(MAX_CALLS) ? "maximum number of calls" : "busy trigger",
 		    n->value);
 		break;
 	case NOTED(GATEWAY_ABSENT): /* it is no obstacle if another node has the gateway */
-		if (recorded || t->step->fault ||
-		    !same_text(call_route(t->call).gateway, n->device))
+		if (t->step->fault || !same_text(call_route(t->call).gateway, n->device))
 			put_phrase(t);
 		break;
 	case NOTED(SENT_ON):

@@ -46,11 +46,10 @@ void effects_update(struct effects *all);
 
 /* The faults and repairs so far. */
 size_t effects_count(const struct effects *all);
-/* Those from that index on, without repairs that had no effect, as a new array. If a transcript
- * compares them, they keep the released wording.
+/* Those from that index on, without repairs that had no effect, as a new array. 
  *
  *	[{ "fault": "kill ccm1", "effect": "8 phones moved to ccm2 in 4 ms", "line": 3, "index": 0 }] */
-json_t *effects_json(struct effects *all, size_t from, bool compared);
+json_t *effects_json(struct effects *all, size_t from);
 /* Whether the fault with that index is still in force. False for a configuration change, and for a WAN
  * failure, whose state is that of sim_wan_link(). */
 bool effects_is_active(const struct effects *all, size_t index);

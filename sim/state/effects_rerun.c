@@ -124,7 +124,7 @@ json_t *effects_reruns(struct effects *all)
 	unsigned challenged = 0;
 
 	/* This also finds the calls that have outlasted their fault so far. */
-	json_decref(effects_json(all, all->n, false));
+	json_decref(effects_json(all, all->n));
 	for (unsigned number = 1; number <= all->commands_n; number++) {
 		unsigned first = 1;
 

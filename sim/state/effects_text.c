@@ -46,8 +46,7 @@ static void put_count(struct sdl_text *text, unsigned n, const char *noun, const
 			     n == 1 ? "" : "s", verb);
 }
 
-static void put_tally(const struct effects *all, const struct tally *t, bool compared,
-		      struct sdl_text *text)
+static void put_tally(const struct effects *all, const struct tally *t, struct sdl_text *text)
 {
 	static const char *const nouns[] = { "phone",	 "port",  "route point", "gateway",
 					     "provider", "trunk", "hunt list",	 "media resource" };
@@ -65,8 +64,7 @@ static void put_tally(const struct effects *all, const struct tally *t, bool com
 					     "lost a node",
 					     "became unreachable" };
 
-	put_count(text, t->count, nouns[t->noun],
-		  compared && t->fate == OUT ? "still out of service" : verbs[t->fate]);
+	put_count(text, t->count, nouns[t->noun], verbs[t->fate]);
 	if (t->node)
 		sdl_text_put(text, " %s", state_node_name(all->state, t->node).text);
 	if (t->fate == MOVED_AFTER_CALL)
@@ -80,12 +78,12 @@ static void put_tally(const struct effects *all, const struct tally *t, bool com
 
 /* open: the outages that last, which are freed. */
 static void describe(const struct effects *all, const struct effect *e, struct tally *open,
-		     unsigned preserved, unsigned silenced, bool compared, struct sdl_text *text)
+		     unsigned preserved, unsigned silenced, struct sdl_text *text)
 {
 	for (const struct tally *t = e->tallies; t; t = t->next)
-		put_tally(all, t, compared, text);
+		put_tally(all, t, text);
 	for (const struct tally *t = open; t; t = t->next)
-		put_tally(all, t, compared, text);
+		put_tally(all, t, text);
 	FREE_LIST(open);
 	if (!text->wanted)
 		put_count(text, e->links, "link", "lost");
@@ -136,7 +134,7 @@ static void count_open(struct effects *all, const struct view *v, struct tally *
 					  .count = 1 });
 }
 
-json_t *effects_json(struct effects *all, size_t from, bool compared)
+json_t *effects_json(struct effects *all, size_t from)
 {
 	struct tally **open = checked_calloc(all->n + 1, sizeof(struct tally *));
 	unsigned *preserved = checked_calloc(2 * all->n + 1, sizeof(*preserved));
@@ -153,7 +151,7 @@ json_t *effects_json(struct effects *all, size_t from, bool compared)
 		char line[EFFECT_TEXT_SIZE];
 		struct sdl_text text = sdl_text_in(line, sizeof(line));
 
-		describe(all, e, open[i], preserved[i], silenced[i], compared, &text);
+		describe(all, e, open[i], preserved[i], silenced[i], &text);
 		if (text.wanted && i >= from)
 			json_array_append_new(list, json_pack("{s:o, s:o, s:i, s:I}", "fault",
 							      sim_json_text(e->text), "effect",

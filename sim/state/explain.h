@@ -71,7 +71,6 @@ struct state_explanation {
 	const struct state_program *server; /* that has it registered or logged in, or NULL */
 	struct state_reason *reasons;
 	bool names_peer; /* set by the caller if "it" would not be the trunk, gateway or outside phone */
-	bool compared; /* set by the caller if a transcript compares the text */
 };
 
 /* Each adds to an explanation that is zero except for its state. */

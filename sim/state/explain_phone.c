@@ -232,7 +232,7 @@ static void say_registered(struct state_explanation *x, const struct state_proce
 	if (explain_obstacle(x, phone->program, site, phone->at, SDL_APP_CALLMANAGER)) {
 		x->standing = STANDING_OUT;
 		say_unnoticed(x, phone, site);
-		if (!x->compared && has_only_router(x, phone, site))
+		if (has_only_router(x, phone, site))
 			FACT("It can reach no CallManager, so it will turn to its SRST router.");
 	} else if (phone->phase == PHASE_LEAVING && !phone->details->target) {
 		STEP(UNDER_WAY, ANSWER, state_timer(phone, SIG_StationAnswerTimer),

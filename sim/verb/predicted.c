@@ -88,9 +88,7 @@ static int note_status(struct sim_call *call, const char *what)
 static int note_result(struct sim_call *call, const char *what)
 {
 	char words[SIM_NOTE_SIZE], *rest = words, *output;
-	struct sim_call run = {
-		.host = call->host, .subject = "", .compared = true, .err = call->err
-	};
+	struct sim_call run = { .host = call->host, .subject = "", .err = call->err };
 	size_t size;
 
 	snprintf(words, sizeof(words), "%s", what);

@@ -89,11 +89,6 @@ const char *sim_call_value(const struct sim_call *call, const char *name)
 	return NULL;
 }
 
-const char *sim_call_wording(const struct sim_call *call, const char *plain, const char *released)
-{
-	return call->interactive ? plain : released;
-}
-
 int64_t sim_time_parse(const char *text)
 {
 	static const struct {

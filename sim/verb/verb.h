@@ -112,13 +112,12 @@ struct sim_call {
 	const char *subject;		/* the phone's or the application's name */
 	const char *args[SIM_ARGS_MAX]; /* by position in the verb's table; NULL = not given */
 	FILE *out;			/* what is shown to the user */
-	bool watch; /* somebody waits for what comes of it: tell it (command line) */
-	bool patient; /* and for what an application is answered, too: not in transcripts or consoles */
-	bool interactive; /* as on the command line: not in a scenario or a format 1 transcript */
+	bool watch;	  /* somebody waits for what comes of it: tell it (command line) */
+	bool patient;	  /* and for what an application is answered, too: not in consoles */
+	bool interactive; /* as on the command line: not in a scenario */
 	bool no_commands; /* the story of a call names no commands */
-	bool compared; /* by a transcript or prediction, so released wording and timing must stay */
-	uint32_t action; /* of a scenario: see sim_host_post_action; 0 = none */
-	int line;	 /* of a scenario; 0 = none */
+	uint32_t action;  /* of a scenario: see sim_host_post_action; 0 = none */
+	int line;	  /* of a scenario; 0 = none */
 	const char
 		*ignored; /* result: why a verb that succeeded had no effect; NULL = it had one */
 	struct sim_error *err;
@@ -159,9 +158,6 @@ unsigned sim_verb_args(const struct sim_verb *verb);
 int sim_verb_option(const struct sim_verb *verb, const char *text, size_t n);
 /* The argument with that name, or NULL if it was not given or the verb has none. */
 const char *sim_call_value(const struct sim_call *call, const char *name);
-/* Scenarios and format 1 transcripts can match errors, so they keep the first release's wording.
- * Returns `plain` for an interactive call, and `released` otherwise. */
-const char *sim_call_wording(const struct sim_call *call, const char *plain, const char *released);
 
 /* Are these arguments possible in this topology? app_known says whether a name is an application's.
  */

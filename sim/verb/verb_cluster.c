@@ -60,11 +60,9 @@ static int each(struct sim_call *call, strike *one, bool (*fit)(const struct sim
 	if (n > 0 && done == 0 && sim_require_power(call, call->args[0]) < 0)
 		return -1;
 	if (n > 0 && done == 0)
-		return sim_fail(
-			call->err, SIM_USAGE, "%s %s: %s", call->verb->name, call->args[0],
-			sim_call_wording(call,
-					 "no program is in the required state; see 'rehome status'",
-					 "nothing there is in a state for it"));
+		return sim_fail(call->err, SIM_USAGE,
+				"%s %s: no program is in the required state; see 'rehome status'",
+				call->verb->name, call->args[0]);
 	return n < 0 ? -1 : 0;
 }
 
@@ -117,8 +115,7 @@ int sim_do_poke(struct sim_call *call)
 	if (call->args[0] && sim_host_follow_passwords(call->host, &unread) < 0)
 		fprintf(call->out, "warning: %s\n", unread.text);
 	if (sim_host_follow(call->host, &unread) < 0)
-		fprintf(call->out, "%s: %s\n",
-			sim_call_wording(call, "not applied yet", "not followed yet"), unread.text);
+		fprintf(call->out, "%s: %s\n", "not applied yet", unread.text);
 	return 0;
 }
 
@@ -134,9 +131,8 @@ int sim_do_kill(struct sim_call *call)
 	if (n > 0 && kept == 0 && sim_require_power(call, call->args[0]) < 0)
 		return -1;
 	if (n > 0 && kept == 0)
-		return sim_fail(
-			call->err, SIM_USAGE, "kill %s: %s", call->args[0],
-			sim_call_wording(call, "no program is running", "nothing there runs"));
+		return sim_fail(call->err, SIM_USAGE, "kill %s: no program is running",
+				call->args[0]);
 	if (kept && runs(found[0]))
 		stop_server(call);
 	return n < 0 ? -1 : sim_host_kill_all(call->host, found, kept, call->err);
@@ -259,7 +255,7 @@ int sim_do_restart(struct sim_call *call)
 		return sim_fail(call->err, SIM_USAGE,
 				"%s is a remote application; restart it on its own machine",
 				w.found[0]->name);
-	if (w.n > 0 && call->interactive && !call->compared && none_left(&w) &&
+	if (w.n > 0 && call->interactive && none_left(&w) &&
 	    sim_host_power(call->host, w.found[0]->node) != SIM_POWER_OFF)
 		return sim_fail(call->err, SIM_USAGE, "restart: %s is down; run 'rehome start %s'",
 				name, SHELL_WORD(name));

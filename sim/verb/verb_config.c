@@ -46,12 +46,11 @@ static int written(struct sim_call *call, int result, const struct db_error *e)
 }
 
 /* Runs a command that can change the CallManagers of devices, and tells a user who typed it what
- * follows. Scenarios and transcripts stay silent. */
+ * follows. Scenarios stay silent. */
 static int with_impact(struct sim_call *call, int (*change)(struct sim_call *call))
 {
 	struct db *db = sim_host_options(call->host)->db;
-	struct admin_placement *before =
-		db && call->watch && !call->compared ? admin_placement_read(db) : NULL;
+	struct admin_placement *before = db && call->watch ? admin_placement_read(db) : NULL;
 	const char *dir = sim_host_options(call->host)->dir;
 	struct admin_impact impact;
 	char options[64] = "";
@@ -149,11 +148,8 @@ static int set_device(struct sim_call *call)
 	struct db_error e = { 0 };
 
 	if (!call->args[1] && !call->args[2])
-		return sim_fail(
-			call->err, SIM_USAGE, "set_device: %s",
-			sim_call_wording(
-				call, "nothing to change; give --pool or --cti",
-				"nothing is said to be different; --pool others is an example"));
+		return sim_fail(call->err, SIM_USAGE,
+				"set_device: nothing to change; give --pool or --cti");
 	if (!db || written(call, change_device(call, db, &e), &e) < 0)
 		return -1;
 	sim_host_follow_pools(call->host, call->args[0]);
@@ -204,15 +200,12 @@ int sim_do_set_line(struct sim_call *call)
 	for (unsigned i = 1; i < 8 && !said; i++)
 		said = args[i] != NULL;
 	if (!said)
-		return sim_fail(
-			call->err, SIM_USAGE, "set_line: %s",
-			sim_call_wording(
-				call, "nothing to change; give an option such as --cfa 1002",
-				"nothing is said to be different; --cfa 1002 is an example"));
+		return sim_fail(call->err, SIM_USAGE,
+				"set_line: nothing to change; give an option such as --cfa 1002");
 	if (args[8])
 		spec.index = whole(args[8]);
 	if (!db || written(call, db_change_line(db, args[0], &spec, &e), &e) < 0) {
-		if (call->interactive && e.code == DB_ENOTFOUND)
+		if (e.code == DB_ENOTFOUND)
 			sim_error_append(call->err, " 'rehome admin list line' lists the lines.");
 		return -1;
 	}
@@ -224,11 +217,10 @@ int sim_do_set_line(struct sim_call *call)
 	return 0;
 }
 
-/* As admin does, to who types. Scenarios stay silent, and transcripts (virtual host) compare what is
- * said: they keep their answers. */
+/* Prints the warnings of rehome admin. Scenarios stay silent. */
 static void warn(struct sim_call *call, struct db *db, const char *device)
 {
-	if (call->watch && !sim_host_is_virtual(call->host))
+	if (call->watch)
 		sim_admin_warn_of(db, call->args[0], device, call->out);
 }
 

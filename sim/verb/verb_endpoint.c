@@ -149,7 +149,7 @@ static int read_audio(const struct sim_call *call, PhoneCommand *m, char path[PA
 	return 0;
 }
 
-/* Only the command line waits for the CallManager, so that scenarios and transcripts keep their timing. */
+/* A scenario does not wait for the CallManager, so that it can inject a fault meanwhile. */
 static int press(struct sim_call *call, const PhoneCommand *m)
 {
 	const bool notes = call->patient && call->verb->subject == SIM_ON_PHONE &&
@@ -184,7 +184,7 @@ int sim_do_phone(struct sim_call *call)
 		m.number = (char *)call->args[0];
 	m.has_line = sim_call_value(call, "line") != NULL;
 	m.line = m.has_line ? (uint32_t)strtoul(sim_call_value(call, "line"), NULL, 10) : 0;
-	if (call->verb == sim_verb(SIM_ON_PHONE, "show") && call->interactive && !call->compared)
+	if (call->verb == sim_verb(SIM_ON_PHONE, "show"))
 		for (m.node_names = names; m.n_node_names < t->nodes_n; m.n_node_names++)
 			names[m.n_node_names] = (char *)(uintptr_t)t->nodes[m.n_node_names].name;
 	if (press(call, &m) < 0)
@@ -358,7 +358,7 @@ static size_t managers(struct sim_host *host, char *list, const char *names[10])
 	return n;
 }
 
-/* sim_host_app rejects the same names, in the words that transcripts match and without the choices. */
+/* Names the valid choices. */
 static int check_names(const struct sim_call *call, const struct sim_app_spec *spec)
 {
 	const struct sim_topology *t = sim_host_options(call->host)->topology;
@@ -398,24 +398,19 @@ int sim_do_start_app(struct sim_call *call)
 
 	if (spec.key && *spec.key != '/' && strchr(spec.key, '/')) {
 		free(own);
-		return sim_fail(
-			call->err, SIM_USAGE, "--key %s: %s", spec.key,
-			sim_call_wording(call, "give a key name or an absolute path",
-					 "a key file is named by its whole path, from '/' on"));
+		return sim_fail(call->err, SIM_USAGE,
+				"--key %s: give a key name or an absolute path", spec.key);
 	}
 	if (spec.config && *spec.config != '/' && strchr(spec.config, '/')) {
 		free(own);
-		return sim_fail(call->err, SIM_USAGE, "--config %s: %s", spec.config,
-				sim_call_wording(call, "give a built-in name or an absolute path",
-						 "a file is named by its whole path, from '/' on, "
-						 "or by its name below sim/applications"));
+		return sim_fail(call->err, SIM_USAGE,
+				"--config %s: give a built-in name or an absolute path",
+				spec.config);
 	}
 	if (!spec.user)
 		spec.user = spec.name;
 	spec.ctimanagers_n = managers(call->host, own, names);
-	result = call->interactive && check_names(call, &spec) < 0
-			 ? -1
-			 : sim_host_app(call->host, &spec, &p, call->err);
+	result = check_names(call, &spec) < 0 ? -1 : sim_host_app(call->host, &spec, &p, call->err);
 	free(own);
 	if (result < 0)
 		return -1;

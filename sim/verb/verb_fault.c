@@ -233,10 +233,7 @@ int sim_do_database(struct sim_call *call)
 
 	if (((now & bit) != 0) == begins)
 		return sim_fail(call->err, SIM_USAGE, "%s: %s", call->verb->name,
-				sim_call_wording(call,
-						 begins ? "the fault is already active"
-							: "the fault is not active",
-						 "it is so already"));
+				begins ? "the fault is already active" : "the fault is not active");
 	sim_host_damage(call->host, now ^ bit);
 	return 0;
 }

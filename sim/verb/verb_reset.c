@@ -75,9 +75,9 @@ static int need_line(struct sim_call *call, struct db *db)
 		return sim_fail_db(call->err, "reset", &e);
 	if (found)
 		return 0;
-	return sim_fail(call->err, SIM_USAGE, "reset: no device has a line '%s'%s",
-			call->args[ARG_LINE],
-			sim_call_wording(call, "; 'rehome admin list line' lists them", ""));
+	return sim_fail(call->err, SIM_USAGE,
+			"reset: no device has a line '%s'; 'rehome admin list line' lists them",
+			call->args[ARG_LINE]);
 }
 
 /* ---- a pool, a group or a trunk -------------------------------------------------------------- */
@@ -177,18 +177,6 @@ static int reset_scope(struct sim_call *call, struct db *db, const struct scope 
 
 /* ---- the command ----------------------------------------------------------------------------- */
 
-/* Transcripts and scenarios keep the released wording for the mistakes that a release could make. */
-static int ambiguous(struct sim_call *call, bool has_scope)
-{
-	if (has_scope || (call->interactive && !call->compared))
-		return sim_fail(call->err, SIM_USAGE,
-				"reset: give either a device or --line NUMBER, --pool POOL, "
-				"--group GROUP or --trunk TRUNK");
-	return sim_fail(call->err, SIM_USAGE, "reset: %s",
-			sim_call_wording(call, "give either a device or --line NUMBER",
-					 "a device, or the number of a line"));
-}
-
 int sim_do_reset(struct sim_call *call)
 {
 	struct db *db = sim_host_options(call->host)->db;
@@ -202,7 +190,9 @@ int sim_do_reset(struct sim_call *call)
 			given++;
 		}
 	if (given != 1)
-		return ambiguous(call, scope != NULL);
+		return sim_fail(call->err, SIM_USAGE,
+				"reset: give either a device or --line NUMBER, --pool POOL, "
+				"--group GROUP or --trunk TRUNK");
 	if (!db && !call->args[ARG_DEVICE])
 		return sim_fail(call->err, SIM_USAGE, "reset: the cluster's database is not open");
 	if (scope)

@@ -42,15 +42,12 @@ static int suits(struct sim_call *call)
 	if (subject == call->verb->subject)
 		return 0;
 	if (subject == SIM_SUBJECTS)
-		return sim_fail(
-			call->err, SIM_USAGE, "application %s is of kind %s: %s", call->subject,
-			kind,
-			sim_call_wording(call,
-					 "it follows its configuration file and takes no commands",
-					 "it does what its file says, and has no verbs"));
-	return sim_fail(call->err, SIM_USAGE, "write 'rehome %s %s %s'",
-			sim_subject_def(subject)->word, SHELL_WORD(call->subject),
-			sim_call_wording(call, "COMMAND", "VERB"));
+		return sim_fail(call->err, SIM_USAGE,
+				"application %s is of kind %s: it follows its configuration file "
+				"and takes no commands",
+				call->subject, kind);
+	return sim_fail(call->err, SIM_USAGE, "write 'rehome %s %s COMMAND'",
+			sim_subject_def(subject)->word, SHELL_WORD(call->subject));
 }
 
 /* A phone that was removed during a call is there until that has ended. */
@@ -92,15 +89,11 @@ static int find_subject(struct sim_call *call)
 	if (call->verb->subject != SIM_ON_PHONE) {
 		sim_app_full_name(call->subject, name, sizeof(name));
 		call->program = sim_host_program(call->host, name);
-		return call->program
-			       ? suits(call)
-			       : sim_fail(call->err, SIM_USAGE,
-					  "there is no application '%s'; 'start-app %s' "
-					  "starts one%s",
-					  call->subject, SHELL_WORD(call->subject),
-					  sim_call_wording(call,
-							   ", and 'rehome applications' lists them",
-							   ""));
+		return call->program ? suits(call)
+				     : sim_fail(call->err, SIM_USAGE,
+						"there is no application '%s'; 'start-app %s' "
+						"starts one, and 'rehome applications' lists them",
+						call->subject, SHELL_WORD(call->subject));
 	}
 	call->program = sim_host_program(call->host, "phones");
 	if (call->program && sim_gateway_named(t, call->subject)) {
@@ -163,13 +156,11 @@ static void add_hint(const struct sim_call *call)
 {
 	struct sim_error *err = call->err;
 
-	if (!call->interactive)
-		return;
 	if (!strncmp(err->culprit, "app:", 4))
 		sim_error_append(err, "; 'rehome applications' lists the applications");
 	else if (strstr(err->text, ": UNDEFINED_LINE: "))
 		sim_error_append(err, "; 'rehome admin list line' lists the lines");
-	else if (!call->compared && strstr(err->text, ": a call is active: "))
+	else if (strstr(err->text, ": a call is active: "))
 		sim_error_append(err, "; a failed call also stays active until 'hangup'");
 	else if (!strcmp(call->verb->name, "auto") && strstr(err->text, ": INVALID_PARAMETER: "))
 		sim_error_append(err, "; 'rehome help app auto' lists the actions");

@@ -62,7 +62,7 @@ static void warn_if_empty(const struct sim_call *call, unsigned site)
 	for (size_t i = 0; i < n; i++)
 		used |= !programs[i].removed &&
 			sim_wan_site_of(call->host, programs[i].node) == site;
-	if (!used && call->interactive && !call->compared)
+	if (!used && call->interactive)
 		fprintf(call->out,
 			"warning: no node, pool or application is at %s, so nothing is isolated.\n"
 			"A device is at the site of its pool: rehome admin change pool POOL "

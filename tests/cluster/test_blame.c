@@ -193,7 +193,7 @@ static bool run(const struct fault *const pair[2], const struct setting *s, stru
 			advance_ms(i ? 240000 : s->gap_ms);
 	}
 	call_again();
-	effects = effects_json(effects_of(verbs.host, true), 0, false);
+	effects = effects_json(effects_of(verbs.host, true), 0);
 	json_array_foreach(
 		effects, i,
 		effect) for (size_t k = 0; k < 2;
@@ -392,7 +392,7 @@ static void talk_between_sites(bool to_gateway)
 static const char *effect_at(size_t index)
 {
 	static char text[EFFECT_TEXT_SIZE];
-	json_t *effects = effects_json(effects_of(verbs.host, true), index, false);
+	json_t *effects = effects_json(effects_of(verbs.host, true), index);
 
 	snprintf(text, sizeof(text), "%s", sim_json_string(json_array_get(effects, 0), "effect"));
 	json_decref(effects);

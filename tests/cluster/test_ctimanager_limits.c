@@ -59,13 +59,13 @@ START_TEST(many_ports_move_with_at_most_1024_opens_outstanding)
 }
 END_TEST
 
-START_TEST(released_timing_keeps_the_window_of_256_opens)
+START_TEST(a_breakpoint_does_not_change_the_window)
 {
-	CrashPoint selects_released_timing = CRASH_POINT__INIT;
+	CrashPoint separate_signals = CRASH_POINT__INIT;
 
-	selects_released_timing.signal = SIG_CcCtiInit;
-	sdl_program_point(cluster_program(fx->c, "cti1"), &selects_released_timing);
-	ck_assert_uint_eq(most_opens_in_a_failover(), 256);
+	separate_signals.signal = SIG_CcCtiInit;
+	sdl_program_point(cluster_program(fx->c, "cti1"), &separate_signals);
+	ck_assert_uint_eq(most_opens_in_a_failover(), 1024);
 }
 END_TEST
 
@@ -223,7 +223,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_CASE_WITH(many_ports_move_with_at_most_1024_opens_outstanding, up_with_ports,
 				cti_fixture_down),
-		SUITE_CASE_WITH(released_timing_keeps_the_window_of_256_opens, up_with_ports,
+		SUITE_CASE_WITH(a_breakpoint_does_not_change_the_window, up_with_ports,
 				cti_fixture_down),
 		SUITE_CASE_WITH(mgr_07_mgr_09_each_crossing_of_the_providers_limit_is_one_alarm,
 				up_with_limits, cti_fixture_down),

@@ -314,12 +314,9 @@ START_TEST(the_scenarios_of_fixed_bugs_pass)
 }
 END_TEST
 
-/* Many of them need the order of events that their seed gave under this timing. */
-START_TEST(the_scenarios_of_fixed_bugs_pass_with_the_timing_of_format_1)
+START_TEST(the_scenarios_of_fixed_bugs_pass_with_another_order_of_events)
 {
-	const struct sim_run_options o = {
-		.seed = 1, .speed = 1, .timing = MSG_TIMING_FORMAT_1, .quiet = true
-	};
+	const struct sim_run_options o = { .seed = 2, .speed = 1, .quiet = true };
 	static struct sim_run run;
 	glob_t found;
 
@@ -354,7 +351,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(the_first_seeds_check_the_state_of_all_programs_and_call_the_open_lines),
 		SUITE_CASE(a_variation_of_a_seed_is_another_run_and_is_reproducible),
 		SUITE_CASE(the_scenarios_of_fixed_bugs_pass),
-		SUITE_CASE(the_scenarios_of_fixed_bugs_pass_with_the_timing_of_format_1),
+		SUITE_CASE(the_scenarios_of_fixed_bugs_pass_with_another_order_of_events),
 		SUITE_CASE(the_proof_allows_late_heartbeats_on_a_busy_machine),
 		SUITE_CASE_WITH(a_known_mistake_is_found_and_shrinks_to_a_scenario_that_fails,
 				leave, clear),

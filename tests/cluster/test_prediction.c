@@ -106,65 +106,14 @@ START_TEST(a_call_without_its_transcoder_fails_at_the_answer)
 }
 END_TEST
 
-/* What a transcript has recorded is a trial's text, and stays unless it was wrong. */
-START_TEST(a_transcript_keeps_the_wording_of_a_trial_that_is_right)
-{
-	struct sim_call call = { .verb = sim_verb(SIM_ON_CLUSTER, "why"),
-				 .args = { "911", [4] = "1002" },
-				 .compared = true,
-				 .err = &verbs.err };
-	char text[2000];
-
-	verbs_up_as(lab);
-	verbs_advance(5);
-	if (_i)
-		verb_do(SIM_ON_PHONE, "call", "1001", "911", NULL);
-	verbs_advance(1);
-	call.host = verbs.host;
-	call.out = fmemopen(text, sizeof(text), "w");
-	ck_assert_int_eq(sim_verb_run(&call), 0);
-	fclose(call.out);
-	ck_assert_msg(
-		strstr(text,
-		       _i ? "A call from 1002 to 911 would fail with reorder tone"
-			  : "A call from 1002 to 911 would leave through the gateway gw.\n") ==
-			text,
-		"%s", text);
-}
-END_TEST
-
-START_TEST(a_transcript_keeps_the_released_wording_of_a_fix)
-{
-	char text[2000];
-	struct sim_call call = { .verb = sim_verb(SIM_ON_CLUSTER, "why"),
-				 .args = { "800", [4] = "1002" },
-				 .out = fmemopen(text, sizeof(text), "w"),
-				 .compared = true,
-				 .err = &verbs.err };
-
-	verbs_up_as(lab);
-	verbs_advance(5);
-	call.host = verbs.host;
-	ck_assert_int_eq(sim_verb_run(&call), 0);
-	fclose(call.out);
-	ck_assert_pstr_eq(
-		strstr(text, "To allow it"),
-		"To allow it, run:\n  rehome admin change routepattern 800 --blockenable f\n");
-}
-END_TEST
-
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_CASE_WITH(a_prediction_changes_neither_the_trace_nor_a_file, scenario_set_up,
 				scenario_tear_down),
 		SUITE_CASE_WITH(several_calls_are_predicted_each_by_itself, NULL, verbs_down),
-		SUITE_CASE_WITH(a_transcript_keeps_the_released_wording_of_a_fix, NULL, verbs_down),
 		SUITE_CASE_WITH(a_call_without_its_transcoder_fails_at_the_answer, NULL,
 				verbs_down),
-		{ "a_transcript_keeps_the_wording_of_a_trial_that_is_right",
-		  a_transcript_keeps_the_wording_of_a_trial_that_is_right, NULL, verbs_down,
-		  .loop_to = 2 },
 	};
 
 	return suite_main(argc, argv, "cluster/test_prediction", cases, COUNT(cases));

@@ -99,29 +99,6 @@ START_TEST(a_restarted_cdr_agent_sends_its_files_at_once)
 }
 END_TEST
 
-START_TEST(a_transcript_keeps_the_released_list)
-{
-	struct sim_call call = { .verb = sim_verb(SIM_ON_CLUSTER, "platform"),
-				 .args = { "ccm1", "utils service list" },
-				 .compared = true,
-				 .err = &verbs.err };
-	char *text;
-	size_t size;
-
-	call.host = verbs.host;
-	call.out = checked_memstream(&text, &size);
-	ck_assert_int_eq(call.verb->run(&call), 0);
-	fclose(call.out);
-	ck_assert_str_eq(strstr(text, "code = 0\n"),
-			 "code = 0\nCisco CTIManager" STARTED "Cisco CallManager" STARTED
-			 "Cisco Extension Mobility" NOT_ACTIVATED
-			 "Cisco IP Voice Media Streaming App" NOT_ACTIVATED
-			 "Cisco Tftp" NOT_ACTIVATED "Cisco WebDialer Web Service" NOT_ACTIVATED
-			 "Primary Node =true\n");
-	free(text);
-}
-END_TEST
-
 static void control(const char *type, const char *name)
 {
 	managed_soap(live, LIVE_CONTROL,
@@ -202,7 +179,6 @@ int main(int argc, char **argv)
 		SUITE_CASE(a_service_has_the_state_of_what_provides_it),
 		SUITE_CASE(each_command_works_or_is_refused_for_a_service_that_exists),
 		SUITE_CASE(a_restarted_cdr_agent_sends_its_files_at_once),
-		SUITE_CASE_WITH(a_transcript_keeps_the_released_list, verbs_up, verbs_down),
 		SUITE_CASE(control_center_restarts_the_cdr_agent),
 		SUITE_CASE(the_interfaces_agree_on_the_version),
 		SUITE_CASE_WITH(uris_and_alternate_numbers_are_stored_until_their_number_is_removed,

@@ -139,7 +139,7 @@ START_TEST(pools_replace_devices_that_do_not_fit_and_are_filters)
 END_TEST
 
 /* The command itself is only for the real-time backend. */
-static void show(const char *name, bool compared, const char *expected)
+static void show(const char *name, const char *expected)
 {
 	struct sim_call call = { .verb = sim_verb(SIM_ON_PHONE, "show"),
 				 .host = verbs.host,
@@ -147,7 +147,6 @@ static void show(const char *name, bool compared, const char *expected)
 				 .subject = name,
 				 .watch = true,
 				 .interactive = true,
-				 .compared = compared,
 				 .err = &verbs.err };
 	char *text;
 	size_t size;
@@ -159,11 +158,10 @@ static void show(const char *name, bool compared, const char *expected)
 	free(text);
 }
 
-START_TEST(show_names_the_node_except_in_a_transcript)
+START_TEST(show_names_the_node)
 {
-	show("SEP000000001001", false, "registered at 2 (sub1)\n");
-	show("gw", false, "registered at node 2 (sub1); 0 channels in use\n");
-	show("SEP000000001001", true, "registered at 2\n");
+	show("SEP000000001001", "registered at 2 (sub1)\n");
+	show("gw", "registered at node 2 (sub1); 0 channels in use\n");
 }
 END_TEST
 
@@ -176,7 +174,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(a_wan_failure_shows_before_any_phone_has_noticed_it),
 		ON_CLUSTER(other_faults_come_first_while_they_last),
 		ON_CLUSTER(pools_replace_devices_that_do_not_fit_and_are_filters),
-		ON_CLUSTER(show_names_the_node_except_in_a_transcript),
+		ON_CLUSTER(show_names_the_node),
 	};
 
 	return suite_main(argc, argv, "cluster/test_status", cases,

@@ -1,16 +1,13 @@
-/* All signals get jitter and postpone heartbeats, unless a run asks for a transcript's timing. */
+/* All signals get jitter and postpone heartbeats. */
 #include <stdlib.h>
 
 #include "common/msg/messages.h"
-#include "common/msg/released.h"
 #include "sdl/link/link_admin.h"
-#include "sim/verify/explore/trial.h"
 #include "tests/lib/cluster.h"
 #include "tests/lib/suite.h"
 
 #define LATENCY_NS 200000
 #define SENDER	   2 /* the process type */
-#define SEEDS	   10
 
 /* ---- two linked programs; on request, the first sends one signal to the second ---- */
 
@@ -57,19 +54,11 @@ static void make(void *arg, struct sdl_config *config)
 	config->types_n = 2;
 }
 
-static bool untimed_in_format_1(void *arg, const struct sdl_envelope *e)
-{
-	(void)arg;
-	return msg_is_untimed(MSG_TIMING_FORMAT_1, e->number, e->bytes, e->len);
-}
-
-static struct sdl_virt *linked_programs(bool format_1)
+static struct sdl_virt *linked_programs(void)
 {
 	static struct param_set params;
-	struct sdl_virt *v = sdl_virt_new(
-		&(struct sdl_virt_options){ .seed = 1,
-					    .jitter_ns = LATENCY_NS,
-					    .is_untimed = format_1 ? untimed_in_format_1 : NULL });
+	struct sdl_virt *v =
+		sdl_virt_new(&(struct sdl_virt_options){ .seed = 1, .jitter_ns = LATENCY_NS });
 	char why[200];
 
 	param_set_defaults(&params);
@@ -100,9 +89,9 @@ struct effect {
 /* Heartbeats go out each second, and a link is lost after 3 seconds of silence. The signal is sent
  * at 1.5 s and the sender freezes at 2.2 s. If the heartbeat at 2 s was postponed, the link is lost
  * 3 seconds after the signal arrived; otherwise 3 seconds after that heartbeat. */
-static struct effect effect_of(uint16_t signal, bool format_1)
+static struct effect effect_of(uint16_t signal)
 {
-	struct sdl_virt *v = linked_programs(format_1);
+	struct sdl_virt *v = linked_programs();
 	StationKeypadButton m = STATION_KEYPAD_BUTTON__INIT;
 	uint8_t bytes[16];
 	struct sdl_envelope request = {
@@ -144,75 +133,10 @@ START_TEST(every_link_signal_gets_jitter_and_postpones_a_heartbeat)
 
 		if (def->reach != REACH_LINK)
 			continue;
-		effect = effect_of((uint16_t)signal, false);
+		effect = effect_of((uint16_t)signal);
 		ck_assert_msg(effect.jittered, "%s got no jitter", def->name);
 		ck_assert_msg(effect.postponed_heartbeat, "%s postponed no heartbeat", def->name);
 	}
-}
-END_TEST
-
-START_TEST(in_format_1_only_signals_of_the_first_release_do)
-{
-	struct effect released = effect_of(SIG_StationRegister, true);
-	struct effect added = effect_of(SIG_CcHuntNextReq, true);
-
-	ck_assert(released.jittered && released.postponed_heartbeat);
-	ck_assert(!added.jittered && !added.postponed_heartbeat);
-}
-END_TEST
-
-START_TEST(a_future_signal_is_untimed_in_every_format_and_nowhere_else)
-{
-	ck_assert(!msg_is_untimed(MSG_TIMING_UNIFORM, SIGNAL_COUNT, NULL, 0));
-	for (enum msg_timing t = MSG_TIMING_FORMAT_1; t <= MSG_TIMING_LATEST; t++)
-		ck_assert(msg_is_untimed(t, SIGNAL_COUNT, NULL, 0));
-	ck_assert(!msg_is_untimed(MSG_TIMING_FORMAT_2, SIG_CcLineIdleInd, NULL, 0));
-}
-END_TEST
-
-/* ---- explore ---- */
-
-/* Signals between programs that format 1 leaves untimed. */
-static struct {
-	int64_t sent_ns[SIGNAL_COUNT];
-	unsigned arrived;
-	unsigned without_jitter;
-} added;
-
-static void count_added_signals(struct sim_host *host)
-{
-	size_t n;
-	const struct sdl_record *record = sim_host_programs(host, &n)[0].record;
-	struct sdl_record_cursor cursor = { 0 };
-	const struct sdl_record_entry *e;
-
-	while ((e = sdl_record_next(record, &cursor))) {
-		if ((e->kind != SDL_REC_OUT && e->kind != SDL_REC_IN) ||
-		    !msg_is_untimed(MSG_TIMING_FORMAT_1, e->number, e->payload, e->payload_len))
-			continue;
-		if (e->kind == SDL_REC_OUT) {
-			added.sent_ns[e->number] = e->time_ns;
-			continue;
-		}
-		added.arrived++;
-		added.without_jitter += e->time_ns == added.sent_ns[e->number] + LATENCY_NS;
-	}
-}
-
-START_TEST(explore_jitters_the_signals_that_format_1_does_not)
-{
-	static struct plan plan;
-
-	for (uint64_t seed = 1; seed <= SEEDS; seed++) {
-		struct trial trial = { .plan = &plan, .over = count_added_signals };
-		struct sim_error err = { 0 };
-
-		ck_assert_msg(plan_draw(&plan, seed, &err) == 0, "%s", err.text);
-		trial_run(&trial);
-		plan_free(&plan);
-	}
-	ck_assert_uint_gt(added.arrived, 100);
-	ck_assert_uint_eq(added.without_jitter, 0);
 }
 END_TEST
 
@@ -220,9 +144,6 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_CASE(every_link_signal_gets_jitter_and_postpones_a_heartbeat),
-		SUITE_CASE(in_format_1_only_signals_of_the_first_release_do),
-		SUITE_CASE(a_future_signal_is_untimed_in_every_format_and_nowhere_else),
-		SUITE_CASE(explore_jitters_the_signals_that_format_1_does_not),
 	};
 
 	return suite_main(argc, argv, "cluster/test_timing", cases,

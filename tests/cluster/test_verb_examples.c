@@ -91,7 +91,7 @@ static void run_line(const struct sim_verb *verb)
 	for (size_t i = 0; i < json_array_size(setup); i++) {
 		const char *words = json_string_value(json_array_get(setup, i));
 
-		/* Transcripts cannot run admin, and do not wait for the requests that need it. */
+		/* Transcripts cannot run admin. */
 		if (strncmp(words, "admin ", strlen("admin ")) != 0)
 			fprintf(f, "> %s\n> settle 60s\n", words);
 	}

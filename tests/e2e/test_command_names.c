@@ -186,24 +186,6 @@ START_TEST(the_control_socket_accepts_hyphens)
 }
 END_TEST
 
-START_TEST(transcripts_keep_the_released_wording_of_errors)
-{
-	rehome_write("errors.transcript",
-		     "> cluster three-nodes\n"
-		     "> unlock-database\n"
-		     "  error: unlock_database: it is so already\n"
-		     "> thaw ccm1\n"
-		     "  error: thaw ccm1: nothing there is in a state for it\n"
-		     "> platform ccm1 'run sql select * from zzz'\n"
-		     "  error: The specified table (zzz) is not in the database.\n"
-		     "> why CTIP6001\n"
-		     "  error: why: 'CTIP6001' is no device, application or "
-		     "call (2|17); did you mean 'CTIP_6001'?\n");
-	ck_assert_msg(rehome_run("run %s/errors.transcript --no_report", rehome_place) == 0, "%s",
-		      rehome_output);
-}
-END_TEST
-
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -214,8 +196,6 @@ int main(int argc, char **argv)
 				rehome_set_up_cluster, rehome_tear_down),
 		SUITE_CASE_WITH(a_directory_number_stands_for_its_device, verbs_up, verbs_down),
 		SUITE_CASE_WITH(the_control_socket_accepts_hyphens, verbs_up, verbs_down),
-		SUITE_CASE_WITH(transcripts_keep_the_released_wording_of_errors, rehome_set_up,
-				rehome_tear_down),
 	};
 
 	return suite_main(argc, argv, "e2e/test_command_names", cases,

@@ -282,20 +282,12 @@ START_TEST(the_prompt_says_what_it_does_not_understand_and_what_there_is)
 }
 END_TEST
 
-START_TEST(the_timing_of_the_bundle_is_used_and_an_unknown_one_is_refused)
+START_TEST(the_timing_key_of_a_stored_bundle_is_ignored)
 {
-	ck_assert_int_eq(shell("mv " BUNDLE " old && REHOME_VERDICTS=v \"$R\" run --report h "
-			       "\"$ROOT\"/sim/scenarios/hunting/application-fails-to-a-pilot.lua "
-			       "&& mv h/*-1 " BUNDLE),
+	ck_assert_int_eq(shell("sed -i '1s/{/{ \"timing\": 2,/' " BUNDLE "/run.json && "
+			       "grep -q timing " BUNDLE "/run.json"),
 			 0);
 	ck_assert_int_eq(replay(NULL), 0);
-	/* Without the key, the bundle is from a release that had only the timing of format 1. */
-	ck_assert_int_eq(shell("sed -i 's/\"timing\": 0/\"was\": 0/' " BUNDLE "/run.json"), 0);
-	ck_assert_int_eq(replay(NULL), 1);
-	says("first difference");
-	ck_assert_int_eq(shell("sed -i 's/\"was\": 0/\"timing\": 99/' " BUNDLE "/run.json"), 0);
-	ck_assert_int_eq(replay(NULL), 2);
-	says("run.json has an unknown \"timing\"; replay it with the release that wrote it");
 }
 END_TEST
 
@@ -310,7 +302,7 @@ int main(int argc, char **argv)
 		CASE(a_run_that_is_longer_or_shorter_than_the_recorded_one_differs_at_its_end),
 		CASE(another_commit_than_the_recorded_one_is_named_when_the_traces_differ),
 		CASE(what_cannot_be_repeated_is_refused_with_exit_status_2),
-		CASE(the_timing_of_the_bundle_is_used_and_an_unknown_one_is_refused),
+		CASE(the_timing_key_of_a_stored_bundle_is_ignored),
 		CASE(a_damaged_event_log_is_refused_and_a_bundle_saved_without_one_says_so),
 		CASE(an_argument_that_is_not_a_bundle_is_answered_with_what_to_give_instead),
 		CASE(a_run_is_stepped_through_to_the_faults_and_back_and_is_the_same_each_time),

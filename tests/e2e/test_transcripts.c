@@ -163,14 +163,9 @@ START_TEST(a_transcript_is_checked_before_anything_starts)
 		{ "> cluster three-nodes\n>\n", "expected a command" },
 		{ "> cluster three-nodes\n> phone 'SEP\n", "a.transcript:2: " },
 		{ "> format 99\n> cluster three-nodes\n",
-		  "a.transcript:1: this transcript has format 99, but this release reads formats 1 "
-		  "to" },
-		{ "> format\n", "a.transcript:1: format needs one number" },
-		{ "> format 0\n", "format needs one number" },
-		{ "> format 2.1\n", "format needs one number" },
-		{ "> format 2 2\n", "format needs one number" },
-		{ "> format 2\n> format 2\n", "a.transcript:2: format must be the first command" },
-		{ "> cluster three-nodes\n> format 2\n", "format must be the first command" },
+		  "a.transcript:1: transcripts have only one format; delete this line" },
+		{ "> format\n", "a.transcript:1: transcripts have only one format" },
+		{ "> format 2 2\n", "transcripts have only one format" },
 	};
 
 	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
@@ -185,34 +180,67 @@ START_TEST(a_transcript_is_checked_before_anything_starts)
 }
 END_TEST
 
-#define STORY "> cluster three-nodes\n> set-line CTIP_6001\n> set-group x ccm1\n"
-
-START_TEST(the_format_is_1_by_default_and_rewrite_does_not_change_it)
+START_TEST(a_transcript_sees_what_a_user_sees)
 {
-	static const char *const heads[] = { "# format 2\n", "> format 1\n", "> format 2\n" };
+	static const char *const seen[] = {
+		"8 of 8 devices registered",
+		"SEP000000000001 has been registered on ccm1 since",
+		"Cisco RIS Data Collector[STARTED]",
+		"error: thaw ccm1: no program is in the required state; see 'rehome status'",
+		"valid choices: front-desk, hotline",
+		"note: the call failed with reorder tone",
+		"2|524289", /* each node has its own range of call IDs */
+	};
 
-	for (size_t i = 0; i < 3; i++) {
-		char *content;
+	write_it("> cluster three-nodes\n> status\n> why 1001\n"
+		 "> platform ccm1 'utils service list'\n> thaw ccm1\n"
+		 "> start-app y --user ivr --kind ivr --config nothing\n"
+		 "> kill ccm1\n> phone 1001 call 9\n> why 1001\n");
+	ck_assert_int_eq(run_it("--rewrite"), 0);
+	read_it();
+	for (size_t i = 0; i < sizeof(seen) / sizeof(seen[0]); i++)
+		ck_assert_msg(strstr(text, seen[i]), "%s is not in:\n%s", seen[i], text);
+}
+END_TEST
 
-		ck_assert_int_gt(asprintf(&content, "%s" STORY, heads[i]), 0);
-		write_it(content);
+START_TEST(a_transcript_of_0_5_0_fails_with_the_upgrade_step_and_passes_after_it)
+{
+	static const char *const names[] = { "old-format-1", "format-2" };
+
+	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+		snprintf(path, sizeof(path), "tests/compat/fdede43e/%s.transcript", names[i]);
+		read_it();
+		snprintf(path, sizeof(path), "%s/a.transcript", rehome_place);
+		write_it(text);
+		ck_assert_int_eq(run_it(""), 1);
+		rehome_says("use --rewrite to accept it or to upgrade an old transcript");
 		ck_assert_int_eq(run_it("--rewrite"), 0);
-		ck_assert_mem_eq(read_it(), content, strlen(heads[i]) + strlen("> cluster"));
-		ck_assert_ptr_nonnull(
-			strstr(text, i < 2 ? "nothing is said" : "nothing to change"));
-		ck_assert_ptr_nonnull(strstr(text, i < 2 ? "the name.\n" : "the name ('rehome "));
+		ck_assert_ptr_null(strstr(read_it(), "> format"));
 		ck_assert_int_eq(run_it(""), 0);
-		free(content);
 	}
 }
 END_TEST
 
-START_TEST(the_format_is_read_with_a_byte_order_mark_crlf_and_blanks_and_is_kept_in_the_bundle)
+#define OPENED                                                                                     \
+	"> cluster three-nodes\n> start-app ivr --ctimanagers ccm1\n> settle\n"                    \
+	"  0.9 s  ivr  ProviderInService node=1\n"                                                 \
+	"  0.0 s  ivr  ProviderOpenCompleted node=1\n"                                             \
+	"  0.0 s  ivr  Response result=SUCCESS heartbeat_s=30 capabilities=0\n"
+
+START_TEST(rewrite_keeps_output_that_passes_and_removes_the_format_line)
 {
-	write_it("\xef\xbb\xbf>  format\t2 \t\r\n> cluster three-nodes\r\n");
-	ck_assert_int_eq(rehome_run("run %s --report %s/r", path, rehome_place), 0);
-	ck_assert(rehome_wrote("r/a-virtual-1/run.json", "\"timing\": 2"));
-	ck_assert_int_eq(rehome_run("replay %s/r/a-virtual-1", rehome_place), 0);
+	write_it("\xef\xbb\xbf>  format\t2 \t\r\n" OPENED);
+	ck_assert_msg(run_it("") == 0, "%s", rehome_output);
+	ck_assert_int_eq(run_it("--rewrite"), 0);
+	ck_assert_str_eq(read_it(), OPENED);
+}
+END_TEST
+
+START_TEST(expected_output_after_a_comment_is_compared)
+{
+	write_it("> cluster three-nodes\n# Nothing happens.\n  but this is expected\n");
+	ck_assert_int_eq(run_it(""), 1);
+	rehome_says("expected:   but this is expected");
 }
 END_TEST
 
@@ -284,13 +312,6 @@ START_TEST(a_command_with_too_many_words_is_refused)
 }
 END_TEST
 
-START_TEST(a_new_transcript_states_the_latest_format)
-{
-	ck_assert_int_eq(rehome_run("new transcript %s/a", rehome_place), 0);
-	ck_assert_ptr_nonnull(strstr(read_it(), "\n> format 2\n> cluster three-nodes\n"));
-}
-END_TEST
-
 START_TEST(what_new_makes_passes_on_real_programs)
 {
 	ck_assert_int_eq(rehome_run("new scenario %s/real", rehome_place), 0);
@@ -311,10 +332,11 @@ int main(int argc, char **argv)
 		CASE(the_transcript_of_the_manual_passes_as_it_stands),
 		CASE(what_a_verb_shows_and_refuses_is_part_of_it),
 		CASE(a_transcript_is_checked_before_anything_starts),
-		CASE(the_format_is_1_by_default_and_rewrite_does_not_change_it),
-		CASE(the_format_is_read_with_a_byte_order_mark_crlf_and_blanks_and_is_kept_in_the_bundle),
+		CASE(a_transcript_sees_what_a_user_sees),
+		CASE(a_transcript_of_0_5_0_fails_with_the_upgrade_step_and_passes_after_it),
+		CASE(rewrite_keeps_output_that_passes_and_removes_the_format_line),
+		CASE(expected_output_after_a_comment_is_compared),
 		CASE(a_command_with_too_many_words_is_refused),
-		CASE(a_new_transcript_states_the_latest_format),
 		SUITE_STRESS(what_new_makes_runs_whatever_the_cluster, set_up, rehome_tear_down),
 		CASE(new_leaves_what_is_there_and_refuses_what_it_does_not_know),
 		CASE(a_new_topology_passes_the_audit),

@@ -132,15 +132,13 @@ START_TEST(an_unknown_name_is_reported_with_the_valid_choices)
 		  "no such menu; valid choices: day" },
 		{ BEGIN "agents = { sales = { 'P' } }, menus = { w = { say = 'a', silence = "
 			"'salse' } } }",
-		  "valid choices: again, hang up, operator, sales, w" },
+		  "valid choices: again, hang up, operator, sales, w; did you mean 'sales'?" },
 	};
 	struct sdl_resource database;
 	char path[SIM_APP_PATH], why[300];
 
-	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
 		says("ivr", rows[i][0], rows[i][1]);
-		ck_assert_ptr_null(strstr(err.text, "did you mean")); /* would break transcripts */
-	}
 	ck_assert_ptr_null(sim_app_file_find("x", path, &err));
 	ck_assert_msg(strstr(err.text, "valid choices: front-desk, hotline") != NULL, "%s",
 		      err.text);

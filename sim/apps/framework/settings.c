@@ -119,8 +119,7 @@ bool sim_app_bundled(const char *name, const char *extension, char path[SIM_APP_
 	snprintf(below, sizeof(below), "sim/applications/%s%s", name, extension);
 	if (sim_place(path, SIM_APP_PATH, below, below + strlen("sim/")))
 		return true;
-	sim_nearest_begin(near, "");
-	near->distance = 0; /* no "did you mean", which would break transcripts */
+	sim_nearest_begin(near, name);
 	if (!sim_place(below, sizeof(below), "sim/applications", "applications") ||
 	    !(dir = opendir(below)))
 		return false;

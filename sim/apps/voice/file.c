@@ -148,10 +148,9 @@ static bool find_group(const struct voice_file *f, const char *name, size_t *ind
 	return false;
 }
 
-static void try_menus(struct sim_nearest *near, const struct voice_file *f)
+static void try_menus(struct sim_nearest *near, const struct voice_file *f, const char *word)
 {
-	sim_nearest_begin(near, "");
-	near->distance = 0; /* no "did you mean", which would break transcripts */
+	sim_nearest_begin(near, word);
 	for (size_t i = 0; i < f->menus_n; i++)
 		sim_nearest_try(near, f->menus[i].name);
 }
@@ -161,7 +160,7 @@ static _Noreturn void unknown_action(struct sim_data *d, const struct voice_file
 {
 	struct sim_nearest near;
 
-	try_menus(&near, f);
+	try_menus(&near, f, text);
 	for (size_t i = 0; i < f->groups_n; i++)
 		sim_nearest_try(&near, f->groups[i].name);
 	sim_nearest_try(&near, "again");
@@ -332,7 +331,7 @@ static size_t menu_named(struct sim_data *d, const struct voice_file *f, const c
 	if (!find_menu(f, name, &index)) {
 		struct sim_nearest near;
 
-		try_menus(&near, f);
+		try_menus(&near, f, name);
 		data_stop(d, key, "%s = \"%s\": there is no such menu%s", key, name,
 			  sim_nearest_says(&near));
 	}

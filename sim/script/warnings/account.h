@@ -54,7 +54,7 @@ void account_cut(struct engine *e, size_t judged, bool on_purpose);
 /* The scenario has read a field that the event never has, or (own) has stored one in it. */
 void account_field(lua_State *L, const char *event, const char *field, bool own);
 /* The JSON output of a transcript's command has a key that the transcript lacks. */
-void account_new_key(lua_State *L, const char *key);
+void account_new_key(struct engine *e, int line, const char *key);
 /* A command is about to run. account_acted includes this, for one that the scenario names. */
 void account_command(lua_State *L, const struct sim_call *call);
 void account_acted(lua_State *L, const struct actor *actor, const struct sim_call *call);

@@ -48,9 +48,9 @@ void warning_add(struct engine *e, enum severity severity, int line, const char 
 	run->warnings[at] = w;
 }
 
-void account_new_key(lua_State *L, const char *key)
+void account_new_key(struct engine *e, int line, const char *key)
 {
-	warning_add(engine_of(L), NOTE, engine_line(L), "new-key",
+	warning_add(e, NOTE, line, "new-key",
 		    "keys that the transcript lacks, such as '%s', were not compared; "
 		    "--rewrite adds them",
 		    key);

@@ -50,21 +50,6 @@ static const char *text_in(const json_t *o, const char *key)
 	return text ? text : "";
 }
 
-static int read_timing(struct replay *r, const char *dir, const json_t *o, struct sim_error *err)
-{
-	const json_t *stored = json_object_get(o, "timing");
-	/* Before bundles stored it, every run had the timing of format 1. */
-	json_int_t timing = stored ? json_integer_value(stored) : MSG_TIMING_FORMAT_1;
-
-	if ((stored && !json_is_integer(stored)) || timing < 0 || timing > MSG_TIMING_LATEST)
-		return sim_fail(err, SIM_USAGE,
-				"%s/run.json has an unknown \"timing\"; replay it with the release "
-				"that wrote it",
-				dir);
-	r->options.timing = (enum msg_timing)timing;
-	return 0;
-}
-
 static int read_run(struct replay *r, const char *dir, const json_t *o, struct sim_error *err)
 {
 	json_int_t speed = json_integer_value(json_object_get(o, "speed"));
@@ -97,7 +82,7 @@ static int read_run(struct replay *r, const char *dir, const json_t *o, struct s
 				"%s/run.json uses unknown mutants; replay it with the release that "
 				"wrote it",
 				dir);
-	return read_timing(r, dir, o, err);
+	return 0;
 }
 
 /* Explains why dir/run.json cannot be read, and names a bundle nearby if there is one. */

@@ -42,8 +42,7 @@ static const char *class_of(struct platform *p, const char *name)
 		if (!strcasecmp(name, classes[i]))
 			return classes[i];
 	sim_fail(p->call->err, SIM_USAGE,
-		 "Perf class (%.60s) %s; 'show perf list classes' shows them", name,
-		 sim_call_wording(p->call, "does not exist", "is not there"));
+		 "Perf class (%.60s) does not exist; 'show perf list classes' shows them", name);
 	return NULL;
 }
 
@@ -78,9 +77,10 @@ int platform_perf_counters(struct platform *p)
 
 static int no_counter(struct platform *p, const char *class, const char *counter)
 {
-	return sim_fail(
-		p->call->err, SIM_USAGE, "Perf class (%s) has no counter '%.60s'%s", class, counter,
-		sim_call_wording(p->call, "; 'show perf list counters CLASS' lists them", ""));
+	return sim_fail(p->call->err, SIM_USAGE,
+			"Perf class (%s) has no counter '%.60s'; 'show perf list counters CLASS' "
+			"lists them",
+			class, counter);
 }
 
 static int show_replication(struct platform *p, const char *counter)

@@ -105,10 +105,10 @@ void platform_help(FILE *out)
 /* The platform's words for what it does not know. */
 static int unknown(struct platform *p, const char *line)
 {
-	return sim_fail(
-		p->call->err, SIM_USAGE,
-		"Executed command unsuccessfully\nNo valid command entered: %.200s%s", line,
-		sim_call_wording(p->call, "\n'rehome shell -c help' lists the commands", ""));
+	return sim_fail(p->call->err, SIM_USAGE,
+			"Executed command unsuccessfully\nNo valid command entered: %.200s\n"
+			"'rehome shell -c help' lists the commands",
+			line);
 }
 
 int platform_run(struct platform *p, const char *line)
@@ -157,7 +157,7 @@ static int run_on(uint8_t node, struct sim_call *call, const char *statement,
 	db_cluster(db)->realistic = o->realistic;
 	rc = execute(db, statement, call->args[2] != NULL, call->out, call->err);
 	*db_cluster(db) = before;
-	if (!rc && call->interactive && !call->args[2] && sql_warning(db, statement, warning))
+	if (!rc && !call->args[2] && sql_warning(db, statement, warning))
 		fprintf(call->out, "Warning: %s.\n", warning);
 	return rc;
 }
@@ -180,8 +180,7 @@ static int run_sql(struct sim_call *call, const char *statement)
 		rc = run_on(0, call, statement, sim_sql);
 	}
 	if (rc < 0) {
-		if (call->interactive)
-			sim_sql_add_hint(call->err);
+		sim_sql_add_hint(call->err);
 		return -1;
 	}
 	sim_host_poke(call->host);

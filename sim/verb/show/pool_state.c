@@ -174,7 +174,7 @@ void sim_other_faults_print(struct sim_host *host, FILE *out)
 	if (!effects_seq(host)) /* the tracker would read all logs for nothing */
 		return;
 	all = effects_of(host, false);
-	list = effects_json(all, 0, false);
+	list = effects_json(all, 0);
 	json_array_foreach(list, i, e)
 	{
 		const size_t index = (size_t)json_integer_value(json_object_get(e, "index"));

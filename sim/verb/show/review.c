@@ -102,7 +102,7 @@ int sim_review(struct sim_call *call, const char *request)
 		return sim_fail(call->err, SIM_USAGE, "status: --review: %s", why.text);
 	}
 	all = effects_of(call->host, false);
-	json_decref(effects_json(all, 0, false)); /* finds the calls that have outlasted a fault */
+	json_decref(effects_json(all, 0)); /* finds the calls that have outlasted a fault */
 	effects_applications_checked(all);
 	if (alarms)
 		effects_checked(call->host, "", 0, true);

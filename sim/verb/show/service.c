@@ -40,14 +40,6 @@ static void print(const struct platform *p, const struct sim_service *s,
 	fprintf(p->out, "%s%s\n", s->name, texts[state]);
 }
 
-/* Transcripts match the list as it was released, in which only programs are activated. */
-static void print_released(const struct platform *p, const struct sim_service *s)
-{
-	if (s->id != SIM_SERVICE_NO_ID &&
-	    (s->id != DB_SERVICE_MANAGEMENT || platform_program(p, s->app)))
-		print(p, s, s->program ? state_of(p, s) : SIM_SERVICE_NOT_ACTIVATED);
-}
-
 int platform_service_list(struct platform *p)
 {
 	struct sim_service_status status;
@@ -56,9 +48,7 @@ int platform_service_list(struct platform *p)
 	      "Getting list of all services\n>> Return code = 0\n",
 	      p->out);
 	for (size_t i = 0; sim_service_at(i); i++)
-		if (p->call->compared)
-			print_released(p, sim_service_at(i));
-		else if (sim_service_status(p->call->host, p->number, sim_service_at(i), &status))
+		if (sim_service_status(p->call->host, p->number, sim_service_at(i), &status))
 			print(p, sim_service_at(i), status.state);
 	fprintf(p->out, "Primary Node =%s\n", p->number == 1 ? "true" : "false");
 	return 0;

@@ -168,9 +168,6 @@ static void show_connection(const struct platform *p, uint8_t node)
 	const struct tm since = platform_date(p, connection_since(p, node, connected));
 	char date[64];
 
-	/* Transcripts, which have a timing of their own, match a healthy node's line as released. */
-	if (connected && sim_host_options(p->call->host)->timing != MSG_TIMING_UNIFORM)
-		return;
 	strftime(date, sizeof(date), "%a %b %e %H:%M:%S %Y", &since);
 	fputs(connected ? " authenticated" : " not authenticated", p->out);
 	if (node != p->number)

@@ -25,7 +25,6 @@ struct snapshot {
 	struct sim_host *host;
 	const struct sim_topology *topology;
 	struct cluster_state *state;
-	bool with_gci;
 	FILE *out;
 };
 
@@ -167,7 +166,7 @@ static json_t *place_of(const struct snapshot *s, const struct state_process *st
 			json_pack("{s:o, s:s, s:o, s:o, s:o*}", "call", text(c->id), "state",
 				  state_enum_name(&cti_call_state__descriptor, (int)c->state),
 				  "line", text(c->line), "party", text(c->party), "gci",
-				  s->with_gci ? text(c->gci) : NULL));
+				  text(c->gci)));
 	return json_pack("{s:o, s:o, s:o, s:o}", "node",
 			 text(state_node_name(s->state, station->at).text), "process",
 			 pid_text(station->pid), "state", text(station->state), "calls", calls);
@@ -280,11 +279,9 @@ static void ask(struct cluster_state *state)
 	}
 }
 
-void sim_snapshot_write(struct sim_host *host, bool programs_only, bool with_gci, FILE *out)
+void sim_snapshot_write(struct sim_host *host, bool programs_only, FILE *out)
 {
-	struct snapshot snapshot = {
-		.host = host, .state = state_new(host), .with_gci = with_gci, .out = out
-	};
+	struct snapshot snapshot = { .host = host, .state = state_new(host), .out = out };
 	struct snapshot *s = &snapshot;
 
 	if (!programs_only)
@@ -301,9 +298,8 @@ void sim_snapshot_write(struct sim_host *host, bool programs_only, bool with_gci
 		put_devices(s);
 		put_trunks(s);
 		put_providers(s);
-	}
-	if (!programs_only && with_gci)
 		put_users(s);
+	}
 	fputs("}\n", out);
 	state_destroy(&s->state);
 }

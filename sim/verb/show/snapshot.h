@@ -23,8 +23,8 @@
 #include "sim/host/host.h"
 
 /* programs_only: what the harness knows by itself; nobody is asked. On the virtual host looking changes
- * nothing and takes no time. with_gci is false for scenarios and format 1 transcripts. */
-void sim_snapshot_write(struct sim_host *host, bool programs_only, bool with_gci, FILE *out);
+ * nothing and takes no time.  */
+void sim_snapshot_write(struct sim_host *host, bool programs_only, FILE *out);
 /* Set to omit the topology's path and text. */
 extern bool sim_snapshot_omits_source;
 

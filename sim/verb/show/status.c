@@ -205,7 +205,7 @@ static struct tally count_devices(const struct cluster_state *s)
 }
 
 /* With `places`, each row ends with the device's pool and site. */
-static void show_devices(const struct cluster_state *s, bool released, bool places, FILE *out)
+static void show_devices(const struct cluster_state *s, bool places, FILE *out)
 {
 	static const char *const kinds[] = { "phone", "port", "route point" };
 	const struct sim_topology *topology = sim_host_options(s->host)->topology;
@@ -237,10 +237,7 @@ static void show_devices(const struct cluster_state *s, bool released, bool plac
 						      unplugged ? ", unplugged" : "", place);
 		if (!rows)
 			sim_table_row(t, "%s\t%s\t%s\t%s\t%s%s", d->name, kinds[d->kind], number,
-				      "-",
-				      unplugged	 ? "unplugged"
-				      : released ? ""
-						 : unregistered_state(s, d),
+				      "-", unplugged ? "unplugged" : unregistered_state(s, d),
 				      place);
 	}
 	sim_table_print(&t, out);
@@ -270,7 +267,7 @@ static void show_stale(const struct sim_call *call, FILE *out)
 static void show_effects(const struct sim_call *call)
 {
 	struct effects *all = effects_of(call->host, false);
-	json_t *list = effects_json(all, 0, call->compared);
+	json_t *list = effects_json(all, 0);
 
 	if (call->args[ARG_JSON]) {
 		sim_json_print(call->out,
@@ -365,7 +362,7 @@ static void show_overview(const struct sim_call *call, const struct cluster_stat
 			  t->devices_n < strtoull(call->args[ARG_HEIGHT], NULL, 10);
 
 	if (fits)
-		show_devices(s, false, places, out);
+		show_devices(s, places, out);
 	if (places)
 		fputc('\n', out);
 	if (places || !fits)
@@ -379,9 +376,10 @@ static void show_overview(const struct sim_call *call, const struct cluster_stat
 static void show_title(const struct sim_host_options *o, FILE *out)
 {
 	if (o->cluster) /* scripts read the network and the directory from the first line */
-		fprintf(out, "%s%s%s on 127.%d.0.0/24, %s\n",
+		fprintf(out, "%s%s%s on 127.%d.0.0/24%s%s\n",
 			strstr(o->topology->name, "topology") ? "" : "topology ", o->topology->name,
-			o->realistic ? " in realistic mode" : "", o->cluster, o->dir);
+			o->realistic ? " in realistic mode" : "", o->cluster, *o->dir ? ", " : "",
+			o->dir);
 }
 
 /* Everything above the tables. */
@@ -412,29 +410,20 @@ static void show_summary(const struct sim_call *call, const struct cluster_state
 
 static int show_tables(const struct sim_call *call, struct cluster_state *s)
 {
-	const struct sim_host_options *o = sim_host_options(call->host);
-	/* Transcripts and scenarios can match the released layout. */
-	const bool released = call->compared || !call->interactive;
-	const bool all = released || call->args[ARG_DETAILS];
+	const bool all = call->args[ARG_DETAILS];
 	struct tally programs, links;
 	int result = 0;
 	char *tables;
 	size_t size;
 	FILE *out = checked_memstream(&tables, &size);
 
-	if (!released)
-		show_overview(call, s, out);
+	show_overview(call, s, out);
 	programs = show_programs(s, out);
 	sim_sites_print(call->host, out);
 	links = show_links(s, all, out);
 	show_stale(call, out);
-	if (released) {
-		fputc('\n', out);
-		show_devices(s, released, false, out);
-		state_print_gaps(s, out);
-	}
 	sim_outside_status(s, out);
-	sim_trunks_print(s, call->compared, out);
+	sim_trunks_print(s, out);
 	if (all || state_next(s, NULL, NULL, ROLE_HANDLER)) {
 		fputc('\n', out);
 		show_providers(s, out);
@@ -443,11 +432,8 @@ static int show_tables(const struct sim_call *call, struct cluster_state *s)
 	if (call->args[ARG_FILTER]) {
 		result = show_matches(call, tables);
 	} else {
-		if (released)
-			show_title(o, call->out);
-		else
-			show_summary(call, s, programs, links);
-		fprintf(call->out, "%s%s", o->cluster || !released ? "\n" : "", tables);
+		show_summary(call, s, programs, links);
+		fprintf(call->out, "\n%s", tables);
 	}
 	free(tables);
 	return result;
@@ -475,8 +461,7 @@ int sim_do_status(struct sim_call *call)
 		sim_scoreboard_update(call->host, !strcmp(call->args[ARG_SCOREBOARD], "now"));
 		return 0;
 	}
-	if (!call->args[ARG_EFFECTS] && !call->args[ARG_FILM] && !call->args[ARG_PROGRAMS] &&
-	    call->interactive)
+	if (!call->args[ARG_EFFECTS] && !call->args[ARG_FILM] && !call->args[ARG_PROGRAMS])
 		effects_checked(call->host, NULL, sim_host_now(call->host), false);
 	if (call->args[ARG_EFFECTS]) {
 		show_effects(call);
@@ -491,15 +476,13 @@ int sim_do_status(struct sim_call *call)
 		return 0;
 	}
 	if (call->args[ARG_JSON] || call->args[ARG_PROGRAMS]) {
-		sim_snapshot_write(call->host, call->args[ARG_PROGRAMS] != NULL, call->interactive,
-				   call->out);
+		sim_snapshot_write(call->host, call->args[ARG_PROGRAMS] != NULL, call->out);
 		return 0;
 	}
 	s = state_new(call->host);
 	for (struct state_program *p = s->programs; p; p = p->next)
 		state_ask(s, p, what, ROLE_ANY, NULL, STATE_ANSWER_NS);
-	if (!call->compared)
-		state_recall_silent(s);
+	state_recall_silent(s);
 	result = show_tables(call, s);
 	state_destroy(&s);
 	return result;

@@ -363,7 +363,7 @@ static void add_trunk(struct sim_table *table, const json_t *trunk)
 		sim_table_row(table, "\t\t\t%s\tfallback", at);
 }
 
-static void add_route_list(struct sim_table *table, const json_t *list, bool compared)
+static void add_route_list(struct sim_table *table, const json_t *list)
 {
 	const char *reason = sim_json_string(list, "reason");
 	char nodes[CELL_SIZE], trunks[CELL_SIZE];
@@ -371,9 +371,7 @@ static void add_route_list(struct sim_table *table, const json_t *list, bool com
 	sim_table_row(table, "%s\t%s\t%s\t%s\t%s", sim_json_string(list, "name"),
 		      *reason ? "out of service" : "in service",
 		      joined(json_object_get(list, "nodes"), NULL, nodes),
-		      compared ? joined(json_object_get(list, "trunks"), "name", trunks)
-			       : joined(json_object_get(list, "choices"), NULL, trunks),
-		      reason);
+		      joined(json_object_get(list, "choices"), NULL, trunks), reason);
 }
 
 static void print_resources(const struct cluster_state *view, FILE *out)
@@ -396,7 +394,7 @@ static void print_resources(const struct cluster_state *view, FILE *out)
 	sim_table_print(&table, out);
 }
 
-void sim_trunks_print(const struct cluster_state *view, bool compared, FILE *out)
+void sim_trunks_print(const struct cluster_state *view, FILE *out)
 {
 	const struct sim_topology *t = topology_of(view);
 	struct sim_table *table;
@@ -419,10 +417,6 @@ void sim_trunks_print(const struct cluster_state *view, bool compared, FILE *out
 		for (size_t i = 0; i < t->gateways_n; i++) {
 			json_t *gateway = sim_gateway_state(view, &t->gateways[i]);
 
-			if (compared) {
-				json_object_del(gateway, "at");
-				json_object_del(gateway, "srst_only");
-			}
 			add_trunk(table, gateway);
 			json_decref(gateway);
 		}
@@ -437,7 +431,7 @@ void sim_trunks_print(const struct cluster_state *view, bool compared, FILE *out
 		for (size_t i = 0; i < t->route_lists_n; i++) {
 			json_t *list = sim_route_list_state(view, &t->route_lists[i]);
 
-			add_route_list(table, list, compared);
+			add_route_list(table, list);
 			json_decref(list);
 		}
 		fputc('\n', out);

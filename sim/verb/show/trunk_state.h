@@ -25,6 +25,6 @@ json_t *sim_route_list_state(const struct cluster_state *view, const struct db_r
 const char *sim_service_remark(const json_t *member);
 
 /* Prints the tables of `rehome status`, each after an empty line. */
-void sim_trunks_print(const struct cluster_state *view, bool compared, FILE *out);
+void sim_trunks_print(const struct cluster_state *view, FILE *out);
 
 #endif

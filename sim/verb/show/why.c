@@ -12,7 +12,6 @@
 #include "sim/base/json_text.h"
 #include "sim/base/wrap.h"
 #include "sim/host/fault/directory.h"
-#include "sim/host/fault/power.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/fault/wan.h"
 #include "sim/host/login.h"
@@ -29,10 +28,7 @@
 
 static void print(struct sim_why *w, const char *text)
 {
-	if (w->terse)
-		fputs(text, w->call->out);
-	else
-		sim_wrap_to(w->call->out, text, w->wrapped ? COLUMNS : UINT16_MAX);
+	sim_wrap_to(w->call->out, text, w->wrapped ? COLUMNS : UINT16_MAX);
 }
 
 void sim_why_say(struct sim_why *w, const char *format, ...)
@@ -87,8 +83,8 @@ void sim_why_show(struct sim_why *w, const char *key, struct sim_table **table, 
 	}
 	out = checked_memstream(&text, &size);
 	fputs(w->said ? "\n" : "", out);
-	sim_table_fit(table, out, w->terse ? SIZE_MAX : COLUMNS);
-	w->after_table = !w->terse;
+	sim_table_fit(table, out, COLUMNS);
+	w->after_table = true;
 	fclose(out);
 	print(w, text);
 	free(text);
@@ -104,11 +100,7 @@ void sim_why_say_all(struct sim_why *w, struct state_explanation *x)
 void sim_why_read(struct sim_why *w, const char *label)
 {
 	state_destroy(&w->state);
-	w->state = w->terse ? state_new(w->call->host) : state_read(w->call->host, label);
-	for (struct state_program *p = w->state->programs; p && w->terse; p = p->next)
-		if (p->is->state == SIM_READY)
-			state_ask(w->state, p, SIM_DOOR_PROCESSES | SIM_DOOR_LINKS | SIM_DOOR_ABOUT,
-				  ROLE_ANY, label, STATE_ANSWER_NS);
+	w->state = state_read(w->call->host, label);
 }
 
 void sim_why_sip_ports(struct sim_why *w, const struct cluster_state *ports, bool strangers)
@@ -117,14 +109,14 @@ void sim_why_sip_ports(struct sim_why *w, const struct cluster_state *ports, boo
 		const struct state_event *stranger = &port->details->stranger;
 
 		if (port->details->error)
-			SIM_WHY_SAY(w, "%s", "%s.", sim_sip_port_error(ports, port).text);
+			sim_why_say(w, "%s.", sim_sip_port_error(ports, port).text);
 		if (strangers && stranger->text)
-			SIM_WHY_SAY(
-				w, "%s refused a call from %s %s ago: no trunk has that address",
-				"%s refused a call from %s %s ago, because no trunk has that "
-				"address.",
-				state_node_name(ports, port->program->node).text, stranger->text,
-				SIM_WHY_SINCE(w, stranger->at_ns / 1000000 * 1000000));
+			sim_why_say(w,
+				    "%s refused a call from %s %s ago, because no trunk has that "
+				    "address.",
+				    state_node_name(ports, port->program->node).text,
+				    stranger->text,
+				    SIM_WHY_SINCE(w, stranger->at_ns / 1000000 * 1000000));
 	}
 }
 
@@ -141,7 +133,6 @@ static bool is_call_name(const char *name)
 
 static int unknown_name(const struct sim_why *w)
 {
-	const char *listed = "; rehome status and rehome applications list them";
 	const struct sim_topology *t = sim_host_options(w->call->host)->topology;
 	struct sim_nearest near;
 
@@ -160,10 +151,9 @@ static int unknown_name(const struct sim_why *w)
 	for (size_t i = 0; i < t->route_lists_n; i++)
 		sim_nearest_try(&near, t->route_lists[i].name);
 	return sim_fail(w->call->err, SIM_USAGE,
-			"why: '%s' is %s device, application or call (2|17)%s%s", w->name,
-			sim_call_wording(w->call, "not a", "no"),
-			sim_call_wording(w->call, listed, *near.best ? "" : listed),
-			sim_nearest_hint(&near));
+			"why: '%s' is not a device, application or call (2|17); rehome status and "
+			"rehome applications list them%s",
+			w->name, sim_nearest_hint(&near));
 }
 
 static uint8_t named_node(const struct sim_why *w)
@@ -184,41 +174,13 @@ static void why_stale(struct sim_why *w)
 			sim_why_say(w, "%s", text);
 }
 
-/* With a node other than 0, only that one. */
-static void say_power(struct sim_why *w, uint8_t only)
-{
-	const struct sim_host *host = w->call->host;
-	char phase[SIM_PHASE_SIZE];
-
-	for (uint8_t node = only ? only : 1; node <= (only ? only : SDL_NODES_MAX); node++) {
-		const enum sim_power power = sim_host_power(host, node);
-		const struct state_text name = state_node_name(w->state, node);
-
-		if (power == SIM_POWER_OFF)
-			sim_why_say(w,
-				    "%s is powered off: its peers hear nothing and wait for their "
-				    "own timers. 'start %s' boots it.",
-				    name.text, SHELL_WORD(name.text));
-		for (const struct state_program *p = w->state->programs;
-		     p && power != SIM_POWER_OFF; p = p->next)
-			if (p->node == node && sim_host_phase(host, p->is, phase))
-				sim_why_say(w, "%s is %s: connections to it %s.", p->name, phase,
-					    power == SIM_POWER_ON ? "are refused" : "time out");
-	}
-}
-
 /* An overload can explain a failed call of any device or application. */
 static void say_overloads(struct sim_why *w)
 {
 	for (struct state_program *p = w->state->programs; p; p = p->next) {
 		if (!p->is->overload_ms || p->is->state != SIM_READY)
 			continue;
-		if (w->terse && state_ask(w->state, p, 0, ROLE_CALL_CONTROL, NULL, STATE_ANSWER_NS))
-			sim_why_say(w, "%s: overloaded (delay %u ms); %s", p->name,
-				    p->is->overload_ms,
-				    p->code_yellow ? "Code Yellow: new calls are refused"
-						   : "not throttling");
-		else if (!w->terse && state_look(w->state, p, 0, ROLE_CALL_CONTROL, NULL))
+		if (state_look(w->state, p, 0, ROLE_CALL_CONTROL, NULL))
 			sim_why_say(w,
 				    "%s is overloaded, with a delay of %u ms. %s To undo that, run "
 				    "'rehome relieve %s'.",
@@ -242,7 +204,7 @@ static void show_processes(struct sim_why *w)
 	STATE_EACH (p, w->state, w->name, ROLE_ANY) {
 		if (!is_party(p))
 			continue;
-		if (!processes && (w->terse || w->json || w->call->args[2]))
+		if (!processes && (w->json || w->call->args[2]))
 			sim_table_row(processes = sim_table_new(),
 				      "PROGRAM\tPROCESS\tSTATE\tSINCE\tTIMERS");
 		if (processes)
@@ -310,11 +272,8 @@ static bool why_device(struct sim_why *w)
 		known |= is_party(p);
 	if (!known)
 		return false;
-	x = (struct state_explanation){ .state = w->state, .compared = w->call->compared };
-	if (w->terse && !state_next(w->state, NULL, w->name, ROLE_RESOURCE))
-		sim_why_terse_device(w);
-	else
-		state_explain_device(&x, w->name);
+	x = (struct state_explanation){ .state = w->state };
+	state_explain_device(&x, w->name);
 	sim_why_say_all(w, &x);
 	if (outside) {
 		ports = sim_sip_ports(w->call->host);
@@ -344,10 +303,6 @@ static bool why_application(struct sim_why *w)
 	p = sim_host_program(w->call->host, name);
 	if (!p || p->app != SDL_APP_CTI)
 		return false;
-	if (w->terse) {
-		sim_why_terse_app(w, state_program_at(w->state, p->node, p->app));
-		return true;
-	}
 	sim_why_read(w, w->name);
 	x.state = w->state;
 	state_explain_application(&x, state_program_at(w->state, p->node, p->app));
@@ -367,44 +322,36 @@ static bool why_user(struct sim_why *w)
 				    "CTIManager cannot be asked now.",
 				    w->name, node.text);
 		else
-			SIM_WHY_SAY(
+			sim_why_say(
 				w,
-				"provider of %s: %s since %s, at the CTIManager of %s; devices "
-				"open: %u%s%s",
 				"A provider of user %s has been in the state '%s' for %s at the "
 				"CTIManager on %s. The number of its open devices is %u%s%s.",
 				w->name, p->state, SIM_WHY_SINCE(w, p->since_ns), node.text,
-				p->details->devices,
-				!p->waits  ? ""
-				: w->terse ? "; waits for "
-					   : ", and it waits for ",
+				p->details->devices, p->waits ? ", and it waits for " : "",
 				p->waits ? p->waits : "");
-		if (w->terse && *p->timers)
-			sim_why_say(w, "timers: %s", p->timers);
 	}
 	return w->said;
 }
 
-/* Outside transcripts, also a node that has been removed. */
+/* Also a node that has been removed. */
 static uint8_t server_named(const struct sim_why *w)
 {
 	const uint8_t server =
 		(uint8_t)sim_server_number(sim_host_options(w->call->host)->topology, w->name);
 
-	for (const struct state_program *p = w->state->programs; p && !server && !w->terse;
-	     p = p->next)
+	for (const struct state_program *p = w->state->programs; p && !server; p = p->next)
 		if (p->fault == FAULT_REMOVE &&
 		    !strcmp(state_node_name(w->state, p->node).text, w->name))
 			return p->node;
 	return server;
 }
 
-/* A node, a router or a site; outside transcripts, also a program. */
+/* A node, a router, a site or a program. */
 static bool why_place(struct sim_why *w)
 {
 	struct sim_host *host = w->call->host;
 	const struct sim_topology *t = sim_host_options(host)->topology;
-	const struct sim_program *program = w->terse ? NULL : sim_host_program(host, w->name);
+	const struct sim_program *program = sim_host_program(host, w->name);
 	const uint8_t server = program ? program->node : server_named(w);
 	struct sim_error unread;
 	const int named = server ? 0 : sim_site_number(t, w->name, &unread);
@@ -414,10 +361,6 @@ static bool why_place(struct sim_why *w)
 
 	if (!server && named <= 0)
 		return false;
-	if (w->terse) {
-		sim_why_terse_place(w, node, site);
-		return true;
-	}
 	for (const struct state_program *p = w->state->programs; p; p = p->next)
 		if (program ? p->is == program : p->node == node)
 			state_explain_program(&x, p);
@@ -446,19 +389,6 @@ static bool why_directory(struct sim_why *w)
 	return w->said;
 }
 
-/* In a transcript, a node that has no power, is overloaded or is stale gets no other line. */
-static bool why_terse_node(struct sim_why *w)
-{
-	const uint8_t node = named_node(w);
-	const struct sim_program *cm =
-		sim_host_program_at(w->call->host, node, SDL_APP_CALLMANAGER);
-
-	if (node)
-		say_power(w, node);
-	return w->said || (cm && cm->overload_ms && cm->state == SIM_READY) ||
-	       sim_host_replica(w->call->host, node).state != SIM_REPLICA_CURRENT;
-}
-
 int sim_why_name(struct sim_why *w)
 {
 	const struct sim_host_options *o = sim_host_options(w->call->host);
@@ -467,7 +397,7 @@ int sim_why_name(struct sim_why *w)
 	if (is_call_name(w->name))
 		return sim_why_call(w);
 	if (why_application(w) || sim_why_trunk(w) || why_device(w) ||
-	    (w->terse && why_terse_node(w)) || (why_user(w) + why_directory(w)) || why_place(w))
+	    (why_user(w) + why_directory(w)) || why_place(w))
 		return 0;
 	if (sim_device_resolve(o->topology, o->db, &w->name, w->call->err) < 0)
 		return -1;
@@ -482,8 +412,7 @@ int sim_why_name(struct sim_why *w)
 			db_each_login(o->db, w->name, NULL, say_login, w, NULL);
 		return 0;
 	}
-	return !w->terse && !w->instant && sim_why_is_number(w->name) ? sim_why_number(w)
-								      : unknown_name(w);
+	return !w->instant && sim_why_is_number(w->name) ? sim_why_number(w) : unknown_name(w);
 }
 
 static int explain(struct sim_call *call, const struct sim_why_query *q)
@@ -491,7 +420,6 @@ static int explain(struct sim_call *call, const struct sim_why_query *q)
 	struct sim_why why = { .call = call,
 			       .name = e164_plain(q->name),
 			       .state = state_new(call->host),
-			       .terse = call->compared && !q->from,
 			       .wrapped = q->wrapped,
 			       .instant = q->instant };
 	struct sim_why *w = &why;
@@ -502,8 +430,6 @@ static int explain(struct sim_call *call, const struct sim_why_query *q)
 	result = q->from ? sim_why_from(w, q->from) : *w->name || !q->checked ? sim_why_name(w) : 0;
 	if (q->checked)
 		sim_why_checked_call(w, q->checked);
-	if (result == 0 && w->terse && !named_node(w))
-		say_power(w, 0);
 	if (result == 0) {
 		why_stale(w);
 		say_overloads(w);

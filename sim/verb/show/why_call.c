@@ -16,8 +16,6 @@ static void show_leg(struct sim_table *table, struct sim_why *w, const struct st
 	sim_table_row(table, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s", c->id, leg->details->device,
 		      c->line, c->party, c->gci, leg->state, SIM_WHY_SINCE(w, leg->since_ns),
 		      leg->waits ? leg->waits : "", leg->timers);
-	if (w->terse)
-		return;
 	party = calls_party(effects_state(effects_known(w->call->host))->calls,
 			    sdl_pid_pack(leg->pid));
 	if (party)
@@ -66,19 +64,19 @@ static int not_found(struct sim_why *w, bool told)
 	}
 	if (told)
 		return 0;
-	if (!w->terse && effects_state(effects_known(w->call->host))->calls->dropped)
+	if (effects_state(effects_known(w->call->host))->calls->dropped)
 		return sim_fail(
 			w->call->err, SIM_USAGE,
 			"why: call %s is not known; %u older calls have been dropped, because only "
 			"the last %d that ended are kept",
 			w->name, effects_state(effects_known(w->call->host))->calls->dropped,
 			CALLS_ENDED_MAX);
-	if (!w->terse && effects_incomplete(effects_known(w->call->host)))
+	if (effects_incomplete(effects_known(w->call->host)))
 		return sim_fail(w->call->err, SIM_USAGE,
 				"why: call %s is not known, but an event log has overflowed since "
 				"the start",
 				w->name);
-	if (p && p->source != SOURCE_ANSWER && !w->terse)
+	if (p && p->source != SOURCE_ANSWER)
 		return sim_fail(w->call->err, SIM_USAGE,
 				"why: %s cannot be asked for call %s; phones may have preserved "
 				"it, see rehome why DEVICE",
@@ -109,7 +107,7 @@ static bool tell_story(struct sim_why *w)
 
 int sim_why_call(struct sim_why *w)
 {
-	const bool told = !w->terse && tell_story(w);
+	const bool told = tell_story(w);
 	const struct state_process *leg = NULL;
 	struct sim_table *table;
 
@@ -130,14 +128,13 @@ int sim_why_call(struct sim_why *w)
 	STATE_EACH (hunt, w->state, NULL, ROLE_HUNT) {
 		if (!has_peer(leg, hunt))
 			continue;
-		SIM_WHY_SAY(w, "%s: hunting in hunt list %s; timers: %s",
-			    "Call %s is hunting in hunt list %s, whose timers are %s.", w->name,
+		sim_why_say(w, "Call %s is hunting in hunt list %s, whose timers are %s.", w->name,
 			    hunt->label, hunt->timers);
 		STATE_EACH (other, w->state, NULL, ROLE_LEG)
 			if (other != leg && has_peer(other, hunt))
 				show_leg(table, w, other);
 	}
-	if (w->terse || w->json || w->call->args[2])
+	if (w->json || w->call->args[2])
 		sim_why_show(w, "calls", &table, "ttttttttt");
 	else
 		json_decref(sim_table_json(&table, "ttttttttt"));

@@ -107,33 +107,6 @@ static json_t *fix_json(const struct fix *fix, size_t others)
 			 (json_int_t)others);
 }
 
-/* Transcripts compare a fix, and have recorded these options by the names of their columns. */
-static const char *released_option(const char *type, const char *option)
-{
-	static const char *const names[][3] = {
-		{ "number", "--css", "--callingsearchspace-sharedlineappear" },
-		{ "translation", "--css", "--callingsearchspace-translation" },
-		{ "translation", "--fkcallingsearchspace_translation",
-		  "--callingsearchspace-translation" },
-		{ NULL, "--css", "--callingsearchspace" },
-		{ NULL, "--device-css", "--callingsearchspace" },
-		{ NULL, "--cfb-css", "--callingsearchspace-cfb" },
-		{ NULL, "--cfna-css", "--callingsearchspace-cfna" },
-		{ NULL, "--partitions", "--members" },
-		{ NULL, "--block", "--blockenable" },
-		{ NULL, "--enabled", "--routelistenabled" },
-		{ NULL, "--not-available", "--huntalgorithm-notavailable" },
-		{ NULL, "--busy", "--huntalgorithm-busy" },
-		{ NULL, "--no-answer", "--huntalgorithm-noanswer" },
-		{ NULL, "--cfa", "--cfadestination" },
-	};
-
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
-		if ((!names[i][0] || !strcmp(names[i][0], type)) && !strcmp(names[i][1], option))
-			return names[i][2];
-	return option;
-}
-
 static void offer(const struct advice *v, const struct fix *fix)
 {
 	const size_t others = count_others(v, fix);
@@ -143,14 +116,10 @@ static void offer(const struct advice *v, const struct fix *fix)
 
 	for (size_t i = 0; i < COMMANDS_MAX; i++)
 		for (size_t k = 0; k < WORDS_MAX && fix->commands[i][k]; k++)
-			sdl_text_put(
-				&text, k ? " %s" : "\n  rehome admin %s",
-				SHELL_WORD(v->w->call->compared && k == 3 && fix->commands[i][4]
-						   ? released_option(fix->commands[i][1],
-								     fix->commands[i][k])
-						   : fix->commands[i][k]));
+			sdl_text_put(&text, k ? " %s" : "\n  rehome admin %s",
+				     SHELL_WORD(fix->commands[i][k]));
 	sim_why_say(v->w, "To %s, run:%s", fix->aim, lines);
-	if (others && !v->w->call->compared)
+	if (others)
 		sim_why_say(v->w, "That also affects calls from %zu other device%s.", others,
 			    others > 1 ? "s" : "");
 	if (json && !json_object_get(json, "fixes"))
@@ -273,7 +242,7 @@ static void fix_scope(const struct advice *v, const struct call_step *step)
 	} else if (owner->kind == NOTED(HUNT_OVER)) {
 		type = "huntpilot";
 		option = owner->forward == FORWARD(HUNT_BUSY) ? "--cfb-css" : "--cfna-css";
-	} else if (forward && !v->w->call->compared &&
+	} else if (forward &&
 		   (owner->forward == FORWARD(ALL) ||
 		    !db_each_number(v->o->db, has_forward_space, forward->note, &unread))) {
 		option = owner->forward == FORWARD(ALL)		   ? "--cfa-css"
@@ -379,7 +348,7 @@ static void fix_step(const struct advice *v, const struct call_step *step)
 		offer(v, &(struct fix){ "end the loop",
 					{ { "change", "number", key, "--cfa", "" } },
 					.number = loop->note });
-	else if (n->kind == NOTED(NO_DEVICE) && *n->hidden && !*n->to && !w->call->compared &&
+	else if (n->kind == NOTED(NO_DEVICE) && *n->hidden && !*n->to &&
 		 !use_of(v, DB_KIND_NUMBER, key))
 		offer(v, &(struct fix){ "reach the hidden number",
 					{ { "remove", "number", key } },
@@ -411,8 +380,7 @@ void sim_why_advise(struct sim_why *w, const struct call *c, const char *caller)
 	const bool has_line = caller && *c->calling &&
 			      sim_topology_device(sim_host_options(host)->topology, caller);
 
-	if (c->trial || !w->call->interactive ||
-	    effects_configured_ns(effects_known(host)) <= c->began_ns)
+	if (c->trial || effects_configured_ns(effects_known(host)) <= c->began_ns)
 		for (const struct call_step *s = c->steps; s; s = s->next)
 			fix_step(&v, s);
 	else if (caller && *c->dialed)

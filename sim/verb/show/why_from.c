@@ -21,7 +21,6 @@ struct question {
 	const char *number;
 	struct sim_caller caller;
 	bool stays_inside; /* see struct call_order */
-	bool unserved;	   /* a trial has found no CallManager for the caller */
 };
 
 struct questions {
@@ -64,11 +63,9 @@ static int prepare(struct question *q, struct sim_call *call, const struct sim_d
 	const char *name = trunk ? trunk->name : gateway ? gateway->name : e164_plain(asked->from);
 	struct sim_nearest near;
 
-	*q = (struct question){ call,
-				asked->number,
-				{ .name = asked->from },
-				call->compared || !sim_host_is_virtual(call->host),
-				false };
+	*q = (struct question){
+		call, asked->number, { .name = asked->from }, !sim_host_is_virtual(call->host)
+	};
 	if (!sim_why_is_number(q->number))
 		return sim_fail(call->err, SIM_USAGE,
 				"why: with --from, give the number that is dialed: up to 50 of "
@@ -122,7 +119,7 @@ static int tell_stranded(struct sim_why *w, const struct question *q)
 {
 	struct sim_host *host = q->call->host;
 	const bool served =
-		!q->unserved && call_has_keys(host, q->caller.device) &&
+		call_has_keys(host, q->caller.device) &&
 		!sim_topology_trunk(sim_host_options(host)->topology, q->caller.device) &&
 		sim_why_server(host, q->caller.device);
 	struct call c = { .outcome = CALL_FAILED };
@@ -135,9 +132,8 @@ static int tell_stranded(struct sim_why *w, const struct question *q)
 	json_object_set_new(w->json, "story", sim_why_story_json(NULL, &c));
 	sim_why_followed(w, REACH_END, NULL);
 	sim_why_say(w, "A call from %s to %s would fail%s.", q->caller.name, q->number,
-		    served		? " before it reaches a CallManager"
-		    : q->call->compared ? ", because no CallManager serves the caller"
-					: ", because the caller is out of service");
+		    served ? " before it reaches a CallManager"
+			   : ", because the caller is out of service");
 	if (served)
 		sim_why_now(w, sim_why_present(w, suspects));
 	json_decref(suspects);
@@ -277,24 +273,6 @@ static json_t *answer(struct question *q, json_t *of_twin, const char *no_twin)
 	return NULL;
 }
 
-static bool fails(const json_t *found)
-{
-	const json_t *story = json_object_get(found, "story");
-
-	return !story || !strcmp(sim_json_string(story, "outcome"), "failed");
-}
-
-/* A transcript keeps the trial's wording and timing, unless the trial promises a call that fails. */
-static json_t *compare(struct question *q, json_t *predicted)
-{
-	json_t *tried = try(q, NULL);
-	const bool corrected = tried && fails(predicted) && !fails(tried);
-
-	q->unserved = !json_object_get(tried, "story");
-	json_decref(corrected ? tried : predicted);
-	return corrected ? predicted : tried;
-}
-
 /* Tells and frees an answer. The cluster itself adds its state: the copy's is that after the call. */
 static int complete(struct sim_why *w, const struct question *q, json_t *found)
 {
@@ -329,8 +307,6 @@ static json_t *predict(struct sim_call *call, const struct sim_dialed *asked, si
 		json_t *found = answer(&all.of[i], json_array_get(of_twin, i), no_twin.text);
 		struct sim_why own = sim_why_gather(call, asked[i].number);
 
-		if (found && to && call->compared)
-			found = compare(&all.of[i], found);
 		result = found ? complete(to ? to : &own, &all.of[i], found) : -1;
 		json_array_append_new(answers, own.json);
 		state_destroy(&own.state);

@@ -17,9 +17,6 @@ struct sim_why {
 	struct sim_call *call;
 	const char *name;
 	struct cluster_state *state;
-	/* Transcripts compare the output, and the time that it takes. They keep the terse wording and
-	 * the queries of version 0.2.0. */
-	bool terse;
 	bool wrapped;
 	json_t *json; /* what is told is gathered there; NULL: it is printed */
 	bool gathers; /* for sim_why_repeat() */
@@ -40,10 +37,6 @@ struct sim_why sim_why_gather(struct sim_call *call, const char *name);
 void sim_why_repeat(struct sim_why *w, json_t *gathered);
 /* Says its sentences, and frees it. */
 void sim_why_say_all(struct sim_why *w, struct state_explanation *x);
-/* sim_why_say() with two wordings, which take the same arguments. */
-#define SIM_WHY_SAY(w, terse_format, format, ...)                                                  \
-	((w)->terse ? sim_why_say(w, terse_format, __VA_ARGS__)                                    \
-		    : sim_why_say(w, format, __VA_ARGS__))
 /* Ends the table; key and types are for JSON, see sim_table_json. */
 void sim_why_show(struct sim_why *w, const char *key, struct sim_table **table, const char *types);
 /* The time since then, as "4.0 s". */
@@ -92,7 +85,7 @@ struct sim_caller {
 	char device[DB_NAME];
 	struct db_line line; /* zero for a trunk or gateway */
 };
-/* because: why the call is not placed; NULL in a transcript. Returns 1 if no node serves the caller. */
+/* because: why the call is not placed. Returns 1 if no node serves the caller. */
 int sim_why_trial(struct sim_why *w, const struct sim_caller *caller, const char *because);
 /* Whether the call could ever fail for lack of an MTP or transcoder. */
 bool sim_why_may_need_resource(struct sim_host *host, const struct call *c);
@@ -102,9 +95,5 @@ int sim_why_check(struct sim_call *call, const char *text); /* why_check.c */
 /* why_trunk.c. False if the name is not a trunk or route list, or not a number that leads to one. */
 bool sim_why_trunk(struct sim_why *w);
 bool sim_why_routed_number(struct sim_why *w);
-/* why_terse.c */
-void sim_why_terse_device(struct sim_why *w);
-void sim_why_terse_app(struct sim_why *w, struct state_program *app);
-void sim_why_terse_place(struct sim_why *w, uint8_t server, unsigned site);
 
 #endif

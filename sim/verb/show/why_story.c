@@ -51,8 +51,7 @@ static void explain_culprit(struct sim_why *w, struct state_explanation *x, cons
 		return;
 	if (sim_topology_trunk(t, name)) {
 		state_explain_trunk(x, name, sim_trunk_nodes(t, sim_topology_trunk(t, name)));
-		if (sim_host_is_virtual(w->call->host) && !w->call->compared &&
-		    !call_has_keys(w->call->host, name))
+		if (sim_host_is_virtual(w->call->host) && !call_has_keys(w->call->host, name))
 			add_fact(x, "trunk", name,
 				 "has no far end in this simulation; 'start-outside' simulates "
 				 "one.");
@@ -62,7 +61,7 @@ static void explain_culprit(struct sim_why *w, struct state_explanation *x, cons
 		state_explain_gateway(&own, name);
 	else if (sim_topology_device(t, name) || sim_topology_resource(t, name))
 		state_explain_device(&own, name);
-	if (own.server && srst_is_router(own.server->node) && !in_srst && !w->call->compared)
+	if (own.server && srst_is_router(own.server->node) && !in_srst)
 		own.standing = STANDING_OUT;
 	if (gateway && own.standing == STANDING_OUT)
 		add_fact(x, "gateway", name, "is out of service.");
@@ -165,8 +164,7 @@ json_t *sim_why_present(struct sim_why *w, const json_t *suspects)
 	x.state = state_read(w->call->host, n == 1 ? json_object_iter_key(json_object_iter(names))
 					    : n	   ? NULL
 						   : "-");
-	x.compared = w->call->compared;
-	x.names_peer = !x.compared;
+	x.names_peer = true;
 	explain_nodes(&x, nodes);
 	json_object_foreach(names, name, unread)
 		explain_culprit(w, &x, name, json_is_true(json_object_get(suspects, "srst")));
@@ -279,7 +277,7 @@ void sim_why_last_call(struct sim_why *w)
 	const struct calls *all;
 	const struct call *c;
 
-	if (w->terse || w->no_last_call)
+	if (w->no_last_call)
 		return;
 	all = effects_state(effects_of(w->call->host, false))->calls;
 	c = last_call(all, w->name);

@@ -138,22 +138,20 @@ static void tell_offer(struct sim_why *w, const struct call *c, const char *call
 	json_decref(all);
 }
 
-/* because: why the call was not placed; NULL for the wording of transcripts. */
+/* because: why the call was not placed. */
 static void tell(struct sim_why *w, const struct call *c, const char *caller, const char *because)
 {
 	const bool passes = c->outcome != CALL_FAILED;
 	const bool resources = passes && caller && sim_why_may_need_resource(w->call->host, c);
 
-	if (because && passes) {
+	if (passes) {
 		tell_offer(w, c, caller, resources, because);
 	} else {
 		sim_why_story(w, c, caller);
-		sim_why_followed(w, passes ? REACH_CALLMANAGER : REACH_END, NULL);
+		sim_why_followed(w, REACH_END, NULL);
 	}
 	if (resources)
-		sim_why_say(w, "Not checked: an MTP or transcoder, which %s.",
-			    because ? "only a real call takes"
-				    : "is chosen only when a call is answered");
+		sim_why_say(w, "Not checked: an MTP or transcoder, which only a real call takes.");
 }
 
 int sim_why_trial(struct sim_why *w, const struct sim_caller *caller, const char *because)

@@ -41,8 +41,7 @@ static size_t say_unchecked(struct sim_why *w, const char *sql, const char *name
 		return 0;
 	sqlite3_bind_text(rows, 1, name, -1, SQLITE_STATIC);
 	for (; sqlite3_step(rows) == SQLITE_ROW; n++)
-		SIM_WHY_SAY(w, "%s: the import could not represent all of %s: %s",
-			    "For %s, the import could not represent all of %s: %s.", w->name,
+		sim_why_say(w, "For %s, the import could not represent all of %s: %s.", w->name,
 			    sqlite3_column_text(rows, 0), sqlite3_column_text(rows, 1));
 	sqlite3_finalize(rows);
 	return n;
@@ -91,16 +90,14 @@ static void explain_trunk(struct sim_why *w, const struct cluster_state *view,
 
 	if (trunk->ping.enabled)
 		snprintf(ping, sizeof(ping),
-			 "%spings each destination every %d s, or every %d s while it is down",
-			 w->terse ? "" : "It ", trunk->ping.up_s, trunk->ping.down_s);
-	SIM_WHY_SAY(w, "%s: SIP trunk over %s, %s; %s",
-		    "%s is a SIP trunk over %s, and its status is %s. %s.", trunk->name,
+			 "It pings each destination every %d s, or every %d s while it is down",
+			 trunk->ping.up_s, trunk->ping.down_s);
+	sim_why_say(w, "%s is a SIP trunk over %s, and its status is %s. %s.", trunk->name,
 		    sim_json_string(state, "transport"), sim_json_string(state, "service"), ping);
 	sim_why_sip_ports(w, ports, true);
-	if (!w->terse)
-		state_explain_trunk(&x, trunk->name, sim_trunk_nodes(topology_of(w), trunk));
+	state_explain_trunk(&x, trunk->name, sim_trunk_nodes(topology_of(w), trunk));
 	sim_why_say_all(w, &x);
-	if (!w->terse && trunk->ping.enabled)
+	if (trunk->ping.enabled)
 		sim_why_say(
 			w, "A destination that is down returns to service when it answers a ping.");
 	sim_table_row(table, "NODE\tDESTINATION\tSTATE\tSINCE\tREASON");
@@ -119,15 +116,10 @@ static void explain_gateway(struct sim_why *w, const struct cluster_state *view,
 	struct sim_table *table = sim_table_new();
 	size_t i;
 
-	SIM_WHY_SAY(w, "%s: %s gateway in pool %s, %s%s",
-		    "%s is an %s gateway in pool %s, and its status is %s%s.", gateway->name,
+	sim_why_say(w, "%s is an %s gateway in pool %s, and its status is %s%s.", gateway->name,
 		    sim_json_string(state, "transport"), gateway->pool,
-		    sim_json_string(state, "service"),
-		    !w->terse	      ? sim_service_remark(state)
-		    : gateway->answer ? ""
-				      : "; its calls ring and are never answered");
-	if (!w->terse)
-		state_explain_gateway(&x, gateway->name);
+		    sim_json_string(state, "service"), sim_service_remark(state));
+	state_explain_gateway(&x, gateway->name);
 	if (w->json && x.server && db_gateway_is_mgcp(gateway))
 		json_object_set(w->json, "node", json_object_get(state, "at"));
 	sim_why_say_all(w, &x);
@@ -136,7 +128,7 @@ static void explain_gateway(struct sim_why *w, const struct cluster_state *view,
 		sim_table_row(table, "%s\t%s\t%s", sim_json_string(node, "node"),
 			      sim_json_string(node, "service"), sim_json_string(node, "reason"));
 	sim_why_show(w, "nodes", &table, "ttt");
-	if (!w->terse && json_array_size(json_object_get(state, "channels")))
+	if (json_array_size(json_object_get(state, "channels")))
 		show_calls(w, json_object_get(state, "channels"), true);
 	if (json_array_size(json_object_get(state, "calls")))
 		show_calls(w, json_object_get(state, "calls"), false);
@@ -146,7 +138,7 @@ static void explain_gateway(struct sim_why *w, const struct cluster_state *view,
 /* ---- route lists ---------------------------------------------------------------------------- */
 
 static void add_group(struct sim_table *table, const struct cluster_state *view, const char *label,
-		      const struct db_route_group *g, bool terse)
+		      const struct db_route_group *g)
 {
 	const char *order = g->algorithm == DB_TOP_DOWN ? "top down" : "circular";
 
@@ -156,8 +148,7 @@ static void add_group(struct sim_table *table, const struct cluster_state *view,
 		json_t *state = sim_member_state(view, g->trunks[i]);
 
 		sim_table_row(table, "%s\t%s\t%s\t%s%s", label, order, g->trunks[i],
-			      sim_json_string(state, "service"),
-			      terse ? "" : sim_service_remark(state));
+			      sim_json_string(state, "service"), sim_service_remark(state));
 		json_decref(state);
 	}
 }
@@ -173,7 +164,7 @@ static void add_member(struct sim_why *w, struct sim_table *table, const struct 
 	for (size_t at = 0; (g = sim_route_member_next(topology_of(w), member, &at, &pool)); n++) {
 		if (pool)
 			snprintf(label, sizeof(label), "%s (%s in pool %s)", g->name, member, pool);
-		add_group(table, view, pool ? label : g->name, g, w->terse);
+		add_group(table, view, pool ? label : g->name, g);
 		say_unchecked(w, OF_OBJECT("'routegroup'"), g->name);
 	}
 	if (!n)
@@ -187,7 +178,7 @@ static void explain_list(struct sim_why *w, const struct cluster_state *view,
 	const char *reason = sim_json_string(state, "reason");
 	struct sim_table *table = sim_table_new();
 
-	SIM_WHY_SAY(w, "%s: route list, %s%s", "The route list %s is %s%s.", list->name,
+	sim_why_say(w, "The route list %s is %s%s.", list->name,
 		    *reason ? "out of service, because " : "in service", reason);
 	sim_table_row(table, "ROUTE GROUP\tORDER\tTRUNK\tSERVICE");
 	for (size_t i = 0; i < list->route_groups_n; i++)
@@ -284,8 +275,7 @@ static const char *analyze(struct sim_why *w, struct analysis *a, const char *pa
 		 last->partition ? "/" : "", last->partition ? last->partition : "");
 	if (last->kind == NOTED(BLOCKED) && !json_object_get(told, key) &&
 	    say_unchecked(w, OF_PATTERN, key)) {
-		SIM_WHY_SAY(w, "%s: CallManagers reject the calls that match %s",
-			    "CallManagers reject calls to %s, which matches %s.", w->name, key);
+		sim_why_say(w, "CallManagers reject calls to %s, which matches %s.", w->name, key);
 		json_object_set_new(told, key, json_true());
 		a->unchecked++;
 	}
@@ -295,8 +285,8 @@ static const char *analyze(struct sim_why *w, struct analysis *a, const char *pa
 		return NULL;
 	json_object_set_new(told, key, json_true());
 	target = route.pattern->trunk ? route.pattern->trunk : route.pattern->route_list;
-	SIM_WHY_SAY(w, "%s: route pattern %s sends it to %s %s as %s",
-		    "%s matches the route pattern %s, which sends it to %s %s as %s.", w->name, key,
+	sim_why_say(w, "%s matches the route pattern %s, which sends it to %s %s as %s.", w->name,
+		    key,
 		    !route.pattern->trunk			   ? "route list"
 		    : sim_topology_gateway(topology_of(w), target) ? "gateway"
 								   : "trunk",

@@ -209,9 +209,7 @@ static bool told_call(struct watch *w, struct watch_app *a, uint16_t event, cons
 	v->last = msg_clone(m);
 	v->told_ns = w->now_ns;
 	v->refusal = 0;
-	/* A run with the timing of a release has its repeated reports of parties. */
-	return news || event == SIG_ExistingCall ||
-	       sim_host_options(w->host)->timing != MSG_TIMING_UNIFORM;
+	return news || event == SIG_ExistingCall;
 }
 
 static bool told_stream(struct watch_app *a, uint16_t event, const MediaEvent *m)
