@@ -67,6 +67,7 @@ struct tally {
 	} fate;
 	uint8_t node;
 	unsigned count;
+	int64_t began_ns; /* when the first had that fate; 0 = not known */
 	int64_t longest_ns;
 	struct tally *next;
 };

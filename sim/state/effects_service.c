@@ -75,14 +75,17 @@ enum noun view_noun(const struct view *v)
 	return v->role == ROLE_OBSERVER ? NOUN_NONE : v->device->noun;
 }
 
-/* Tallies are sorted, so that their text does not depend on the order of simultaneous signals. */
-static int compare_tallies(const struct tally *a, const struct tally *b)
+/* Tallies are in the order of their nouns, and then of time. Those that began within a second are
+ * sorted, so that the text does not depend on the order of simultaneous signals. */
+static bool precedes(const struct tally *old, const struct tally *added)
 {
-	if (a->noun != b->noun)
-		return (int)a->noun - (int)b->noun;
-	if (a->fate != b->fate)
-		return (int)a->fate - (int)b->fate;
-	return a->node - b->node;
+	if (old->noun != added->noun)
+		return old->noun < added->noun;
+	if (added->began_ns - old->began_ns >= 1000 * MS_NS)
+		return true;
+	if (old->fate != added->fate)
+		return old->fate < added->fate;
+	return old->node < added->node;
 }
 
 struct tally *tally_add(struct tally **list, struct tally like)
@@ -91,13 +94,15 @@ struct tally *tally_add(struct tally **list, struct tally like)
 
 	if (like.noun == NOUN_NONE)
 		return NULL;
-	while (*t && compare_tallies(*t, &like) < 0)
-		t = &(*t)->next;
-	if (*t && compare_tallies(*t, &like) == 0) {
-		(*t)->count += like.count;
-		(*t)->longest_ns = MAX((*t)->longest_ns, like.longest_ns);
-		return *t;
+	for (struct tally *same = *list; same; same = same->next) {
+		if (same->noun != like.noun || same->fate != like.fate || same->node != like.node)
+			continue;
+		same->count += like.count;
+		same->longest_ns = MAX(same->longest_ns, like.longest_ns);
+		return same;
 	}
+	while (*t && precedes(*t, &like))
+		t = &(*t)->next;
 	like.next = *t;
 	*t = memcpy(checked_malloc(sizeof(like)), &like, sizeof(like));
 	return *t;
@@ -185,6 +190,7 @@ static void hand_over(struct effects *all, struct view *v)
 		count_once(v, v->blamed,
 			   (struct tally){ .noun = view_noun(v),
 					   .fate = OUT_FOR,
+					   .began_ns = e->at_ns,
 					   .longest_ns = e->at_ns - v->is.left_ns });
 	charge(all, v, e);
 }
@@ -238,12 +244,14 @@ static void arrive(struct effects *all, struct view *v, uint8_t node)
 		count_once(v, fault,
 			   (struct tally){ .noun = noun,
 					   .fate = OUT_FOR,
+					   .began_ns = now_ns,
 					   .longest_ns = now_ns - v->is.left_ns });
 	else if (fault && (node == v->is.was_at || effect_lasts(fault, FAULT_BREAKS)))
 		e = fault;
 	if (e) {
 		count_once(v, e,
 			   (struct tally){ .noun = noun,
+					   .began_ns = now_ns,
 					   .fate = v->preserved		  ? MOVED_AFTER_CALL
 						   : node == v->is.was_at ? RETURNED
 									  : MOVED,

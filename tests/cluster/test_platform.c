@@ -162,7 +162,7 @@ START_TEST(counters_are_shown_by_class_and_by_name)
 	verb_says(" - Cisco CallManager System Performance\n");
 	at("ccm1", "show perf list counters Cisco CallManager System Performance");
 	verb_says(" -> QueueSignalsProcessed Total");
-	refused("show perf query class Cisco Tomcat", SIM_USAGE, "(Cisco Tomcat) is not there");
+	refused("show perf query class Cisco Tomcat", SIM_USAGE, "(Cisco Tomcat) does not exist");
 	refused("show perf query counter \"Cisco CallManager\" Nosuch", SIM_USAGE, "'Nosuch'");
 	refused("show perf query counter \"Cisco CallManager\"", SIM_USAGE, "usage:");
 	at("ccm1", "utils service stop Cisco CTIManager");

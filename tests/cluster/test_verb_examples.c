@@ -83,6 +83,7 @@ static void run_line(const struct sim_verb *verb)
 	struct sim_run *run = calloc(1, sizeof(*run));
 	FILE *f = fopen(scenario_path, "w");
 	json_t *setup = verb_setup_lines(verb);
+	bool prepared = true;
 	char line[300];
 
 	ck_assert_ptr_nonnull(run);
@@ -91,8 +92,9 @@ static void run_line(const struct sim_verb *verb)
 	for (size_t i = 0; i < json_array_size(setup); i++) {
 		const char *words = json_string_value(json_array_get(setup, i));
 
-		/* Transcripts cannot run admin. */
-		if (strncmp(words, "admin ", strlen("admin ")) != 0)
+		if (strncmp(words, "admin ", strlen("admin ")) == 0)
+			prepared = false; /* transcripts cannot run admin */
+		else
 			fprintf(f, "> %s\n> settle 60s\n", words);
 	}
 	json_decref(setup);
@@ -102,7 +104,10 @@ static void run_line(const struct sim_verb *verb)
 	sim_scenario_run(run, scenario_path, &o);
 	ck_assert_msg(run->verdict == SIM_PASSED, "%s: %s", verb->name, run->err.text);
 	read_back(text, sizeof(text));
-	ck_assert_msg(!strstr(text, "\n  error: "), "%s:\n%s", verb->name, text);
+	/* Without its setup, the request still reaches the cluster, which may refuse it. */
+	ck_assert_msg(!strstr(text, "\n  error: ") ||
+			      (!prepared && strstr(text, "  Response result=")),
+		      "%s:\n%s", verb->name, text);
 	scenario_done(run);
 }
 

@@ -55,7 +55,7 @@ END_TEST
  * numbers or quoted words. Never add the name of an object or a path. */
 #define SAFE                                                                                       \
 	"SHELL_WORD\\(|\\? \"[^\"]*\"[[:space:]]*: \"[^\"]*\"$|"                                   \
-	"^(listing_command|kind_of|sim_subject_def|sim_hyphenated|admin_kind_at|"                  \
+	"^(listing_command|kind_of|sim_subject_def|sim_hyphenated|sim_nearest_hint|admin_kind_at|" \
 	"change_cluster_option)\\(|^((w->)?(kind|operation)->name|kind|(job\\.)?verb|"             \
 	"(end_of_)?options|speed|busy|mutants|names|argv\\[0\\])$"
 /* Usage lines have only such words. */

@@ -375,11 +375,15 @@ static void show_overview(const struct sim_call *call, const struct cluster_stat
 
 static void show_title(const struct sim_host_options *o, FILE *out)
 {
-	if (o->cluster) /* scripts read the network and the directory from the first line */
-		fprintf(out, "%s%s%s on 127.%d.0.0/24%s%s\n",
-			strstr(o->topology->name, "topology") ? "" : "topology ", o->topology->name,
-			o->realistic ? " in realistic mode" : "", o->cluster, *o->dir ? ", " : "",
-			o->dir);
+	if (!o->cluster)
+		return;
+	/* Scripts read the network and the directory from this line. */
+	fprintf(out, "%s%s%s on 127.%d.0.0/24",
+		strstr(o->topology->name, "topology") ? "" : "topology ", o->topology->name,
+		o->realistic ? " in realistic mode" : "", o->cluster);
+	if (o->dir && *o->dir)
+		fprintf(out, ", %s", o->dir);
+	fputc('\n', out);
 }
 
 /* Everything above the tables. */

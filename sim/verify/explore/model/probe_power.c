@@ -90,10 +90,10 @@ static void overload(struct probe *p, struct power *m, unsigned n)
 	}
 	probe_run(p, ";overload;ccm%u;8ms", n);
 	p->wait_ms = 202;
-	probe_run(p, "* overloaded *;why;ccm%u", n);
-	probe_expect(p,
-		     "overload * 8 ms *|* (delay 8 ms); Code Yellow*|* Av*=8 Co*=1 Ca*=%u To*=%u",
-		     m->refused, m->entries);
+	probe_run(p, "* overloaded, *;why;ccm%u", n);
+	probe_expect(
+		p, "overload * 8 ms *|* of 8 ms. It is in Code Yellow*|* Av*=8 Co*=1 Ca*=%u To*=%u",
+		m->refused, m->entries);
 	probe_do(p, "", "predicted",
 		 "UP|count ccm%u:callmanager AverageExpectedDelay "
 		 "CodeYellowEntryExit CallsRejectedDueToThrottling TotalCodeYellowEntry",
