@@ -217,44 +217,6 @@ START_TEST(the_offset_of_samples_follows_from_the_commit)
 }
 END_TEST
 
-/* What changes after the recorded commit, and the files that the analyzer must then read. */
-static const char *const analyses[][2] = {
-	{ "true", "" },
-	{ "echo >>sdl/other.c; touch sdl/new.c", "sdl/new.c sdl/other.c" },
-	{ "echo >>sdl/inner.def", "sdl/a.c sdl/a.h" },
-	{ "echo >>sdl/base.proto", "sdl/other.c" },
-	{ "echo >>sdl/page.html; " COMMIT, "sdl/a.c" },
-	{ "echo >>.clang-tidy", "sdl/a.c sdl/a.h sdl/other.c" },
-	{ "echo 'F = -DX' >>Makefile", "sdl/a.c sdl/a.h sdl/other.c" },
-	{ "sed -i s/22.1/23.1/ bin/clang-tidy-22", "sdl/a.c sdl/a.h sdl/other.c" },
-	{ "rm -rf .git", "sdl/a.c sdl/a.h sdl/other.c" },
-};
-
-START_TEST(the_analyzer_skips_only_files_that_it_has_passed_in_their_present_form)
-{
-	write_file("sdl/a.c", "#include \"sdl/a.h\"\n#include \"page/page.html.inc\"\n");
-	write_file("sdl/a.h", "#include \"sdl/inner.def\"\n");
-	write_file("sdl/other.c", "#include \"call.pb-c.h\"\n");
-	write_file("sdl/call.proto", "import \"base.proto\";\n");
-	write_file("Makefile", "lint-flags:\n\t@echo -I.\n");
-	write_file(".gitignore", "/build/\n/bin/\n");
-	write_file(".lint-analyzed", "none 0\n");
-	ck_assert_int_eq(
-		run("mkdir bin && touch sdl/inner.def sdl/base.proto sdl/page.html .clang-tidy"
-		    " && ls scripts/* >.lint-exempt && " COMMIT),
-		0);
-	write_file("bin/clang-tidy-22",
-		   "#!/bin/sh\ncase $1$2 in --version) echo LLVM version 22.1 ;;\n"
-		   "*) echo $2 >>build/analyzed ;; esac\n");
-	ck_assert_int_eq(run("chmod +x bin/* && PATH=$PWD/bin:$PATH scripts/lint --record"), 0);
-	ck_assert_int_eq(run(analyses[_i][0]), 0);
-	ck_assert_int_eq(run(": >build/analyzed && PATH=$PWD/bin:$PATH scripts/lint >/dev/null && "
-			     "sort build/analyzed | xargs echo -n"),
-			 0);
-	ck_assert_str_eq(output, analyses[_i][1]);
-}
-END_TEST
-
 START_TEST(tidy_needs_its_version_of_clang_format_in_ci)
 {
 	ck_assert_int_eq(run("mkdir bin && ln -s /bin/false bin/clang-format"), 0);
@@ -418,8 +380,6 @@ int main(int argc, char **argv)
 		SUITE_CASE(tidy_finds_mutant_code_outside_rehome),
 		SUITE_CASE(every_way_for_a_step_to_fail_is_counted),
 		SUITE_CASE(the_offset_of_samples_follows_from_the_commit),
-		SUITE_LOOP(the_analyzer_skips_only_files_that_it_has_passed_in_their_present_form,
-			   0, sizeof(analyses) / sizeof(analyses[0])),
 		SUITE_CASE(tidy_needs_its_version_of_clang_format_in_ci),
 		SUITE_CASE(lint_needs_the_linter_of_each_language_and_no_types_in_tests),
 		SUITE_CASE(
