@@ -11,6 +11,7 @@
 #include "common/db/db_bulk.h"
 #include "common/db/db_login.h"
 #include "common/db/db_name.h"
+#include "common/db/db_recycle.h"
 #include "common/db/db_site.h"
 #include "common/db/db_snapshot.h"
 #include "sim/apps/framework/kind.h"
@@ -453,7 +454,7 @@ void topology_try_fill(const struct sim_topology *t, struct topology_mistakes *m
 	if (db_begin(db, &e) == 0)
 		fill_entries(t, db, NULL, &e, m);
 	db_rollback(db);
-	db_close(&db);
+	db_recycle(&db);
 }
 
 static int index_sites(const struct sim_topology *t, struct db *db, bool on, struct db_error *e)
