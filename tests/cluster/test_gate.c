@@ -1,7 +1,8 @@
-/* The files that a lesson or a database can reach. The kernel reports each use of a folder outside. */
+/* The files that a lesson or a database can reach. The test notes each use of a folder outside. */
 #include "sim/admin/admin.h"
 #include "sim/admin/kind.h"
 #include "sim/admin/work.h"
+#include "sim/base/fork.h"
 #include "sim/base/gate.h"
 #include "sim/host/run_dir.h"
 #include "sim/media/wav.h"
@@ -10,12 +11,16 @@
 #include "tests/lib/suite.h"
 #include "tests/lib/verbs.h"
 
+#include <dirent.h>
+#include <dlfcn.h>
+#include <fcntl.h>
 #include <stdarg.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/inotify.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #define OUTSIDE "outside/x.lua"
@@ -25,7 +30,114 @@
 
 static char place[] = "/tmp/rehome-gate-XXXXXX", home[PATH_MAX], outside[PATH_MAX], own[PATH_MAX];
 static const struct sim_gate gate = { own, NULL };
-static int watch;
+
+/* ---- the files that this program opens ------------------------------------------------------- */
+
+/* inotify would also report other processes, such as one that lists /tmp. So the functions below
+ * replace those of the C library, for Rehome and for the libraries that it uses. */
+
+static char outside_folder[PATH_MAX];
+static atomic_bool *opened_outside; /* shared with the copies that a simulation forks */
+
+static int note(int fd)
+{
+	char link[40], path[PATH_MAX] = "";
+
+	if (fd < 0 || !outside_folder[0])
+		return fd;
+	snprintf(link, sizeof(link), "/proc/self/fd/%d", fd);
+	if (readlink(link, path, sizeof(path) - 1) > 0 && strstr(path, outside_folder) == path)
+		*opened_outside = true;
+	return fd;
+}
+
+static FILE *note_stream(FILE *stream)
+{
+	if (stream)
+		note(fileno(stream));
+	return stream;
+}
+
+static int open_and_note(int folder, const char *path, int flags, va_list rest)
+{
+	const bool creates = flags & O_CREAT || (flags & O_TMPFILE) == O_TMPFILE;
+	const mode_t mode = creates ? va_arg(rest, mode_t) : 0;
+
+	return note((int)syscall(SYS_openat, folder, path, flags | O_LARGEFILE, mode));
+}
+
+static int noting_openat(int folder, const char *path, int flags, ...)
+{
+	va_list rest;
+	int fd;
+
+	va_start(rest, flags);
+	fd = open_and_note(folder, path, flags, rest);
+	va_end(rest);
+	return fd;
+}
+
+static int noting_open(const char *path, int flags, ...)
+{
+	va_list rest;
+	int fd;
+
+	va_start(rest, flags);
+	fd = open_and_note(AT_FDCWD, path, flags, rest);
+	va_end(rest);
+	return fd;
+}
+
+static FILE *noting_fopen(const char *path, const char *mode)
+{
+	typeof(fopen) *original = dlsym(RTLD_NEXT, "fopen64");
+
+	return note_stream(original(path, mode));
+}
+
+static DIR *noting_opendir(const char *path)
+{
+	typeof(opendir) *original = dlsym(RTLD_NEXT, "opendir");
+	DIR *folder = original(path);
+
+	if (folder)
+		note(dirfd(folder));
+	return folder;
+}
+
+#define REPLACE(name, by) [[gnu::alias(#by)]] extern typeof(by) replaced##name __asm__(#name)
+
+REPLACE(open, noting_open);
+REPLACE(open64, noting_open);
+REPLACE(openat, noting_openat);
+REPLACE(openat64, noting_openat);
+REPLACE(fopen, noting_fopen);
+REPLACE(fopen64, noting_fopen);
+REPLACE(opendir, noting_opendir);
+
+/* With _FORTIFY_SOURCE, a call without a mode goes to these. */
+static int fortified_open(const char *path, int flags)
+{
+	return noting_open(path, flags);
+}
+
+static int fortified_openat(int folder, const char *path, int flags)
+{
+	return noting_openat(folder, path, flags);
+}
+
+REPLACE(__open_2, fortified_open);
+REPLACE(__open64_2, fortified_open);
+REPLACE(__openat_2, fortified_openat);
+REPLACE(__openat64_2, fortified_openat);
+
+/* Whether this program has opened or created a file outside since the last call. */
+static bool escaped(void)
+{
+	return atomic_exchange(opened_outside, false);
+}
+
+/* ---- the fixture ----------------------------------------------------------------------------- */
 
 __attribute__((format(printf, 2, 3))) static void put(const char *name, const char *format, ...)
 {
@@ -47,17 +159,6 @@ static void put_sound(const char *name)
 	ck_assert_int_eq(sim_wav_append(name, samples, 80, &verbs.err), 0);
 }
 
-/* Whether a file outside was opened or created since the last call. */
-static bool escaped(void)
-{
-	char events[4096];
-	bool any = false;
-
-	while (read(watch, events, sizeof(events)) > 0)
-		any = true;
-	return any;
-}
-
 static void set_up(void)
 {
 	ck_assert(getcwd(home, sizeof(home)) && mkdtemp(place) && chdir(place) == 0);
@@ -66,14 +167,15 @@ static void set_up(void)
 	put("own/l.lua", "\n");
 	ck_assert_ptr_nonnull(realpath(OUTSIDE, outside));
 	sim_gate_folder(own, "own/l.lua");
-	watch = inotify_init1(IN_NONBLOCK);
-	ck_assert_int_ge(inotify_add_watch(watch, "outside", IN_OPEN | IN_CREATE), 0);
+	opened_outside = sim_shared_new(sizeof(*opened_outside));
+	ck_assert_ptr_nonnull(realpath("outside", outside_folder));
 }
 
 static void tear_down(void)
 {
 	sim_gate_set(NULL);
-	close(watch);
+	outside_folder[0] = '\0';
+	sim_shared_free(opened_outside, sizeof(*opened_outside));
 	ck_assert_int_eq(chdir(home), 0);
 	sim_remove_tree(place);
 	memset(place + strlen(place) - 6, 'X', 6);
@@ -88,6 +190,24 @@ static void check_attempts(int (*attempt_all)(char *last, size_t size), int at_l
 	sim_gate_set(&gate);
 	ck_assert_msg(attempt_all(last, sizeof(last)) == 0, "%s passes the gate", last);
 }
+
+START_TEST(only_the_accesses_of_this_program_are_noted)
+{
+	ck_assert_int_eq(system("ls -R outside >/dev/null && cat " OUTSIDE " >outside/copy"), 0);
+	put("own/other", "\n");
+	ck_assert(!escaped());
+
+	ck_assert_int_eq(close(open(OUTSIDE, O_RDONLY)), 0);
+	ck_assert(escaped());
+	ck_assert_int_eq(closedir(opendir("outside")), 0);
+	ck_assert(escaped());
+	put("own/../outside/new", "\n");
+	ck_assert(escaped());
+	put_sound("outside/new.wav");
+	ck_assert(escaped());
+	ck_assert(!escaped());
+}
+END_TEST
 
 /* ---- every argument and field ---------------------------------------------------------------- */
 
@@ -335,6 +455,7 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
+		CASE(only_the_accesses_of_this_program_are_noted),
 		CASE(no_argument_of_a_command_passes_the_gate),
 		CASE(no_column_or_option_of_administer_passes_the_gate),
 		CASE(no_field_of_a_topology_passes_the_gate),
