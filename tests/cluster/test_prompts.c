@@ -102,6 +102,10 @@ END_TEST
 
 START_TEST(a_recording_that_cannot_be_played_is_refused_with_its_menu)
 {
+	char missing[100];
+
+	snprintf(missing, sizeof(missing), "menu m: audio: cannot open %s/welcome.wav",
+		 scenario_folder);
 	scenario_refused(LAB "c:app('menu', { user = 'u', kind = 'ivr', config = { route_point = "
 			     "'CTIRP_5000', ports = { 'CTIP_6001' }, menus = { m = { say = 'x', "
 			     "audio = '/nonexistent.wav' } } } })",
@@ -109,7 +113,7 @@ START_TEST(a_recording_that_cannot_be_played_is_refused_with_its_menu)
 	scenario_refused(LAB "c:app('menu', { user = 'u', kind = 'ivr', config = { route_point = "
 			     "'CTIRP_5000', ports = { 'CTIP_6001' }, menus = { m = { say = 'x', "
 			     "audio = 'welcome.wav' } } } })",
-			 2, "menu m: audio: cannot open /tmp/welcome.wav");
+			 2, missing);
 }
 END_TEST
 

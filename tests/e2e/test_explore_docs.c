@@ -132,10 +132,10 @@ START_TEST(results_name_the_commit_of_the_program_wherever_it_is_run)
 {
 	/* A tree without git, such as a tarball, has a version alone. */
 	unsetenv("REHOME_COMMIT");
-	ck_assert_int_eq(
-		shell("git init -q . && git -c user.name=a -c user.email=a@b.example commit "
-		      "-q --allow-empty -m other"),
-		0);
+	ck_assert_int_eq(shell("export GIT_CONFIG_GLOBAL=/dev/null; git init -q . && "
+			       "git -c user.name=a -c user.email=a@b.example commit "
+			       "-q --allow-empty -m other"),
+			 0);
 	ck_assert_int_eq(shell("rehome explore --seeds 1..1 --out one.jsonl >/dev/null 2>&1"), 0);
 	ck_assert_int_eq(
 		shell("said=$(git -C '%s' rev-parse --short=12 HEAD 2>/dev/null) || said=v; "

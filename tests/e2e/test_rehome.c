@@ -1,4 +1,5 @@
 /* The command as its users run it: clusters of real programs, and what it says when it cannot. */
+#include "tests/lib/network.h"
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 
@@ -387,23 +388,6 @@ static int take_port(unsigned cluster, unsigned node, uint16_t port)
 	return -1;
 }
 
-/* Brings a cluster up while somebody else listens at a port of its last node; 0 if the cluster got
- * another number than the last one, because somebody else on this machine has that now. His has fewer
- * nodes, and is not disturbed. */
-static int up_with_port_taken(uint16_t port)
-{
-	unsigned cluster = up("--nodes 12");
-	int status, fd;
-
-	ck_assert_int_eq(rehome_run("down"), 0);
-	fd = take_port(cluster, 12, port);
-	if (fd < 0)
-		return 0;
-	status = rehome_run("up --nodes 12");
-	close(fd);
-	return status;
-}
-
 START_TEST(start_tells_that_a_program_did_not_start)
 {
 	unsigned cluster = up("--nodes 1");
@@ -451,15 +435,12 @@ START_TEST(a_port_that_somebody_else_has_is_named)
 	static const uint16_t ports[] = { 8002, 8003, 2748 };
 
 	for (size_t i = 0; i < sizeof(ports) / sizeof(ports[0]); i++) {
+		const int fd = take_port(1, 12, ports[i]);
 		char name[30];
-		int status = 0;
 
-		for (int again = 0; again < 20 && status == 0; again++) {
-			status = up_with_port_taken(ports[i]);
-			if (status == 0)
-				rehome_run("down");
-		}
-		ck_assert_int_eq(status, 2);
+		ck_assert_int_ge(fd, 0);
+		ck_assert_int_eq(rehome_run("up --nodes 12"), 2);
+		close(fd);
 		snprintf(name, sizeof(name), ":%u is taken", (unsigned)ports[i]);
 		rehome_says(name);
 		ck_assert_int_eq(rehome_programs("callmanager") + rehome_programs("ctimanager"), 0);
@@ -531,7 +512,15 @@ START_TEST(the_manual_of_the_verbs_is_that_of_the_table)
 }
 END_TEST
 
-#define CASE(t) SUITE_CASE_WITH(t, rehome_set_up, tear_down)
+/* For a case that must know which number its next cluster gets. */
+static void set_up_alone(void)
+{
+	rehome_set_up();
+	network_isolate();
+}
+
+#define CASE(t)	 SUITE_CASE_WITH(t, rehome_set_up, tear_down)
+#define ALONE(t) SUITE_CASE_WITH(t, set_up_alone, tear_down)
 
 START_TEST(up_finds_the_config_of_an_application_by_a_relative_path)
 {
@@ -564,9 +553,9 @@ int main(int argc, char **argv)
 		CASE(a_database_that_is_none_or_of_another_version_is_refused_by_its_path),
 		CASE(usr_05_a_wrong_password_and_an_unknown_user_are_refused_by_name),
 		CASE(a_command_to_an_application_prints_what_the_cluster_answers),
-		CASE(a_port_that_somebody_else_has_is_named),
+		ALONE(a_port_that_somebody_else_has_is_named),
 		CASE(start_tells_that_a_program_did_not_start),
-		CASE(applications_that_others_have_started_are_in_nobodys_way),
+		ALONE(applications_that_others_have_started_are_in_nobodys_way),
 		CASE(usr_05_a_user_outside_standard_cti_enabled_is_refused_by_name),
 		CASE(input_errors_have_a_message_and_exit_status_2),
 		CASE(the_manual_of_the_verbs_is_that_of_the_table),

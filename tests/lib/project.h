@@ -32,6 +32,8 @@ static inline void set_up(void)
 	ck_assert_ptr_nonnull(getcwd(root, sizeof(root)));
 	ck_assert_ptr_nonnull(mkdtemp(dir));
 	ck_assert_int_eq(chdir(dir), 0);
+	/* The user's settings could sign commits or ignore files. */
+	ck_assert_int_eq(setenv("GIT_CONFIG_GLOBAL", "/dev/null", 1), 0);
 	ck_assert_int_eq(
 		run("mkdir -p scripts docs/internals build tests/unit build/tests/unit sdl/core "
 		    "callmanager sim/base sim/apps/framework sim/apps/ivr && git init -q . 2>&1"),

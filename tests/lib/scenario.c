@@ -1,21 +1,31 @@
 #include "tests/lib/scenario.h"
 
 #include <check.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-char scenario_path[] = "/tmp/scenario-XXXXXX";
+#include "sim/host/run_dir.h"
+
+/* A scenario finds files beside it, so it has a folder of its own. */
+#define FOLDER "/tmp/rehome-scenario-XXXXXX"
+
+char scenario_folder[] = FOLDER;
+char scenario_path[] = FOLDER "/scenario";
 
 void scenario_set_up(void)
 {
-	close(mkstemp(scenario_path));
+	strcpy(scenario_folder, FOLDER);
+	ck_assert_ptr_nonnull(mkdtemp(scenario_folder));
+	snprintf(scenario_path, sizeof(scenario_path), "%s/scenario", scenario_folder);
+	ck_assert_int_eq(close(creat(scenario_path, 0600)), 0);
 }
 
 void scenario_tear_down(void)
 {
-	unlink(scenario_path);
+	sim_remove_tree(scenario_folder);
 }
 
 static void write_scenario(const char *text)

@@ -9,6 +9,7 @@
 #define PHONES	CLUSTER "local a, b = c:phone \"SEP000000000001\", c:phone \"SEP000000000002\"\n"
 
 extern char scenario_path[]; /* the file in which the last one lies */
+extern char scenario_folder[];
 
 void scenario_set_up(void);
 void scenario_tear_down(void);

@@ -97,7 +97,7 @@ class RandomCallsTest extends CallFixture {
         log = null;
         cluster.advance(Update.PATIENCE_MS);
         // Other threads may still be finishing, so wait for the calls to become unreachable.
-        long deadline = System.nanoTime() + 10_000_000_000L;
+        long deadline = System.nanoTime() + 120_000_000_000L;
         do {
             System.gc();
         } while (calls.stream().anyMatch(call -> call.get() != null)

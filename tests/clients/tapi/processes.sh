@@ -24,21 +24,22 @@ expect() {
 	echo "ok - $1"
 }
 
-rehome spawn first 'exec env WHO=first wine family.exe'
-expect "a program starts its child" family.exe WHO=first RR
-rehome spawn second 'exec env WHO=second wine family.exe'
-expect "so does another" family.exe WHO=second RR
+# WHO has this process ID, because another run of this test may have the same programs.
+rehome spawn first "exec env WHO=first-$$ wine family.exe"
+expect "a program starts its child" family.exe WHO=first-$$ RR
+rehome spawn second "exec env WHO=second-$$ wine family.exe"
+expect "so does another" family.exe WHO=second-$$ RR
 rehome freeze app:first
-expect "freeze reaches the child" family.exe WHO=first TT
+expect "freeze reaches the child" family.exe WHO=first-$$ TT
 expect "freeze spares the desktop" explorer.exe "WINEPREFIX=$WINEPREFIX" R
 rehome kill app:first
-expect "kill reaches the child" family.exe WHO=first ''
+expect "kill reaches the child" family.exe WHO=first-$$ ''
 expect "kill spares the desktop" explorer.exe "WINEPREFIX=$WINEPREFIX" R
-expect "kill spares the other program" family.exe WHO=second RR
+expect "kill spares the other program" family.exe WHO=second-$$ RR
 
 cp "$TAPI_BUILD/tapi32.dll" TAPI32.DLL
 [[ $(rehome spawn third 'wine family.exe' 2>&1) == *'TAPI32.DLL connects through the relay'*--relay* ]] || printf 'not '
 echo "ok - a TAPI program needs a relay"
 rehome down >/dev/null
-expect "nothing outlives the cluster" family.exe WHO=second ''
+expect "nothing outlives the cluster" family.exe WHO=second-$$ ''
 echo 1..9
