@@ -204,6 +204,19 @@ START_TEST(every_way_for_a_step_to_fail_is_counted)
 }
 END_TEST
 
+START_TEST(a_background_step_can_wait_for_another)
+{
+	write_file("steps", "B=build; . scripts/steps; mkfifo go\n"
+			    "background a sh -c 'read word <go; echo $word >result'\n"
+			    "background_after a b cat result\n"
+			    "echo late >go\n"
+			    "collect one b B; collect one a A; finish\n");
+	ck_assert_msg(run("bash -u steps 2>&1") == 0, "%s", output);
+	ck_assert_msg(strstr(output, "\nlate\n") && strstr(output, "\n2 passed, 0 failed\n"), "%s",
+		      output);
+}
+END_TEST
+
 #define COMMIT "git add -A && git -c user.name=t -c user.email=t@example.org commit -qm t"
 
 START_TEST(the_offset_of_samples_follows_from_the_commit)
@@ -214,6 +227,20 @@ START_TEST(the_offset_of_samples_follows_from_the_commit)
 			     "printf 'samples: REHOME_TEST_OFFSET=%d\\n' 0x$(git rev-parse HEAD | "
 			     "cut -c1-6) | cmp - build/out"),
 			 0);
+}
+END_TEST
+
+START_TEST(tidy_checks_the_format_of_what_differs_from_the_release)
+{
+	if (run("clang-format --version | grep -q 'version 14'") != 0)
+		suite_skip("clang-format 14 is not installed");
+	write_file("sdl/old.h", "int   a;\n");
+	ck_assert_int_eq(run(COMMIT " && git rev-parse HEAD >.last-release"), 0);
+	write_file("sdl/new.h", "int   b;\n");
+	ck_assert_int_eq(run("scripts/tidy 2>&1"), 1);
+	ck_assert_msg(strstr(output, "sdl/new.h:1") && !strstr(output, "sdl/old.h"), "%s", output);
+	ck_assert_int_eq(run("echo '# changed' >>.clang-format && scripts/tidy 2>&1"), 1);
+	ck_assert_msg(strstr(output, "sdl/old.h:1"), "%s", output);
 }
 END_TEST
 
@@ -288,6 +315,19 @@ START_TEST(run_tests_keeps_other_files_in_the_log_directory)
 	write_file("docs/mine.log", "");
 	ck_assert_msg(run("REHOME_TEST_LOGS=docs scripts/run-tests build 2>&1") == 0, "%s", output);
 	ck_assert_int_eq(run("test -e docs/mine.log -a -e docs/unit-test_a.log"), 0);
+}
+END_TEST
+
+START_TEST(run_tests_hides_the_clusters_of_the_user)
+{
+	add_program("test_a", "echo \"$REHOME_CLUSTER$REHOME_RELAY_TOKEN$REHOME_SCENE\" >seen\n"
+			      "ls \"$XDG_RUNTIME_DIR\" >>seen && echo '1 passed, 0 failed'");
+	ck_assert_msg(
+		run("REHOME_CLUSTER=a REHOME_RELAY_TOKEN=b REHOME_SCENE=c XDG_RUNTIME_DIR=$PWD "
+		    "scripts/run-tests build 2>&1") == 0,
+		"%s", output);
+	ck_assert_int_eq(run("cat seen"), 0);
+	ck_assert_str_eq(output, "c\n");
 }
 END_TEST
 
@@ -379,12 +419,15 @@ int main(int argc, char **argv)
 		SUITE_CASE(commands_enter_the_verification_code_only_by_its_entry_points),
 		SUITE_CASE(tidy_finds_mutant_code_outside_rehome),
 		SUITE_CASE(every_way_for_a_step_to_fail_is_counted),
+		SUITE_CASE(a_background_step_can_wait_for_another),
 		SUITE_CASE(the_offset_of_samples_follows_from_the_commit),
+		SUITE_CASE(tidy_checks_the_format_of_what_differs_from_the_release),
 		SUITE_CASE(tidy_needs_its_version_of_clang_format_in_ci),
 		SUITE_CASE(lint_needs_the_linter_of_each_language_and_no_types_in_tests),
 		SUITE_CASE(
 			tidy_says_that_the_build_is_older_than_the_sources_and_blames_nothing_else),
 		SUITE_CASE(run_tests_sums_what_the_programs_say),
+		SUITE_CASE(run_tests_hides_the_clusters_of_the_user),
 		SUITE_CASE(run_tests_keeps_other_files_in_the_log_directory),
 		SUITE_CASE(run_tests_counts_a_program_that_breaks_off_as_a_failure),
 		SUITE_CASE(run_tests_kills_a_program_that_hangs_and_its_children),
