@@ -128,6 +128,28 @@ START_TEST(every_row_of_version_11_keeps_its_values)
 }
 END_TEST
 
+/* A file of the current version gets no backup, so the test supplies one. */
+START_TEST(every_row_of_version_12_keeps_its_values)
+{
+	unpack("fdede43e", "");
+	unpack("fdede43e", ".v12.bak");
+	keeps_every_row(12);
+}
+END_TEST
+
+START_TEST(version_12_keeps_its_uris_and_alternate_numbers)
+{
+	unpack("fdede43e", "");
+	after_upgrade((const char *[]){
+		"group_concat(dnorpattern || ' ' || uri) = '1001 anna@example.com'"
+		" FROM numplanuri JOIN numplan AS n ON n.pkid = fknumplan",
+		"group_concat(dnorpattern || ' ' || dnormask || ' ' || isaar) = '1002 8555XXXX t'"
+		" FROM alternatenumber JOIN numplan AS n ON n.pkid = fknumplan",
+		NULL });
+	db_close(&db);
+}
+END_TEST
+
 /* No release wrote versions 3, 4, 6, 8 and 10, so they are made from an earlier release. */
 static void take_version(int version)
 {
@@ -518,6 +540,8 @@ int main(int argc, char **argv)
 		CASE(every_row_of_version_7_keeps_its_values),
 		CASE(every_row_of_version_9_keeps_its_values),
 		CASE(every_row_of_version_11_keeps_its_values),
+		CASE(every_row_of_version_12_keeps_its_values),
+		CASE(version_12_keeps_its_uris_and_alternate_numbers),
 		{ .name = "version_5_is_marked_if_an_import_may_have_left_something_out",
 		  .test = version_5_is_marked_if_an_import_may_have_left_something_out,
 		  .setup = set_up,

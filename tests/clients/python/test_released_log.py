@@ -27,7 +27,7 @@ def shown(section: str) -> str:
                     for row in section.splitlines()) + " "
 
 
-@pytest.mark.parametrize("release", ["7db930c9", "d26bb8d2"])
+@pytest.mark.parametrize("release", ["7db930c9", "d26bb8d2", "fdede43e"])
 def test_the_conformance_kit_reads_a_released_log(release, root, build, tmp_path):
     kit = build / "rehome-conformance.jar"
     if not kit.exists():
