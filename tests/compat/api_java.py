@@ -1,5 +1,6 @@
 """Reads the public API of a jar from its class files, for api.py. It needs no JDK."""
 import io
+import re
 import zipfile
 from functools import cache
 
@@ -9,6 +10,8 @@ MODIFIERS = {PROTECTED: "protected", STATIC: "static", FINAL: "final"}
 UTF8, INTEGER, LONG, DOUBLE, CLASS, STRING = 1, 3, 5, 6, 7, 8
 # The size of a constant pool entry, by its tag. Other entries have four bytes.
 SIZES = {LONG: 8, DOUBLE: 8, CLASS: 2, STRING: 2, 15: 3, 16: 2, 19: 2, 20: 2}
+# Applications do not name these classes, except the peer. The *Impl classes for tracing are API.
+IMPLEMENTATION = re.compile(r"com/cisco/jtapi/(?!CiscoJtapiPeerImpl)\w+Impl")
 
 
 def number(data: io.BytesIO, size: int = 2) -> int:
@@ -99,7 +102,7 @@ def read(path: str) -> dict[str, set[str]]:
         return {f"is {file.kind()}", *(["is final class"] if file.kind() == "class" else [])}
 
     return {file.name: {*kinds(file), *members(file.name).values()}
-            for file in files if file.flags & PUBLIC}
+            for file in files if file.flags & PUBLIC and not IMPLEMENTATION.fullmatch(file.name)}
 
 
 def without_inherited(api: dict[str, set[str]]) -> dict[str, set[str]]:

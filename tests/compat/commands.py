@@ -1,4 +1,4 @@
-"""Records what the commands of a release give to a script, and compares today's commands with that.
+"""Records what the last release's commands give to a script, and compares today's with that.
 
 A result is the exit status, the JSON keys and their types, the CSV headings in order, and the names
 of new files. Additions are accepted. Any other difference must be a row of the upgrade steps, in
@@ -20,8 +20,7 @@ import commands_plan as plan
 from commands_plan import Command, Session
 from commands_run import SOURCE, Result, Runner
 
-COMPAT = SOURCE / "tests/compat"
-RECORD = "commands.json.xz"
+RECORD = SOURCE / "tests/compat" / plan.RELEASE / "commands.json.xz"
 Record = dict[str, Any]
 Difference = tuple[str, str]  # a command line and a sentence
 ROW = r"^\| (`rehome [^|]*`) \| ([^|]*) \| [^|]+ \|$"  # commands, differences, what to do
@@ -29,20 +28,11 @@ ROUNDS = 5  # of each session in a record
 ARTICLES = {"null": "", "array": "an ", "object": "an ", "integer": "an "}
 
 
-def load(path: Path) -> Record:
-    record: Record = json.loads(lzma.decompress(path.read_bytes()))
-    record["release"] = path.parent.name
+def load() -> Record:
+    record: Record = json.loads(lzma.decompress(RECORD.read_bytes()))
     record["sessions"] = {Session(tuple(s["setup"]), tuple(s["results"])): s["results"]
                           for s in record["sessions"]}
     return record
-
-
-def ordinal(version: str) -> list[int]:
-    return [int(number) for number in version.split(".")]
-
-
-def records() -> list[Record]:
-    return sorted(map(load, COMPAT.glob(f"*/{RECORD}")), key=lambda r: ordinal(r["version"]))
 
 
 def key_differences(old: dict[str, list[str]], new: dict[str, list[str]]) -> Iterator[str]:
@@ -127,15 +117,12 @@ def differences(old: Record, new: Record) -> Iterator[Difference]:
                         for text in result_differences(old["sessions"][session][line], result))
 
 
-def upgrade_steps(path: Path) -> dict[Difference, str]:
-    """Returns the differences that the page lists, each with the version of its section."""
-    steps = {}
-    for version, text in re.findall(r"^## From ([0-9.]+)$(.*?)(?=^## |\Z)", path.read_text(),
-                                    re.MULTILINE | re.DOTALL):
-        for lines, sentences in re.findall(ROW, text, re.MULTILINE):
-            steps.update({(line, sentence): version for line in re.findall(r"`([^`]*)`", lines)
-                          for sentence in re.split(r"(?<=\.) ", sentences)})
-    return steps
+def upgrade_steps(path: Path, version: str) -> set[Difference]:
+    """Returns the differences that the page lists in its section for that version, if any."""
+    text = path.read_text().partition(f"\n## From {version}\n")[2].partition("\n## ")[0]
+    return {(line, sentence) for lines, sentences in re.findall(ROW, text, re.MULTILINE)
+            for line in re.findall(r"`([^`]*)`", lines)
+            for sentence in re.split(r"(?<=\.) ", sentences)}
 
 
 def print_rows(heading: str, rows: set[Difference]) -> None:
@@ -163,8 +150,7 @@ def common(results: list[Result]) -> Result:
 def record(options: argparse.Namespace) -> bool:
     table = json.loads(options.table.read_bytes())
     version = subprocess.check_output(["rehome", "--version"], text=True).split()[1]
-    earlier = (r["sessions"] for r in records() if ordinal(r["version"]) < ordinal(version))
-    planned = sorted(set(plan.sessions(table, options.release)).union(*earlier))
+    planned = sorted(set(plan.sessions(table)))
     sessions = []
     with tempfile.TemporaryDirectory() as place:
         for number, session in enumerate(planned, 1):
@@ -173,18 +159,19 @@ def record(options: argparse.Namespace) -> bool:
             results = {line: common([one[line] for one in rounds]) for line in session.lines}
             sessions.append({"setup": session.setup, "results": results})
     text = json.dumps({"version": version, "table": table, "sessions": sessions}, indent=1)
-    (COMPAT / options.release / RECORD).write_bytes(lzma.compress(text.encode()))
+    RECORD.write_bytes(lzma.compress(text.encode()))
     return True
 
 
-def compare(options: argparse.Namespace) -> bool:
-    old, new = (load(COMPAT / release / RECORD) for release in (options.old, options.new))
-    print_rows(f"From {old['version']} to {new['version']}:", set(differences(old, new)))
-    return True
+def new_sessions(table: list[Command], recorded: set[Session]) -> set[Session]:
+    """Returns the lines of today's plan that the release did not have."""
+    known = {(session.setup, line) for session in recorded for line in session.lines}
+    sessions = (Session(setup, tuple(line for line in lines if (setup, line) not in known))
+                for setup, lines in plan.sessions(table))
+    return {session for session in sessions if session.lines}
 
 
 def select(sessions: set[Session], options: argparse.Namespace) -> list[Session]:
-    """A line is in the same part in every release."""
     part, parts = map(int, options.part.split("/"))
     return [session for session in sorted(sessions)
             if zlib.crc32(session.lines[0].encode()) % parts == part - 1
@@ -193,46 +180,39 @@ def select(sessions: set[Session], options: argparse.Namespace) -> list[Session]
 
 def check(options: argparse.Namespace) -> bool:
     table = json.loads(options.table.read_bytes())
-    releases = records()
-    # Today's sessions run too, so that the next release can be recorded.
-    sessions = {*plan.sessions(table, releases[-1]["release"]), *releases[-1]["sessions"]}
+    release = load()
+    recorded = set(release["sessions"])
+    # New lines run too, so that their examples work and the next release can be recorded.
+    sessions = recorded | new_sessions(table, recorded)
     today = {session: Runner(Path.cwd()).run(Session(session.setup, tuple(
         line for line in session.lines if options.only in line)))
         for session in select(sessions, options)}
     ran = {line: result for results in today.values() for line, result in results.items()}
-    steps = upgrade_steps(options.upgrading)
+    steps = upgrade_steps(options.upgrading, release["version"])
     failed = {(line, f"The example exits with {ran[line]['status']}: {ran[line]['errors']}")
               for line in map(plan.example, table) if line in ran and ran[line]["status"]}
     print_rows("These examples fail:", failed)
-    found: set[Difference] = set()
-    for release in releases:
-        own = set(differences(release, {"table": table, "sessions": today}))
-        unlisted = {row for row in own
-                    if row not in steps or ordinal(steps[row]) < ordinal(release["version"])}
-        print_rows(f"Differences from {release['version']}:", unlisted)
-        found |= own
-        failed |= unlisted
-    if failed & found:
-        print(f"Undo them, or put each row once under 'From {releases[-1]['version']}' in "
+    found = set(differences(release, {"table": table, "sessions": today}))
+    unlisted = found - steps
+    print_rows(f"Differences from {release['version']}:", unlisted)
+    if unlisted:
+        print(f"Undo them, or put each row once under 'From {release['version']}' in "
               f"{options.upgrading.name}, with a third cell that tells users what to do.")
     elsewhere = {line for session in sessions for line in session.lines} - ran.keys()
-    untrue = {row for row in steps if row not in found and row[0] not in elsewhere}
+    untrue = {row for row in steps - found if row[0] not in elsewhere}
     print_rows(f"These rows of {options.upgrading.name} are not true:", untrue)
     if not ran:
         print(f"No command line of this part contains '{options.only}'.")
     print(f"ran {len(ran)} command lines in {len(today)} of {len(sessions)} sessions")
-    return bool(ran) and not failed and not untrue
+    return bool(ran) and not failed and not unlisted and not untrue
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     commands = parser.add_subparsers(required=True)
-    for function in record, compare, check:
+    for function in record, check:
         commands.add_parser(function.__name__).set_defaults(function=function)
     commands.choices["record"].add_argument("table", type=Path)
-    commands.choices["record"].add_argument("release", help="a folder of tests/compat")
-    commands.choices["compare"].add_argument("old", help="a folder of tests/compat")
-    commands.choices["compare"].add_argument("new")
     checker = commands.choices["check"]
     checker.add_argument("table", type=Path)
     checker.add_argument("--part", default="1/1", help="2/8 is the second of eight parts")

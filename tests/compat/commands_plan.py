@@ -19,10 +19,11 @@ class Session(NamedTuple):
     lines: tuple[str, ...]
 
 
+RELEASE = "fdede43e"  # the folder of the last release
 FORMATS = ("json", "csv")
 SCENARIO = ("rehome new scenario first",)
 FAILING = "echo \"cluster('three-nodes'):phone('1001'):wait_for_node 'ccm3'\" >failing.lua"
-LESSON = "compat/7db930c9/lesson.lua --answers compat/7db930c9/answers.txt"
+LESSON = f"compat/{RELEASE}/lesson.lua --answers compat/{RELEASE}/answers.txt"
 BUNDLE = (*SCENARIO, "rehome run first.lua")
 # It has an application, a past call, a call in progress and a fault, so that lists are not empty.
 BUSY = (
@@ -48,9 +49,6 @@ OWN_SETUP = {
     "run": (*SCENARIO, FAILING),
     "down": ("rehome up --nodes 1", "rehome admin add partition Unsaved"),
 }
-# Objects for the lists that no released database fills.
-OBJECTS = ("dialrules Short 1...", "parknumber 7700 ccm1", "pickupgroup Desk 7701",
-           "translation 7702", "usercert ivr --file ivr.pem")
 MORE = {
     "admin": ("checklist ivr --json", "depends devicepool devices --json", "kinds --json",
               "show phone SEP000000000001 --json", "show phone SEP99999", "list wrong"),
@@ -120,22 +118,18 @@ def wrong_lines(command: Command) -> list[str]:
     return [*dict.fromkeys(lines), shlex.join([*words, "--wrong"])]
 
 
-def admin_session(release: str) -> Session:
-    """Exports and lists each type of object. The database of 0.2.0 has most of those that a later
-    release's lacks."""
+def admin_session() -> Session:
+    """Exports and lists each type of object. The database has one of each, except a certificate."""
     kinds = json.loads(subprocess.check_output(["rehome", "admin", "kinds", "--json"]))
-    setup = ("xz -dc compat/1d5cae2a/cluster.db.xz >old.db",
-             "rehome admin add partition Upgraded --database old.db",
-             f"xz -dc compat/{release}/cluster.db.xz >cluster.db",
+    setup = (f"xz -dc compat/{RELEASE}/cluster.db.xz >cluster.db",
              "rehome up --database cluster.db",
-             *(f"rehome admin add {words}" for words in OBJECTS))
-    operations = ("export {}", "list {} --json", "list {} --json --database old.db")
+             "rehome admin add usercert ivr --file ivr.pem")
     return Session(setup, tuple("rehome admin " + operation.format(kind["kind"])
-                                for kind in kinds for operation in operations))
+                                for kind in kinds for operation in ("export {}", "list {} --json")))
 
 
-def sessions(table: list[Command], release: str) -> list[Session]:
-    result = [admin_session(release)]
+def sessions(table: list[Command]) -> list[Session]:
+    result = [admin_session()]
     readers: list[str] = []
     for command in table:
         name = command["name"] if command["subject"] == "cluster" else None

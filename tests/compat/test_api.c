@@ -1,14 +1,10 @@
-/* api.py, which scripts/abi runs, reports breaks that are planted in the released clients. */
+/* api.py, which scripts/abi runs, reports breaks that are planted in a jar and a Python package. */
+#include <unistd.h>
+
 #include "tests/lib/released.h"
 #include "tests/lib/suite.h"
 
 #define API "python3 -S \"$SOURCE\"/tests/compat/api.py "
-
-static void set_up(void)
-{
-	rehome_set_up();
-	released_enter("8c779bb5");
-}
 
 /* The check fails, and reports these lines and no others. */
 static void reports(const char *arguments, const char *lines)
@@ -21,6 +17,9 @@ static void reports(const char *arguments, const char *lines)
 
 START_TEST(breaks_of_the_jar_are_reported)
 {
+	released_sh("ln -s \"$(dirname \"$(command -v rehome)\")\"/jtapi.jar .");
+	if (access("jtapi.jar", R_OK) < 0)
+		suite_skip("no jtapi.jar; scripts/setup --tests installs a JDK");
 	rehome_write(
 		"plant.py",
 		"import zipfile\n"
@@ -47,17 +46,43 @@ START_TEST(breaks_of_the_jar_are_reported)
 }
 END_TEST
 
+/* Writes a small package that has each kind of fact, and its listing. */
+static void write_package(void)
+{
+	released_sh("mkdir -p package/rehome");
+	rehome_write("package/rehome/__init__.py", "from . import events\n"
+						   "from .cluster import Call, Cluster, connect\n"
+						   "__all__ = ['Call', 'connect', 'Cluster']\n");
+	rehome_write("package/rehome/cluster.py",
+		     "class Call: pass\n"
+		     "def connect(): pass\n"
+		     "class Cluster:\n"
+		     "    def __init__(self, *, speed: int = 1): self.directory = ''\n"
+		     "    def thaw(self, target): pass\n"
+		     "    def heal(self, a, b): pass\n"
+		     "    def status(self): pass\n"
+		     "    def alarms(self): pass\n");
+	rehome_write("package/rehome/events.py", "import dataclasses, typing\n"
+						 "CallState = typing.Literal['IDLE']\n"
+						 "@dataclasses.dataclass\n"
+						 "class Dtmf:\n"
+						 "    digits: str\n");
+	rehome_write("package/rehome/pytest_plugin.py", "@pytest.fixture\ndef cluster(): pass\n");
+	released_sh(API "python package >package.api");
+}
+
 START_TEST(breaks_of_the_python_package_are_reported_and_additions_are_not)
 {
+	write_package();
 	released_sh(
-		"tar -xmf python.tar.xz; cd rehome; sed -i 's/\"connect\", //' __init__.py; "
+		"cd package/rehome; sed -i \"s/'connect', //\" __init__.py; "
 		"sed -i 's/def thaw/def melt/; s/speed: int = 1/speed: int = 2/;"
 		" s/def heal(self, a/def heal(self, x/; s/def status(self/&, required/;"
 		" s/def alarms(self/&, optional=0/; s/self.directory =/self.folder =/' cluster.py; "
 		"sed -i 's/^    digits: str/    digits: int\\n    added: str/;"
-		" s/^CallState = Literal./&\"ADDED\", /' events.py; "
+		" s/^CallState = typing.Literal./&\"ADDED\", /' events.py; "
 		"sed -i 's/^def cluster/def lab/' pytest_plugin.py");
-	reports("python . python.api",
+	reports("python package package.api",
 		"removed or changed: rehome.Cluster: __init__() takes keyword speed=1\n"
 		"removed or changed: rehome.Cluster: attribute directory\n"
 		"removed or changed: rehome.Cluster: heal() takes argument 1 a\n"
@@ -74,9 +99,9 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		SUITE_CASE_WITH(breaks_of_the_jar_are_reported, set_up, rehome_tear_down),
+		SUITE_CASE_WITH(breaks_of_the_jar_are_reported, released_set_up, rehome_tear_down),
 		SUITE_CASE_WITH(breaks_of_the_python_package_are_reported_and_additions_are_not,
-				set_up, rehome_tear_down),
+				released_set_up, rehome_tear_down),
 	};
 
 	return suite_main(argc, argv, "compat/test_api", cases, sizeof(cases) / sizeof(cases[0]));

@@ -1,18 +1,14 @@
-/* Programs compiled with the cti.h of release 68d249a, as this one is, run with today's library. */
+/* Programs compiled with the cti.h of the last release, as this one is, run with today's library. */
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "tests/compat/68d249a/cti.h"
+#include "tests/compat/fdede43e/cti.h"
 #include "tests/lib/example.h"
 #include "tests/lib/released.h"
 #include "tests/lib/suite.h"
-
-struct cti *cti_open_sized(const struct cti_app *app, size_t app_size,
-			   const struct cti_options *options, size_t options_size, char *why,
-			   size_t why_size);
 
 /* A copy that ends where readable memory ends. */
 static void *fenced(const void *from, size_t size)

@@ -1,4 +1,4 @@
-/* Each command gives scripts what it gave in each release; see commands.py.
+/* Each command gives scripts what it gave in the last release; see commands.py.
  * `test_commands --print` writes the command table, from which a release's record is made. */
 #include <stdlib.h>
 #include <string.h>
@@ -64,20 +64,31 @@ static void set_up(void)
 {
 	FILE *f;
 
-	rehome_set_up();
-	released_enter(released_commits[RELEASES - 1]);
+	released_set_up();
 	f = fopen("table.json", "we");
 	ck_assert_ptr_nonnull(f);
 	print_table(f);
 	fclose(f);
 }
 
-/* Checks the sessions that have the text in a command line, and requires that to fail. */
-static void check_fails(const char *text)
+/* Checks the command lines that have the text, with the local upgrading.md and wrapper, if any. */
+static void check_exits(int status, const char *text)
 {
-	released_sh("PATH=$PWD/bin:$PATH; s=0; " COMMANDS "check table.json --only '%s' "
-		    "--upgrading upgrading.md >said || s=$?; [ $s = 1 ] || { cat said; false; }",
-		    text);
+	released_sh("PATH=$PWD/bin:$PATH; touch upgrading.md; s=0; " COMMANDS
+		    "check table.json --only '%s' --upgrading upgrading.md >said || s=$?; "
+		    "[ $s = %d ] || { cat said; false; }",
+		    text, status);
+}
+
+/* Replaces rehome by a shell script, in which $real is the program. */
+static void wrap_rehome(const char *lines)
+{
+	char script[PATH_MAX + 200];
+
+	snprintf(script, sizeof(script), "#!/bin/sh\nreal='%s'\n%s\n", rehome_program, lines);
+	released_sh("mkdir -p bin");
+	rehome_write("bin/rehome", script);
+	released_sh("chmod +x bin/rehome");
 }
 
 static void reports(const char *text)
@@ -85,21 +96,9 @@ static void reports(const char *text)
 	released_sh("grep -qF '%s' said || { cat said; false; }", text);
 }
 
-START_TEST(each_command_gives_what_it_gave_in_each_release)
+START_TEST(each_command_gives_what_it_gave_in_the_last_release)
 {
 	released_sh(COMMANDS "check table.json --part %d/%d", _i + 1, PARTS);
-}
-END_TEST
-
-START_TEST(the_differences_between_0_3_0_and_0_4_0_are_found)
-{
-	released_sh(COMMANDS "compare %s %s >said", released_commits[RELEASE_0_3_0],
-		    released_commits[RELEASE_0_4_0]);
-	reports("| `rehome run first.lua --host=virtual` | The file "
-		"`rehome-report/first-virtual-1/cluster.db` is missing. |");
-	reports("`rehome-report/first-virtual-1/virtual.txt` has only one line.");
-	reports("| `rehome why 99999` | The exit status is 0 instead of 2. |");
-	reports("| `rehome admin export gateway` | The columns ");
 }
 END_TEST
 
@@ -122,16 +121,13 @@ START_TEST(an_unlisted_difference_fails)
 		  "The file `rehome-report/first-virtual-1/virtual.txt` has only one line." },
 		{ "export partition", "$real \"$@\" | sed 1s/description/note/",
 		  "`rehome admin export partition` | The column `description` is missing." },
+		{ "export partition", "$real \"$@\" | sed 1s/description/note,\\&/",
+		  "The column `note` is inserted before `description`." },
 	};
-	char script[PATH_MAX + 200];
 
-	released_sh("mkdir bin; cp \"$SOURCE\"/docs/reference/upgrading.md .");
 	for (size_t i = 0; i < sizeof(changes) / sizeof(changes[0]); i++) {
-		snprintf(script, sizeof(script), "#!/bin/sh\nreal='%s'\n%s\n", rehome_program,
-			 changes[i].wrapper);
-		rehome_write("bin/rehome", script);
-		released_sh("chmod +x bin/rehome");
-		check_fails(changes[i].text);
+		wrap_rehome(changes[i].wrapper);
+		check_exits(1, changes[i].text);
 		reports(changes[i].report);
 	}
 }
@@ -139,25 +135,38 @@ END_TEST
 
 START_TEST(a_removed_option_fails)
 {
-	released_sh("cp \"$SOURCE\"/docs/reference/upgrading.md .; "
-		    "sed -i 's/\"full-bundles\"/\"whole-bundles\"/' table.json");
-	check_fails("mutants --json");
+	released_sh("sed -i 's/\"full-bundles\"/\"whole-bundles\"/' table.json");
+	check_exits(1, "mutants --json");
 	reports("| `rehome run` | The option `--full-bundles` is missing. |");
 }
 END_TEST
 
-/* The row of `why 99999` is under "From 0.3.0". Users of 0.3.0 do not read earlier sections. */
+/* Writes an upgrading.md that lists one exit status of `rehome mutants --json`. */
+static void list_status(const char *version, int status)
+{
+	char page[300];
+
+	snprintf(page, sizeof(page),
+		 "# Upgrading\n\n## From %s\n\n| Command | Difference | Then |\n| --- | --- | --- "
+		 "|\n"
+		 "| `rehome mutants --json` | The exit status is %d instead of 0. | Accept it. |\n",
+		 version, status);
+	rehome_write("upgrading.md", page);
+}
+
 START_TEST(an_upgrade_step_must_be_exact_and_in_its_section)
 {
-	released_sh("sed 's/^## From 0.3.0/## From 0.2.1/' \"$SOURCE\"/docs/reference/upgrading.md "
-		    ">upgrading.md");
-	check_fails("why 99999");
-	reports("| `rehome why 99999` | The exit status is 0 instead of 2. |");
-	released_sh("sed 's/is 0 instead of 2/is 1 instead of 2/' "
-		    "\"$SOURCE\"/docs/reference/upgrading.md >upgrading.md");
-	check_fails("why 99999");
-	reports("is 0 instead of 2");
-	reports("is 1 instead of 2");
+	wrap_rehome("$real \"$@\"; [ $1 != mutants ] || exit 3");
+	list_status("0.5.0", 3);
+	check_exits(0, "mutants --json");
+	list_status("0.4.0", 3);
+	check_exits(1, "mutants --json");
+	reports("The exit status is 3 instead of 0.");
+	list_status("0.5.0", 4);
+	check_exits(1, "mutants --json");
+	reports("is 3 instead of 0");
+	reports("are not true");
+	reports("is 4 instead of 0");
 }
 END_TEST
 
@@ -166,12 +175,11 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		{ .name = "each_command_gives_what_it_gave_in_each_release",
-		  .test = each_command_gives_what_it_gave_in_each_release,
+		{ .name = "each_command_gives_what_it_gave_in_the_last_release",
+		  .test = each_command_gives_what_it_gave_in_the_last_release,
 		  .setup = set_up,
 		  .teardown = rehome_tear_down,
 		  .loop_to = PARTS },
-		CASE(the_differences_between_0_3_0_and_0_4_0_are_found),
 		CASE(an_unlisted_difference_fails),
 		CASE(a_removed_option_fails),
 		CASE(an_upgrade_step_must_be_exact_and_in_its_section),

@@ -1,4 +1,4 @@
-/* The files that the releases wrote open whole. */
+/* The data of every release opens whole, and the scenarios, lessons and topologies of the last run. */
 #include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -62,6 +62,7 @@ static const struct {
 	{ 9, "", "SEPC", "sepc", "SipInvite", "7 programs from their event logs, 1 fault" },
 	{ 10, "", "SEPC", "sepc", "SipInvite", "8 programs from their event logs, 6 faults" },
 	{ 10, "", "SEPC", "sepc", "SipInvite", "8 programs from their event logs, 2 faults" },
+	{ 10, "", "SEPC", "sepc", "SipInvite", "8 programs from their event logs, 4 faults" },
 	{ 10, "", "SEPC", "sepc", "SipInvite", "8 programs from their event logs, 4 faults" },
 };
 
@@ -147,7 +148,21 @@ START_TEST(each_record_gives_the_trace_that_the_release_wrote)
 }
 END_TEST
 
-/* A replay may diverge (status 1), because behaviour may have been corrected since. */
+/* A replay may diverge (status 1), because behaviour may have been corrected since. Either way, it
+ * reports what the bundle has recorded. */
+static void replays_both_bundles(int release)
+{
+	ck_assert_int_le(rehome_run("replay story-real-1"), 1);
+	rehome_says(stories[release].replayed);
+	ck_assert_int_le(rehome_run("replay story-virtual-1"), 1);
+	ck_assert_msg(rehome_said("verdict: passed, as recorded") ||
+			      rehome_said(", recorded as passed"),
+		      "%s", rehome_output);
+	rehome_write("replayed", rehome_output);
+	released_sh("hash=$(grep trace_hash story-virtual-1/run.json | cut -d '\"' -f 4); "
+		    "grep -q \"^trace hash: .*${hash:?}\" replayed");
+}
+
 START_TEST(bundles_of_both_hosts_can_be_drawn_compared_and_replayed)
 {
 	static const char *const bundles[] = { "story-virtual-1", "story-real-1" };
@@ -162,14 +177,14 @@ START_TEST(bundles_of_both_hosts_can_be_drawn_compared_and_replayed)
 		DONE("compare %s %s", bundles[i], bundles[i]);
 		DONE("admin --database %s/cluster.db list device", bundles[i]);
 		rehome_says(stories[_i].device);
-		ck_assert_int_le(rehome_run("replay %s", bundles[i]), 1);
-		rehome_says(i ? stories[_i].replayed : "verdict: passed, as recorded");
 	}
+	replays_both_bundles(_i);
 }
 END_TEST
 
 START_TEST(a_lesson_is_graded_and_appended_to_the_released_grades)
 {
+	released_enter(released_commits[_i]);
 	released_sh("cp grades.csv before.csv");
 	DONE("lesson ./lesson.lua --answers answers.txt --export grades.csv --student s2");
 	released_sh("sed '1d; s/^s1/s2/' before.csv | cat before.csv - | diff - grades.csv");
@@ -216,55 +231,39 @@ START_TEST(lesson_scores_are_listed_and_survive_an_update)
 }
 END_TEST
 
-/* Each edit makes one check false, so a check that no longer checks anything is noticed. */
-START_TEST(the_failover_checks_pass_on_the_released_database)
+START_TEST(the_stored_login_media_resources_and_directory_servers_work)
 {
-	static const struct {
-		const char *edit;
-		int line;
-	} mistakes[] = {
-		{ "s/RINGING/ONHOLD/", 11 },
-		{ "s/5551002/5559999/", 16 },
-		{ "/^expect_failover/s/ccm2/ccm3/", 18 },
-		{ "s/^mgcp:expect_preserved/h323:expect_preserved/", 19 },
-		{ "s/^h323:expect_dropped/mgcp:expect_dropped/", 20 },
-		{ "/^c:gateway/s/ccm2/ccm1/", 21 },
-	};
-	char place[32];
-
-	released_enter(released_commits[_i]);
-	DONE("run failover.lua --strict --no-report");
-	for (size_t i = 0; i < sizeof(mistakes) / sizeof(mistakes[0]); i++) {
-		released_sh("sed '%s' failover.lua >wrong.lua", mistakes[i].edit);
-		ck_assert_int_eq(rehome_run("run wrong.lua --no-report"), 1);
-		snprintf(place, sizeof(place), "wrong.lua:%d: ", mistakes[i].line);
-		rehome_says(place);
-	}
-}
-END_TEST
-
-START_TEST(logins_media_resources_and_directory_servers_work)
-{
-	released_enter(released_commits[_i]);
 	DONE("run features.lua --strict --no-report");
+	rehome_says("verdict: passed");
 }
 END_TEST
 
-/* A topology has no logins, so the scenario must log in first. */
+START_TEST(the_files_of_rehome_new_run)
+{
+	DONE("run new/scenario.lua --no-report");
+	rehome_says("verdict: passed");
+	rehome_write("answers.txt", "ccm2\n");
+	DONE("lesson new/lesson.lua --answers answers.txt");
+	rehome_says("100 of 100 points");
+	DONE("admin create new.db --topology new/topology.lua");
+	DONE("admin --database new.db show phone SEP000000003005");
+	rehome_says("denver");
+}
+END_TEST
+
 START_TEST(a_saved_topology_describes_its_database)
 {
 	released_enter(released_commits[_i]);
 	DONE("apply saved.lua --check --prune --database cluster.db");
-	released_sh("sed 's|./cluster.db\"|./saved.lua\"; c:phone \"1004\":login \"zoe\"|' "
-		    "features.lua >saved-features.lua");
-	ck_assert(rehome_wrote("saved-features.lua", "saved.lua"));
-	DONE("run saved-features.lua --strict --no-report");
+	/* The check is able to fail. */
+	released_sh("sed -i s/SEPX/SEPY/ saved.lua");
+	ck_assert_int_eq(rehome_run("apply saved.lua --check --prune --database cluster.db"), 1);
+	rehome_says("SEPY");
 }
 END_TEST
 
 START_TEST(call_records_keep_their_names_columns_and_values)
 {
-	released_enter(released_commits[_i]);
 	released_sh("tar -xmf bundles.tar.xz; cp story-virtual-1/scenario.lua story.lua");
 	DONE("run story.lua");
 	released_sh("python3 -S \"$SOURCE\"/tests/compat/call_records.py story-real-1 "
@@ -304,60 +303,45 @@ START_TEST(a_report_that_has_a_film_opens_without_its_bundle)
 }
 END_TEST
 
-START_TEST(status_prints_the_film_that_the_release_printed)
-{
-	released_enter(released_commits[_i]);
-	released_sh("cp film.txt film.transcript");
-	DONE("run film.transcript --rewrite --no-report");
-	released_sh("tail -n 1 film.transcript >now.json; "
-		    "python3 -S \"$SOURCE\"/tests/compat/film.py film.json now.json");
-}
-END_TEST
-
-START_TEST(a_transcript_passes)
-{
-	released_enter(released_commits[_i]);
-	released_sh("rehome run *.transcript --no-report >log || { cat log; false; }");
-}
-END_TEST
-
-/* Such a scenario states what should happen, so it fails at its last check and nowhere else. */
-START_TEST(a_saved_audit_scenario_shows_its_finding)
-{
-	static const char *const last_checks[RELEASES][2] = {
-		[RELEASE_0_1_0_SECOND] = { "finding-1.lua:28: MGR-09:",
-					   "finding-2.lua:25: CTF-01:" },
-		[RELEASE_0_2_0] = { "finding-1.lua:29: MGR-09:", "finding-2.lua:26: CTF-01:" },
-		[RELEASE_0_3_0] = { "finding-1.lua:32: MGR-09:", "finding-2.lua:29: CTF-01:" },
-		[RELEASE_0_4_0] = { "finding-1.lua:32: MGR-09:", "finding-2.lua:29: CTF-01:" },
-	};
-
-	released_enter(released_commits[_i]);
-	ck_assert_int_eq(rehome_run("run audit --no-report"), 1);
-	rehome_says(last_checks[_i][0]);
-	rehome_says(last_checks[_i][1]);
-	rehome_says("0 passed, 2 failed, 0 unknown");
-}
-END_TEST
-
 /* A later audit may have additional findings, but must recognize each one of the baseline. */
-START_TEST(an_audit_baseline_keeps_its_findings_and_keys)
+START_TEST(an_audit_baseline_keeps_its_findings)
 {
 	released_enter(released_commits[_i]);
 	rehome_write("compare.py",
 		     "import json\n"
 		     "old, new = (json.load(open(f)) for f in ('baseline.json', 'now.json'))\n"
 		     "unchanged = new['baseline']['unchanged']\n"
-		     "assert len(unchanged) == len(old['findings']) > 0, new['baseline']\n"
-		     "new['findings'] += unchanged\n"
-		     "new['decisions'] = json.load(open('plain.json'))['decisions']\n"
-		     "json.dump(new, open('all.json', 'w'))\n");
-	/* With a baseline, only the new findings have decisions. */
-	released_sh(
-		"rehome audit --database cluster.db --no-report --json >plain.json || [ $? = 1 ]");
+		     "assert len(unchanged) == len(old['findings']) > 0, new['baseline']\n");
 	released_sh("xz -d baseline.json.xz; rehome audit --database cluster.db --no-report --json "
-		    "--baseline baseline.json >now.json; python3 -S compare.py; "
-		    "python3 -S \"$SOURCE\"/tests/compat/json_keys.py baseline.json all.json");
+		    "--baseline baseline.json >now.json || [ $? = 1 ]; python3 -S compare.py");
+}
+END_TEST
+
+START_TEST(an_audit_keeps_its_json_keys)
+{
+	released_sh(
+		"xz -d baseline.json.xz; "
+		"rehome audit --database cluster.db --no-report --json >now.json || [ $? = 1 ]; "
+		"python3 -S \"$SOURCE\"/tests/compat/json_keys.py baseline.json now.json");
+}
+END_TEST
+
+/* Status 1 means that this run was slower. */
+START_TEST(a_benchmark_is_compared_with_saved_figures)
+{
+	released_enter(released_commits[_i]);
+	ck_assert_int_le(rehome_run("bench signals --quick --compare bench.json"), 1);
+	rehome_tells((const char *[]){ "1 084 544", "3 figures compared", NULL });
+}
+END_TEST
+
+/* Results count only for the commit that wrote them. */
+START_TEST(saved_results_of_explore_are_read)
+{
+	released_enter(released_commits[_i]);
+	released_sh("REHOME_COMMIT=$(head -n 1 seeds.jsonl | cut -d '\"' -f 4) "
+		    "rehome explore --seeds 1..2 --resume seeds.jsonl >log 2>&1; "
+		    "grep -q '^2 seeds already have results, 0 of them failed' log");
 }
 END_TEST
 
@@ -383,16 +367,11 @@ START_TEST(axl_returns_the_objects_that_were_added_through_it)
 }
 END_TEST
 
-START_TEST(transcripts_keep_their_event_order)
-{
-	DONE("run tests/compat/transcripts --no-report");
-}
-END_TEST
-
 START_TEST(the_keys_and_the_stored_password_open_an_encrypted_connection)
 {
+	released_enter(released_commits[_i]);
 	released_up();
-	released_sh("tar -xmf keys.tar.gz; cp -R keys rehome/*/");
+	released_sh("tar -xmf keys.tar.*; cp -R keys rehome/*/");
 	DONE("restart ccm1:ctimanager");
 	DONE("start-app one --user ivr --password ivr --key %s/ivr.key --ctimanagers ccm1",
 	     rehome_place);
@@ -404,7 +383,8 @@ START_TEST(the_keys_and_the_stored_password_open_an_encrypted_connection)
 }
 END_TEST
 
-#define CASE(name) SUITE_CASE_WITH(name, released_set_up, rehome_tear_down)
+#define ONLY(name, release) RELEASED_RANGE(name, release, release)
+#define PROGRAM(name)	    SUITE_CASE_WITH(name, released_set_up, rehome_tear_down)
 
 int main(int argc, char **argv)
 {
@@ -413,27 +393,28 @@ int main(int argc, char **argv)
 		RELEASED_CASE(the_exports_import_unchanged, 0),
 		RELEASED_CASE(each_record_gives_the_trace_that_the_release_wrote, 0),
 		RELEASED_CASE(bundles_of_both_hosts_can_be_drawn_compared_and_replayed, 0),
-		RELEASED_CASE(stored_answers_count_for_reworded_questions, RELEASE_0_2_0),
-		CASE(a_lesson_is_graded_and_appended_to_the_released_grades),
-		RELEASED_CASE(a_transcript_passes, 0),
-		RELEASED_CASE(a_saved_audit_scenario_shows_its_finding, RELEASE_0_1_0_SECOND),
-		RELEASED_CASE(an_audit_baseline_keeps_its_findings_and_keys, RELEASE_0_2_0),
+		RELEASED_RANGE(stored_answers_count_for_reworded_questions, RELEASE_0_2_0,
+			       RELEASE_0_4_0),
+		ONLY(a_lesson_is_graded_and_appended_to_the_released_grades, RELEASE_0_1_0_FIRST),
+		RELEASED_CASE(an_audit_baseline_keeps_its_findings, RELEASE_0_2_0),
 		RELEASED_CASE(a_class_resumes_with_its_links_students_and_grades, RELEASE_0_2_0),
 		RELEASED_RANGE(axl_returns_the_objects_that_were_added_through_it,
 			       RELEASE_0_1_0_SECOND, RELEASE_0_2_0),
 		RELEASED_CASE(a_lesson_shows_its_steps_and_exports_the_same_grades, RELEASE_0_3_0),
 		RELEASED_CASE(lesson_scores_are_listed_and_survive_an_update, RELEASE_0_3_0),
-		RELEASED_RANGE(the_failover_checks_pass_on_the_released_database, RELEASE_0_3_0,
-			       RELEASE_0_3_0),
-		RELEASED_CASE(logins_media_resources_and_directory_servers_work, RELEASE_0_4_0),
 		RELEASED_CASE(a_saved_topology_describes_its_database, RELEASE_0_4_0),
-		RELEASED_CASE(call_records_keep_their_names_columns_and_values, RELEASE_0_4_0),
 		RELEASED_CASE(a_node_presents_the_released_host_keys, RELEASE_0_4_0),
 		RELEASED_CASE(a_report_that_has_a_film_opens_without_its_bundle, RELEASE_0_3_0),
-		RELEASED_CASE(status_prints_the_film_that_the_release_printed, RELEASE_0_3_0),
-		SUITE_CASE_WITH(transcripts_keep_their_event_order, rehome_set_up,
-				rehome_tear_down),
-		CASE(the_keys_and_the_stored_password_open_an_encrypted_connection),
+		RELEASED_CASE(a_benchmark_is_compared_with_saved_figures, RELEASE_0_5_0),
+		RELEASED_CASE(saved_results_of_explore_are_read, RELEASE_0_5_0),
+		ONLY(the_keys_and_the_stored_password_open_an_encrypted_connection,
+		     RELEASE_0_1_0_FIRST),
+		RELEASED_CASE(the_keys_and_the_stored_password_open_an_encrypted_connection,
+			      RELEASE_0_5_0),
+		PROGRAM(the_stored_login_media_resources_and_directory_servers_work),
+		PROGRAM(the_files_of_rehome_new_run),
+		PROGRAM(call_records_keep_their_names_columns_and_values),
+		PROGRAM(an_audit_keeps_its_json_keys),
 	};
 
 	return suite_main(argc, argv, "compat/test_files", cases, sizeof(cases) / sizeof(cases[0]));

@@ -1,4 +1,5 @@
-/* Every number that a release sent or stored has the same meaning in this build.
+/* Every number that a release sent or stored has the same meaning in this build. The list of the last
+ * release includes those of the earlier ones.
  * `test_numbers --print` writes this build's list, which is how a release's numbers.txt is made. */
 #include <stdio.h>
 #include <stdlib.h>
@@ -168,7 +169,7 @@ START_TEST(released_numbers_keep_their_meaning)
 	size_t size, n = 0;
 	FILE *out = open_memstream(&now, &size);
 
-	snprintf(path, sizeof(path), "tests/compat/%s/numbers.txt", released_commits[_i]);
+	snprintf(path, sizeof(path), "tests/compat/%s/numbers.txt", released_commits[RELEASE_LAST]);
 	released = fopen(path, "re");
 	ck_assert_ptr_nonnull(released);
 	fputc('\n', out);
@@ -201,7 +202,7 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		SUITE_LOOP(released_numbers_keep_their_meaning, 0, RELEASES),
+		SUITE_CASE(released_numbers_keep_their_meaning),
 		SUITE_CASE(no_number_is_used_twice),
 	};
 

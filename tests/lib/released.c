@@ -7,8 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
-const char *const released_commits[RELEASES] = { "68d249a", "8c779bb5", "1d5cae2a", "7db930c9",
-						 "d26bb8d2" };
+const char *const released_commits[RELEASES] = { "68d249a",  "8c779bb5", "1d5cae2a",
+						 "7db930c9", "d26bb8d2", "fdede43e" };
 
 void released_sh(const char *format, ...)
 {
@@ -39,7 +39,7 @@ void released_enter(const char *release)
 void released_set_up(void)
 {
 	rehome_set_up();
-	released_enter(released_commits[0]);
+	released_enter(released_commits[RELEASE_LAST]);
 }
 
 unsigned released_up(void)

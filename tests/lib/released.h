@@ -11,7 +11,9 @@ enum {
 	RELEASE_0_2_0,
 	RELEASE_0_3_0,
 	RELEASE_0_4_0,
-	RELEASES
+	RELEASE_0_5_0,
+	RELEASES,
+	RELEASE_LAST = RELEASES - 1
 };
 
 /* The folders of tests/compat, oldest first. */
@@ -24,12 +26,12 @@ extern const char *const released_commits[RELEASES];
 		.loop_from = (first), .loop_to = (last) + 1                                        \
 	}
 /* The same, up to the latest release. */
-#define RELEASED_CASE(t, first) RELEASED_RANGE(t, first, RELEASES - 1)
+#define RELEASED_CASE(t, first) RELEASED_RANGE(t, first, RELEASE_LAST)
 
 /* After rehome_set_up(): copies a release's files into the test's directory and makes that the
  * working directory. Archives stay packed. $SOURCE becomes the root of the source tree. */
 void released_enter(const char *release);
-/* rehome_set_up(), then released_enter() of the first release. */
+/* rehome_set_up(), then released_enter() of the last release. */
 void released_set_up(void);
 /* Starts a cluster on the released database. Returns c of its addresses, 127.c.0.n. */
 unsigned released_up(void);

@@ -141,9 +141,8 @@ static int case_share(const char *name)
 /* Sweeps are the long loops of the virtual-time cluster tests, and all loops of these programs. */
 static bool is_sweep(const char *name, const struct suite_case *c)
 {
-	static const char *const costly[] = { "compat/test_clients", "compat/test_commands",
-					      "compat/test_files", "interop/test_axl_map",
-					      "unit/test_db_upgrade" };
+	static const char *const costly[] = { "compat/test_commands", "compat/test_files",
+					      "interop/test_axl_map", "unit/test_db_upgrade" };
 
 	for (size_t i = 0; i < sizeof(costly) / sizeof(costly[0]); i++)
 		if (!strcmp(name, costly[i]))

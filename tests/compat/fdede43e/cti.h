@@ -138,7 +138,8 @@ enum cti_event_kind {
 	CTI_PROVIDER_OUT_OF_SERVICE = 3,
 	/* The provider has ended; its handles with it. [result, text: why] */
 	CTI_PROVIDER_CLOSED = 4,
-	/* [device, device_handle; node of the CallManager; ip of a phone] */
+	/* [device, device_handle; node of the CallManager; ip of a phone; names: the lines that a
+	 * phone with Extension Mobility has now] */
 	CTI_DEVICE_IN_SERVICE = 5,
 	/* [device, device_handle, cause] */
 	CTI_DEVICE_OUT_OF_SERVICE = 6,
@@ -233,6 +234,8 @@ struct cti_device_info {
 	bool restricted;       /* opening it fails with DEVICE_RESTRICTED */
 	const struct cti_line_info *const *lines;
 	size_t lines_n;
+	const char *login_user; /* Extension Mobility; "" = nobody is logged in */
+	bool by_login;		/* the provider controls the phone only because of that login */
 };
 
 enum cti_party_kind {
@@ -529,7 +532,8 @@ CTI_API int cti_line_get_forward_info(struct cti *cti, uint64_t line_handle);
 /* Turns the message waiting lamp of any directory number that the line can call on or off. */
 CTI_API int cti_line_set_message_waiting(struct cti *cti, uint64_t line_handle,
 					 const char *destination, bool on);
-/* Ports and route points: new calls are accepted by themselves, or no longer (USR-02). */
+/* Ports and route points: a line accepts new calls by itself while an application that has it open wants
+ * that (USR-02). */
 CTI_API int cti_line_auto_accept_change(struct cti *cti, uint64_t line_handle, bool auto_accept);
 /* At most CTI_DATA_MAX bytes, to a phone that can (DEV-12). For an extended provider, the response
  * has the phone's XML reply in data. */

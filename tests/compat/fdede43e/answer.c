@@ -33,6 +33,7 @@ int main(int argc, char **argv)
 	struct cti_app app = { .on_provider_open_completed = on_open,
 			       .on_response = on_response,
 			       .on_new_call = on_new_call,
+			       .on_existing_call = on_new_call, /* after a failover */
 			       .on_open_logical_channel = on_open_logical_channel };
 
 	return cti_main(&app, argc, argv);
