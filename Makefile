@@ -13,7 +13,7 @@ OPT     ?= -O2 -g1
 PREFIX  ?= /usr/local
 LIBDIR  ?= $(PREFIX)/lib
 DESTDIR ?=
-VERSION := 0.5.0
+VERSION := 0.6.0
 # Of libcti; changes when programs must be built again.
 SOVERSION := 0
 OBJCOPY ?= objcopy

@@ -29,7 +29,7 @@
     <dependency>
       <groupId>rehome</groupId>
       <artifactId>jtapi</artifactId>
-      <version>0.5.0</version>
+      <version>0.6.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
