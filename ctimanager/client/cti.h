@@ -426,7 +426,7 @@ struct cti_provider {
  * CTIManager counts as lost when its connection ends, or when nothing came from it for 2 1/4 of the
  * heartbeat intervals that it granted; CTIManager itself waits two intervals for the application
  * (APF-02). */
-CTI_API int cti_provider_open(struct cti *cti, const struct cti_provider *how, int *provider);
+static inline int cti_provider_open(struct cti *cti, const struct cti_provider *how, int *provider);
 /* Closes all that it has open. CTI_PROVIDER_CLOSED follows the answer. */
 CTI_API int cti_provider_close(struct cti *cti, int provider);
 /* The answer says what the user may now. [capabilities] */
@@ -457,13 +457,13 @@ struct cti_media {
 					    u-law */
 };
 /* media NULL: to watch and control. Answers to several are told apart by seq. */
-CTI_API int cti_device_open(struct cti *cti, int provider, const char *device,
-			    const struct cti_media *media);
+static inline int cti_device_open(struct cti *cti, int provider, const char *device,
+				  const struct cti_media *media);
 /* Replaces the registration of an open device; NULL or CTI_WATCH unregisters it, which releases the
  * calls whose media the application terminates. Handles stay valid, a refusal changes nothing, and
  * after a failover the device is reopened with its current registration. */
-CTI_API int cti_device_register(struct cti *cti, uint64_t device_handle,
-				const struct cti_media *media);
+static inline int cti_device_register(struct cti *cti, uint64_t device_handle,
+				      const struct cti_media *media);
 /* It may be opened anew once that is answered; so may a line. */
 CTI_API int cti_device_close(struct cti *cti, uint64_t device_handle);
 /* A line of an open device. Its existing calls follow the answer, then CTI_EXISTING_CALL_COMPLETED.
@@ -567,7 +567,7 @@ CTI_API const char *cti_out_of_service_cause_name(int cause);
 /* A loop of its own: parses the command line (--help tells it), opens the provider that it names
  * with --user, and runs until cti_end() or a signal to stop. Says once on standard error when no
  * CTIManager answers. Returns the exit status. */
-CTI_API int cti_main(const struct cti_app *app, int argc, char **argv);
+static inline int cti_main(const struct cti_app *app, int argc, char **argv);
 
 /* In a loop of the application's own. */
 struct cti_options {
@@ -579,8 +579,8 @@ struct cti_options {
 	int speed;     /* of the cluster's scaled timers; 0 = 1 */
 };
 /* app is borrowed until cti_close(). options may be NULL. NULL: one sentence in why. */
-CTI_API struct cti *cti_open(const struct cti_app *app, const struct cti_options *options,
-			     char *why, size_t why_size);
+static inline struct cti *cti_open(const struct cti_app *app, const struct cti_options *options,
+				   char *why, size_t why_size);
 /* Lets go of everything at once: the CTIManagers see their connections end. *cti is NULL
  * afterwards; if it is already, nothing happens. Not in callbacks: there cti_end() is the way. */
 CTI_API void cti_close(struct cti **cti);
@@ -593,8 +593,7 @@ CTI_API bool cti_dispatch(struct cti *cti);
 /* Later releases may append members to any struct above, so initialize structs with = { ... } or
  * memset(). The library is told how large the caller's structs are and takes members beyond that
  * size as zero. C and C++ callers need not do anything: the inline definitions below pass the sizes.
- * Bindings in other languages call the _sized functions. The exported functions without the suffix
- * read only the members of the first release. */
+ * Bindings in other languages call the _sized functions. */
 CTI_API int cti_provider_open_sized(struct cti *cti, const struct cti_provider *how,
 				    size_t how_size, int *provider);
 CTI_API int cti_device_open_sized(struct cti *cti, int provider, const char *device,
@@ -606,37 +605,34 @@ CTI_API struct cti *cti_open_sized(const struct cti_app *app, size_t app_size,
 				   const struct cti_options *options, size_t options_size,
 				   char *why, size_t why_size);
 
-#ifndef CTI_NO_INLINE
-#define CTI_INLINE extern __inline__ __attribute__((__gnu_inline__, __always_inline__))
-
-CTI_INLINE int cti_provider_open(struct cti *cti_, const struct cti_provider *how_, int *provider_)
+static inline int cti_provider_open(struct cti *cti_, const struct cti_provider *how_,
+				    int *provider_)
 {
 	return cti_provider_open_sized(cti_, how_, sizeof(*how_), provider_);
 }
 
-CTI_INLINE int cti_device_open(struct cti *cti_, int provider_, const char *device_,
-			       const struct cti_media *media_)
+static inline int cti_device_open(struct cti *cti_, int provider_, const char *device_,
+				  const struct cti_media *media_)
 {
 	return cti_device_open_sized(cti_, provider_, device_, media_, sizeof(*media_));
 }
 
-CTI_INLINE int cti_device_register(struct cti *cti_, uint64_t device_handle_,
-				   const struct cti_media *media_)
+static inline int cti_device_register(struct cti *cti_, uint64_t device_handle_,
+				      const struct cti_media *media_)
 {
 	return cti_device_register_sized(cti_, device_handle_, media_, sizeof(*media_));
 }
 
-CTI_INLINE int cti_main(const struct cti_app *app_, int argc_, char **argv_)
+static inline int cti_main(const struct cti_app *app_, int argc_, char **argv_)
 {
 	return cti_main_sized(app_, sizeof(*app_), argc_, argv_);
 }
 
-CTI_INLINE struct cti *cti_open(const struct cti_app *app_, const struct cti_options *options_,
-				char *why_, size_t why_size_)
+static inline struct cti *cti_open(const struct cti_app *app_, const struct cti_options *options_,
+				   char *why_, size_t why_size_)
 {
 	return cti_open_sized(app_, sizeof(*app_), options_, sizeof(*options_), why_, why_size_);
 }
-#endif
 
 #ifdef __cplusplus
 }
