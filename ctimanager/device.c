@@ -248,7 +248,6 @@ struct opener *ctim_device_add_opener(struct device *d, struct sdl_pid handler,
 	o->extended = request->extended;
 	o->tapi = request->extended && request->kind == PROVIDER_KIND__TAPI;
 	o->remote_calls = request->remote_calls;
-	o->combined = request->combined;
 	if (request->name)
 		o->spelling = checked_strdup(request->open->device);
 	ctim_opener_set_request(o, request);

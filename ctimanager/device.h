@@ -88,7 +88,6 @@ struct opener {
 	bool extended;		/* its provider has asked for extended events */
 	bool tapi;		/* and is of type TAPI */
 	bool remote_calls;	/* it has asked for RemoteCall */
-	bool combined;		/* it understands DeviceServiceChanged */
 	uint8_t registration;	/* MediaRegistration */
 	uint8_t *request;	/* its CtiHandlerDeviceOpen with the current registration, packed */
 	struct change *changes; /* oldest first; only the first is in progress */

@@ -75,7 +75,7 @@ bool ctim_device_tell_combined(struct sdl_process *self, const struct opener *o,
 	uint64_t handles[COMBINED_LINES_MAX];
 	char *dns[COMBINED_LINES_MAX];
 
-	if (!d->backlog || !o->combined || d->mobility || d->calls || !has_few_lines(d))
+	if (!d->backlog || d->mobility || d->calls || !has_few_lines(d))
 		return false;
 	e.device_handle = o->handle;
 	e.device = o->spelling ? o->spelling : d->name;

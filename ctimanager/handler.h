@@ -53,7 +53,6 @@ struct handler_control {
 #define FILTER_KEYS	2
 #define FILTER_EXTENDED 4
 #define FILTER_REMOTE	8
-#define FILTER_COMBINED 64
 
 struct cti_handler {
 	struct sdl_pid app;
@@ -77,7 +76,6 @@ struct cti_handler {
 	bool monitors;	   /* ParkMonitor tells of park numbers */
 	bool extended;	   /* FILTER_EXTENDED was set at login */
 	bool remote_calls; /* likewise FILTER_REMOTE */
-	bool combined;	   /* likewise FILTER_COMBINED */
 	uint8_t mtp;	   /* enum mtp_use */
 	int64_t heard_ns;  /* when the last message came */
 	unsigned silent;   /* intervals since then, as far as it was there to listen */

@@ -120,7 +120,6 @@ int ctim_handler_on_provider_open(struct sdl_process *self, const struct sdl_sig
 	h->filter = req->filter & (FILTER_PARK | FILTER_KEYS);
 	h->extended = (req->filter & FILTER_EXTENDED) != 0;
 	h->remote_calls = (req->filter & FILTER_REMOTE) != 0;
-	h->combined = (req->filter & FILTER_COMBINED) != 0;
 	h->mtp = (req->filter & MTP_FILTER_BITS) >> MTP_FILTER_SHIFT;
 	h->kind = req->has_kind ? req->kind : PROVIDER_KIND__JTAPI;
 	h->heartbeat_s = clamp_heartbeat(self, req);

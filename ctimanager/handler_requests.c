@@ -7,7 +7,6 @@
 
 #include "common/base/cause.h"
 #include "common/base/cti_error.h"
-#include "common/base/e164.h"
 #include "common/msg/cti_relay.h"
 #include "ctimanager/alarm.h"
 #include "ctimanager/device.h"
@@ -169,7 +168,6 @@ int ctim_handler_on_device_open(struct sdl_process *self, const struct sdl_signa
 	open.kind = h->kind;
 	open.has_extended = open.extended = h->extended;
 	open.has_remote_calls = open.remote_calls = h->remote_calls;
-	open.has_combined = open.combined = h->combined;
 	open.has_mtp = h->mtp != 0;
 	open.mtp = h->mtp;
 	sdl_send(self, sdl_local(self, CTIM_CTI_MANAGER), SIG_CtiHandlerDeviceOpen, &open);
@@ -227,7 +225,6 @@ int ctim_handler_on_line_open(struct sdl_process *self, const struct sdl_signal 
 	struct cti_handler *h = sdl_data(self);
 	const LineOpen *req = sig->msg;
 	CtiHandlerLineOpen open = CTI_HANDLER_LINE_OPEN__INIT;
-	LineOpen plain = *req;
 	struct ctim_provider_device *d = ctim_provider_device(&h->provider, req->device_handle);
 	struct ctim_provider_line *l;
 
@@ -240,8 +237,7 @@ int ctim_handler_on_line_open(struct sdl_process *self, const struct sdl_signal 
 		return ctim_handler_refuse(self, req->seq, CTIERR_UNDEFINED_LINE);
 	l = ctim_provider_add_line(&h->provider, sdl_self(self).node, d);
 	ctim_provider_add_pending(&h->provider, req->seq, REQUEST_LINE_OPEN, d, l);
-	plain.dn = (char *)e164_plain(req->dn); /* an older libcti sends \+ as it is given */
-	open.open = &plain;
+	open.open = (LineOpen *)req;
 	open.line_handle = l->handle;
 	sdl_send(self, d->mgr, SIG_CtiHandlerLineOpen, &open);
 	return READY;

@@ -16,7 +16,6 @@
 
 #define CTI_FILTER_EXTENDED 4u /* in ProviderOpen.filter */
 #define CTI_FILTER_REMOTE   8u
-#define CTI_FILTER_COMBINED 64u
 
 /* What sdl_context() points to in the processes of such a program. A program with more to share
  * sets config.context to a struct of its own that begins with this. */

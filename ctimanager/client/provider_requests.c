@@ -526,8 +526,8 @@ static void take_answer(struct sdl_process *self, const struct cti_pending *pend
 		cti_provider_chosen(p, pending, answer);
 	else if (pending->signal == SIG_ProviderChangeEventFilter && ok)
 		p->filter =
-			pending->filter | (p->filter & (CTI_FILTER_EXTENDED | CTI_FILTER_REMOTE |
-							CTI_FILTER_COMBINED | MTP_FILTER_BITS));
+			pending->filter |
+			(p->filter & (CTI_FILTER_EXTENDED | CTI_FILTER_REMOTE | MTP_FILTER_BITS));
 	else if (pending->signal == SIG_LineAutoAcceptChange && line && ok)
 		line->auto_accept = pending->auto_accept; /* also where it is reopened */
 }

@@ -141,7 +141,7 @@ int cti_provider_open_sized(struct cti *cti, const struct cti_provider *how, siz
 	m.key = (char *)how->key;
 	m.filter = filter_of(how->park_monitoring, how->key_material) |
 		   (how->extended ? CTI_FILTER_EXTENDED : 0) |
-		   (cti->remote_calls ? CTI_FILTER_REMOTE : 0) | CTI_FILTER_COMBINED |
+		   (cti->remote_calls ? CTI_FILTER_REMOTE : 0) |
 		   mtp_use_of(cti) << MTP_FILTER_SHIFT;
 	result = ask(cti, m.provider, m.seq, SIG_ClientProviderOpen, &m);
 	if (result > 0) {

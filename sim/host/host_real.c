@@ -205,8 +205,8 @@ static int create_key(void *dir, const char *user)
 	return 0;
 }
 
-/* Scripts and an older libcti read key files without creating them, so users who can log in to a
- * CTIManager get theirs now. */
+/* Scripts read key files without creating them, so users who can log in to a CTIManager get theirs
+ * now. */
 static int defer_keys(const struct sim_host_options *o, char *dir, struct sim_error *err)
 {
 	const struct sim_topology *t = o->topology;

@@ -135,8 +135,8 @@ static bool has_lines(const void *msg, void *arg)
 	return ((const CtiDeviceOpenDeviceReq *)msg)->n_line == 1;
 }
 
-/* This CallManager ignores the lines of a request, and this application sets no filter bit. */
-START_TEST(a_backlog_uses_separate_signals_for_peers_that_need_them)
+/* This CallManager ignores the lines of a request. */
+START_TEST(a_backlog_opens_lines_separately_if_the_callmanager_has_not)
 {
 	post_open(0);
 	ck_assert(app_told(0, "DeviceInService CTIP_M0 1\n"));
@@ -164,7 +164,7 @@ int main(int argc, char **argv)
 				cti_fixture_down),
 		SUITE_CASE_WITH(a_loss_is_reported_in_batches_and_once_to_each_device, up,
 				cti_fixture_down),
-		SUITE_CASE_WITH(a_backlog_uses_separate_signals_for_peers_that_need_them, up,
+		SUITE_CASE_WITH(a_backlog_opens_lines_separately_if_the_callmanager_has_not, up,
 				cti_fixture_down),
 	};
 

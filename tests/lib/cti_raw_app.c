@@ -108,10 +108,10 @@ static int app_on_user_changed(struct sdl_process *self, const struct sdl_signal
 	return RUNNING;
 }
 
-static void note_service(struct sdl_process *self, const struct sdl_signal *sig, const char *what,
-			 uint32_t node, OutOfServiceCause cause, uint32_t reason)
+static void note_service(struct sdl_process *self, uint16_t signal, const char *what, uint32_t node,
+			 OutOfServiceCause cause, uint32_t reason)
 {
-	note(self, "%s %s", signal_def(sig->number)->name, what);
+	note(self, "%s %s", signal_def(signal)->name, what);
 	if (node)
 		note(self, " %u", node);
 	if (cause)
@@ -125,7 +125,7 @@ static int app_on_device(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	const DeviceEvent *e = sig->msg;
 
-	note_service(self, sig, e->device, e->node, e->cause, e->reason);
+	note_service(self, sig->number, e->device, e->node, e->cause, e->reason);
 	return RUNNING;
 }
 
@@ -133,7 +133,26 @@ static int app_on_line(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	const LineEvent *e = sig->msg;
 
-	note_service(self, sig, e->dn, e->node, e->cause, e->reason);
+	note_service(self, sig->number, e->dn, e->node, e->cause, e->reason);
+	return RUNNING;
+}
+
+/* Notes the separate events that libcti makes of it. */
+static int app_on_service_changed(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	const DeviceServiceChanged *e = sig->msg;
+
+	if (e->has_cause) {
+		for (size_t i = 0; i < e->n_dn; i++)
+			note_service(self, SIG_LineOutOfService, e->dn[i], 0, e->cause, 0);
+		note_service(self, SIG_DeviceOutOfService, e->device, 0, e->cause, 0);
+		return RUNNING;
+	}
+	note_service(self, SIG_DeviceInService, e->device, e->node, e->cause, 0);
+	for (size_t i = 0; i < e->n_dn; i++) {
+		note_service(self, SIG_LineInService, e->dn[i], e->node, e->cause, 0);
+		note(self, "ExistingCallCompleted %s\n", e->dn[i]);
+	}
 	return RUNNING;
 }
 
@@ -212,6 +231,7 @@ static const struct sdl_row app_rows[] = {
 	ROW(DeviceInService, app_on_device),
 	ROW(DeviceOutOfService, app_on_device),
 	ROW(DeviceClosed, app_on_device),
+	ROW(DeviceServiceChanged, app_on_service_changed),
 	ROW(LineInService, app_on_line),
 	ROW(LineOutOfService, app_on_line),
 	ROW(LineClosed, app_on_line),
