@@ -1,6 +1,5 @@
 /* CTIStationD: what applications ask of a port or route point, and the media of its calls. */
 #include "callmanager/cti/cti_station_d.h"
-#include "callmanager/route/media_plan.h"
 
 #include <string.h>
 
@@ -21,10 +20,7 @@ static void listen_there(struct sdl_process *self, struct cm_station_call *call,
 	res.has_mtp = r->mtp != 0;
 	res.mtp = r->mtp;
 	res.codecs = (uint32_t *)r->codec;
-	/* Without outside devices the signal stays as released, so that old records replay. */
-	if (r->codec_n > 1 &&
-	    (!sdl_pid_none(cm_context(self)->sip_handler) || cm_media_configured(self)))
-		res.n_codecs = r->codec_n;
+	res.n_codecs = r->codec_n;
 	cm_station_opened(self, &d->station, call, &res);
 }
 
