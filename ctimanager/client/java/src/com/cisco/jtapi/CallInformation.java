@@ -188,12 +188,12 @@ abstract class CallInformation extends CallObject implements CallBase {
 
     @Override
     public boolean getCurrentCallingDisplayNamePI() {
-        return Party.presented(parties.currentCalling.name);
+        return parties.currentCalling.namePresented();
     }
 
     @Override
     public boolean getCurrentCalledDisplayNamePI() {
-        return Party.presented(parties.currentCalled.name);
+        return parties.currentCalled.namePresented();
     }
 
     @Override

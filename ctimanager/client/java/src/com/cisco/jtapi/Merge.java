@@ -132,8 +132,10 @@ final class Merge {
         Call other = merged.isEmpty() ? null : merged.get(0);
         TerminalConnection[] all = orNull(controllers(finalCall));
         return new CallEv[] {
-            new CiscoTransferStartEvImpl(subject, context, other, controller, all, terminalName()),
-            new CiscoTransferEndEvImpl(subject, context, other, controller, all, success),
+            new CiscoTransferStartEvImpl(subject, context, other, controller, all, terminalName(),
+                    finalCall),
+            new CiscoTransferEndEvImpl(subject, context, other, controller, all, success,
+                    finalCall),
         };
     }
 

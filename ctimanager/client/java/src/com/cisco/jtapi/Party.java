@@ -1,7 +1,6 @@
 package com.cisco.jtapi;
 
 import com.cisco.jtapi.extensions.CiscoPartyInfo;
-import javax.telephony.Address;
 
 /** A party as a call event names it. */
 final class Party {
@@ -20,15 +19,16 @@ final class Party {
     }
 
     /** The cluster replaces a withheld number or name with these words. */
-    static boolean presented(Address address) {
+    static boolean presented(AddressImpl address) {
         return address == null || !address.getName().equals("anonymous");
     }
 
-    static boolean presented(String name) {
+    boolean namePresented() {
         return !"Anonymous".equals(name);
     }
 
     CiscoPartyInfo info() {
-        return this == NONE ? null : new CiscoPartyInfoImpl(address, name);
+        return this == NONE ? null
+                : new CiscoPartyInfoImpl(address, name, presented(address), namePresented());
     }
 }
