@@ -7,7 +7,6 @@ import re
 import shlex
 import socket
 import subprocess
-from contextlib import suppress
 from pathlib import Path
 from typing import Any, Literal, Mapping, Sequence, Union, cast
 
@@ -62,8 +61,11 @@ class Cluster:
                               realistic=realistic) if variable("REHOME_RELAY") else None
         if self._remote:
             self.name, self.directory = self._remote.name, self._remote.directory
-            with suppress(CommandError):  # the cluster may be of an older release
+            try:
                 self._earlier_faults = self._effects()["next"]
+            except BaseException:
+                self.close()
+                raise
             return
         self._environment = dict(os.environ)
         up = command_line("up", topology or (None if database else "three-nodes"),
@@ -152,8 +154,6 @@ class Cluster:
                  "sent": sent, "sent_calling": sent_calling}
         state = check(self, name, {"check": "talk", "wanted": wanted, "story": True, **route},
                       timeout, answer)
-        if any(route.values()) and "story" not in state:
-            raise CommandError("the cluster is of an older release, which cannot check a route")
         return Conversation(self, name, state)
 
     def expect_failover(self, application: Provider | Program | str, device: str, node: str,

@@ -19,13 +19,13 @@ class Conversation:
 
     def __init__(self, cluster: Cluster, caller: str, state: dict[str, Any]) -> None:
         self._cluster, self._caller, self._state = cluster, caller, state
-        self._story = state.pop("story", None)
+        self._story = state.pop("story")
 
     @property
     def story(self) -> Story:
         """Where the call went, as of the moment when `talk()` returned."""
         if not self._story:
-            raise CommandError("the cluster is of an older release, which reports no route")
+            raise CommandError("the cluster has no story of this call")
         return Story(self._story)
 
     def __repr__(self) -> str:

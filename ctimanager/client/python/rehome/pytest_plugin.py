@@ -91,7 +91,7 @@ def _review(started: Cluster, report: pytest.TestReport, item: pytest.Item) -> N
     challenge = item.config.pluginmanager.get_plugin("rehome-challenge")
     try:
         lines = current.review(started, bool(challenge) and not started._remote)
-    except (Error, OSError) as error:  # the cluster is closed, or of an older release
+    except (Error, OSError) as error:  # the test may have closed its cluster
         lines = [{"message": f"this test cannot be challenged: {error}"}] if challenge else []
     if challenge and started._remote:
         lines.append({"message": "a test on a remote cluster cannot be challenged"})

@@ -130,12 +130,8 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
             throws IOException, InterruptedException {
         String route = "{\"story\":true,\"gateway\":" + (gateway == null ? null : quote(gateway))
                 + ",\"sent\":" + (sent == null ? null : quote(sent)) + ",";
-        Conversation call = new Conversation(
+        return new Conversation(
                 caller, check(caller, route + request("talk", callee, "", TIMEOUT).substring(1)));
-        if (gateway != null || sent != null) {
-            call.story(); // fails if the cluster has ignored the route
-        }
-        return call;
     }
 
     /** Returns a simulated phone by number or device name. */
@@ -214,7 +210,7 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         /** Returns where the call went, as of the moment when talk returned. */
         public Results.Story story() throws IOException {
             if (story == null) {
-                throw new IOException("the cluster is of an older release, which reports no route");
+                throw new IOException("the cluster has no story of this call");
             }
             return new Results.Story(story);
         }
@@ -365,7 +361,8 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
                 if (context.getExecutionException().isPresent()) {
                     report(context, context.getExecutionException().get());
                 } else {
-                    notes = askForReview();
+                    notes = run("status",
+                            "--review=" + review.request(earlierFaults, relay != null));
                 }
             }
         } finally {
@@ -375,17 +372,6 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         }
         if (notes != null) {
             first.finish(notes, remote);
-        }
-    }
-
-    private String askForReview() throws IOException, InterruptedException {
-        try {
-            return run("status", "--review=" + review.request(earlierFaults, relay != null));
-        } catch (IOException e) {
-            if (relay == null) {
-                throw e;
-            }
-            return ""; // the remote cluster is of an older release
         }
     }
 
