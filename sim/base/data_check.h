@@ -28,8 +28,6 @@ size_t data_list_length(struct sim_data *d, const char *what);
 const char *data_take_spelling(lua_State *L, const char *key, size_t *n);
 
 /* ---- for sim_data_read --------------------------------------------------------------- */
-#define DATA_AGAIN 1 /* a result: the file will be run again, so its findings are dropped */
-
 struct data_check;
 /* Borrows the code, which is valid Lua. Pushes its environment, and the argument for *rewritten. That
  * is the code to run instead, or NULL. */

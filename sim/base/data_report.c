@@ -92,13 +92,13 @@ int data_check_end(struct data_check **check, int result)
 	int fatal = 0;
 
 	for (int i = 0; i < c->scan.items_n && fatal < (c->d->collect ? ERRORS_MAX : 1); i++)
-		if (result != DATA_AGAIN && c->findings[i].level >= (result ? DOUBT : ERROR)) {
+		if (c->findings[i].level >= (result ? DOUBT : ERROR)) {
 			report(c, i, true);
 			fatal++;
 		}
 	if (fatal)
 		result = -1;
-	else if (result != DATA_AGAIN)
+	else
 		report_warnings(c, result == 0);
 	for (int i = 0; i < c->scan.items_n; i++)
 		free(c->findings[i].text);

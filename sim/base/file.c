@@ -98,7 +98,6 @@ struct reading {
 	struct sim_data *d;
 	void (*read)(struct sim_data *d, void *arg);
 	void *arg;
-	bool library; /* it is open */
 };
 
 static int read_table(lua_State *L)
@@ -153,8 +152,6 @@ static int run(struct reading *r, const char *code, const char *rewritten)
 	lua_sethook(d->L, too_long, LUA_MASKCOUNT, INSTRUCTIONS_MAX);
 	if (lua_pcall(d->L, rewritten != NULL, LUA_MULTRET, 0) != LUA_OK) {
 		failed(d);
-		if (d->library && !r->library && strstr(d->err->text, "attempt to"))
-			return DATA_AGAIN;
 		data_explain(d, code, true);
 		return -1;
 	}
@@ -179,9 +176,9 @@ static int run(struct reading *r, const char *code, const char *rewritten)
 	return -1;
 }
 
-static int attempt(struct reading *r)
+int sim_data_read(struct sim_data *d, void (*read)(struct sim_data *d, void *arg), void *arg)
 {
-	struct sim_data *d = r->d;
+	struct reading reading = { d, read, arg };
 	char *code = sim_blank_normalized(d->text, SIM_SYNTAX_LUA);
 	int result;
 
@@ -191,13 +188,13 @@ static int attempt(struct reading *r)
 	d->L = lua_newstate(allocate, d);
 	if (!d->L)
 		abort();
-	if (r->library)
+	if (d->library)
 		open_library(d->L);
 	if (compile(d, code)) {
 		const char *rewritten;
 		struct data_check *check = data_check_begin(d, code, &rewritten);
 
-		result = data_check_end(&check, run(r, code, rewritten));
+		result = data_check_end(&check, run(&reading, code, rewritten));
 	} else {
 		result = failed(d);
 		data_explain(d, code, false);
@@ -206,15 +203,6 @@ static int attempt(struct reading *r)
 	lua_close(d->L);
 	d->L = NULL;
 	return result;
-}
-
-/* A file that runs without the library is read without it, so that `type or "x"` and the like keep
- * the meaning that they had in releases without one. */
-int sim_data_read(struct sim_data *d, void (*read)(struct sim_data *d, void *arg), void *arg)
-{
-	const int result = attempt(&(struct reading){ d, read, arg, false });
-
-	return result == DATA_AGAIN ? attempt(&(struct reading){ d, read, arg, true }) : result;
 }
 
 char *sim_data_file(const char *path, const char *what, struct sim_error *err)

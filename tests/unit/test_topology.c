@@ -248,10 +248,10 @@ START_TEST(a_topology_can_use_the_pure_functions_of_lua)
 }
 END_TEST
 
-START_TEST(the_library_takes_no_name_from_a_topology)
+START_TEST(the_library_is_always_defined_and_a_topology_can_reuse_its_names)
 {
-	computes("s = type or 'undefined'", "undefined");
-	computes("pairs = pairs or {} pairs[1] = 'own' s = pairs[1]", "own");
+	computes("s = type and 'defined' or 'undefined'", "defined");
+	computes("pairs = {} pairs[1] = 'own' s = pairs[1]", "own");
 	computes("function type() return 'own' end s = type():upper()", "OWN");
 	computes("local string = tostring(1) s = ({ x = string }).x", "1");
 	says("return { " CLUSTER "phones = { { 'A', dn = '1', partition = table } } }",
@@ -418,7 +418,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(a_group_of_four_is_refused),
 		SUITE_CASE(a_topology_is_data_and_runs_nothing),
 		SUITE_CASE(a_topology_can_use_the_pure_functions_of_lua),
-		SUITE_CASE(the_library_takes_no_name_from_a_topology),
+		SUITE_CASE(the_library_is_always_defined_and_a_topology_can_reuse_its_names),
 		SUITE_CASE(an_unavailable_function_gets_the_available_ones),
 		SUITE_CASE(the_library_cannot_exceed_the_limits),
 		SUITE_CASE(an_unknown_field_gets_the_nearest_name),
