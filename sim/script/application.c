@@ -17,7 +17,6 @@
 #include "sim/script/fiber.h"
 #include "sim/script/files.h"
 #include "sim/script/loops.h"
-#include "sim/script/matcher.h"
 #include "sim/script/names.h"
 #include "sim/script/refusal.h"
 #include "sim/topology/site.h"
@@ -61,17 +60,13 @@ const char *engine_option_text(lua_State *L, int options, const char *key)
 	return text;
 }
 
-/* Released scenarios can write these for true. Lua would also take 0 and "false" for true. */
-#define TRUE_WORDS "1, true, yes, on"
-
+/* Accepts only a boolean, because Lua would take 0 and "false" for true. */
 bool engine_option_flag(lua_State *L, int options, const char *key, bool absent)
 {
 	bool flag = absent;
 
 	if (lua_getfield(L, options, key) == LUA_TBOOLEAN)
 		flag = lua_toboolean(L, -1);
-	else if (lua_isstring(L, -1) && matcher_in_list(TRUE_WORDS, lua_tostring(L, -1), NULL))
-		flag = true;
 	else if (!lua_isnil(L, -1))
 		engine_blame(L, key, "%s must be true or false", key);
 	lua_pop(L, 1);

@@ -230,10 +230,6 @@ int engine_new_cluster(lua_State *L)
 	}
 	e->cluster_line = engine_line(L);
 	e->topology->realistic |= e->run->options.realistic;
-	/* The audit of releases before 0.3.0 assumed that a database has no SRST. With it, the scenario
-	 * of a phone that loses service would pass. */
-	if (e->on_database && e->source && strstr(e->source, "\n-- Written by rehome audit. "))
-		sim_topology_parse_sites(e->topology, "return {}", &e->err);
 	cluster_options(L, e);
 	if (e->mode == ENGINE_RUN && e->run->options.attached) {
 		borrow_host(L, e);

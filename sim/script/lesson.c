@@ -68,14 +68,11 @@ static int do_lesson(lua_State *L)
 	lesson.clause = field(L, "clause", "");
 	lesson.chapter = field(L, "chapter", "");
 	lesson.recap = field(L, "recap", "");
-	if (!lesson.title || !lesson.text || !lesson.clause)
+	if (!lesson.title || !lesson.text || !lesson.clause || !lesson.chapter || !lesson.recap)
 		engine_raise(L, SIM_USAGE,
 			     "write lesson { title = \"...\", text = \"...\" }, and optionally "
-			     "clause = \"CMF-01\" and chapter = \"...\"");
-	/* Earlier releases ignored these keys, whatever their types. */
-	if (!lesson.chapter)
-		lesson.chapter = "";
-	recap = reflow(lesson.recap ? lesson.recap : "");
+			     "clause = \"CMF-01\", chapter = \"...\" and recap = \"...\"");
+	recap = reflow(lesson.recap);
 	lesson.recap = lua_pushstring(L, recap);
 	free(recap);
 	e->run->checks = e->run->is_lesson = true;

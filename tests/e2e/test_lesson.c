@@ -314,6 +314,8 @@ static const struct {
 	const char *lesson, *says;
 } wrong[] = {
 	{ "lesson { title = 'x' }\n", "lesson { title =" },
+	{ "lesson { title = 'x', text = 'y', chapter = {} }\n", "chapter = \"...\"" },
+	{ "lesson { title = 'x', text = 'y', recap = true }\n", "recap = \"...\"" },
 	{ "ask('x', { 'one' })\n", "2 to 12 answers" },
 	{ "ask('x', { 'one', 'one' })\n", "'one' appears twice among the answers" },
 	{ "local q = ask('x', { 'one', 'two' })\nreveal(q, 'three', '')\n",

@@ -33,7 +33,6 @@ static const struct {
 	{ "", "", "", false },
 	{ "", "", "--realistic", true },
 	{ "", "realistic = true", "", true },
-	{ "", "realistic = 'yes', auto_restart = 1", "", true },
 	{ "realistic = true", "", "", true },
 	{ "realistic = true", "realistic = false", "--realistic", false },
 	{ "", SHORT_KEEPALIVES, "--realistic", false },
@@ -80,7 +79,8 @@ END_TEST
 START_TEST(an_option_of_the_wrong_type_is_an_input_error)
 {
 	static const char *const options[] = { "realistic = 'false'", "auto_restart = 0",
-					       "virtual = 'no'", "speed = 2000" };
+					       "virtual = 'no'",      "realistic = 'yes'",
+					       "auto_restart = 1",    "speed = 2000" };
 
 	for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++) {
 		write_scenario("", options[i]);
