@@ -164,37 +164,24 @@ static bool resolve_alias(struct sql_parser *p, struct sql_scope *s, const char 
 	return true;
 }
 
-/* Version 3 added these columns. They yield to the older ones of the same name in other tables, so
- * that a query written for version 2 does not become ambiguous. */
-static bool yields(struct sql_parser *p, const struct sql_column *c)
-{
-	const char *name = c->table ? sql_format(p, "%s.%s", c->table, c->name) : "";
-
-	return sql_listed(name, strlen(name),
-			  "typemodel.tkclass device.fkmediaresourcelist device.fkcallmanagergroup");
-}
-
 static bool resolve_column(struct sql_parser *p, struct sql_scope *s, const char *table,
 			   const char *name, struct sql_value *value)
 {
 	const struct sql_table *owner = NULL;
-	int found = 0, older = 0;
+	int found = 0;
 
 	for (const struct sql_table *t = s->tables; t; t = t->next) {
 		const struct sql_column *c = sql_find_column(t, name);
 
 		if (!c || (table && (!t->name || strcasecmp(t->name, table))))
 			continue;
-		if (!found++ || (!older && !yields(p, c))) {
+		if (!found++) {
 			owner = t;
 			value->column = c;
 		}
-		older += !yields(p, c);
 	}
 	if (!found)
 		return false;
-	if (found > 1 && older == 1 && !table && owner->name)
-		value->sql = sql_format(p, "%s.%s", sql_identifier(p, owner->name), value->sql);
 	if (found == 1 && value->column->view) {
 		const char *alias = sql_identifier(p, owner->name);
 
