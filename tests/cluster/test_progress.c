@@ -83,7 +83,6 @@ static void up(bool realistic, struct mutant_set mutants)
 	o.db = k.db;
 	ck_assert_msg(sim_host_virtual(&k.host, &o, &err) == 0, "%s", err.text);
 	k.watch = watch_new(k.host, NULL);
-	watch_be_strict(k.watch);
 	ck_assert_msg(sim_host_up(k.host, 30 * SECOND_NS, &err) == 0, "%s", err.text);
 	ck_assert_msg(sim_host_app(k.host, &app, &program, &err) == 0, "%s", err.text);
 	pass(3);

@@ -84,7 +84,6 @@ static int up(struct running *r, struct sim_error *err)
 	if (sim_host_virtual(&r->host, &o, err) < 0)
 		return -1;
 	r->watch = watch_new(r->host, r->trial->coverage);
-	watch_be_strict(r->watch);
 	if (sim_host_up(r->host, UP_NS, err) < 0)
 		return -1;
 	if (sim_host_until(r->host, all_home, r, sim_host_now(r->host) + UP_NS) != SIM_DONE)

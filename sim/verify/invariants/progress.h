@@ -1,6 +1,6 @@
 /*
  * progress.h - invariants with deadlines: if a working path exists, it is used in the time that the
- * timers allow. Only a strict watch checks them.
+ * timers allow.
  *
  * The faults in force say which programs can reach each other, and the event log says since when. A
  * deadline runs from the last fault, or from the last step that the recovery took. It consists of

@@ -312,7 +312,7 @@ static bool rests(struct sim_host *host, const struct watch *w, struct answer *a
 		    watch_stream_left(sim_host_running(host, &p[i])))
 			return no(a, WATCH_REST_MEDIA, "%s is still sending or receiving media",
 				  p[i].name);
-	if (w->strict && sim_host_now(host) < w->delayed_ns + ROUND_NS)
+	if (sim_host_now(host) < w->delayed_ns + ROUND_NS)
 		return no(a, WATCH_REST_PROGRAMS, "a link is still slow");
 	a->rule = WATCH_REST_GATEWAYS;
 	if (!watch_gateways_rest(w, a->why, sizeof(a->why)))
@@ -320,7 +320,7 @@ static bool rests(struct sim_host *host, const struct watch *w, struct answer *a
 	a->rule = WATCH_REST_RESOURCES;
 	if (!watch_resources_rest(w, a->why, sizeof(a->why)))
 		return false;
-	return !w->strict || watch_census(w, &a->rule, a->why, sizeof(a->why));
+	return watch_census(w, &a->rule, a->why, sizeof(a->why));
 }
 
 /* ---- the phase ----------------------------------------------------------------------- */
@@ -372,11 +372,9 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 	watch_look(w);
 	heal_all(host, w);
 	sim_host_repair_replicas(host);
-	if (w->strict)
-		deadline_ns += watch_copies_check(w, true);
+	deadline_ns += watch_copies_check(w, true);
 	/* A simulation does not poll for what a CallManager has written to the database. */
-	if (w->strict)
-		sim_host_poke(host);
+	sim_host_poke(host);
 	deadline_ns += outage_ns(host) + settle_outside(host, w);
 	while (!sim_host_interrupted(host)) {
 		all_hang_up(host, w, true);
@@ -403,7 +401,7 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 		if (a.rule == WATCH_REST_MEDIA || a.rule == WATCH_REST_SERVED ||
 		    a.rule == WATCH_REST_CALLS)
 			drop_streams(host);
-		if (w->strict && a.rule == WATCH_REST_CALLS &&
+		if (a.rule == WATCH_REST_CALLS &&
 		    sim_host_now(host) > began_ns + (deadline_ns - began_ns) / 2) {
 			all_answer(host);
 			if (!killed)
@@ -422,8 +420,6 @@ int rest_check(struct sim_host *host, bool prove, bool why, fresh_change *change
 	const struct watch_breach *b = watch_breach(w);
 	int result = 0;
 
-	if (prove)
-		watch_be_strict(w);
 	watch_look(w);
 	if (why)
 		watch_why(w);

@@ -14,7 +14,7 @@
 void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns);
 /* Has all users and applications hang up, without waiting. */
 void rest_hang_up(struct sim_host *host, const struct watch *w);
-/* Checks the invariants over the run so far, then calls rest_run, or proof_run with a strict watch.
+/* Checks the invariants over the run so far, then calls rest_run or proof_run.
  * Returns -1 on a violation. */
 int rest_check(struct sim_host *host, bool prove, bool why, fresh_change *change,
 	       struct sim_error *err);

@@ -61,8 +61,6 @@ bool watch_check(struct watch *w, enum watch_rule rule, bool ok, const char *for
 {
 	va_list ap;
 
-	if (!w->strict && rule >= WATCH_TRUE_CAUSE && rule <= WATCH_WINDOW)
-		return true;
 	w->reached[rule]++;
 	if (ok)
 		return true;
@@ -126,7 +124,7 @@ static void gone(struct watch *w, uint8_t node, uint16_t app)
 		w->ends++;
 	}
 	if (p)
-		p->up = p->ending = false;
+		p->up = p->ending = p->frozen = p->was_full = false;
 	watch_life_gone(w->lives, node, app);
 	watch_outside_gone(&w->outside, node, app);
 	if (app == SDL_APP_CALLMANAGER)
@@ -232,6 +230,8 @@ static void struck(struct watch *w, const struct sim_fault *f)
 		p->frozen_ns = w->now_ns;
 	if (resumes)
 		p->thawed_ns = w->now_ns;
+	if (suspends || resumes)
+		p->frozen = suspends;
 	if (sim_fault_has(f, FAULT_SHUTS_DOWN) && !sim_fault_has(f, FAULT_CONFIGURES))
 		p->ending = p->up;
 	else if (sim_fault_has(f, FAULT_KILLS))
@@ -293,6 +293,32 @@ static void line_struck(struct watch *w, const struct sim_fault *f)
 	w->troubled_ns = w->now_ns;
 }
 
+static void database_struck(struct watch *w, const struct sim_fault *f)
+{
+	const enum sim_fault_kind end = sim_fault_def(f->kind)->end;
+
+	static_assert(FAULT_KINDS <= 64);
+	w->database_repairs &= ~(UINT64_C(1) << f->kind);
+	if (sim_fault_has(f, FAULT_HIDES_CHANGES))
+		w->database_repairs |= UINT64_C(1) << end;
+}
+
+bool watch_was_troubled(const struct watch *w)
+{
+	if (w->now_ns >= w->began_ns)
+		return false;
+	for (size_t i = 0; i < w->programs_n; i++) {
+		const struct watch_program *p = &w->programs[i];
+
+		if (p->frozen || (p->node <= SDL_NODES_MAX && w->power.dark[p->node]))
+			return true;
+	}
+	for (unsigned site = 1; site <= w->topology->sites_n; site++)
+		if (watch_wan_separates(w, 0, site))
+			return true;
+	return false;
+}
+
 static void fault(struct watch *w, const struct sim_fault *f)
 {
 	const enum sim_fault_target target = sim_fault_def(f->kind)->target;
@@ -306,6 +332,8 @@ static void fault(struct watch *w, const struct sim_fault *f)
 	watch_directory_fault(w, f);
 	if (target == FAULT_ON_PROGRAM)
 		struck(w, f);
+	if (target == FAULT_ON_DATABASE)
+		database_struck(w, f);
 	if (sim_fault_affects(f, FAULT_SKEWS))
 		skewed(w, f->a, f->values[0]);
 	if (sim_fault_affects(f, FAULT_SUSPENDS | FAULT_DISCONNECTS) &&
@@ -355,6 +383,22 @@ static bool is_old(const struct sdl_record_entry *e)
 	return e->payload_len >= sizeof(old) - 1 && !memcmp(e->payload, old, sizeof(old) - 1);
 }
 
+static void alarmed(struct watch *w, const struct sdl_record_entry *e)
+{
+	static const char full[] = "NumDevRegExceeded";
+	struct watch_program *p = program_at(w, e->node, e->app);
+
+	if (p && memmem(e->payload, e->payload_len, full, sizeof(full) - 1))
+		p->was_full = true;
+}
+
+bool watch_was_full(const struct watch *w, uint32_t node)
+{
+	const struct watch_program *p = program_at(w, (uint8_t)node, SDL_APP_CALLMANAGER);
+
+	return p && p->was_full;
+}
+
 static void common_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	switch (e->kind) {
@@ -363,6 +407,9 @@ static void common_entry(struct watch *w, const struct sdl_record_entry *e)
 		break;
 	case SDL_REC_END:
 		gone(w, e->node, e->app);
+		break;
+	case SDL_REC_ALARM:
+		alarmed(w, e);
 		break;
 	case SDL_REC_FAULT:
 		w->faulted_ns = e->time_ns;
@@ -398,8 +445,7 @@ static void ctimanager_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	watch_limit_entry(w, e);
 	watch_guess_entry(w, e);
-	if (w->strict)
-		watch_link_entry(w, e);
+	watch_link_entry(w, e);
 }
 
 static void entry(void *arg, const struct sdl_record_entry *e)
@@ -408,18 +454,16 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 
 	w->phones_seen_ns = 0;
 	watch_story_entry(w, e);
-	if (w->strict)
-		watch_records_entry(w, e);
+	watch_records_entry(w, e);
 	if (e->kind == SDL_REC_CALL || calls_is_trial(e)) /* the checkers keep their own model */
 		return;
 	if (e->kind == SDL_REC_FAULT)
 		sim_fault_parse(&w->fault, e->payload, e->payload_len);
 	w->now_ns = e->time_ns;
 	watch_config_follow(w, w->now_ns);
-	if (w->progress)
-		watch_progress_entry(w, e);
+	watch_progress_entry(w, e);
 	watch_predicted_entry(w, e);
-	if (w->strict && e->app == SDL_APP_CALLMANAGER)
+	if (e->app == SDL_APP_CALLMANAGER)
 		watch_contracts_entry(w, e);
 	if (watch_wan_entry(w, e))
 		return;
@@ -430,8 +474,7 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 	if (w->proof)
 		watch_proof_entry(w, e);
 	watch_request_entry(w, e);
-	if (w->strict)
-		watch_view_entry(w, e);
+	watch_view_entry(w, e);
 	watch_voice_entry(w, e);
 	watch_outside_entry(w, e);
 	watch_replica_entry(w, e);
@@ -444,8 +487,7 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 		watch_call_entry(w, e);
 		watch_hunt_entry(w, e);
 		watch_media_entry(w, e);
-		if (w->strict)
-			watch_answer_entry(w, e);
+		watch_answer_entry(w, e);
 		watch_overload_entry(w, e);
 		watch_keepalive_station_entry(w, e);
 	}
@@ -466,10 +508,7 @@ void watch_look(struct watch *w)
 	watch_contracts_look(w);
 	watch_pairs_look(w);
 	watch_keepalive_look(w);
-	if (w->progress)
-		watch_progress_look(w);
-	if (!w->strict)
-		return;
+	watch_progress_look(w);
 	watch_copies_look(w);
 	watch_view_look(w);
 }
@@ -482,6 +521,7 @@ struct watch *watch_new(struct sim_host *host, struct watch_coverage *coverage)
 
 	w->host = host;
 	w->coverage = coverage;
+	w->began_ns = sim_host_now(host);
 	w->faults_stay_ns = -1;
 	w->topology = sim_host_options(host)->topology;
 	w->places = checked_calloc(w->topology->devices_n + 1, sizeof(*w->places));
@@ -495,15 +535,10 @@ struct watch *watch_new(struct sim_host *host, struct watch_coverage *coverage)
 	w->pairs = watch_pairs_new();
 	w->limits = watch_limits_new();
 	w->guesses = watch_guesses_new();
-	return w;
-}
-
-void watch_be_strict(struct watch *w)
-{
-	w->strict = true;
 	w->progress = watch_progress_new(w);
 	/* --busy delays every program at random. */
-	w->split |= sim_host_options(w->host)->busy_ns > 0;
+	w->split |= sim_host_options(host)->busy_ns > 0;
+	return w;
 }
 
 void watch_destroy(struct watch **watch)

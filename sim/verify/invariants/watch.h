@@ -54,8 +54,6 @@ struct watch;
 /* coverage may be NULL. */
 struct watch *watch_new(struct sim_host *host, struct watch_coverage *coverage);
 void watch_destroy(struct watch **watch);
-/* Adds the rules that `rest` of the first release did not check. Call it before the first look. */
-void watch_be_strict(struct watch *w);
 /* Takes what is new in the records. */
 void watch_look(struct watch *w);
 /* Checks what `rehome why` says now about each device and application. */

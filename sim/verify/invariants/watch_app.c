@@ -241,8 +241,7 @@ static void answered(struct watch *w, struct watch_app *a, const Response *m, bo
 		    (unsigned)m->result);
 	r = a->requests[i];
 	a->requests[i] = a->requests[--a->requests_n];
-	if (w->strict)
-		watch_result(w, a, &r, m);
+	watch_result(w, a, &r, m);
 	/* After a freeze, a second close can reach the library before the first has been handled. */
 	if (r.signal == SIG_ClientProviderClose && !w->split)
 		watch_check(w, WATCH_ANSWER_CODE, m->result != CTIERR_PROVIDER_CLOSED,
@@ -389,8 +388,7 @@ void watch_app_entry(struct watch *w, const struct sdl_record_entry *e)
 	else if (a->respells)
 		sim_topology_respell(w->topology, sdl_field_device(m));
 	handled(w, a, e->number, m, sdl_pid_equal(e->from, e->to));
-	if (w->strict)
-		watch_event_told(w, a, e, m);
+	watch_event_told(w, a, e, m);
 	if (a->shipped)
 		watch_shipped_told(w, a, e->number, m);
 	sdl_fields_free(&m);

@@ -138,7 +138,7 @@ bool watch_app_rests(const struct watch *w, uint8_t app_node, enum watch_rule *r
 		return false;
 	}
 	/* A connection that was cut delivers what it holds with the next heartbeat. */
-	if (a->abandoned && a->in_service && w->progress && a->heard_ns <= w->progress->unsure_ns) {
+	if (a->abandoned && a->in_service && a->heard_ns <= w->progress->unsure_ns) {
 		snprintf(why, why_size, "%s: a request that has timed out may still arrive",
 			 a->name);
 		return false;

@@ -21,12 +21,22 @@ static uint8_t ctimanager_of(const struct watch_app *a, const struct app_device 
 	return a->login[__builtin_ctzll(watch_provider_of(d))].node;
 }
 
+/* In a scenario, the checker's topology already has the changes that follow the current entry. */
+static const struct sim_group *first_group_of(const struct watch *w, const struct sim_device *d)
+{
+	const struct sim_topology *first = sim_host_first_topology(w->host);
+	const struct sim_device *at_first = sim_topology_device(first, d->name);
+
+	return at_first ? sim_topology_group_of(first, at_first)
+			: sim_topology_group_of(w->topology, d);
+}
+
 /* Whether `runs` holds for a member of the device's group. With `below`, only better members count. */
 static bool some_member(const struct watch *w, const struct sim_device *d, uint32_t below,
 			bool (*runs)(const struct watch *w, uint32_t node, uint16_t app,
 				     int64_t since_ns))
 {
-	const struct sim_group *g = sim_topology_group_of(w->topology, d);
+	const struct sim_group *g = first_group_of(w, d);
 
 	for (size_t i = 0; i < g->nodes_n; i++) {
 		uint32_t node = (uint32_t)sim_topology_node(w->topology, g->nodes[i]);

@@ -152,14 +152,6 @@ bool watch_crowded(const struct watch *w)
 	       w->topology->devices_n + PLENTY;
 }
 
-bool watch_was_full(const struct watch *w, uint32_t node)
-{
-	struct sim_program *p = sim_host_program_at(w->host, (uint8_t)node, SDL_APP_CALLMANAGER);
-	const struct sdl_program *running = p ? sim_host_running(w->host, p) : NULL;
-
-	return running && sdl_program_alarms(running, ALARM_NumDevRegExceeded);
-}
-
 /* A phone keeps asking a full member. A port or route point does not (CMF-11). */
 static bool is_full(const struct watch *w, const struct looking *l, uint32_t node)
 {

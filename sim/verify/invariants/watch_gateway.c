@@ -118,7 +118,7 @@ static void on_signal(struct watch *w, struct watch_gateway *g, const struct sdl
 	if (e->number == SIG_GatewayPlug) {
 		if (!g->plugged_ns && plug->n_group)
 			g->primary = plug->group[0];
-		g->delay_ns = w->strict && plug->switchback == GATEWAY_PLUG__SWITCHBACK__DELAYED
+		g->delay_ns = plug->switchback == GATEWAY_PLUG__SWITCHBACK__DELAYED
 				      ? plug->switchback_s * INT64_C(1000000000) /
 						sim_host_options(w->host)->speed
 				      : 0;

@@ -1,5 +1,5 @@
 /* When phones leave a CallManager, return to it and are given up. All limits follow from the
- * parameters that the phones program has logged. */
+ * parameters that the phones program has logged, so they apply only if no CallManager has others. */
 #include "sim/verify/invariants/watch_private.h"
 
 #include <stdlib.h>
@@ -48,6 +48,35 @@ static int64_t patience_ns(const struct watch *w, const struct watch_keepalive *
 	return k->sip ? retransmit_ns(w, k) : (most > 1 ? most - 1 : 1) * interval_ns(w, k);
 }
 
+/* A node can have values of its own, and a phone takes its interval from its node. */
+static void note_timers(struct watch *w, const struct param_set *params)
+{
+	static const enum param_id timers[WATCH_KEEPALIVE_TIMERS] = {
+		PARAM_STATION_KEEPALIVE_INTERVAL,    PARAM_SIP_STATION_KEEPALIVE_INTERVAL,
+		PARAM_STATION_KEEPALIVES_MISSED_MAX, PARAM_STATION_TCP_RETRY_TIME,
+		PARAM_SDL_LINK_KEEPALIVE_TIMEOUT,
+	};
+	struct watch_keepalive_timers *first = &w->keepalive_timers;
+
+	for (size_t i = 0; i < WATCH_KEEPALIVE_TIMERS; i++) {
+		const int64_t value = param_value(params, timers[i]);
+
+		if (!first->known)
+			first->value[i] = value;
+		else if (first->value[i] != value)
+			first->differ = true;
+	}
+	first->known = true;
+}
+
+static void read_params(struct param_set *params, const struct sdl_record_entry *e)
+{
+	char why[200];
+
+	param_set_defaults(params);
+	param_set_read(params, (const char *)e->payload, e->payload_len, why, sizeof(why));
+}
+
 static const char *name_of(const struct watch *w, const struct watch_place *p)
 {
 	return w->topology->devices[p - w->places].name;
@@ -59,10 +88,10 @@ static void gives_up(struct watch *w, const struct sdl_record_entry *e, struct w
 	struct watch_keepalive *k = &p->keepalive;
 	const bool hung = e->number == SIG_StationSilenceTimer;
 	const int64_t waited_ns = now_ns - (hung ? k->asked_ns : k->heard_ns);
+	const int64_t due_ns = hung ? patience_ns(w, k) : retransmit_ns(w, k);
+	const bool waited = w->keepalive_timers.differ || waited_ns + SLACK_NS >= due_ns;
 
-	watch_check(w, WATCH_PHONE_WAITS,
-		    (k->asked_ns || !hung) && waited_ns + SLACK_NS >= (hung ? patience_ns(w, k)
-									    : retransmit_ns(w, k)),
+	watch_check(w, WATCH_PHONE_WAITS, (k->asked_ns || !hung) && waited,
 		    "%s leaves node %u after %lld ms", name_of(w, p), p->node,
 		    (long long)(waited_ns / NS_PER_MS));
 	k->lost |= UINT64_C(1) << p->node;
@@ -78,7 +107,7 @@ static void recurs(struct watch *w, const struct sdl_record_entry *e, int64_t *l
 	const int64_t now_ns = watch_own_ns(w, e->to, e->time_ns);
 
 	if (*last_ns && w->troubled_ns != w->now_ns && !w->administered_ns &&
-	    !sim_host_options(w->host)->busy_ns)
+	    !w->keepalive_timers.differ && !sim_host_options(w->host)->busy_ns)
 		watch_check(w, WATCH_PHONE_INTERVALS,
 			    llabs(now_ns - *last_ns - period_ns) < NS_PER_MS,
 			    "%s of %s expires after %lld ms", signal_def(e->number)->name,
@@ -179,15 +208,12 @@ static void check_state(void *w, struct sdl_process *process)
 
 void watch_keepalive_entry(struct watch *w, const struct sdl_record_entry *e)
 {
-	const struct sim_program *phones = sim_host_program_at(w->host, e->node, e->app);
 	const bool out = e->kind == SDL_REC_OUT;
 	struct watch_place *p;
-	char why[200];
 
 	if (e->kind == SDL_REC_PARAMS) {
-		param_set_defaults(&w->phone_params);
-		param_set_read(&w->phone_params, (const char *)e->payload, e->payload_len, why,
-			       sizeof(why));
+		read_params(&w->phone_params, e);
+		note_timers(w, &w->phone_params);
 		for (int sip = 0; sip < 2; sip++) {
 			const struct watch_keepalive k = { .sip = sip };
 
@@ -198,8 +224,7 @@ void watch_keepalive_entry(struct watch *w, const struct sdl_record_entry *e)
 	p = w->phone_params.speed ? watch_place_of(w, out ? e->from : e->to) : NULL;
 	if (!p)
 		return;
-	if (e->kind == SDL_REC_STATE && w->strict && sim_host_running(w->host, phones))
-		sdl_program_each(sim_host_running(w->host, phones), check_state, w);
+	w->phone_states_changed |= e->kind == SDL_REC_STATE;
 	if (e->kind == SDL_REC_SIGNAL || e->kind == SDL_REC_IN)
 		handles(w, e, p);
 	else if (out && e->to.app == SDL_APP_CALLMANAGER && e->number != SIG_StationPathLost)
@@ -240,7 +265,13 @@ void watch_keepalive_station_entry(struct watch *w, const struct sdl_record_entr
 	const bool out = e->kind == SDL_REC_OUT && e->to.app == SDL_APP_PHONES &&
 			 e->number != SIG_StationPathProbe;
 
-	if (!w->strict || (!out && (e->kind != SDL_REC_SIGNAL || e->number != SIG_CcCallInd)))
+	if (e->kind == SDL_REC_PARAMS && !srst_is_router(e->node)) {
+		struct param_set params;
+
+		read_params(&params, e);
+		note_timers(w, &params);
+	}
+	if (!out && (e->kind != SDL_REC_SIGNAL || e->number != SIG_CcCallInd))
 		return;
 	for (size_t i = 0; i < w->stations_n; i++) {
 		struct watch_station *s = &w->stations[i];
@@ -291,8 +322,13 @@ void watch_keepalive_look(struct watch *w)
 		return;
 	w->phones_seen_ns = w->now_ns;
 	program = sim_host_program_at(w->host, phones.node, phones.app);
-	/* Only exploration gives all nodes the same parameters. */
-	if (!w->strict || !w->phone_params.speed || !program || program->state != SIM_READY)
+	if (!w->phone_params.speed || !program)
+		return;
+	/* Once for all new entries, because it examines every phone as it is now. */
+	if (w->phone_states_changed && sim_host_running(w->host, program))
+		sdl_program_each(sim_host_running(w->host, program), check_state, w);
+	w->phone_states_changed = false;
+	if (program->state != SIM_READY || w->keepalive_timers.differ)
 		return;
 	now_ns = watch_own_ns(w, phones, w->now_ns);
 	since_ns = watch_own_ns(w, phones, program->since_ns);

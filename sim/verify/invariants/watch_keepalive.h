@@ -19,6 +19,14 @@ struct watch_keepalive {
 	uint8_t off_node; /* where it was registered then */
 };
 
+/* The parameters on which the limits depend, as the first CallManager or phones program logged them. */
+#define WATCH_KEEPALIVE_TIMERS 5
+struct watch_keepalive_timers {
+	int64_t value[WATCH_KEEPALIVE_TIMERS];
+	bool known;
+	bool differ; /* another program has logged other values */
+};
+
 /* For entries of the phones program, before the phone's place is updated. */
 void watch_keepalive_entry(struct watch *w, const struct sdl_record_entry *e);
 /* For entries of a CallManager. */

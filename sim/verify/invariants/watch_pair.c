@@ -133,7 +133,7 @@ static enum watch_rule judge(const struct watch_pairs *p, const struct pair_leg 
 static enum watch_rule judge_phone(struct watch *w, const struct pair_leg *l)
 {
 	/* A preserved call cannot be held, so another call takes the phone's voice path from it. */
-	const bool preserved = w->strict && watch_calls_preserved_alone(w->calls, l->pid);
+	const bool preserved = watch_calls_preserved_alone(w->calls, l->pid);
 	struct watch_phone_call call;
 
 	if (!(talks(l) || preserved) || l->busy || !l->phone)
@@ -206,7 +206,7 @@ bool watch_troubled(const struct watch *w)
 {
 	size_t n;
 	const struct sim_program *p = sim_host_programs(w->host, &n);
-	bool some = false;
+	bool some = watch_was_troubled(w);
 
 	for (size_t i = 0; i < n; i++) {
 		some = some || p[i].state == SIM_FROZEN;

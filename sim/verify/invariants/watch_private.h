@@ -70,7 +70,9 @@ struct watch_program {
 	uint16_t app;
 	char name[SIM_NAME_SIZE];
 	bool up;
-	bool ending;		      /* it has been told to shut down */
+	bool ending; /* it has been told to shut down */
+	bool frozen;
+	bool was_full;		      /* since it began, it has refused a device for its limit */
 	int64_t up_ns;		      /* when it began */
 	int64_t down_ns;	      /* when it last ended */
 	int64_t frozen_ns, thawed_ns; /* of its last freeze, or series of them without a gap */
@@ -100,15 +102,17 @@ struct watch {
 	uint64_t reached[WATCH_RULES]; /* added to the coverage at the end: workers share that */
 	unsigned rare;
 	struct watch_breach breach;
-	int64_t now_ns;		/* of the entry being looked at */
+	int64_t now_ns;	  /* of the entry being looked at */
+	int64_t began_ns; /* earlier entries are history: the host no longer has their faults */
+	uint64_t
+		database_repairs; /* a bit for the fault kind that ends each fault of the database */
 	int64_t phones_seen_ns; /* now_ns when their keepalives were checked; 0 after a new entry */
 	struct watch_program programs[SIM_PROGRAMS_MAX];
 	size_t programs_n;
 	struct watch_station *stations;
 	size_t stations_n;
-	struct watch_place *places; /* by device of the topology */
-	struct watch_use *uses;	    /* likewise */
-	bool strict;
+	struct watch_place *places;		 /* by device of the topology */
+	struct watch_use *uses;			 /* likewise */
 	int32_t phones_lag_ppm, server_lead_ppm; /* the largest clock skews so far */
 	bool fresh;				 /* the proof ends with fresh_check() */
 	bool partial;		  /* servers that are down stay down while the cluster quiesces */
@@ -158,11 +162,13 @@ struct watch {
 	struct watch_pairs *pairs;
 	struct watch_limits *limits;
 	struct watch_guesses *guesses;
-	struct param_set phone_params;	 /* of the phones program; speed 0 = not known */
-	int64_t phone_limit_ns[2];	 /* the longest silence that they allow: SCCP, SIP */
-	bool phones_isolated;		 /* their network has changed */
-	struct watch_wan *wan;		 /* NULL without sites */
-	struct watch_progress *progress; /* NULL unless the watch is strict */
+	struct param_set phone_params; /* of the phones program; speed 0 = not known */
+	int64_t phone_limit_ns[2];     /* the longest silence that they allow: SCCP, SIP */
+	struct watch_keepalive_timers keepalive_timers;
+	bool phone_states_changed; /* since the last look */
+	bool phones_isolated;	   /* their network has changed */
+	struct watch_wan *wan;	   /* NULL without sites */
+	struct watch_progress *progress;
 	struct watch_outside outside;
 	struct watch_predicted *predicted; /* NULL before the first prediction */
 	struct watch_replicas replicas;
@@ -345,6 +351,8 @@ void watch_pairs_free(struct watch_pairs *p);
 void watch_pairs_look(struct watch *w);
 /* Whether a program is frozen, or a link is cut or slow. */
 bool watch_troubled(const struct watch *w);
+/* Whether the current entry is history, and a program, node or WAN link was out of reach then. */
+bool watch_was_troubled(const struct watch *w);
 /* watch_shared.c: the appearances of calls on shared lines, examined together with the pairs. */
 struct watch_shared {
 	struct sdl_pid leg; /* whose call some device shows incorrectly */
@@ -402,11 +410,11 @@ void watch_life_gone(struct watch_lives *l, uint8_t node, uint16_t app);
 void watch_life_struck(struct watch *w, bool frozen, uint8_t node, uint16_t app);
 void watch_life_entry(struct watch *w, const struct sdl_record_entry *e);
 
-/* watch_copies.c: only for a strict watch. */
+/* watch_copies.c */
 void watch_copies_look(struct watch *w);
 void watch_copies_free(struct watch_copies *copies);
 
-/* watch_records.c: entries of all programs, only for a strict watch. */
+/* watch_records.c: entries of all programs. */
 void watch_records_entry(struct watch *w, const struct sdl_record_entry *e);
 /* All calls have ended. */
 void watch_records_rest(struct watch *w);

@@ -76,9 +76,8 @@ void watch_replica_entry(struct watch *w, const struct sdl_record_entry *e)
 
 	if (e->kind == SDL_REC_FAULT)
 		note(w, &w->fault);
-	/* Only a strict watch has followed the cluster from its start. */
-	if (e->kind != SDL_REC_SIGNAL || e->number != SIG_DbDeviceRes || !w->strict ||
-	    e->node > SDL_NODES_MAX || !w->replicas.stale[e->node])
+	if (e->kind != SDL_REC_SIGNAL || e->number != SIG_DbDeviceRes || e->node > SDL_NODES_MAX ||
+	    !w->replicas.stale[e->node])
 		return;
 	m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
 	if (m)

@@ -46,8 +46,7 @@ static void on_signal(struct watch *w, const struct sdl_record_entry *e, const v
 	for (size_t node = 1; e->number == SIG_MediaResourceInd && node < resource->n_streams;
 	     node++)
 		watch_check(w, WATCH_RESOURCE_CAPACITY,
-			    !w->strict || !resource->capacity ||
-				    resource->streams[node] <= resource->capacity,
+			    !resource->capacity || resource->streams[node] <= resource->capacity,
 			    "node %zu takes %u of the %u streams of %s", node,
 			    resource->streams[node], resource->capacity, resource->name);
 	for (size_t i = 0; i < w->media_uses_n; i++) {

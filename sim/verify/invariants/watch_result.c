@@ -16,7 +16,7 @@ static bool is_calm(const struct watch *w, int64_t since_ns)
 {
 	return !w->split ||
 	       (since_ns > MAX(w->progress->unsure_ns, w->delayed_ns) && !watch_troubled(w) &&
-		!sim_host_damaged(w->host) && !watch_phones_astray(w) &&
+		!w->database_repairs && !sim_host_damaged(w->host) && !watch_phones_astray(w) &&
 		since_ns > MAX(w->troubled_ns, 0) +
 				   2 * progress_timer(w, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT));
 }

@@ -57,8 +57,8 @@ void watch_signal_entry(struct watch *w, const struct sdl_record_entry *e)
 	static thread_local bool has_none[SIGNAL_COUNT];
 	ProtobufCMessage *m = NULL;
 
-	if (!w->strict || (e->kind != SDL_REC_SIGNAL && e->kind != SDL_REC_IN) ||
-	    e->number >= SIGNAL_COUNT || has_none[e->number])
+	if ((e->kind != SDL_REC_SIGNAL && e->kind != SDL_REC_IN) || e->number >= SIGNAL_COUNT ||
+	    has_none[e->number])
 		return;
 	has_none[e->number] = true;
 	for (const struct contract *c = contracts; c < end; c++) {

@@ -26,7 +26,7 @@ static bool is_timeout(const struct watch *w, const struct sdl_record_entry *e)
 
 void watch_timeout_entry(struct watch *w, const struct sdl_record_entry *e)
 {
-	if (e->kind == SDL_REC_SIGNAL && w->strict && is_timeout(w, e))
+	if (e->kind == SDL_REC_SIGNAL && is_timeout(w, e))
 		watch_check(w, WATCH_NO_TIMEOUT, w->split, "node %u: %s expired", e->node,
 			    signal_def(e->number)->name);
 }
