@@ -14,7 +14,7 @@ static bool mtp_is_vital(struct sdl_process *self)
 	return param_value(sdl_params(self), PARAM_FAIL_CALL_WITHOUT_MTP);
 }
 
-/* Earlier releases stored MTP Required, and ignored it. */
+/* A configuration without any MTP, such as a partial import, still gets hold and transfer. */
 static bool requires_mtp(struct sdl_process *self)
 {
 	return settings(self)->mtp_required && (mtp_is_vital(self) || cm_media_has_mtps(self));

@@ -247,7 +247,7 @@ void cm_station_alarm(struct sdl_process *self, const struct cm_station *s, uint
 		{ "Protocol", s->kind == DEVICE_KIND__DEVICE_SIP_PHONE ? "SIP" : "SCCP" },
 		{ "DeviceType", model },
 		{ "Description", s->description },
-		/* Released scenarios expect callManagerRestart after a login. */
+		/* A login restarts the phone. Syslog lines show ExactReason as the Reason. */
 		{ "Reason",
 		  registered ? NULL
 			     : cause_name(CAUSE_UNREG,

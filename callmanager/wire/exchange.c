@@ -53,7 +53,7 @@ uint32_t wire_min_se_s(const struct sdl_process *self)
 {
 	int64_t least_s = param_value(sdl_params(self), PARAM_SIP_MIN_SE);
 
-	/* A shorter Session Expires Timer must work without this parameter, as it did in 0.3.0. */
+	/* A shorter Session Expires Timer lowers the default minimum, so that it works on its own. */
 	if (least_s == param_def(PARAM_SIP_MIN_SE)->value)
 		least_s = MIN(least_s,
 			      param_value(sdl_params(self), PARAM_SIP_SESSION_EXPIRES_TIMER));

@@ -72,18 +72,19 @@ const struct admin_extra *admin_extra(const struct admin_kind *kind, const char 
 	return NULL;
 }
 
-/* What the name has meant since its release, or -1. */
-static int released_column(const struct admin_kind *kind, const char *name, size_t length)
+/* The column that the name spells out or abbreviates, or -1. */
+static int spelled_column(const struct admin_kind *kind, const char *name, size_t length)
 {
 	const int column = admin_column(kind, name, length);
 
-	if (column >= 0)
-		return kind->columns[column].type == ADMIN_SHOWN && admin_extra(kind, name, length)
-			       ? -1
-			       : column;
-	return admin_series_applies(kind) && admin_same_name("css", name, length)
-		       ? column_named(kind, "fkcallingsearchspace")
-		       : -1;
+	if (column < 0 && admin_series_applies(kind) && admin_same_name("css", name, length))
+		return column_named(kind, "fkcallingsearchspace");
+	if (column < 0)
+		return -1;
+	/* A column that cannot be written gives way to an option of the same name. */
+	if (kind->columns[column].type == ADMIN_SHOWN && admin_extra(kind, name, length))
+		return -1;
+	return column;
 }
 
 static const struct text_field *field_named(const struct admin_kind *kind, const char *name,
@@ -108,10 +109,10 @@ static bool has_field(const struct admin_kind *kind, const char *name, size_t le
 		has_field(admin_inner_kind(kind), name, length));
 }
 
-/* A released abbreviation gives way to a field for the values that its own column refuses. */
-static bool keeps_name(const struct admin_kind *kind, int released, const char *value)
+/* An abbreviation gives way to a field for the values that its own column refuses. */
+static bool keeps_name(const struct admin_kind *kind, int spelled, const char *value)
 {
-	const struct admin_column *c = released < 0 ? NULL : &kind->columns[released];
+	const struct admin_column *c = spelled < 0 ? NULL : &kind->columns[spelled];
 
 	if (c && c->reference == ADMIN_REF_RINGSETTING)
 		return value && strtol(value, NULL, 10) <= ADMIN_RING_SETTINGS;
@@ -127,9 +128,9 @@ struct admin_option admin_option(const struct admin_kind *kind, size_t column)
 
 	name += !strncmp(name, "fk", 2) || !strncmp(name, "tk", 2) ? 2 : 0;
 	for (size_t i = 0; (f = field_at(kind, i, &its)); i++) {
-		const int released = released_column(kind, f->key, strlen(f->key));
+		const int spelled = spelled_column(kind, f->key, strlen(f->key));
 
-		if (its == (int)column && (released == its || !keeps_name(kind, released, NULL))) {
+		if (its == (int)column && (spelled == its || !keeps_name(kind, spelled, NULL))) {
 			name = f->key;
 			option.inverted = f->how & TEXT_INVERTED;
 		}
@@ -163,15 +164,15 @@ const char *admin_clash(const struct admin_kind *kind, size_t i, size_t *column)
 		int its;
 
 		for (size_t n = 0; (f = field_at(k, n, &its)); n++) {
-			const int released = released_column(kind, f->key, strlen(f->key));
+			const int spelled = spelled_column(kind, f->key, strlen(f->key));
 			int own;
 
-			if (released >= 0 && f->table &&
-			    (k == kind ? released != its
+			if (spelled >= 0 && f->table &&
+			    (k == kind ? spelled != its
 				       : !field_named(kind, f->key, strlen(f->key), &own) &&
 						 k == admin_inner_kind(kind)) &&
 			    i-- == 0) {
-				*column = (size_t)released;
+				*column = (size_t)spelled;
 				return f->key;
 			}
 		}
@@ -220,16 +221,16 @@ static bool take_field(struct admin_object *o, const char *name, size_t length, 
 
 bool admin_take_option(struct admin_object *o, const char *name, size_t length, const char *value)
 {
-	const int released = released_column(o->kind, name, length);
+	const int spelled = spelled_column(o->kind, name, length);
 	int column;
 	const struct text_field *f = field_named(o->kind, name, length, &column);
 
-	if ((released < 0 || (f && column != released && !keeps_name(o->kind, released, value))) &&
+	if ((spelled < 0 || (f && column != spelled && !keeps_name(o->kind, spelled, value))) &&
 	    take_field(o, name, length, value))
 		return true;
-	if (released >= 0)
-		o->text[released] = column == released ? translated(f, value) : value;
-	return released >= 0;
+	if (spelled >= 0)
+		o->text[spelled] = column == spelled ? translated(f, value) : value;
+	return spelled >= 0;
 }
 
 void admin_pass_fields(struct admin_object *o, struct admin_object *to)

@@ -68,7 +68,8 @@ static void help_of_options(const struct admin_kind *kind, FILE *out)
 	for (size_t i = 0; (field = admin_clash(kind, i, &column)); i++) {
 		const struct admin_column *c = &kind->columns[column];
 
-		fprintf(out, "\nFor compatibility, --%s%s means --%s here, unlike in a topology.\n",
+		fprintf(out,
+			"\nAs an abbreviation, --%s%s means --%s here, unlike in a topology.\n",
 			field,
 			c->type == ADMIN_FLAG			? " with t or f"
 			: c->reference == ADMIN_REF_RINGSETTING ? " with a name or 0 to 5"

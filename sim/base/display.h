@@ -37,7 +37,7 @@ void display_put(struct sdl_text *text, uint64_t call, enum display_state state,
 		 enum display_audio audio);
 
 /* Writes "2 (sub1)" in the answer to `show`, or "2" if the command has no name for the node. The number
- * stays first, because released clients parse it. */
+ * comes first, so that a script can read it in either form. */
 void display_put_node(struct sdl_text *text, const struct PhoneCommand *show, unsigned node);
 
 #endif

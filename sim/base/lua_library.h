@@ -10,7 +10,7 @@
 struct sim_lua_meter {
 	/* Counts work as instructions, and raises an error when there is too much. */
 	void (*charge)(lua_State *L, double steps);
-	/* Also counts the size of values. Released scenarios would reach their limit sooner. */
+	/* Also counts the size of values, for code that has no limit on its total allocations. */
 	bool strict;
 };
 

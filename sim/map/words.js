@@ -1,5 +1,5 @@
 // Everything that the map knows of a part, as lines of text. They are the part's tooltip and accessible name. Lessons point at
-// these words with `shows`, so a change here can break a released lesson.
+// these words with `shows`, so a change here can break a user's lesson.
 /* global plural, numeral, abridged, countdown, duration, deviceLabel, shortLabels, nodeTitle, serverTitle, programLabel, viewOf,
    faultIs, wanFault, directoryDown, lacksDirectory, programWord, placeOf, ownGroup, poolSummary, waitOf, waitWords, sessionsOf,
    nodePairs, callsOf, callWords, callNotes, listCalls, arrivalOf, eventsOf, eventWords, isTold, loginOf */

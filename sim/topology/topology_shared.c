@@ -49,7 +49,7 @@ static bool same(const struct topology_field *f, const struct sim_line *a, const
 	return y ? !strcmp(x, y) : !memcmp(DB_GET(char, a, f), DB_GET(char, b, f), size_of(f));
 }
 
-/* Released versions accept a conflict, so it is not an error. */
+/* A conflict is only a warning, because merge() gives it a defined result. */
 static void warn(const struct sim_topology *t, const struct appearance *a,
 		 const struct appearance *b, const char *field)
 {

@@ -147,34 +147,47 @@ START_TEST(each_field_is_an_option_with_the_same_meaning)
 }
 END_TEST
 
-START_TEST(the_help_names_each_column_so_that_it_is_found_and_released_names_keep_their_columns)
+static void option_sets_its_column(const struct admin_kind *kind, size_t column)
 {
-	for (size_t k = 0; admin_kind_at(k); k++)
-		for (size_t i = 0; admin_kind_at(k)->columns[i].name; i++) {
-			const struct admin_kind *kind = admin_kind_at(k);
-			const struct admin_option option = admin_hyphenated(admin_option(kind, i));
-			const char *name = kind->columns[i].name,
-				   *value = kind->columns[i].type == ADMIN_FLAG	   ? "t"
-					    : kind->columns[i].type == ADMIN_WHOLE ? "9"
-										   : "x";
-			struct admin_object o = { .kind = kind };
+	const struct admin_option option = admin_hyphenated(admin_option(kind, column));
+	struct admin_object o = { .kind = kind };
+	const char *value = "x";
 
+	if (kind->columns[column].type == ADMIN_FLAG)
+		value = "t";
+	else if (kind->columns[column].type == ADMIN_WHOLE)
+		value = "9";
+	ck_assert_msg(admin_take_option(&o, option.name, strlen(option.name), value) &&
+			      o.text[column],
+		      "%s --%s", kind->name, option.name);
+}
+
+static void abbreviations_set_their_column(const struct admin_kind *kind, size_t column)
+{
+	const char *name = kind->columns[column].name;
+
+	for (size_t n = 3; n <= strlen(name); n++) {
+		struct admin_object o = { .kind = kind };
+
+		if (admin_column(kind, name, n) != (int)column)
+			continue;
+		ck_assert_msg(admin_take_option(&o, name, n, "1") && text_same(o.text[column], "1"),
+			      "%s --%.*s", kind->name, (int)n, name);
+	}
+}
+
+START_TEST(the_help_names_each_column_so_that_it_is_found_and_abbreviations_keep_their_columns)
+{
+	for (size_t k = 0; admin_kind_at(k); k++) {
+		const struct admin_kind *kind = admin_kind_at(k);
+
+		for (size_t i = 0; kind->columns[i].name; i++) {
 			if (kind->columns[i].type == ADMIN_SHOWN)
 				continue;
-			ck_assert_msg(
-				admin_take_option(&o, option.name, strlen(option.name), value) &&
-					o.text[i],
-				"%s --%s", kind->name, option.name);
-			for (size_t n = 3; n <= strlen(name); n++) {
-				const int released = admin_column(kind, name, n);
-
-				o = (struct admin_object){ .kind = kind };
-				ck_assert_msg(released != (int)i ||
-						      (admin_take_option(&o, name, n, "1") &&
-						       text_same(o.text[i], "1")),
-					      "%s --%.*s", kind->name, (int)n, name);
-			}
+			option_sets_its_column(kind, i);
+			abbreviations_set_their_column(kind, i);
 		}
+	}
 }
 END_TEST
 
@@ -208,7 +221,7 @@ START_TEST(a_device_takes_the_fields_of_its_only_line)
 }
 END_TEST
 
-START_TEST(a_released_abbreviation_keeps_the_values_that_it_took)
+START_TEST(an_abbreviation_takes_the_values_that_its_column_accepts)
 {
 	struct db *db = create(LAB);
 
@@ -254,9 +267,9 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_CASE(each_field_is_an_option_with_the_same_meaning),
 		SUITE_CASE(
-			the_help_names_each_column_so_that_it_is_found_and_released_names_keep_their_columns),
+			the_help_names_each_column_so_that_it_is_found_and_abbreviations_keep_their_columns),
 		SUITE_CASE(a_device_takes_the_fields_of_its_only_line),
-		SUITE_CASE(a_released_abbreviation_keeps_the_values_that_it_took),
+		SUITE_CASE(an_abbreviation_takes_the_values_that_its_column_accepts),
 		SUITE_CASE(a_number_stands_for_its_device_and_a_site_lists_its_members),
 	};
 

@@ -274,7 +274,7 @@ START_TEST(parameters_have_the_names_and_values_of_cucm)
 }
 END_TEST
 
-START_TEST(the_released_parameter_names_select_only_stored_rows)
+START_TEST(rehomes_own_parameter_names_select_only_stored_rows)
 {
 	static const char insert[] =
 		"insert into processconfig (tkservice, paramname, paramvalue) select 0, 'T302 "
@@ -445,7 +445,7 @@ int main(int argc, char **argv)
 		CASE(the_local_route_groups_of_a_pool_are_the_real_mapping),
 		CASE(clients_see_real_addresses_and_can_write_them_back),
 		CASE(parameters_have_the_names_and_values_of_cucm),
-		CASE(the_released_parameter_names_select_only_stored_rows),
+		CASE(rehomes_own_parameter_names_select_only_stored_rows),
 		CASE(a_value_that_rehome_never_stores_gets_a_warning),
 		CASE(text_that_is_not_set_compares_as_in_cucm),
 		CASE(registrationdynamic_follows_a_phone_and_remembers_it),

@@ -202,7 +202,7 @@ START_TEST(a_phone_is_outside_only_with_a_digest_user_who_has_a_password)
 }
 END_TEST
 
-START_TEST(released_abbreviations_still_name_their_columns)
+START_TEST(abbreviations_name_their_columns)
 {
 	const struct admin_kind *phone = admin_kind("phone"), *route = admin_kind("routepattern");
 
@@ -361,7 +361,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(a_bad_topology_is_refused_with_its_line),
 		SUITE_CASE(a_numeric_destination_is_accepted_exactly_when_libc_accepts_it),
 		CASE(a_phone_is_outside_only_with_a_digest_user_who_has_a_password),
-		SUITE_CASE(released_abbreviations_still_name_their_columns),
+		SUITE_CASE(abbreviations_name_their_columns),
 		CASE(routes_are_checked_and_removed_in_order),
 		SUITE_CASE_WITH(an_upgrade_keeps_any_rows_of_the_trunk_tables, db_fixture_folder_up,
 				db_fixture_folder_down),

@@ -183,7 +183,7 @@ static void on_grades(void *arg, const struct web_request *r)
 	FILE *f = checked_memstream(&text, &size);
 	int rc;
 
-	/* Without a byte order mark, Excel assumes a legacy encoding. */
+	/* Without a byte order mark, Excel assumes the system's code page. */
 	fputs("\xef\xbb\xbfname,lesson,clause,question,given,right,points,first_given,first_"
 	      "points\r\n",
 	      f);

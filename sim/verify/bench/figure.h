@@ -61,8 +61,8 @@ void bench_yardstick(struct bench_figure *figure, const char *what,
 		     const struct bench_samples *samples);
 /* The figure has none, for it is itself that of others, and the table says of which. */
 void bench_yardstick_of(struct bench_figure *figure, const char *others);
-/* A quantity that is no baseline, because the ratio to it means nothing. It fills the JSON keys of a
- * baseline, which are released; the table and --compare ignore it. */
+/* A quantity that is no baseline, because the ratio to it means nothing. The JSON has it under the keys
+ * of a baseline; the table and --compare ignore it. */
 void bench_reference(struct bench_figure *figure, const char *what,
 		     const struct bench_samples *samples);
 /* What the figure would be if only its signals cost time, at the rate of signals.streamed. */

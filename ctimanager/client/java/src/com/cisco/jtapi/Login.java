@@ -82,7 +82,7 @@ final class Login {
 
     /**
      * Merges the provider string with the property of its instance, or the user's first. Locally
-     * only an explicit one applies, because released applications may log in without a key.
+     * only an explicit one applies, so that a jtapi.ini for a secure cluster needs no key here.
      */
     private SecurityProperty security(
             ProviderString parsed, List<SecurityProperty> all, boolean remote) {
