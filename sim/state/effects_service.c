@@ -75,13 +75,15 @@ enum noun view_noun(const struct view *v)
 	return v->role == ROLE_OBSERVER ? NOUN_NONE : v->device->noun;
 }
 
+#define SIMULTANEOUS_NS INT64_C(1000000000)
+
 /* Tallies are in the order of their nouns, and then of time. Those that began within a second are
  * sorted, so that the text does not depend on the order of simultaneous signals. */
 static bool precedes(const struct tally *old, const struct tally *added)
 {
 	if (old->noun != added->noun)
 		return old->noun < added->noun;
-	if (added->began_ns - old->began_ns >= 1000 * MS_NS)
+	if (added->began_ns - old->began_ns >= SIMULTANEOUS_NS)
 		return true;
 	if (old->fate != added->fate)
 		return old->fate < added->fate;
@@ -231,6 +233,13 @@ static void leave(struct effects *all, struct view *v)
 	v->device->changed_ns = v->is.left_ns;
 }
 
+static enum tally_fate fate_on_arrival(const struct view *v, uint8_t node)
+{
+	if (v->preserved)
+		return MOVED_AFTER_CALL;
+	return node == v->is.was_at ? RETURNED : MOVED;
+}
+
 static void arrive(struct effects *all, struct view *v, uint8_t node)
 {
 	const int64_t now_ns = all->state->now_ns;
@@ -251,10 +260,8 @@ static void arrive(struct effects *all, struct view *v, uint8_t node)
 	if (e) {
 		count_once(v, e,
 			   (struct tally){ .noun = noun,
+					   .fate = fate_on_arrival(v, node),
 					   .began_ns = now_ns,
-					   .fate = v->preserved		  ? MOVED_AFTER_CALL
-						   : node == v->is.was_at ? RETURNED
-									  : MOVED,
 					   .node = node,
 					   .longest_ns = now_ns - e->at_ns });
 		v->is.returns++;

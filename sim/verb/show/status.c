@@ -465,7 +465,8 @@ int sim_do_status(struct sim_call *call)
 		sim_scoreboard_update(call->host, !strcmp(call->args[ARG_SCOREBOARD], "now"));
 		return 0;
 	}
-	if (!call->args[ARG_EFFECTS] && !call->args[ARG_FILM] && !call->args[ARG_PROGRAMS])
+	if (!call->args[ARG_EFFECTS] && !call->args[ARG_FILM] && !call->args[ARG_PROGRAMS] &&
+	    call->interactive)
 		effects_checked(call->host, NULL, sim_host_now(call->host), false);
 	if (call->args[ARG_EFFECTS]) {
 		show_effects(call);

@@ -218,49 +218,81 @@ static int has_forward_space(void *note, const struct db_number *n)
 		*f->cfur_css || *f->cfur_int_css);
 }
 
+static const char *forward_space_option(const struct advice *v, const struct call_step *forward)
+{
+	struct db_error unread;
+
+	if (forward->note->forward == FORWARD(ALL))
+		return "--cfa-css";
+	if (db_each_number(v->o->db, has_forward_space, forward->note, &unread))
+		return "--css";
+	switch (forward->note->forward) {
+	case FORWARD(BUSY):
+		return "--cfb-css";
+	case FORWARD(NO_ANSWER):
+		return "--cfna-css";
+	case FORWARD(UNREGISTERED):
+		return "--cfur-css";
+	case FORWARD(ON_FAILURE):
+		return "--cfof-css";
+	default:
+		return "--css";
+	}
+}
+
+/* The type of object that gave a call its search space, and the option of rehome admin that sets it. */
+struct space_setting {
+	const char *type, *option;
+};
+
+/* owner: NULL for the caller. */
+static struct space_setting setting_of(const struct advice *v, const CallNote *owner,
+				       const struct call_step *forward)
+{
+	const struct sim_topology *t = v->o->topology;
+
+	if (!owner)
+		return (struct space_setting){ type_of(t, v->caller),
+					       sim_topology_device(t, v->caller) ? "--device-css"
+										 : "--css" };
+	if (owner->own_css)
+		return (struct space_setting){ "translation", "--css" };
+	if (owner->kind == NOTED(HUNT_OVER))
+		return (struct space_setting){ "huntpilot", owner->forward == FORWARD(HUNT_BUSY)
+								    ? "--cfb-css"
+								    : "--cfna-css" };
+	return (struct space_setting){ "number",
+				       forward ? forward_space_option(v, forward) : "--css" };
+}
+
 static void fix_scope(const struct advice *v, const struct call_step *step)
 {
 	const struct call_step *by = call_scope_step(v->call, step);
 	const struct call_step *forward =
 		by && !by->note->own_css ? call_forward_step(v->call, by) : NULL;
-	const CallNote *n = step->note, *owner = forward ? forward->note : by ? by->note : NULL;
-	const char *type = "number", *option = "--css";
+	const struct call_step *owning = forward ? forward : by;
+	const CallNote *n = step->note, *owner = owning ? owning->note : NULL;
 	char key[KEY_SIZE];
 	const char *name = owner ? key_of(key, owner) : v->caller;
 	struct space space = { .partition = n->partition };
+	struct space_setting setting;
 	struct db_error unread;
 
 	if (n->n_css) {
 		extend_space(v, n, owner);
 		return;
 	}
-	if (!owner) {
-		type = type_of(v->o->topology, name);
-		option = sim_topology_device(v->o->topology, name) ? "--device-css" : "--css";
-	} else if (owner->own_css) {
-		type = "translation";
-	} else if (owner->kind == NOTED(HUNT_OVER)) {
-		type = "huntpilot";
-		option = owner->forward == FORWARD(HUNT_BUSY) ? "--cfb-css" : "--cfna-css";
-	} else if (forward &&
-		   (owner->forward == FORWARD(ALL) ||
-		    !db_each_number(v->o->db, has_forward_space, forward->note, &unread))) {
-		option = owner->forward == FORWARD(ALL)		   ? "--cfa-css"
-			 : owner->forward == FORWARD(BUSY)	   ? "--cfb-css"
-			 : owner->forward == FORWARD(NO_ANSWER)	   ? "--cfna-css"
-			 : owner->forward == FORWARD(UNREGISTERED) ? "--cfur-css"
-			 : owner->forward == FORWARD(ON_FAILURE)   ? "--cfof-css"
-								   : option;
-	}
+	setting = setting_of(v, owner, forward);
 	db_each_search_space(v->o->db, find_space, &space, &unread);
 	find_space(&space, "", "");
 	/* With a value such as "on", a translation pattern's --css is the flag --caller-css. */
 	if (owner && owner->own_css && *space.name && admin_flag(space.name) >= 0)
-		option = "--fkcallingsearchspace_translation";
+		setting.option = "--fkcallingsearchspace_translation";
 	if (*space.name) {
-		offer(v, &(struct fix){ "allow it",
-					{ { "change", type, name, option, space.name } },
-					.number = owner });
+		offer(v, &(struct fix){
+				 "allow it",
+				 { { "change", setting.type, name, setting.option, space.name } },
+				 .number = owner });
 		return;
 	}
 	snprintf(space.name, sizeof(space.name), "%.44s-only", n->partition);
@@ -268,7 +300,7 @@ static void fix_scope(const struct advice *v, const struct call_step *step)
 		snprintf(space.name, sizeof(space.name), "%.34s-only-%u", n->partition, i);
 	offer(v, &(struct fix){ "allow it",
 				{ { "add", "searchspace", space.name, n->partition },
-				  { "change", type, name, option, space.name } },
+				  { "change", setting.type, name, setting.option, space.name } },
 				.number = owner });
 }
 

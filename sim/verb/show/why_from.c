@@ -60,12 +60,16 @@ static int prepare(struct question *q, struct sim_call *call, const struct sim_d
 	const struct sim_host_options *o = sim_host_options(call->host);
 	const struct db_trunk *trunk = sim_topology_trunk(o->topology, asked->from);
 	const struct db_gateway *gateway = sim_topology_gateway(o->topology, asked->from);
-	const char *name = trunk ? trunk->name : gateway ? gateway->name : e164_plain(asked->from);
+	const char *name = e164_plain(asked->from);
 	struct sim_nearest near;
 
 	*q = (struct question){
 		call, asked->number, { .name = asked->from }, !sim_host_is_virtual(call->host)
 	};
+	if (trunk)
+		name = trunk->name;
+	else if (gateway)
+		name = gateway->name;
 	if (!sim_why_is_number(q->number))
 		return sim_fail(call->err, SIM_USAGE,
 				"why: with --from, give the number that is dialed: up to 50 of "

@@ -157,13 +157,13 @@ json_t *sim_why_present(struct sim_why *w, const json_t *suspects)
 	const uint64_t nodes = (uint64_t)json_integer_value(json_object_get(suspects, "nodes"));
 	const size_t n = json_object_size(names);
 	struct state_explanation x = { 0 };
-	const char *name;
+	const char *name, *label = "-"; /* which no process has */
 
 	if (!n && !nodes)
 		return facts;
-	x.state = state_read(w->call->host, n == 1 ? json_object_iter_key(json_object_iter(names))
-					    : n	   ? NULL
-						   : "-");
+	if (n == 1)
+		label = json_object_iter_key(json_object_iter(names));
+	x.state = state_read(w->call->host, n > 1 ? NULL : label);
 	x.names_peer = true;
 	explain_nodes(&x, nodes);
 	json_object_foreach(names, name, unread)

@@ -256,6 +256,14 @@ static int load_space(void *arg, const char *name, const char *partition)
 	return 0;
 }
 
+/* trunk: that of a route pattern, or NULL. */
+static const char *target_type(const struct sim_why *w, const char *trunk)
+{
+	if (!trunk)
+		return "route list";
+	return sim_topology_gateway(topology_of(w), trunk) ? "gateway" : "trunk";
+}
+
 /* The caller is not known, so the number is analyzed once for each partition. Returns the trunk or
  * route list, or NULL. */
 static const char *analyze(struct sim_why *w, struct analysis *a, const char *partition,
@@ -286,11 +294,7 @@ static const char *analyze(struct sim_why *w, struct analysis *a, const char *pa
 	json_object_set_new(told, key, json_true());
 	target = route.pattern->trunk ? route.pattern->trunk : route.pattern->route_list;
 	sim_why_say(w, "%s matches the route pattern %s, which sends it to %s %s as %s.", w->name,
-		    key,
-		    !route.pattern->trunk			   ? "route list"
-		    : sim_topology_gateway(topology_of(w), target) ? "gateway"
-								   : "trunk",
-		    target, route.called);
+		    key, target_type(w, route.pattern->trunk), target, route.called);
 	return target;
 }
 
