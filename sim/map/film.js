@@ -85,7 +85,7 @@ class Film {
 	add(part) {
 		if (part.since !== this.next)
 			return false;
-		const { changes, causes = [], next, now, lost, merged } = part, values = [null];
+		const { changes, causes, next, now, lost, merged } = part, values = [null];
 		Object.assign(this, { next, now, lost, merged, valid: null });
 		part.things.forEach(this.addThing, this);
 		for (let i = 0, us = 0, position = 0, run = 0; i < changes.length; i += 3) {

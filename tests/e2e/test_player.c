@@ -67,21 +67,15 @@ START_TEST(a_caption_begins_with_the_fault_that_caused_the_change)
 }
 END_TEST
 
-START_TEST(a_caption_takes_its_cause_from_the_film_and_does_without_one)
+START_TEST(a_caption_takes_its_cause_from_the_film)
 {
 	open_report(
 		"local c = cluster 'three-nodes' advance '1s' c:cut('ccm1', 'phones') advance '1s' "
 		"c:kill 'ccm1:callmanager' advance '20s'");
-	browser_ask("window.atFailover = reel => player.goTo(reel.beats.findLast(beat => "
-		    "beat.events.some(e => e.type === 'failsOver')).end), atFailover(film)");
+	browser_ask("player.goTo(film.beats.findLast(beat => "
+		    "beat.events.some(e => e.type === 'failsOver')).end)");
 	has(CHANGE, "ccm1 was cut off from the phones.");
 	has(CAPTION, "was killed. Earlier: ccm1 was cut off from the phones, so 8 phones moved");
-
-	/* Films of earlier releases have no causes. */
-	browser_ask("{ const old = new Film(); old.add({ ...filmData, causes: undefined }), "
-		    "player.load(old, old.start, old.now), atFailover(old) }");
-	ck_assert_str_eq(browser_ask(CHANGE), "8 phones fail over to ccm2.");
-	has(CAPTION, "from the phones. 8 phones moved to ccm2.");
 }
 END_TEST
 
@@ -191,7 +185,7 @@ int main(int argc, char **argv)
 #define CASE(t) SUITE_CASE_WITH(t, console_page_set_up, console_page_tear_down)
 	const struct suite_case cases[] = {
 		CASE(a_caption_begins_with_the_fault_that_caused_the_change),
-		CASE(a_caption_takes_its_cause_from_the_film_and_does_without_one),
+		CASE(a_caption_takes_its_cause_from_the_film),
 		CASE(lost_service_leads_the_caption_and_a_phone_names_its_group),
 		CASE(the_marks_of_one_command_are_one_event),
 		CASE(each_of_two_faults_is_told_with_the_counts_of_its_own_phones),
