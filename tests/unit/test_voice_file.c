@@ -91,7 +91,7 @@ START_TEST(app_03_a_mistake_in_the_file_is_told_with_its_line)
 	says("autoattendant", "return { ports = { 'P1' } }", "route_point has to name a device");
 	says("autoattendant",
 	     BEGIN "menus = {\n w = { say = 'a',\n keys = { ['1'] = 'salse' } } } }",
-	     "desk.lua:3: menu w: 1: \"salse\" is no menu");
+	     "desk.lua:3: menu w: 1: \"salse\" is not a number or a known action");
 	says("autoattendant", BEGIN "menus = { w = { say = 'a', silence = 'operator' } } }",
 	     "there is no operator");
 	says("autoattendant", BEGIN "hours = { 'Mon-Fri 8-18' }, menus = { w = { say = 'a' } } }",
@@ -104,8 +104,9 @@ START_TEST(app_03_a_mistake_in_the_file_is_told_with_its_line)
 	     BEGIN "hours = { 'Mon 08:00-18:00' }, menus = { welcome = { say = 'a' } } }",
 	     "closed");
 	says("ivr", BEGIN "menus = { w = { say = 'a', collect = 'order' } } }",
-	     "next says what follows");
-	says("ivr", BEGIN "agents = { sales = {} }, menus = { w = { say = 'a' } } }", "has nobody");
+	     "collect requires next");
+	says("ivr", BEGIN "agents = { sales = {} }, menus = { w = { say = 'a' } } }",
+	     "group sales is empty");
 }
 END_TEST
 

@@ -308,7 +308,7 @@ static uint32_t command(struct cti *cti, const AppCommand *m)
 static const char *device(struct sim_data *d, const char *name)
 {
 	if (name && (!*name || strlen(name) > CTI_DEVICE_MAX))
-		data_stop(d, name, "a device has a name of at most %d characters", CTI_DEVICE_MAX);
+		data_stop(d, name, "a device name has at most %d characters", CTI_DEVICE_MAX);
 	return name;
 }
 
@@ -323,10 +323,12 @@ static void read_file(struct sim_data *d, void *settings)
 	s->greeting = data_text(d, what, "greeting");
 	s->watch = data_texts(d, what, "watch", &s->watch_n);
 	if (!s->phone)
-		data_stop(d, NULL, "an attendant needs phone = \"SEP...\", the phone to answer at");
+		data_stop(d, NULL,
+			  "an attendant needs phone = \"SEP...\", the attendant's own phone");
 	for (size_t i = 0; i < s->watch_n; i++)
 		if (!strcmp(device(d, s->watch[i]), s->phone))
-			data_stop(d, s->phone, "%s is the attendant's own phone, and not watched",
+			data_stop(d, s->phone,
+				  "%s is the attendant's own phone and cannot be in 'watch'",
 				  s->phone);
 }
 

@@ -156,10 +156,10 @@ char *sim_app_file_find(const char *config, char path[SIM_APP_PATH], struct sim_
 		return NULL;
 	if (!sim_app_config_is_path(config) && !sim_app_bundled(config, ".lua", path, &near)) {
 		sim_blame(err, config,
-			  "config %s: there is no sim/applications/%s.lua here or above, nor "
-			  "beside the programs; give its path%s",
-			  config, config, sim_nearest_says(&near));
+			  "config %s: there is no such built-in configuration (a file name must "
+			  "end in .lua or contain a slash)%s",
+			  config, sim_nearest_says(&near));
 		return NULL;
 	}
-	return sim_data_file(path, "file of an application", err);
+	return sim_data_file(path, "configuration file", err);
 }

@@ -69,7 +69,7 @@ static bool load(struct customers *c, const char *path, bool gated, char *why, s
 			snprintf(why, why_size, "%s: %s", path, sqlite3_errmsg(c->db));
 		return done;
 	}
-	text = sim_data_file(path, "database of customers", &err);
+	text = sim_data_file(path, "customer database", &err);
 	if (!text) {
 		snprintf(why, why_size, "%s", err.text);
 		return false;
@@ -100,15 +100,15 @@ static void *open_customers(void *arg, char *why, size_t why_size)
 	snprintf(path, sizeof(path), "%s", file);
 	if (!strpbrk(file, "/.") && !sim_app_bundled(file, ".sql", path, &near)) {
 		snprintf(why, why_size,
-			 "customers = \"%s\": there is no sim/applications/%s.sql here or above; "
-			 "give its path%s",
-			 file, file, sim_nearest_says(&near));
+			 "customers = \"%s\": there is no such bundled database (a file name must "
+			 "contain a dot or a slash)%s",
+			 file, sim_nearest_says(&near));
 	} else if (load(c, path, settings->gated, why, why_size)) {
 		sqlite3_busy_timeout(c->db, BUSY_MS);
 		if (sqlite3_prepare_v2(c->db, sql, -1, &c->by_number, NULL) == SQLITE_OK)
 			return c;
 		snprintf(why, why_size,
-			 "%s: %s; it needs a table or view customer with a column number", path,
+			 "%s: %s; it needs a table or view 'customer' with a column 'number'", path,
 			 sqlite3_errmsg(c->db));
 	}
 	close_customers(c);

@@ -38,7 +38,7 @@ static const char *read_device(struct sim_data *d, const char *key)
 	const char *name = data_text(d, "a softphone", key);
 
 	if (name && (!*name || strlen(name) > CTI_DEVICE_MAX))
-		data_stop(d, name, "%s: a device has a name of at most %d characters", key,
+		data_stop(d, name, "%s: a device name has at most %d characters", key,
 			  CTI_DEVICE_MAX);
 	return name;
 }
@@ -52,8 +52,8 @@ static void read_file(struct sim_data *d, void *settings)
 	s->phone = read_device(d, "phone");
 	if (!s->device == !s->phone)
 		data_stop(d, NULL,
-			  "a softphone has either device = \"CTIP_...\", a CTI port of its own, or "
-			  "phone = \"SEP...\", the desk phone that it controls");
+			  "a softphone needs either device = \"CTIP_...\" (its own CTI port) or "
+			  "phone = \"SEP...\" (a desk phone to control)");
 }
 
 static const char *device_of(const void *settings)

@@ -20,7 +20,7 @@ static const char *device(struct sim_data *d, const char *what, const char *name
 	if (!name || !*name)
 		data_stop(d, NULL, "%s has to name a device", what);
 	if (strlen(name) > CTI_DEVICE_MAX)
-		data_stop(d, name, "%s: a device has a name of at most %d characters", what,
+		data_stop(d, name, "%s: a device name has at most %d characters", what,
 			  CTI_DEVICE_MAX);
 	return name;
 }
@@ -37,8 +37,7 @@ static void read_counted(struct sim_data *d, struct voice_file *f, int count)
 	while (digits < n && digits < 9 && isdigit((unsigned char)first[n - digits - 1]))
 		digits++;
 	if (!digits)
-		data_stop(d, first,
-			  "ports: '%s' does not end in a number, so it cannot be counted up",
+		data_stop(d, first, "ports: '%s' must end in a number to be used with count",
 			  first);
 	f->ports_n = (size_t)count;
 	f->ports = sim_memory_alloc(d->memory, f->ports_n * sizeof(*f->ports));
@@ -59,8 +58,8 @@ static void read_ports(struct sim_data *d, struct voice_file *f)
 	lua_getfield(d->L, -1, "ports");
 	if (!lua_istable(d->L, -1) || !lua_rawlen(d->L, -1))
 		data_stop(d, "ports",
-			  "ports = { \"CTIP_6001\", ... } says at which CTI ports callers "
-			  "are served; { \"CTIP_6001\", count = 4 } counts them up");
+			  "ports must list the CTI ports that serve callers: { \"CTIP_6001\", ... "
+			  "} or { \"CTIP_6001\", count = 4 }");
 	count = data_number(d, "ports", "count", 0, 1, PORTS_MAX);
 	if (count) {
 		data_only(d, "ports", (const char *const[]){ "count", NULL }, 1);
@@ -148,9 +147,9 @@ static bool find_group(const struct voice_file *f, const char *name, size_t *ind
 	return false;
 }
 
-static void try_menus(struct sim_nearest *near, const struct voice_file *f, const char *word)
+static void try_menus(struct sim_nearest *near, const struct voice_file *f, const char *name)
 {
-	sim_nearest_begin(near, word);
+	sim_nearest_begin(near, name);
 	for (size_t i = 0; i < f->menus_n; i++)
 		sim_nearest_try(near, f->menus[i].name);
 }
@@ -166,11 +165,8 @@ static _Noreturn void unknown_action(struct sim_data *d, const struct voice_file
 	sim_nearest_try(&near, "again");
 	sim_nearest_try(&near, "hang up");
 	sim_nearest_try(&near, "operator");
-	data_stop(d, text,
-		  "%s: \"%s\" is no menu%s, no number, and none of \"operator\", \"again\" and "
-		  "\"hang "
-		  "up\"%s",
-		  what, text, f->groups_n ? ", no group of agents" : "", sim_nearest_says(&near));
+	data_stop(d, text, "%s: \"%s\" is not a number or a known action%s", what, text,
+		  sim_nearest_says(&near));
 }
 
 /* "again", "hang up", "operator", a number, the name of a menu or of a group of agents. */
@@ -190,7 +186,7 @@ static struct voice_action action_of(struct sim_data *d, const struct voice_file
 		a.number = e164_plain(f->operator);
 		if (!a.number)
 			data_stop(d, "operator",
-				  "%s: there is no operator; say operator = \"1001\"", what);
+				  "%s: there is no operator; set operator = \"1001\"", what);
 		return a;
 	}
 	a.number = e164_plain(text);
@@ -244,8 +240,7 @@ static void read_dial(struct sim_data *d, const char *what, struct voice_menu *m
 		if (!*m->dial[i] || m->dial[i][strspn(m->dial[i], "0123456789X")] ||
 		    strlen(m->dial[i]) > VOICE_TYPED_MAX)
 			data_stop(d, m->dial[i],
-				  "%s: dial lists what may be dialled as \"1XXX\", X for any "
-				  "digit, not "
+				  "%s: dial takes patterns such as \"1XXX\" (X for any digit), not "
 				  "\"%s\"",
 				  what, m->dial[i]);
 }
@@ -262,7 +257,8 @@ static void read_collect(struct sim_data *d, const struct voice_file *f, const c
 			  what);
 	m->digits = data_number(d, what, "digits", VOICE_TYPED_MAX, 1, VOICE_TYPED_MAX);
 	if (!data_text(d, what, "next"))
-		data_stop(d, "collect", "%s: next says what follows the digits", what);
+		data_stop(d, "collect", "%s: collect requires next, the action after the digits",
+			  what);
 	m->next = read_action(d, f, what, "next", "");
 }
 
@@ -281,9 +277,7 @@ static void read_menu(struct sim_data *d, struct voice_file *f, struct voice_men
 	data_only(d, what, ivr ? fields : plain, 0);
 	lua_getfield(d->L, -1, "say");
 	if (lua_type(d->L, -1) != LUA_TSTRING || lua_rawlen(d->L, -1) > 500)
-		data_stop(d, m->name,
-			  "%s: say = \"...\" is what the caller hears, 500 bytes at "
-			  "most",
+		data_stop(d, m->name, "%s: say must be the prompt, a string of at most 500 bytes",
 			  what);
 	m->say = sim_memory_text(d->memory, lua_tostring(d->L, -1));
 	lua_pop(d->L, 1);
@@ -306,8 +300,8 @@ static void read_menus(struct sim_data *d, struct voice_file *f, bool ivr)
 
 	if (!f->menus_n)
 		data_stop(d, "menus",
-			  "menus = { welcome = { say = \"...\", keys = { [\"1\"] = \"1003\" } } "
-			  "} says what callers hear and may press");
+			  "at least one menu is required: menus = { welcome = { say = \"...\", "
+			  "keys = { [\"1\"] = \"1003\" } } }");
 	f->menus = sim_memory_alloc(d->memory, f->menus_n * sizeof(*f->menus));
 	for (size_t i = 0; i < f->menus_n; i++)
 		f->menus[i].name = names[i];
@@ -351,7 +345,7 @@ static void read_groups(struct sim_data *d, struct voice_file *f)
 		g->name = names[i];
 		g->phones = data_texts(d, "agents", names[i], &g->phones_n);
 		if (!g->phones_n)
-			data_stop(d, names[i], "agents: group %s has nobody", names[i]);
+			data_stop(d, names[i], "agents: group %s is empty", names[i]);
 		for (size_t k = 0; k < g->phones_n; k++)
 			device(d, "agents", g->phones[k]);
 	}
