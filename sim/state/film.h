@@ -15,7 +15,7 @@
  * to "lost", events are missing; up to "merged", some were dropped to bound the film's size.
  *
  * A cause is the "effect" of the marks of the fault or repair that explains a change, or 0. It holds
- * from the change with that index until the next entry. Films of earlier releases have no "causes".
+ * from the change with that index until the next entry. 
  *
  *	thing                                 value
  *	["site", name]                        {id}

@@ -8,7 +8,7 @@
 
 /* The short form of an option, such as "-j", or NULL. */
 const char *sim_arg_short(const struct sim_arg *arg);
-/* The name that users see. It differs for plug and unplug, whose released JSON key is "phone". */
+/* The name that users see. It differs for plug and unplug, whose JSON key is "phone". */
 const char *sim_arg_title(const struct sim_arg *arg);
 /* "TARGET", "--json" or "-j, --jobs N". */
 void sim_arg_label(const struct sim_arg *arg, char *buf, size_t size);

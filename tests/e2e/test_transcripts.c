@@ -205,7 +205,7 @@ END_TEST
 
 START_TEST(a_transcript_of_0_5_0_fails_with_the_upgrade_step_and_passes_after_it)
 {
-	static const char *const names[] = { "old-format-1", "format-2" };
+	static const char *const names[] = { "old-format-1", "format-2", "new" };
 
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
 		snprintf(path, sizeof(path), "tests/compat/fdede43e/%s.transcript", names[i]);

@@ -184,7 +184,7 @@ int platform_show_cluster(struct platform *p)
 		if (!*t->nodes[i].name)
 			continue;
 		platform_address(p, (uint8_t)(i + 1), address);
-		/* SSH clients get all of CUCM's columns; the local shell keeps the released ones. */
+		/* SSH clients get all of CUCM's columns; the local shell prints the short form. */
 		if (p->call->from)
 			fprintf(p->out, "%s %s %s %s", address, t->nodes[i].name, t->nodes[i].name,
 				i ? "Subscriber callmanager DBSub" : "Publisher callmanager DBPub");
