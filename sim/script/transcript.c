@@ -166,7 +166,8 @@ static void check(lua_State *L, const struct sim_command *c)
 		engine_raise_error(L, &err);
 }
 
-static void run(struct engine *e, const struct sim_command *c, FILE *out)
+/* Returns whether the command printed stored data. */
+static bool run(struct engine *e, const struct sim_command *c, FILE *out)
 {
 	struct sim_error err = { 0 };
 	struct sim_call call = { .verb = c->verb,
@@ -184,6 +185,7 @@ static void run(struct engine *e, const struct sim_command *c, FILE *out)
 	engine_act(e, what, c->verb->subject == SIM_ON_CLUSTER);
 	if (sim_verb_run(&call) < 0)
 		fprintf(out, "error: %s\n", err.text);
+	return call.printed_data;
 }
 
 /* A line's words, in a place that needs no freeing when an error leaves. */
@@ -286,29 +288,17 @@ static void print_events(struct engine *e, const char *line, FILE *out)
 	t->next = sim_history_n(e->history);
 }
 
-/* --rewrite keeps the lines of a step that passes, so that only real changes need a review. */
-static void keep_expected(struct transcript_output *step, size_t n)
-{
-	for (size_t i = 0; i < n; i++) {
-		free(step[i].actual);
-		step[i].actual = checked_strdup(step[i].expected);
-	}
-}
-
 static void compare_step(lua_State *L)
 {
 	struct engine *e = engine_of(L);
 	struct transcript *t = e->transcript;
-	struct transcript_output *step = t->outputs + t->step;
-	const size_t n = t->n - t->step;
-	const struct transcript_comparison c = transcript_compare(step, n);
+	const struct transcript_output *step = t->outputs + t->step;
+	struct transcript_comparison c;
 
-	t->step = t->n;
-	if (e->run->options.rewrite) {
-		if (!c.line && !*c.new_key)
-			keep_expected(step, n);
+	if (e->run->options.rewrite)
 		return;
-	}
+	c = transcript_compare(step, t->n - t->step);
+	t->step = t->n;
 	if (*c.new_key)
 		account_new_key(e, step->line, c.new_key);
 	if (c.line)
@@ -330,6 +320,7 @@ static int do_transcript(lua_State *L)
 	struct words words = { .n = 0 };
 	char *output = NULL;
 	size_t size = 0;
+	bool is_data;
 	FILE *out;
 
 	read_words(L, line, &words);
@@ -340,15 +331,15 @@ static int do_transcript(lua_State *L)
 	if (e->mode == ENGINE_CHECK)
 		return 0;
 	out = checked_memstream(&output, &size);
-	if (own == OWN_NONE)
-		run(e, &c, out);
+	is_data = own == OWN_NONE && run(e, &c, out);
 	if (e->history)
 		print_events(e, line, out);
 	fclose(out);
 	t->outputs = sim_grow(t->outputs, t->n, sizeof(*t->outputs));
 	t->outputs[t->n++] = (struct transcript_output){ .line = number,
 							 .expected = transcript_expected(line),
-							 .actual = transcript_indent(output) };
+							 .actual = transcript_indent(output),
+							 .is_data = is_data };
 	free(output);
 	if (ends_step(line))
 		compare_step(L);
@@ -361,8 +352,15 @@ void transcript_open(struct engine *e)
 	lua_register(e->L, "transcript", do_transcript);
 }
 
+static void put_lines(FILE *f, const char *text, const char *line_end)
+{
+	for (; *text; text = next_line(text))
+		fprintf(f, "%.*s%s", (int)line_length(text), text, line_end);
+}
+
 int transcript_rewrite(struct engine *e)
 {
+	const char *line_end = strstr(e->source, "\r\n") ? "\r\n" : "\n";
 	const struct transcript *t = e->transcript;
 	const char *line = e->source;
 	struct sim_output out;
@@ -372,9 +370,9 @@ int transcript_rewrite(struct engine *e)
 		return -1;
 	for (int number = 1; *line; number++, line = next_line(line)) {
 		if (!transcript_expects(line) && own_command(line, NULL) != OWN_FORMAT)
-			fprintf(out.file, "%.*s\n", (int)line_length(line), line);
+			fprintf(out.file, "%.*s%s", (int)line_length(line), line, line_end);
 		if (next < t->n && t->outputs[next].line == number)
-			fputs(t->outputs[next++].actual, out.file);
+			put_lines(out.file, t->outputs[next++].actual, line_end);
 	}
 	return sim_output_commit(&out, &e->err);
 }

@@ -27,7 +27,8 @@ struct side {
 	char *text; /* all lines but the events */
 	size_t text_size;
 	FILE *text_file; /* while the side is being read */
-	int text_line;	 /* the first command that has such lines; 0 = none */
+	bool is_data;
+	int text_line; /* the first command that has such lines; 0 = none */
 	struct event *events;
 	size_t events_n;
 };
@@ -35,6 +36,10 @@ struct side {
 static void differ(struct transcript_comparison *c, int line, const char *expected,
 		   const char *actual)
 {
+	if (!*expected)
+		expected = "  (no further line)";
+	if (!*actual)
+		actual = "  (no further line)";
 	c->line = line;
 	snprintf(c->difference, sizeof(c->difference), "expected: %.*s\nactual:   %.*s",
 		 (int)line_length(expected), expected, (int)line_length(actual), actual);
@@ -109,7 +114,10 @@ static void add_output(struct side *side, const char *output, int line)
 
 		if (add_event(side, text, line))
 			continue;
-		print_comparable(side->text_file, text);
+		if (side->is_data)
+			fprintf(side->text_file, "%s\n", text);
+		else
+			print_comparable(side->text_file, text);
 		free(text);
 		if (!side->text_line)
 			side->text_line = line;
@@ -140,6 +148,17 @@ static void compare_lines(struct transcript_comparison *c, int line, const char 
 
 	if (!transcript_text_equal(&a, &b))
 		differ(c, line, line_start(expected, a), line_start(actual, b));
+}
+
+static void compare_data(struct transcript_comparison *c, int line, const char *expected,
+			 const char *actual)
+{
+	size_t n = 0;
+
+	while (expected[n] && expected[n] == actual[n])
+		n++;
+	if (expected[n] != actual[n])
+		differ(c, line, line_start(expected, expected + n), line_start(actual, actual + n));
 }
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
@@ -283,7 +302,7 @@ static void compare_events(struct transcript_comparison *c, struct side *expecte
 struct transcript_comparison transcript_compare(const struct transcript_output *step, size_t n)
 {
 	struct transcript_comparison c = {};
-	struct side expected = {}, actual = {};
+	struct side expected = { .is_data = step->is_data }, actual = expected;
 	int text_line;
 
 	expected.text_file = checked_memstream(&expected.text, &expected.text_size);
@@ -296,7 +315,9 @@ struct transcript_comparison transcript_compare(const struct transcript_output *
 	fclose(actual.text_file);
 
 	text_line = actual.text_line ? actual.text_line : expected.text_line;
-	if (!compare_json(&c, text_line, expected.text, actual.text))
+	if (step->is_data)
+		compare_data(&c, text_line, expected.text, actual.text);
+	else if (!compare_json(&c, text_line, expected.text, actual.text))
 		compare_lines(&c, text_line, expected.text, actual.text);
 	if (!c.line)
 		compare_events(&c, &expected, &actual);

@@ -15,6 +15,7 @@ struct transcript_output {
 	int line;
 	char *expected;
 	char *actual;
+	bool is_data; /* the command printed stored data, whose text must be equal exactly */
 };
 
 struct transcript_comparison {

@@ -43,6 +43,8 @@ static struct transcript_time read_part(const char *text, const struct unit *uni
 			t.ms += (*at - '0') * t.resolution_ms;
 		}
 	}
+	if (!strspn(at, SPACES)) /* "300s" is a setting */
+		return (struct transcript_time){};
 	at += strspn(at, SPACES);
 	if (strncmp(at, unit->name, strlen(unit->name)) != 0)
 		return (struct transcript_time){};

@@ -119,7 +119,8 @@ struct sim_call {
 	uint32_t action;  /* of a scenario: see sim_host_post_action; 0 = none */
 	int line;	  /* of a scenario; 0 = none */
 	const char
-		*ignored; /* result: why a verb that succeeded had no effect; NULL = it had one */
+		*ignored;  /* result: why a verb that succeeded had no effect; NULL = it had one */
+	bool printed_data; /* result: the output is stored data, in which no time was measured */
 	struct sim_error *err;
 };
 

@@ -224,7 +224,7 @@ static const struct {
 		"a:open 'CTIRP_5000' advance '1s' c:break_replication 'ccm3' "
 		"c:set_group('devices', 'ccm2,ccm1') advance '3s' b:open 'CTIRP_5000' "
 		"expect_failover(a, 'CTIRP_5000', 'ccm2') advance '1s'",
-	  "break_replication ccm3: 1 route point moved to ccm2; 1 route point moved to ccm1|",
+	  "break_replication ccm3: 1 route point moved to ccm1; 1 route point moved to ccm2|",
 	  NULL },
 	{ IVR TALK "c:kill 'ccm1' " PRESERVED FAILOVER,
 	  "kill ccm1: 6 phones moved to ccm2; 1 port moved to ccm2; 1 provider moved to ccm2; 2 "

@@ -234,6 +234,7 @@ static void run_with_path(const struct sim_verb *verb, unsigned at)
 	if (verb->run == sim_do_start_app) {
 		call.args[0] = "other";
 		call.args[sim_verb_option(verb, "kind", 4)] = "ivr";
+		call.args[sim_verb_option(verb, "user", 4)] = "ivr";
 	}
 	call.args[at] = outside;
 	sim_verb_run(&call);

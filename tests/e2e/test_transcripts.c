@@ -65,10 +65,10 @@ START_TEST(what_comes_of_each_line_is_written_below_it_and_compared_from_then_on
 	*strchr(found, '\n') = '\0';
 	write_it(text);
 	ck_assert_int_eq(run_it(""), 1);
-	rehome_says("expected: \n");
+	rehome_says("expected:   (no further line)\n");
 	write_it("> cluster three-nodes\n  something\n");
 	ck_assert_int_eq(run_it(""), 1);
-	rehome_says("actual:   \n");
+	rehome_says("actual:     (no further line)\n");
 }
 END_TEST
 
@@ -78,7 +78,7 @@ START_TEST(json_output_may_only_have_more_keys)
 		const char *expected;
 		int status;
 	} cases[] = {
-		{ "{\"effects\": [{\"fault\": \"kill ccm1\"}]}", 0 },
+		{ "{\"effects\": [{\"fault\": \"kill ccm3\"}]}", 0 },
 		{ "{\r\n  \"effects\": [{}]\r\n  } \r", 0 },
 		{ "{\"effects\": [{\"fault\": \"kill ccm2\"}]}", 1 },
 		{ "{\"effects\": [{\"cause\": null}]}", 1 },
@@ -91,7 +91,7 @@ START_TEST(json_output_may_only_have_more_keys)
 
 	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
 		snprintf(text, sizeof(text),
-			 "> cluster three-nodes\n> kill ccm1\n> status --effects --json\n  %s\n",
+			 "> cluster three-nodes\n> kill ccm3\n> status --effects --json\n  %s\n",
 			 cases[i].expected);
 		write_it(text);
 		ck_assert_msg(run_it("") == cases[i].status, "%s\n%s", text, rehome_output);
@@ -101,14 +101,14 @@ END_TEST
 
 START_TEST(a_new_key_is_noted_and_not_blamed_for_a_wrong_value)
 {
-	write_it("> cluster three-nodes\n> kill ccm1\n> status --effects --json\n  {}\n");
+	write_it("> cluster three-nodes\n> kill ccm3\n> status --effects --json\n  {}\n");
 	ck_assert_int_eq(run_it("--strict"), 0);
 	ck_assert_msg(strstr(rehome_output, ":3: note: keys that the transcript lacks"), "%s",
 		      rehome_output);
-	write_it("> cluster three-nodes\n> kill ccm1\n> status --effects --json\n"
+	write_it("> cluster three-nodes\n> kill ccm3\n> status --effects --json\n"
 		 "  {\"effects\": [{\"fault\": \"kill ccm2\"}]}\n");
 	ck_assert_int_eq(run_it(""), 1);
-	ck_assert_msg(strstr(rehome_output, "actual:         \"fault\": \"kill ccm1\""), "%s",
+	ck_assert_msg(strstr(rehome_output, "actual:         \"fault\": \"kill ccm3\""), "%s",
 		      rehome_output);
 }
 END_TEST
@@ -183,7 +183,7 @@ END_TEST
 START_TEST(a_transcript_sees_what_a_user_sees)
 {
 	static const char *const seen[] = {
-		"8 of 8 devices registered",
+		"7 of 7 programs ready",
 		"SEP000000000001 has been registered on ccm1 since",
 		"Cisco RIS Data Collector[STARTED]",
 		"error: thaw ccm1: no program is in the required state; see 'rehome status'",
@@ -199,13 +199,17 @@ START_TEST(a_transcript_sees_what_a_user_sees)
 	ck_assert_int_eq(run_it("--rewrite"), 0);
 	read_it();
 	for (size_t i = 0; i < sizeof(seen) / sizeof(seen[0]); i++)
-		ck_assert_msg(strstr(text, seen[i]), "%s is not in:\n%s", seen[i], text);
+		ck_assert_msg(strstr(text, seen[i]), "%s is missing", seen[i]);
 }
 END_TEST
 
 START_TEST(a_transcript_of_0_5_0_fails_with_the_upgrade_step_and_passes_after_it)
 {
-	static const char *const names[] = { "old-format-1", "format-2", "new" };
+	static const char *const names[] = { "format-2", "new" };
+
+	/* This one shows only events, which have not changed. */
+	ck_assert_int_eq(
+		rehome_run("run tests/compat/fdede43e/old-format-1.transcript --no-report"), 0);
 
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
 		snprintf(path, sizeof(path), "tests/compat/fdede43e/%s.transcript", names[i]);
@@ -227,12 +231,26 @@ END_TEST
 	"  0.0 s  ivr  ProviderOpenCompleted node=1\n"                                             \
 	"  0.0 s  ivr  Response result=SUCCESS heartbeat_s=30 capabilities=0\n"
 
-START_TEST(rewrite_keeps_output_that_passes_and_removes_the_format_line)
+START_TEST(the_format_line_has_no_effect_and_rewrite_removes_it_but_keeps_crlf)
 {
 	write_it("\xef\xbb\xbf>  format\t2 \t\r\n" OPENED);
 	ck_assert_msg(run_it("") == 0, "%s", rehome_output);
 	ck_assert_int_eq(run_it("--rewrite"), 0);
-	ck_assert_str_eq(read_it(), OPENED);
+	ck_assert_ptr_eq(strstr(read_it(), "> cluster three-nodes\r\n"), text);
+	ck_assert_ptr_nonnull(strstr(text, "ProviderInService node=1\r\n"));
+}
+END_TEST
+
+START_TEST(stored_data_that_looks_like_a_time_is_compared_exactly)
+{
+	write_it("> cluster three-nodes\n"
+		 "> platform ccm1 \"run sql select first 1 5 || ' ms' as delay from device\"\n");
+	ck_assert_int_eq(run_it("--rewrite"), 0);
+	ck_assert_int_eq(run_it(""), 0);
+	*strstr(strstr(read_it(), "\n  delay"), "5 ms") = '6';
+	write_it(text);
+	ck_assert_int_eq(run_it(""), 1);
+	rehome_says("expected:   6 ms");
 }
 END_TEST
 
@@ -334,7 +352,8 @@ int main(int argc, char **argv)
 		CASE(a_transcript_is_checked_before_anything_starts),
 		CASE(a_transcript_sees_what_a_user_sees),
 		CASE(a_transcript_of_0_5_0_fails_with_the_upgrade_step_and_passes_after_it),
-		CASE(rewrite_keeps_output_that_passes_and_removes_the_format_line),
+		CASE(the_format_line_has_no_effect_and_rewrite_removes_it_but_keeps_crlf),
+		CASE(stored_data_that_looks_like_a_time_is_compared_exactly),
 		CASE(expected_output_after_a_comment_is_compared),
 		CASE(a_command_with_too_many_words_is_refused),
 		SUITE_STRESS(what_new_makes_runs_whatever_the_cluster, set_up, rehome_tear_down),

@@ -9,7 +9,9 @@
 
 static struct transcript_comparison compare(char *expected, char *actual)
 {
-	return transcript_compare(&(struct transcript_output){ 1, expected, actual }, 1);
+	return transcript_compare(
+		&(struct transcript_output){ .line = 1, .expected = expected, .actual = actual },
+		1);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

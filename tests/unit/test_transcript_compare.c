@@ -13,8 +13,10 @@
 
 static struct transcript_comparison compare(const char *expected, const char *actual)
 {
-	return transcript_compare(
-		&(struct transcript_output){ 1, (char *)expected, (char *)actual }, 1);
+	return transcript_compare(&(struct transcript_output){ .line = 1,
+							       .expected = (char *)expected,
+							       .actual = (char *)actual },
+				  1);
 }
 
 struct pair {
@@ -48,6 +50,7 @@ static const struct pair different[] = {
 	{ "  8 phones moved in 4 ms\n", "  7 phones moved in 4 ms\n" },
 	{ "  ccm1 s\n", "  ccm2 s\n" },
 	{ "  127.0.0.1 s\n", "  127.0.0.2 s\n" },
+	{ "  set to: 300s\n", "  set to: 301s\n" },
 	{ "  1 site\n", "  2 site\n" },
 	{ "  a  b\n", "  a     b\n" }, /* an empty column of a query */
 	{ "  a\n  b\n", "  b\n  a\n" },
@@ -79,8 +82,8 @@ END_TEST
 START_TEST(an_event_may_stand_under_any_line_of_its_step_and_a_difference_names_its_line)
 {
 	struct transcript_output step[] = {
-		{ 4, "", "  1.0 s  a  Up\n" },
-		{ 6, "  1.0 s  a  Up\n  2.0 s  a  Down\n", "  2.0 s  a  Down\n" },
+		{ 4, "", "  1.0 s  a  Up\n", false },
+		{ 6, "  1.0 s  a  Up\n  2.0 s  a  Down\n", "  2.0 s  a  Down\n", false },
 	};
 	struct transcript_comparison c;
 

@@ -172,6 +172,7 @@ static int run_sql(struct sim_call *call, const char *statement)
 		return sim_fail(call->err, SIM_USAGE, "usage: run sql STATEMENT");
 	if (!o->db)
 		return sim_fail(call->err, SIM_FAILED, NO_DATABASE);
+	call->printed_data = true;
 	/* A query reads the node's own database; a change goes to the publisher's. */
 	rc = run_on(node, call, statement, sim_sql_query);
 	if (rc == SIM_SQL_WRITES) {
