@@ -81,9 +81,9 @@ static void print_comparable(FILE *out, const char *line)
 		if (regexec(compiled(i), line, 3, groups, 0) != 0)
 			continue;
 		if (measures[i].kind == SECONDS)
-			fprintf(out, "%.*s s%s\n", number->rm_eo, line, line + number->rm_eo);
+			fprintf(out, "%.*s s%s\n", (int)number->rm_eo, line, line + number->rm_eo);
 		else
-			fprintf(out, "%.*s0%s\n", number->rm_so, line, line + number->rm_eo);
+			fprintf(out, "%.*s0%s\n", (int)number->rm_so, line, line + number->rm_eo);
 		return;
 	}
 	fprintf(out, "%s\n", line);
