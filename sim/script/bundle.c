@@ -280,6 +280,7 @@ static void write_run(const struct engine *e, const char *commit)
 		json_object_set_new(o, "epoch_ns", json_integer(sim_record_epoch_ns()));
 	json_object_set_new(o, "strict", json_boolean(run->options.strict));
 	json_object_set_new(o, "realistic", json_boolean(e->topology->realistic));
+	json_object_set_new(o, "timing", json_integer(0));
 	json_object_set_new(o, "refusals", sim_run_refusals(run));
 	json_object_set_new(o, "warnings", sim_run_warnings(run));
 	json_object_set_new(o, "effects", run->effects ? json_incref(run->effects) : json_array());

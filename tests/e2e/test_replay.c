@@ -284,8 +284,8 @@ END_TEST
 
 START_TEST(the_timing_key_of_a_stored_bundle_is_ignored)
 {
-	ck_assert_int_eq(shell("sed -i '1s/{/{ \"timing\": 2,/' " BUNDLE "/run.json && "
-			       "grep -q timing " BUNDLE "/run.json"),
+	ck_assert_int_eq(shell("sed -i 's/\"timing\": 0/\"timing\": 2/' " BUNDLE "/run.json && "
+			       "grep -q '\"timing\": 2' " BUNDLE "/run.json"),
 			 0);
 	ck_assert_int_eq(replay(NULL), 0);
 }
