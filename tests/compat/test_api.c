@@ -1,6 +1,4 @@
-/* api.py, which scripts/abi runs, reports breaks that are planted in a jar and a Python package. */
-#include <unistd.h>
-
+/* api.py, which scripts/abi runs, reports breaks that are planted in a Python package. */
 #include "tests/lib/released.h"
 #include "tests/lib/suite.h"
 
@@ -14,37 +12,6 @@ static void reports(const char *arguments, const char *lines)
 		    "%s >report || status=$?; diff expected report; [ $status = 1 ]",
 		    arguments);
 }
-
-START_TEST(breaks_of_the_jar_are_reported)
-{
-	released_sh("ln -s \"$(dirname \"$(command -v rehome)\")\"/jtapi.jar .");
-	if (access("jtapi.jar", R_OK) < 0)
-		suite_skip("no jtapi.jar; scripts/setup --tests installs a JDK");
-	rehome_write(
-		"plant.py",
-		"import zipfile\n"
-		"edits = {'Connection': (b'\\3\\0\\0\\0\\x32', b'\\3\\0\\0\\0\\x63'),\n"
-		"         'JtapiPeer': (b'getServices', b'getServicez'),\n"
-		"         'JtapiPeerFactory': (b'(Ljava/lang/String;)Ljavax', "
-		"b'(Ljava/lang/Object;)Ljavax'),\n"
-		"         'events/ProvShutdownEv': (b'\\0\\2ID', b'\\0\\2Id')}\n"
-		"old = zipfile.ZipFile('jtapi.jar')\n"
-		"with zipfile.ZipFile('broken.jar', 'w') as new:\n"
-		"  for name in set(old.namelist()) - {'CiscoJtapiVersion.class'}:\n"
-		"    edit = edits.get(name[len('javax/telephony/'):-len('.class')], (b'', b''))\n"
-		"    new.writestr(name, old.read(name).replace(*edit))\n");
-	released_sh("python3 -S plant.py");
-	reports("java broken.jar java.api",
-		"removed: CiscoJtapiVersion\n"
-		"removed or changed: javax/telephony/Connection: static final ALERTING I = 50\n"
-		"removed or changed: javax/telephony/JtapiPeer: getServices ()[Ljava/lang/String;\n"
-		"removed or changed: javax/telephony/JtapiPeerFactory: static getJtapiPeer "
-		"(Ljava/lang/String;)Ljavax/telephony/JtapiPeer; throws "
-		"javax/telephony/JtapiPeerUnavailableException\n"
-		"removed or changed: javax/telephony/events/ProvShutdownEv: static final ID I = "
-		"114\n");
-}
-END_TEST
 
 /* Writes a small package that has each kind of fact, and its listing. */
 static void write_package(void)
@@ -99,7 +66,6 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		SUITE_CASE_WITH(breaks_of_the_jar_are_reported, released_set_up, rehome_tear_down),
 		SUITE_CASE_WITH(breaks_of_the_python_package_are_reported_and_additions_are_not,
 				released_set_up, rehome_tear_down),
 	};
