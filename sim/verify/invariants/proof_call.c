@@ -311,12 +311,19 @@ static bool rings(struct proof_call *c)
 
 static bool is_offered(struct proof_call *c)
 {
+	bool offered = false;
+
 	if (c->tentative && (!c->device || c->device->kind == SIM_PHONE) && !rings(c))
 		return false;
-	for (struct watch_app *a = c->watch->apps; a; a = a->next)
-		if (line_in_service(c, a) && !watch_any_call(a, c->device->name, c->dn))
+	for (struct watch_app *a = c->watch->apps; a; a = a->next) {
+		if (!line_in_service(c, a))
+			continue;
+		if (!watch_any_call(a, c->device->name, c->dn))
 			return false;
-	return true;
+		offered = true;
+	}
+	/* While the caller dials, the line can be out of service for a moment, to try a better node. */
+	return offered || c->tentative;
 }
 
 /* USR-02: a line accepts by itself while an application that has it open wants that. */
