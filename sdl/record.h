@@ -8,7 +8,7 @@
  *
  * Readers follow the writer without locks: an entry counts once `head` has passed it; a reader that
  * fell more than the ring behind learns how much it lost. What was overwritten while it was read is
- * never handed out.
+ * never handed out. One process can have the writer keep such entries; see record_overflow.h.
  */
 #ifndef SDL_RECORD_H
 #define SDL_RECORD_H
@@ -87,6 +87,8 @@ int sdl_record_save(const struct sdl_record *r, const char *path);
 /* Bytes of the ring: as it is, and as it would be saved. */
 size_t sdl_record_size(const struct sdl_record *r);
 size_t sdl_record_saved_size(const struct sdl_record *r);
+/* Doubles a ring in memory, which moves its entries. False if it has wrapped, or memory is short. */
+bool sdl_record_enlarge(struct sdl_record *r);
 /* The part of the ring that has never been written. */
 void sdl_record_unused(const struct sdl_record *r, const void **from, const void **to);
 

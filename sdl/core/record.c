@@ -10,8 +10,6 @@
 #define CACHE_LINE   64
 #define PREFETCH     1024 /* bytes ahead of the writer */
 #define BATCH	     512  /* bytes that are prepared in advance, for the next few entries */
-/* More than any entry has: its payload is a signal or a text. */
-#define COPY_MAX (SDL_FRAME_MAX + sizeof(struct sdl_record_entry))
 
 struct sdl_record *record_over(struct record_ring *ring, size_t mapped)
 {
@@ -23,8 +21,9 @@ struct sdl_record *record_over(struct record_ring *ring, size_t mapped)
 	r->mapped = mapped;
 	r->reserved = ring->size;
 	r->fd = -1;
+	r->overflow = (struct record_overflow){ .fd = -1, .safe = UINT64_MAX };
 	if (mapped) {
-		r->copy = malloc(COPY_MAX);
+		r->copy = malloc(RECORD_ENTRY_MAX);
 		if (!r->copy)
 			abort();
 	}
@@ -64,9 +63,26 @@ struct sdl_record *sdl_record_new(size_t size)
 	return record_over(ring, 0);
 }
 
-/* Makes room: the oldest entries go, and tail says so before their bytes do. */
-static void make_room(struct record_ring *ring, uint64_t head, size_t len)
+bool sdl_record_enlarge(struct sdl_record *r)
 {
+	const size_t size = 2 * r->ring->size;
+	struct record_ring *ring;
+
+	/* Entries of a ring that has not wrapped have the same offsets in a larger one. */
+	if (r->mapped || sdl_record_head(r) + r->prepared > r->ring->size)
+		return false;
+	ring = realloc(r->ring, sizeof *ring + size);
+	if (!ring)
+		return false;
+	r->ring = ring;
+	r->reserved = ring->size = size;
+	return true;
+}
+
+/* Makes room: the oldest entries go, and tail says so before their bytes do. */
+static void make_room(struct sdl_record *r, uint64_t head, size_t len)
+{
+	struct record_ring *ring = r->ring;
 	uint64_t tail = atomic_load_explicit(&ring->tail, memory_order_relaxed);
 
 	while (head + len - tail > ring->size) {
@@ -75,6 +91,8 @@ static void make_room(struct record_ring *ring, uint64_t head, size_t len)
 
 		tail += e->len;
 	}
+	if (tail > r->overflow.safe)
+		r->overflow.save(r, tail);
 	atomic_store_explicit(&ring->tail, tail, memory_order_release);
 	atomic_thread_fence(memory_order_release);
 }
@@ -99,7 +117,7 @@ static uint64_t skip_rest(struct sdl_record *r, uint64_t head)
 	const size_t pad = ring->size - at;
 	const struct sdl_record_entry skip = { .len = (uint32_t)pad, .kind = 0 };
 
-	make_room(ring, head, pad);
+	make_room(r, head, pad);
 	if (!r->mapped)
 		memset(ring->bytes + at, 0, pad);
 	memcpy(ring->bytes + at, &skip, pad < sizeof skip ? 8 : sizeof skip);
@@ -120,7 +138,7 @@ void record_prepare(struct sdl_record *r, size_t len)
 	/* The ring is larger than the CPU's caches. */
 	for (uint64_t at = head + PREFETCH; at < head + PREFETCH + len; at += CACHE_LINE)
 		__builtin_prefetch(ring->bytes + (at & mask), 1);
-	make_room(ring, head, len);
+	make_room(r, head, len);
 	r->prepared = len;
 }
 
@@ -184,7 +202,7 @@ static const struct sdl_record_entry *taken(const struct sdl_record *r, uint64_t
 	if (!r->copy)
 		return e;
 	/* Of a skipped rest only the head: the other bytes may have no place on the disk. */
-	if ((len > COPY_MAX || !e->kind) && len > sizeof *e)
+	if ((len > RECORD_ENTRY_MAX || !e->kind) && len > sizeof *e)
 		len = sizeof *e;
 	memcpy(r->copy, e, len);
 	return (const void *)r->copy;
@@ -195,6 +213,28 @@ __attribute__((always_inline)) static inline void prefetch(const struct record_r
 {
 	for (size_t ahead = PREFETCH; ahead <= PREFETCH + CACHE_LINE; ahead += CACHE_LINE)
 		__builtin_prefetch(ring->bytes + ((at + ahead) & (ring->size - 1)));
+}
+
+/* The next entry before `tail`, from the overflow file. After NULL, the cursor is at `tail`. */
+static const struct sdl_record_entry *next_overwritten(const struct sdl_record *r, uint64_t tail,
+						       struct sdl_record_cursor *cursor)
+{
+	const struct sdl_record_entry *e = (const void *)r->copy;
+
+	while (r->overflow.load && cursor->at >= r->overflow.released && cursor->at < tail) {
+		const size_t n = r->overflow.load(r, cursor->at);
+
+		if (n < 8 || e->len < 8 || e->len > tail - cursor->at)
+			break;
+		if (e->kind && (n < e->len || !is_whole(e, e->len)))
+			break;
+		cursor->at += e->len;
+		if (e->kind)
+			return e;
+	}
+	cursor->lost += tail - cursor->at;
+	cursor->at = tail;
+	return NULL;
 }
 
 __attribute__((noinline)) static const struct sdl_record_entry *
@@ -208,10 +248,8 @@ next_checked(const struct sdl_record *r, struct sdl_record_cursor *cursor)
 		const struct sdl_record_entry *e;
 		size_t len;
 
-		if (cursor->at < tail) {
-			cursor->lost += tail - cursor->at;
-			cursor->at = tail;
-		}
+		if (cursor->at < tail && (e = next_overwritten(r, tail, cursor)))
+			return e;
 		head = sdl_record_head(r);
 		if (cursor->at >= head)
 			return NULL;

@@ -24,6 +24,22 @@ struct record_ring {
 /* Of a file so much has a place on the disk from the start: more than any entry. */
 #define RECORD_RESERVED_FIRST 131072
 
+/* More than any entry has: its payload is a signal or a text. */
+#define RECORD_ENTRY_MAX (SDL_FRAME_MAX + sizeof(struct sdl_record_entry))
+
+/* See record_overflow.h. */
+struct record_overflow {
+	char *path; /* NULL = the event log has no overflow file */
+	int fd;
+	/* The writer may overwrite what is before `safe`. save() raises that to at least `tail`. */
+	uint64_t safe;
+	void (*save)(struct sdl_record *r, uint64_t tail);
+	/* The owner can read from `released` on. load() reads the entry at a position into `copy`,
+	 * and returns the number of bytes that it has read. */
+	uint64_t released;
+	size_t (*load)(const struct sdl_record *r, uint64_t position);
+};
+
 struct sdl_record {
 	struct record_ring *ring;
 	size_t mapped;	     /* length of the mapping; 0 = from malloc */
@@ -34,11 +50,14 @@ struct sdl_record {
 	bool (*reserve)(struct sdl_record *r, size_t upto);
 	int fd;		 /* for reserve */
 	size_t prepared; /* bytes at the head that can be written without any check */
+	struct record_overflow overflow;
 };
 
 size_t record_ring_size(size_t size);
 void record_ring_init(struct record_ring *ring, size_t size);
 struct sdl_record *record_over(struct record_ring *ring, size_t mapped);
+/* Makes the writer of the file at `path` use an overflow file, if an owner asks for one. */
+void record_overflow_offer(struct sdl_record *r, const char *path);
 
 /* Prepares at least `len` contiguous bytes at the head, which may move to the start of the ring. */
 void record_prepare(struct sdl_record *r, size_t len);

@@ -84,6 +84,7 @@ struct sdl_record *sdl_record_create(const char *path, size_t size)
 	r->fd = fd;
 	r->reserved = RECORD_RESERVED_FIRST;
 	r->reserve = reserve;
+	record_overflow_offer(r, path);
 	return r;
 }
 
@@ -129,6 +130,9 @@ void sdl_record_destroy(struct sdl_record **record)
 		free(r->ring);
 	if (r->fd >= 0)
 		close(r->fd);
+	if (r->overflow.fd >= 0)
+		close(r->overflow.fd);
+	free(r->overflow.path);
 	free(r->copy);
 	free(r);
 	*record = NULL;

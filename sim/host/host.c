@@ -1,5 +1,6 @@
 #include "sim/host/service_alarm.h"
 #include "sim/host/host_private.h"
+#include "sim/host/reader.h"
 #include "sim/host/login.h"
 
 #include <assert.h>
@@ -563,6 +564,7 @@ static void catch_up(struct sim_host *host)
 		host->filming.follow(host->film);
 	if (host->tracking.continuous)
 		host->tracking.follow(host->effects, false);
+	sim_readers_keep_up(host);
 }
 
 bool sim_host_interrupted(const struct sim_host *host)

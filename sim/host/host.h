@@ -129,6 +129,7 @@ struct sim_host_options {
 	/* Bytes of the one ring, 0 = 64 MiB or what the start needs; on the real host of that of each
 	 * program, 0 = 16 MiB. */
 	size_t record_size;
+	bool whole_log;			/* virtual time: the ring grows instead of wrapping */
 	bool all_alarms;		/* real time: alarms.log is not rotated */
 	struct public_addresses listen; /* for SIP, RTP and HTTPS */
 	/* virtual host */

@@ -5,24 +5,29 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 #include <utlist.h>
 
 #include "common/base/checked.h"
 #include "sdl/log_file.h"
 #include "sdl/real.h"
+#include "sdl/record_overflow.h"
 #include "sim/host/reader.h"
 #include "sim/host/record_dir.h"
 
 /* Of a program's earlier starts: at most this many records, in the space of this many full ones. */
 #define OLD_RECORDS_MAX 16
 #define OLD_RINGS_MAX	2
+#define LAG_SHARE	4 /* a reader that keeps up is at most this part of a ring behind */
 
 struct sim_reader {
 	struct sim_host *host;
 	struct sim_reader *next;			     /* of the same host */
 	bool (*wants)(const struct sdl_record_entry *entry); /* NULL = everything */
 	uint64_t lost;					     /* in records that have been pruned */
+	void (*keep_up)(void *arg);			     /* NULL = it may lose entries */
+	void *keep_up_arg;
 	struct sdl_record_cursor *cursors;
 	size_t cursors_n;
 	/* Copies of one read, when there are several records to merge. */
@@ -46,6 +51,8 @@ struct sim_log *sim_host_log(struct sim_host *host, struct sdl_record *record, c
 	*log = (struct sim_log){ .record = record };
 	snprintf(log->path, sizeof(log->path), "%s", path);
 	snprintf(log->name, sizeof(log->name), "%s", name);
+	if (!record && *path)
+		sdl_record_overflow_create(path);
 	return log;
 }
 
@@ -110,7 +117,7 @@ static int by_time(const void *a, const void *b)
 static void attach(struct sim_log *log)
 {
 	if (!log->record && log->path[0])
-		log->record = sdl_record_attach(log->path);
+		log->record = sdl_record_attach_owned(log->path);
 }
 
 static void grow(struct sim_reader *r)
@@ -173,6 +180,56 @@ void sim_reader_read(struct sim_reader *reader, sim_visit *visit, void *arg)
 	reader->used = reader->places_n = 0;
 }
 
+void sim_reader_keep_up(struct sim_reader *reader, void (*read)(void *arg), void *arg)
+{
+	reader->keep_up = read;
+	reader->keep_up_arg = arg;
+}
+
+static uint64_t position(const struct sim_reader *r, size_t i)
+{
+	return i < r->cursors_n ? r->cursors[i].at : 0;
+}
+
+/* Lets the readers that lag in that log read, and releases what all of them have read. */
+static void keep_up_with(struct sim_host *host, size_t i)
+{
+	struct sdl_record *record = host->logs[i].record;
+	const uint64_t head = sdl_record_head(record);
+	const uint64_t lag_max = sdl_record_size(record) / LAG_SHARE;
+	uint64_t read = head;
+
+	if (head <= lag_max)
+		return;
+	for (struct sim_reader *r = host->readers; r; r = r->next) {
+		if (!r->keep_up)
+			continue;
+		if (position(r, i) < head - lag_max)
+			r->keep_up(r->keep_up_arg);
+		read = MIN(read, position(r, i));
+	}
+	sdl_record_release(record, read);
+}
+
+static void keep_whole(struct sdl_record *record)
+{
+	const size_t size = sdl_record_size(record);
+
+	if (size < SIM_WHOLE_LOG_MAX && sdl_record_head(record) > size / 2)
+		sdl_record_enlarge(record);
+}
+
+void sim_readers_keep_up(struct sim_host *host)
+{
+	if (host->options.whole_log)
+		keep_whole(host->logs[0].record);
+	for (size_t i = 0; i < host->logs_n; i++) {
+		attach(&host->logs[i]);
+		if (host->logs[i].record)
+			keep_up_with(host, i);
+	}
+}
+
 uint64_t sim_reader_lost(const struct sim_reader *reader)
 {
 	uint64_t lost = reader->lost;
@@ -230,6 +287,7 @@ static void remove_log(struct sim_host *host, size_t i)
 	}
 	sdl_record_destroy(&host->logs[i].record);
 	unlink(host->logs[i].path);
+	sdl_record_overflow_remove(host->logs[i].path);
 	memmove(&host->logs[i], &host->logs[i + 1], after * sizeof(*host->logs));
 	host->logs_n--;
 }

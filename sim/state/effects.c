@@ -10,6 +10,7 @@
 #include "common/log/alarm.h"
 #include "common/msg/address.h"
 #include "sim/host/host_private.h"
+#include "sim/host/reader.h"
 #include "sim/topology/trunk_place.h"
 
 #define REAL_PAUSE_NS INT64_C(50000000) /* between two reads that nobody has asked for */
@@ -329,12 +330,18 @@ struct effects *effects_tracker(struct sim_host *host)
 	return host->effects;
 }
 
-struct effects *effects_of(struct sim_host *host, bool continuously)
+static void keep_up(void *all)
+{
+	follow_logs(all, true);
+}
+
+struct effects *effects_track(struct sim_host *host)
 {
 	struct effects *all = effects_tracker(host);
 
 	if (!all->reader) {
 		all->reader = sim_reader_new(host);
+		sim_reader_keep_up(all->reader, keep_up, all);
 		all->state = state_new(NULL);
 		all->state->host = host;
 		all->state->ignored =
@@ -343,6 +350,13 @@ struct effects *effects_of(struct sim_host *host, bool continuously)
 		all->state->changed_arg = all;
 		state_follow_calls(all->state, effects_on_call, all);
 	}
+	return all;
+}
+
+struct effects *effects_of(struct sim_host *host, bool continuously)
+{
+	struct effects *all = effects_track(host);
+
 	host->tracking.continuous |= continuously;
 	follow_logs(all, true);
 	if (!all->busy && !sim_host_standing(host) && sim_reader_lost(all->reader) != all->lost)

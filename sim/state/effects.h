@@ -6,7 +6,7 @@
  * (see effects_blame.c), and its return to the repair that made it possible. Outages that follow a
  * configuration command belong to no fault.
  *
- * A host has one tracker, which reads nothing until effects_of() is first called. It never changes a
+ * A host has one tracker, which reads nothing until effects_track() or effects_of() is called. It never changes a
  * simulation. Pointers that it returns are valid until time passes.
  */
 #ifndef SIM_STATE_EFFECTS_H
@@ -33,6 +33,8 @@ enum effect_command {
 void effects_begin(struct sim_host *host, enum effect_command kind, const char *text, int line);
 void effects_end(struct sim_host *host);
 
+/* Makes the tracker see every entry from now on. It reads them when it is asked, or a log fills. */
+struct effects *effects_track(struct sim_host *host);
 /* Brings the tracker up to date. If a log has overflowed, it asks the programs, which takes time on a
  * real host. With `continuously`, it follows the logs from now on whenever time passes. */
 struct effects *effects_of(struct sim_host *host, bool continuously);

@@ -11,6 +11,7 @@
 #include "common/base/srst.h"
 #include "sim/base/json_text.h"
 #include "sim/host/host_private.h"
+#include "sim/host/reader.h"
 
 #define MARK_NS	  1000		    /* a mark is this much later than what came before it */
 #define BURST_NS  INT64_C(50000000) /* without a change, after which the state is scored */
@@ -386,6 +387,11 @@ static void destroy(struct sim_film *f)
 	free(f);
 }
 
+static void keep_up(void *film)
+{
+	follow(film, false, false);
+}
+
 struct sim_film *sim_film(struct sim_host *host, bool continuously)
 {
 	if (!host->film) {
@@ -401,7 +407,10 @@ struct sim_film *sim_film(struct sim_host *host, bool continuously)
 		state_follow_calls(f->state, film_on_call, f);
 		host->filming = (struct sim_filming){ follow_logs, destroy, false };
 	}
-	host->filming.continuous |= continuously;
+	if (continuously) {
+		host->filming.continuous = true;
+		sim_reader_keep_up(host->film->reader, keep_up, host->film);
+	}
 	return host->film;
 }
 

@@ -9,6 +9,7 @@
 #include "common/msg/address.h"
 #include "common/msg/signal.h"
 #include "sdl/view/fields.h"
+#include "sim/host/reader.h"
 #include "sim/state/jtapi.h"
 #include "sim/state/state.h"
 
@@ -27,8 +28,8 @@ struct block {
 struct sim_history {
 	struct sim_host *host;
 	struct sim_reader *reader;
-	struct sim_event *events;
-	size_t n, size;
+	struct sim_event **pages; /* of PAGE_EVENTS events each, so that no event moves */
+	size_t n;
 	uint64_t lost; /* records, the last of them before event `gap` */
 	size_t gap;
 	uint64_t disregarded; /* of those lost */
@@ -40,7 +41,18 @@ struct sim_history {
 	void *observer_arg;
 };
 
-#define BLOCK_SIZE (1u << 20)
+#define BLOCK_SIZE  (1u << 20)
+#define PAGE_EVENTS 1024
+
+static struct sim_event *event_at(const struct sim_history *h, size_t i)
+{
+	return &h->pages[i / PAGE_EVENTS][i % PAGE_EVENTS];
+}
+
+static void keep_up(void *history)
+{
+	sim_history_update(history);
+}
 
 struct sim_history *sim_history_new(struct sim_host *host)
 {
@@ -48,6 +60,7 @@ struct sim_history *sim_history_new(struct sim_host *host)
 
 	h->host = host;
 	h->reader = sim_reader_new(host);
+	sim_reader_keep_up(h->reader, keep_up, h);
 	h->jtapi = sim_jtapi_new();
 	h->start_ns = sim_host_is_virtual(host) ? 0 : sim_host_now(host);
 	return h;
@@ -82,7 +95,9 @@ void sim_history_destroy(struct sim_history **history)
 	}
 	sim_reader_destroy(&h->reader);
 	sim_jtapi_destroy(&h->jtapi);
-	free(h->events);
+	for (size_t i = 0; i < h->n; i += PAGE_EVENTS)
+		free(h->pages[i / PAGE_EVENTS]);
+	free(h->pages);
 	free(h);
 	*history = NULL;
 }
@@ -152,11 +167,13 @@ static void add(struct sim_history *h, const struct sdl_record_entry *e, enum si
 	struct label *l = label_of(h, e->to);
 	struct sim_event *event;
 
-	if (h->n == h->size) {
-		h->size = h->size ? h->size * 2 : 256;
-		h->events = checked_realloc(h->events, h->size * sizeof(*h->events));
+	if (h->n % PAGE_EVENTS == 0) {
+		const size_t page = h->n / PAGE_EVENTS;
+
+		h->pages = checked_realloc(h->pages, (page + 1) * sizeof(*h->pages));
+		h->pages[page] = checked_malloc(PAGE_EVENTS * sizeof(*event));
 	}
-	event = &h->events[h->n++];
+	event = event_at(h, h->n++);
 	*event = (struct sim_event){
 		.kind = kind,
 		.time_ns = e->time_ns,
@@ -176,14 +193,16 @@ static void add_jtapi(void *arg, uint16_t signal, const JtapiEvent *e)
 	struct sim_history *h = arg;
 	uint8_t bytes[512];
 	struct sdl_record_entry like = { .payload_len = 0 };
-	struct sim_event from = h->events[h->n - 1];
+	struct sim_event from = *event_at(h, h->n - 1);
+	struct sim_event *event;
 
 	like.to = from.to;
 	like.time_ns = from.time_ns;
 	like.number = signal;
 	add(h, &like, SIM_EVENT_JTAPI);
-	h->events[h->n - 1].len = (uint32_t)jtapi_event__pack(e, bytes);
-	h->events[h->n - 1].bytes = keep(h, bytes, h->events[h->n - 1].len);
+	event = event_at(h, h->n - 1);
+	event->len = (uint32_t)jtapi_event__pack(e, bytes);
+	event->bytes = keep(h, bytes, event->len);
 }
 
 static void derive_jtapi(struct sim_history *h, const struct sdl_record_entry *e)
@@ -225,7 +244,7 @@ static void visit(void *arg, const struct sdl_record_entry *e)
 	case SDL_REC_IN:
 		if (of_endpoint(e)) {
 			add(h, e, SIM_EVENT_SIGNAL);
-			h->events[h->n - 1].refused = refused;
+			event_at(h, h->n - 1)->refused = refused;
 			derive_jtapi(h, e);
 		}
 		break;
@@ -267,7 +286,12 @@ size_t sim_history_n(const struct sim_history *history)
 
 const struct sim_event *sim_history_at(const struct sim_history *history, size_t i)
 {
-	return &history->events[i];
+	return event_at(history, i);
+}
+
+void sim_history_mark_transient(struct sim_history *history, size_t i)
+{
+	event_at(history, i)->transient = true;
 }
 
 bool sim_history_lost(const struct sim_history *history, size_t from)
@@ -277,7 +301,7 @@ bool sim_history_lost(const struct sim_history *history, size_t from)
 
 void sim_history_print(const struct sim_history *history, size_t i, char *buf, size_t size)
 {
-	const struct sim_event *e = &history->events[i];
+	const struct sim_event *e = event_at(history, i);
 	const struct sim_program *p = sim_host_program_at(history->host, e->to.node, e->to.app);
 	int64_t at = e->time_ns - history->start_ns;
 	const struct signal_def *def = signal_def(e->number);

@@ -25,6 +25,7 @@ struct sim_event {
 	const uint8_t *bytes; /* the packed message, or the alarm's line (not ended by 0) */
 	uint32_t len;
 	uint32_t refused; /* the action whose refusal it reports; 0 = none */
+	bool transient;	  /* it happened by chance while the cluster started; matchers skip it */
 };
 
 struct sim_history;
@@ -35,7 +36,7 @@ void sim_history_destroy(struct sim_history **history);
 typedef uint32_t sim_history_observer(void *arg, const struct sdl_record_entry *entry);
 void sim_history_observe(struct sim_history *history, sim_history_observer *observer, void *arg);
 
-/* Takes in what the records have got since the last call. */
+/* Takes in what the records have got since the last call. The host also calls it as time passes. */
 void sim_history_update(struct sim_history *history);
 /* The host's time at which lines say 0 s. */
 int64_t sim_history_start(const struct sim_history *history);
@@ -43,8 +44,9 @@ int64_t sim_history_start(const struct sim_history *history);
 void sim_history_restart(struct sim_history *history);
 /* How many events there are; the position of the next. */
 size_t sim_history_n(const struct sim_history *history);
-/* Valid until the next update. */
+/* Valid as long as the history. */
 const struct sim_event *sim_history_at(const struct sim_history *history, size_t i);
+void sim_history_mark_transient(struct sim_history *history, size_t i);
 /* Records were overwritten unseen since that event: what is not there may have been. */
 bool sim_history_lost(const struct sim_history *history, size_t from);
 

@@ -21,6 +21,7 @@
 #include "sim/host/run_dir.h"
 #include "sim/host/task.h"
 #include "sim/state/collector.h"
+#include "sim/state/effects.h"
 #include "sim/state/history.h"
 #include "sim/state/home.h"
 #include "sim/state/mesh.h"
@@ -188,6 +189,7 @@ static int begin(struct supervisor *s, struct sim_error *err)
 	if (sim_host_real(&s->host, &o, err) < 0 ||
 	    (s->up->rerun && sim_rerun_load(s->host, s->up->rerun, err) < 0))
 		return -1;
+	effects_track(s->host);
 	s->control = sim_control_listen(s->dir.path, err);
 	if (s->control < 0)
 		return -1;

@@ -11,6 +11,7 @@
 #include "sdl/real.h"
 #include "sim/host/host_private.h"
 #include "sim/tools/run/series.h"
+#include "sim/host/reader.h"
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 
@@ -88,12 +89,73 @@ START_TEST(the_size_is_flat_over_restarts_and_a_slow_reader_misses_nothing)
 }
 END_TEST
 
+static void ignore(void *, const struct sdl_record_entry *)
+{
+}
+
+static void read_all(void *reader)
+{
+	sim_reader_read(reader, visit, NULL);
+}
+
+static size_t disk_bytes_of(const char *path)
+{
+	struct stat st;
+
+	ck_assert_int_eq(stat(path, &st), 0);
+	return (size_t)st.st_blocks * 512;
+}
+
+/* Entries of seeded random sizes, in bursts of up to four rings. */
+START_TEST(a_reader_that_keeps_up_sees_every_entry_of_any_burst)
+{
+	static const char payload[3000];
+	struct sim_reader *reader = sim_reader_new(&host), *lazy = sim_reader_new(&host);
+	struct sdl_record *record;
+	unsigned seed = 1;
+
+	sim_reader_keep_up(reader, read_all, reader);
+	sim_host_log(&host, NULL, "p.rec", "p")->program = &host.programs[0];
+	record = sdl_record_create("p.rec", 0);
+	for (int burst = 0; burst < 200; burst++) {
+		for (int n = rand_r(&seed) % 350; n > 0; n--) {
+			struct sdl_record_entry e = { .kind = SDL_REC_INFO, .time_ns = ++written };
+
+			sdl_record_append(record, &e, payload,
+					  (size_t)rand_r(&seed) % sizeof(payload));
+		}
+		sim_readers_keep_up(&host);
+		ck_assert_uint_le(disk_bytes_of("p.rec.overflow"), sdl_record_size(record));
+	}
+	read_all(reader);
+	ck_assert_int_eq(visited, written);
+	ck_assert_uint_eq(sim_reader_lost(reader), 0);
+	sim_reader_read(lazy, ignore, NULL);
+	ck_assert_uint_gt(sim_reader_lost(lazy), 0);
+	sdl_record_destroy(&record);
+	sim_reader_destroy(&reader);
+	sim_reader_destroy(&lazy);
+}
+END_TEST
+
+START_TEST(entries_that_the_overflow_file_could_not_take_count_as_lost)
+{
+	struct sim_reader *reader = sim_reader_new(&host);
+
+	ck_assert_int_eq(symlink("/dev/full", "p0.1.rec.overflow"), 0);
+	start(0, 1, 17000);
+	sim_reader_read(reader, ignore, NULL);
+	ck_assert_uint_gt(sim_reader_lost(reader), 0);
+	sim_reader_destroy(&reader);
+}
+END_TEST
+
 START_TEST(of_full_records_the_current_one_and_two_more_stay)
 {
 	for (int i = 1; i <= 4; i++)
 		start(0, i, 17000);
-	ck_assert_uint_eq(bytes_of("p0.*"), bytes_of("p0.[234].rec"));
-	ck_assert_uint_eq(bytes_of("p0.*") / SDL_REAL_RECORD_SIZE, 3);
+	ck_assert_uint_eq(bytes_of("p0.*"), bytes_of("p0.[234].rec*"));
+	ck_assert_uint_eq(bytes_of("p0.*.rec") / SDL_REAL_RECORD_SIZE, 3);
 	ck_assert(rehome_wrote("deleted.log", "p0.1.rec was deleted"));
 }
 END_TEST
@@ -186,6 +248,8 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		CASE(the_size_is_flat_over_restarts_and_a_slow_reader_misses_nothing),
+		CASE(a_reader_that_keeps_up_sees_every_entry_of_any_burst),
+		CASE(entries_that_the_overflow_file_could_not_take_count_as_lost),
 		CASE(of_full_records_the_current_one_and_two_more_stay),
 		CASE(an_endless_repeat_stops_keeping_passed_bundles),
 		CASE(a_log_of_two_writers_keeps_its_newest_lines_in_order),

@@ -421,6 +421,12 @@ int rest_check(struct sim_host *host, bool prove, bool why, fresh_change *change
 	int result = 0;
 
 	watch_look(w);
+	if (sim_reader_lost(w->reader)) {
+		watch_destroy(&w);
+		return sim_fail(err, SIM_UNKNOWN,
+				"rest: the invariants cannot be checked, because the event log has "
+				"lost its oldest entries; split the run into shorter ones");
+	}
 	if (why)
 		watch_why(w);
 	if (!b->broken && !prove && watch_suspects_ns(w))
