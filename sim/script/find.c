@@ -31,7 +31,7 @@ bool sim_scenario_is_transcript(const char *path)
 {
 	size_t n = strlen(path);
 
-	return n > 11 && !strcmp(path + n - 11, ".transcript");
+	return n > 11 && !strcasecmp(path + n - 11, ".transcript");
 }
 
 /* What a run has left has its scenario in it, and its topology. */
@@ -62,7 +62,7 @@ static void add_folder(struct found *f, const char *folder, int depth)
 		if (S_ISDIR(st.st_mode)) {
 			if (depth < 8 && !is_bundle(path))
 				add_folder(f, path, depth + 1);
-		} else if ((n > 4 && !strcmp(e->d_name + n - 4, ".lua")) ||
+		} else if ((n > 4 && !strcasecmp(e->d_name + n - 4, ".lua")) ||
 			   sim_scenario_is_transcript(e->d_name)) {
 			add(f, path);
 		}

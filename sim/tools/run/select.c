@@ -2,9 +2,11 @@
 #include "sim/tools/run/series.h"
 
 #include <fnmatch.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "common/base/checked.h"
 #include "sim/base/output.h"
@@ -50,7 +52,9 @@ static bool any(const struct sim_run *run, const char *list, bool clause, bool m
 	return found;
 }
 
-static void warn_unmatched(const char *option, const char *list, const bool matched[LIST_SIZE])
+/* A misspelled word would leave its scenarios out unnoticed. */
+static int require_matches(const char *option, const char *list, const bool matched[LIST_SIZE],
+			   struct sim_error *err)
 {
 	char words[LIST_SIZE];
 	char *rest = words;
@@ -59,7 +63,11 @@ static void warn_unmatched(const char *option, const char *list, const bool matc
 	snprintf(words, sizeof(words), "%s", list ? list : "");
 	while ((word = strsep(&rest, ",")))
 		if (*word && !matched[word - words])
-			fprintf(stderr, "warning: --%s %s matches no scenario\n", option, word);
+			return sim_fail(err, SIM_USAGE,
+					"run: --%s %s matches no scenario; --list without a filter "
+					"shows the scenarios",
+					option, word);
+	return 0;
 }
 
 /* Why it cannot run with these options; NULL = it can. Transcripts over real time would differ each time. */
@@ -92,7 +100,97 @@ void series_skip(struct series *s, const char *path, const char *reason)
 struct tally {
 	size_t chosen, skipped, invalid;
 	bool names[LIST_SIZE], clauses[LIST_SIZE]; /* see any() */
+	json_t *named;	/* the files on the command line, as keys of file_key() */
+	json_t *inputs; /* likewise, the files that the scenarios read */
+	json_t *data;	/* the paths of the named files that only hold data */
 };
+
+#define FILE_KEY_SIZE 40
+
+/* The same for all paths of one file. */
+static const char *file_key(const char *path, char key[FILE_KEY_SIZE])
+{
+	struct stat st = { 0 };
+
+	stat(path, &st);
+	snprintf(key, FILE_KEY_SIZE, "%jx:%jx", (uintmax_t)st.st_dev, (uintmax_t)st.st_ino);
+	return key;
+}
+
+static void add_file(json_t *set, const char *path)
+{
+	char key[FILE_KEY_SIZE];
+
+	json_object_set_new(set, file_key(path, key), json_true());
+}
+
+static bool has_file(const json_t *set, const char *path)
+{
+	char key[FILE_KEY_SIZE];
+
+	return json_object_get(set, file_key(path, key));
+}
+
+/* *err keeps the first input error. */
+static void add_invalid(struct series *s, const char *path, const struct sim_error *why,
+			struct tally *t, struct sim_error *err)
+{
+	s->items[s->items_n++] = (struct series_item){ .path = checked_strdup(path),
+						       .error = checked_strdup(why->text) };
+	if (!t->invalid++)
+		*err = *why;
+}
+
+/* The user has asked for this file, so a result without it would mislead. */
+static void refuse_named(struct series *s, const char *path, const char *reason, struct tally *t,
+			 struct sim_error *err)
+{
+	struct sim_error why;
+
+	sim_fail(&why, SIM_USAGE, "%s: %s", path, reason);
+	add_invalid(s, path, &why, t, err);
+}
+
+static void skip(struct series *s, const char *path, const char *reason,
+		 const struct series_choice *choice, struct tally *t, struct sim_error *err)
+{
+	if (!t->skipped && !t->invalid)
+		sim_fail(err, SIM_USAGE, "%s: %s", path, reason);
+	if (t->skipped++ % choice->shards == choice->shard - 1)
+		series_skip(s, path, reason);
+}
+
+static void choose(struct series *s, const char *path, const struct sim_run *run,
+		   const struct series_choice *choice, struct tally *t, struct sim_error *err)
+{
+	const char *reason = skip_reason(s, run);
+	const bool named = has_file(t->named, path);
+
+	if (named && run->is_data)
+		json_array_append_new(t->data, json_string_nocheck(path));
+	else if (named && reason)
+		refuse_named(s, path, reason, t, err);
+	else if (reason)
+		skip(s, path, reason, choice, t, err);
+	else if (t->chosen++ % choice->shards == choice->shard - 1)
+		s->items[s->items_n++] = (struct series_item){ .path = checked_strdup(path),
+							       .seeded = run->seeded,
+							       .seed = run->options.seed };
+}
+
+/* In `rehome run *.lua`, the shell also names the topologies of the scenarios. */
+static void judge_data(struct series *s, const struct series_choice *choice, struct tally *t,
+		       struct sim_error *err)
+{
+	for (size_t i = 0; i < json_array_size(t->data); i++) {
+		const char *path = json_string_value(json_array_get(t->data, i));
+
+		if (has_file(t->inputs, path))
+			skip(s, path, SIM_NOT_A_SCENARIO, choice, t, err);
+		else
+			refuse_named(s, path, SIM_NOT_A_SCENARIO, t, err);
+	}
+}
 
 static bool selected(const struct sim_run *run, const struct series_choice *choice, struct tally *t)
 {
@@ -111,26 +209,14 @@ static void look(struct series *s, const char *path, const struct series_choice 
 	run->options.allow_spawn = s->options.allow_spawn || s->parity; /* it is left out */
 	run->options.relay.on = s->options.relay.on || s->parity;
 	sim_output_protect(path);
-	if (sim_scenario_check(run, path, &run->err) < 0) {
-		s->items[s->items_n++] =
-			(struct series_item){ .path = checked_strdup(path),
-					      .error = checked_strdup(run->err.text) };
-		if (!t->invalid++)
-			*err = run->err;
-	} else if (selected(run, choice, t)) {
-		const char *reason = skip_reason(s, run);
-
-		if (reason && !t->skipped && !t->invalid)
-			sim_fail(err, SIM_USAGE, "%s: %s", path, reason);
-		if (reason && t->skipped++ % choice->shards == choice->shard - 1)
-			series_skip(s, path, reason);
-		if (!reason && t->chosen++ % choice->shards == choice->shard - 1)
-			s->items[s->items_n++] = (struct series_item){ .path = checked_strdup(path),
-								       .seeded = run->seeded,
-								       .seed = run->options.seed };
-	}
-	for (void *i = json_object_iter(run->files); i; i = json_object_iter_next(run->files, i))
+	if (sim_scenario_check(run, path, &run->err) < 0)
+		add_invalid(s, path, &run->err, t, err);
+	else if (selected(run, choice, t))
+		choose(s, path, run, choice, t, err);
+	for (void *i = json_object_iter(run->files); i; i = json_object_iter_next(run->files, i)) {
 		sim_output_protect(json_object_iter_key(i));
+		add_file(t->inputs, json_object_iter_key(i));
+	}
 	sim_run_free(run);
 	free(run);
 }
@@ -216,15 +302,22 @@ int series_select(struct series *s, const struct series_choice *choice, const ch
 {
 	char **found = NULL;
 	size_t n = 0;
-	struct tally t = { 0 };
+	struct tally t;
 
 	if (sim_scenarios_find(paths, paths_n, &found, &n, err) < 0) {
 		list_bad_paths(s, paths, paths_n);
 		return -1;
 	}
 	s->items = checked_calloc(n + 1, sizeof(*s->items));
+	t = (struct tally){ .named = json_object(), .inputs = json_object(), .data = json_array() };
+	for (size_t i = 0; i < paths_n; i++)
+		add_file(t.named, paths[i]);
 	for (size_t i = 0; i < n; i++)
 		look(s, found[i], choice, &t, err);
+	judge_data(s, choice, &t, err);
+	json_decref(t.named);
+	json_decref(t.inputs);
+	json_decref(t.data);
 	if (!t.invalid && !t.chosen && !t.skipped)
 		nothing(choice, n, err);
 	tell_apart(s, found, n);
@@ -233,8 +326,9 @@ int series_select(struct series *s, const struct series_choice *choice, const ch
 	free(found);
 	if (t.invalid || !t.chosen)
 		return -1;
-	warn_unmatched("name", choice->names, t.names);
-	warn_unmatched("clause", choice->clauses, t.clauses);
+	if (require_matches("name", choice->names, t.names, err) < 0 ||
+	    require_matches("clause", choice->clauses, t.clauses, err) < 0)
+		return -1;
 	if (!s->items_n && !s->list)
 		return sim_fail(err, SIM_USAGE,
 				"run: --shard %u/%u has no scenario to run; use at most as many "
