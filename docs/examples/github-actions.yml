@@ -38,12 +38,12 @@ jobs:
           sudo make -s install
       - name: Run in virtual time
         run: |
-          rehome run --strict --challenge "$SCENARIOS" --host=virtual --shard "$SHARD" -j "$(nproc)" --timeout 10m \
+          rehome run --challenge "$SCENARIOS" --host=virtual --shard "$SHARD" -j "$(nproc)" --timeout 10m \
             --small-bundles --junit junit-virtual.xml --summary "$GITHUB_STEP_SUMMARY"
       - name: Run in real time
         if: ${{ !cancelled() && steps.install.outcome == 'success' }}
         run: |
-          rehome run --strict --challenge "$SCENARIOS" --host=real --speed 5 --shard "$SHARD" -j 4 --timeout 15m --retry-unknown 2 \
+          rehome run --challenge "$SCENARIOS" --host=real --speed 5 --shard "$SHARD" -j 4 --timeout 15m --retry-unknown 2 \
             --small-bundles --junit junit-real.xml --summary "$GITHUB_STEP_SUMMARY"
       - name: Publish JUnit and reports
         if: ${{ !cancelled() }}

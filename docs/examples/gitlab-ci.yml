@@ -27,10 +27,10 @@ scenarios:
     - shard="${CI_NODE_INDEX:-1}/${CI_NODE_TOTAL:-1}"
     # The real-time step runs even if the virtual-time step fails.
     - |
-      rehome run --strict --challenge "$SCENARIOS" --host=virtual --shard "$shard" -j "$(nproc)" --timeout 10m \
+      rehome run --challenge "$SCENARIOS" --host=virtual --shard "$shard" -j "$(nproc)" --timeout 10m \
         --small-bundles --junit junit-virtual.xml --summary summary.md || status=$?
     - |
-      rehome run --strict --challenge "$SCENARIOS" --host=real --speed 5 --shard "$shard" -j 4 --timeout 15m \
+      rehome run --challenge "$SCENARIOS" --host=real --speed 5 --shard "$shard" -j 4 --timeout 15m \
         --retry-unknown 2 --small-bundles --junit junit-real.xml --summary summary.md || status=$?
     - exit "${status:-0}"
   artifacts:

@@ -10,7 +10,7 @@ expect(nobody, "Response", { result = "DIRECTORY_LOGIN_FAILED" }, within "5s", c
 -- A device outside the user's list is not his.
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1", "ccm2" } })
 local m = mark()
-ivr:open "SEP000000000002"
+expect_refused(function() ivr:open "SEP000000000002" end, "ACCESS_TO_DEVICE_DENIED")
 never(ivr, "DeviceInService", { device = "SEP000000000002" }, within "1s", from(m), clause "USR-01")
 
 -- Two CTIManagers at the same time, each with devices of all CallManagers.

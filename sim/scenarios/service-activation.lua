@@ -22,6 +22,7 @@ local a = c:phone "SEP000000000001"
 a:call "6001"
 expect(ivr, "NewCall", { device = "CTIP_6001" }, within "2s", clause "MGR-05")
 a:hangup()
+a:wait_for_state "IDLE"
 
 -- The start of a node starts what is activated on it, and nothing else.
 c:kill "ccm1"

@@ -28,6 +28,7 @@
 #include "sim/script/option.h"
 #include "sim/script/refusal.h"
 #include "sim/script/result.h"
+#include "sim/script/strict.h"
 #include "sim/state/film.h"
 
 #define ACTOR "rehome.actor"
@@ -247,6 +248,7 @@ static void perform(lua_State *L, const struct actor *a, struct sim_call *call)
 		actions_at(e->actions, call->action)->delivered = true;
 	if (verb->run == sim_do_at)
 		actions_await_fault(e->actions, call->action, call->args[2]);
+	strict_before_command(e, call);
 	if (sim_verb_run(call) < 0)
 		refusals_raise(L, call->action, call->err);
 	else if (call->ignored)
@@ -294,7 +296,7 @@ static int call_verb(lua_State *L)
 	loops_step(L);
 	names_before_action(e, &call);
 	if (verb->run == sim_do_rest) {
-		e->run->checks = true;
+		e->run->checks = e->run->rests = true;
 		e->run->asserts |= !e->run->options.real;
 	}
 	if (e->mode == ENGINE_RUN)

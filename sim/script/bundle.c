@@ -22,6 +22,7 @@
 #include "sim/report/failure.h"
 #include "sim/script/files.h"
 #include "sim/script/page.h"
+#include "sim/script/strict.h"
 #include "sim/script/stack.h"
 #include "sim/state/film.h"
 
@@ -278,7 +279,7 @@ static void write_run(const struct engine *e, const char *commit)
 		json_object_set_new(o, "clock_rate", json_integer(run->options.clock_rate));
 	if (run->options.real)
 		json_object_set_new(o, "epoch_ns", json_integer(sim_record_epoch_ns()));
-	json_object_set_new(o, "strict", json_boolean(run->options.strict));
+	json_object_set_new(o, "strict", json_boolean(strict_applies(e)));
 	json_object_set_new(o, "realistic", json_boolean(e->topology->realistic));
 	json_object_set_new(o, "timing", json_integer(0));
 	json_object_set_new(o, "refusals", sim_run_refusals(run));

@@ -44,6 +44,7 @@ static void make_host(lua_State *L, struct engine *e)
 		.mutants = e->run->options.mutants,
 		.speed = e->run->options.speed,
 		.record_size = e->run->options.record_size,
+		.whole_log = e->run->rests && !e->run->options.real,
 		.watch = e->run->options.watch,
 		.busy_ns = e->run->options.busy_ms * INT64_C(1000000),
 		.relay = e->run->options.relay,
@@ -71,6 +72,8 @@ static void make_host(lua_State *L, struct engine *e)
 	e->history = sim_history_new(e->host);
 	e->chart = e->bundle ? report_chart_new() : NULL;
 	sim_history_observe(e->history, observe, e);
+	if (e->account)
+		effects_track(e->host);
 	if (e->bundle || e->run->options.film)
 		sim_film(e->host, true);
 	if (e->bundle)

@@ -19,6 +19,9 @@ enum engine_mode {
 	ENGINE_RUN,
 };
 
+/* The scenario's last call of strict(). */
+enum engine_strict { ENGINE_STRICT_UNSET, ENGINE_STRICT_ON, ENGINE_STRICT_OFF };
+
 #define ENGINE_APPS_MAX 32
 
 /* Where expectations look from unless told: set by the first act after time has passed. Each fiber
@@ -83,11 +86,12 @@ struct engine {
 	struct helper *helpers;	   /* files.h */
 	struct engine_line *lines; /* see engine_line_at */
 	int lines_n;
-	int cluster_line, strict_line; /* 0 = not called */
-	int last_line;		       /* of the latest action, wait or query */
-	bool may_spawn;		       /* c:spawn appears in the text */
-	bool may_administer;	       /* and c:administer */
-	bool helper_introduces;	       /* a helper has an action that can introduce names */
+	int cluster_line; /* 0 = not called */
+	enum engine_strict strict;
+	int last_line;		/* of the latest action, wait or query */
+	bool may_spawn;		/* c:spawn appears in the text */
+	bool may_administer;	/* and c:administer */
+	bool helper_introduces; /* a helper has an action that can introduce names */
 	struct engine_name *names;
 	bool names_incomplete; /* too many names, or the database was unreadable */
 	bool action_failed;    /* the verdict is about an earlier action */
@@ -101,6 +105,9 @@ struct engine {
 	int64_t responses_ns;	 /* until then, an action may still be refused */
 	int64_t ended_ns;	 /* when the last line had run */
 	bool complete;		 /* it was executed to its end */
+	bool finished;		 /* and so were its handlers, without a failure */
+	char withdrawn[SIM_NAME_SIZE +
+		       120]; /* like run->unstruck, for a fault that a command cancelled */
 
 	struct engine_view view;
 	struct engine_pause *pauses;

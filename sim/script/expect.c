@@ -115,9 +115,9 @@ static void need_records(lua_State *L, size_t from)
 	if (!sim_history_lost(e->history, from))
 		return;
 	e->run->blame = SIM_BLAME_HARNESS;
-	engine_raise(
-		L, SIM_UNKNOWN,
-		"event log entries were overwritten before they were read; increase --record-size");
+	engine_raise(L, SIM_UNKNOWN,
+		     "event log entries were overwritten before they were read; free some disk "
+		     "space, or increase --record-size");
 }
 
 /* pace: NULL where what came has come, however late the harness was. */

@@ -347,6 +347,7 @@ void lexical_survey(struct engine *e, const struct helper *helper)
 		e->may_administer = e->may_administer || token_is(t, "administer");
 		e->may_spawn = e->may_spawn || (token_is(t, ":") && (token_is(&l->next, "spawn") ||
 								     token_is(&l->next, "attach")));
+		e->run->rests = e->run->rests || (token_is(t, ":") && token_is(&l->next, "rest"));
 		if (token_is(t, "error") && (token_is(&l->next, "(") || l->next.kind == TEXT))
 			e->run->checks = true;
 	}

@@ -106,7 +106,6 @@ static void write_scenario(FILE *f, const struct sim_topology *t, const struct c
 		      "fails without\n"
 		      "-- each of its faults. In CI, add --small-bundles. See scenarios.md in the "
 		      "manual.\n\n"
-		      "strict() -- a refused action or a warning fails the scenario\n\n"
 		      "local c = cluster \"$\"\n",
 		      c->topology);
 	if (c->controlled)

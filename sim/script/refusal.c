@@ -13,8 +13,8 @@
 #include "sim/script/loops.h"
 #include "sim/script/matcher.h"
 #include "sim/script/option.h"
+#include "sim/script/strict.h"
 
-#define STRICT_MODE  "strict mode"
 #define POLL_NS	     20000000LL
 #define DISTINCT_MAX 100 /* refusals after these are merged by line */
 
@@ -219,76 +219,12 @@ static int do_expect_refused(lua_State *L)
 	return block_ran(L, lua_pcallk(L, 0, 0, 0, (lua_KContext)b, block_ran), (lua_KContext)b);
 }
 
-static int do_strict(lua_State *L)
-{
-	if (lua_gettop(L) > 1 ||
-	    (lua_gettop(L) == 1 && !(lua_isboolean(L, 1) && lua_toboolean(L, 1))))
-		engine_raise(L, SIM_USAGE, "write strict(); it applies to the whole scenario");
-	engine_of(L)->strict_line = engine_line(L);
-	return 0;
-}
-
 void refusals_open(struct engine *e)
 {
-	lua_register(e->L, "strict", do_strict);
 	lua_register(e->L, "expect_refused", do_expect_refused);
 }
 
 /* ---- the end of the scenario --------------------------------------------------------- */
-
-/* The line of the comment that starts a console recording; 0 = there is none. */
-static int recording_line(const char *source)
-{
-	static const char comment[] = "-- Recorded in the console";
-	int line = 1;
-
-	for (; strncmp(source, comment, strlen(comment)) != 0; source++, line++)
-		if (!(source = strchr(source, '\n')))
-			return 0;
-	return line;
-}
-
-/* Why a refusal at that line fails the scenario; NULL = it does not. A recording repeats whatever the user
- * tried, and does not inherit strict() from the scenario that it continues. */
-static const char *failure_rule(const struct engine *e, int line)
-{
-	const struct sim_run *run = e->run;
-	int recording = recording_line(e->source);
-	bool recorded = recording && line > recording;
-
-	if (run->options.strict || (e->strict_line && !(recorded && e->cluster_line < recording &&
-							e->strict_line < recording)))
-		return STRICT_MODE;
-	if (recorded || run->judged_n || run->asserts || run->checks)
-		return NULL;
-	return "a scenario that checks nothing else";
-}
-
-bool refusals_strict(const struct engine *e, int line)
-{
-	const char *rule = failure_rule(e, line);
-
-	return rule && !strcmp(rule, STRICT_MODE);
-}
-
-/* In strict mode, the line of a placed fault that has not been injected; otherwise 0. */
-static int unstruck_line(struct engine *e)
-{
-	char program[128], signal[100];
-	int line = 0;
-
-	sim_host_unstruck(e->host, e->run->unstruck, sizeof(e->run->unstruck));
-	if (sscanf(e->run->unstruck, "%127s did not come to %99s", program, signal) != 2)
-		return 0;
-	for (uint32_t i = 1; i <= actions_count(e->actions); i++) {
-		const struct action *a = actions_at(e->actions, i);
-
-		if (a->verb && (a->verb->run == sim_do_at || a->verb->run == sim_do_crash_at) &&
-		    strstr(a->text, signal) && (!line || strstr(a->text, program)))
-			line = a->line;
-	}
-	return refusals_strict(e, line) ? line : 0;
-}
 
 static bool all_settled(struct engine *e, const struct sim_pace *pace)
 {
@@ -301,7 +237,7 @@ static bool all_settled(struct engine *e, const struct sim_pace *pace)
 		if (action_settles_at(actions_at(e->actions, i), slack) > now ||
 		    (early && actions_lost(e->actions, i)))
 			return false;
-	return !early || !unstruck_line(e);
+	return !early || *e->withdrawn || !strict_uninjected_line(e);
 }
 
 /* On a loaded machine, a silent program may only be waiting for a processor. */
@@ -320,7 +256,7 @@ static void judge_missing(struct engine *e, const struct sim_pace *pace)
 {
 	char late[200];
 	bool overloaded = sim_host_overloaded(e->host, pace, late, sizeof(late));
-	int line = unstruck_line(e);
+	int line = strict_uninjected_line(e);
 
 	for (uint32_t i = 1; i <= actions_count(e->actions); i++) {
 		struct action *a = actions_at(e->actions, i);
@@ -329,23 +265,22 @@ static void judge_missing(struct engine *e, const struct sim_pace *pace)
 			continue;
 		if (!overloaded)
 			action_refuse(a, ACTION_NOT_DONE, action_unanswered(a));
-		else if (!line && failure_rule(e, a->line))
+		else if (!line && strict_applies(e))
 			line = a->line;
 	}
 	if (!line)
 		return;
+	if (!overloaded) {
+		strict_fail(e, line,
+			    "the fault was never injected: %s\nIf it is not needed, remove it.",
+			    e->run->unstruck);
+		return;
+	}
 	e->fatal = e->action_failed = true;
-	e->run->blame = overloaded ? SIM_BLAME_OVERLOAD : SIM_BLAME_PRODUCT;
-	if (overloaded)
-		sim_fail(&e->err, SIM_UNKNOWN,
-			 "%s:%d: the machine is overloaded (%s): the action was not carried out in "
-			 "time",
-			 e->path, line, late);
-	else
-		sim_fail(&e->err, SIM_FAILED,
-			 "%s:%d: the fault was never injected: %s\nThis is a failure in strict "
-			 "mode.",
-			 e->path, line, e->run->unstruck);
+	e->run->blame = SIM_BLAME_OVERLOAD;
+	sim_fail(&e->err, SIM_UNKNOWN,
+		 "%s:%d: the machine is overloaded (%s): the action was not carried out in time",
+		 e->path, line, late);
 }
 
 void refusals_await(struct engine *e)
@@ -396,17 +331,12 @@ void refusals_judge(struct engine *e)
 		if (*a->error && !a->expected && !actions_cut_off(e->actions, i))
 			list_refusal(run, a);
 	}
-	for (size_t i = 0; i < run->refusals_n && !e->fatal; i++) {
-		const struct sim_report_refusal *r = &run->refusals[i];
-		const char *rule = failure_rule(e, r->line);
+	if (run->refusals_n) {
+		const struct sim_report_refusal *r = &run->refusals[0];
 
-		if (!rule)
-			continue;
-		sim_fail(&e->err, SIM_FAILED,
-			 "%s:%d: refused: %s: %s: %s\nA refused action is a failure in %s. If "
-			 "it is intended, use expect_refused.",
-			 e->path, r->line, r->action, r->error, r->message, rule);
-		e->fatal = e->action_failed = true;
+		strict_fail(e, r->line,
+			    "refused: %s: %s: %s\nIf that is intended, use expect_refused.",
+			    r->action, r->error, r->message);
 	}
 }
 

@@ -1,4 +1,4 @@
-/* refusal.h - what refused actions mean for a scenario: strict(), expect_refused() and the verdict. */
+/* refusal.h - what refused actions mean for a scenario: expect_refused() and the verdict. */
 #ifndef SIM_SCRIPT_REFUSAL_H
 #define SIM_SCRIPT_REFUSAL_H
 
@@ -16,7 +16,5 @@ void refusals_poll(struct engine *e);
 void refusals_await(struct engine *e);
 /* Lists the unexpected refusals in the run, and fails the scenario if they must fail it. */
 void refusals_judge(struct engine *e);
-/* Does strict mode apply to that line? */
-bool refusals_strict(const struct engine *e, int line);
 
 #endif

@@ -22,6 +22,7 @@
 #include "sim/script/names.h"
 #include "sim/script/refusal.h"
 #include "sim/script/saw.h"
+#include "sim/script/strict.h"
 #include "sim/script/transcript.h"
 #include "sim/state/effects.h"
 
@@ -71,6 +72,7 @@ static void judge_run(struct engine *e)
 {
 	e->ended_ns = sim_host_now(e->host);
 	names_resolve(e);
+	e->finished = !e->fatal;
 	if (!e->fatal && !e->transcript) {
 		lua_pushcfunction(e->L, end_run);
 		lua_pcall(e->L, 0, 0, 0);
@@ -116,6 +118,7 @@ static int execute(struct engine *e)
 	lesson_open(e);
 	actors_open(e);
 	refusals_open(e);
+	strict_open(e);
 	probe_open(e);
 	if (code) {
 		transcript_open(e);
@@ -280,6 +283,8 @@ void sim_run_free(struct sim_run *run)
 	forget(run);
 	json_decref(run->files);
 	run->files = NULL;
+	free(run->rehearsal_mistake);
+	run->rehearsal_mistake = NULL;
 }
 
 const char *sim_blame_name(enum sim_blame blame)
@@ -336,7 +341,8 @@ void sim_run_repeat(struct sim_run *run)
 		 o->real ? "real" : "virtual", (unsigned long long)o->seed, speed,
 		 o->realistic ? " --realistic" : "", busy,
 		 run->spawns && (o->allow_spawn || !run->attaches) ? " --allow-spawn" : "",
-		 o->relay.on ? " --relay" : "", o->strict ? " --strict" : "",
+		 o->relay.on ? " --relay" : "",
+		 o->strictness == SIM_STRICT_ALWAYS ? " --strict" : "",
 		 o->strict_budgets ? " --strict-budgets" : "", *mutants ? " --mutant " : "",
 		 mutants);
 }
@@ -354,17 +360,6 @@ static void leave_open(struct sim_run *run)
 	}
 }
 
-static void hold_to_budgets(struct sim_run *run)
-{
-	char over[600];
-
-	if (!sim_run_over(run, over, sizeof(over)))
-		return;
-	run->verdict = SIM_FAILED;
-	run->blame = SIM_BLAME_PRODUCT;
-	snprintf(run->err.text, sizeof(run->err.text), "%s: over budget: %s", run->path, over);
-}
-
 /* What is known at the end, while the cluster still stands. */
 static void looked_back(struct engine *e, bool bundle)
 {
@@ -373,9 +368,8 @@ static void looked_back(struct engine *e, bool bundle)
 	run->trace_hash = sim_host_trace_hash(e->host);
 	run->took_ns = engine_took(e, run->ready_ns, e->ended_ns);
 	run->slack_ns = sim_host_slack(e->host, NULL);
-	sim_host_unstruck(e->host, run->unstruck, sizeof(run->unstruck));
-	if (run->options.strict_budgets && run->verdict == SIM_PASSED)
-		hold_to_budgets(run);
+	strict_list_uninjected(e);
+	strict_judge_budgets(e);
 	if (!bundle)
 		return;
 	crash_log_collect(e);
@@ -404,6 +398,7 @@ static void judge_clock(struct engine *e)
 		run->blame = SIM_BLAME_NONE;
 		json_object_clear(run->probe);
 	} else if (run->verdict == SIM_FAILED && !json_object_get(run->probe, "code") &&
+		   (!run->action_failed || run->rehearsed) &&
 		   sim_host_outpaced(e->host, run->ready_ns, why, sizeof(why))) {
 		snprintf(failure, sizeof(failure), "%.1999s", run->err.text);
 		sim_fail(&run->err, SIM_UNKNOWN, "%s\n%s", failure, why);
@@ -437,6 +432,7 @@ static void run_once(struct sim_run *run, bool bundle)
 	run->action_failed = e->action_failed;
 	if (e->host)
 		judge_clock(e);
+	strict_recall_rehearsal(e);
 	leave_open(run);
 	sim_run_repeat(run);
 	if (e->host)
@@ -459,6 +455,7 @@ void sim_scenario_run(struct sim_run *run, const char *path, const struct sim_ru
 		run->options = (struct sim_run_options){ .seed = options->seed,
 							 .speed = options->speed,
 							 .realistic = options->realistic,
+							 .strictness = options->strictness,
 							 .quiet = true,
 							 .interrupted = options->interrupted,
 							 .doing = options->doing };
@@ -471,6 +468,7 @@ void sim_scenario_run(struct sim_run *run, const char *path, const struct sim_ru
 			return;
 		run->rehearsal_line = run->spawns ? 0 : run->missed_line;
 		run->rehearsed = run->verdict == SIM_PASSED && !run->spawns;
+		strict_note_rehearsal(run);
 		memset(&run->err, 0, sizeof(run->err));
 		run->trace_hash = 0;
 		sim_clock_start(options->clock_rate);

@@ -61,6 +61,14 @@ struct sim_lesson_taker {
 	json_t *(*results)(void *arg);
 };
 
+/* In a strict run, a refused action, a warning, a fault that was never injected and a budget that is
+ * exceeded in virtual time are failures. */
+enum sim_strictness {
+	SIM_STRICT_BY_DEFAULT, /* unless the scenario calls strict(false), or a student takes it */
+	SIM_STRICT_ALWAYS,
+	SIM_STRICT_ON_REQUEST, /* only if the scenario calls strict() */
+};
+
 struct sim_run_options {
 	const struct sim_lesson_taker *lesson; /* NULL: nobody is asked */
 	bool real;
@@ -85,14 +93,14 @@ struct sim_run_options {
 	bool step;		  /* waits for Enter before each fault */
 	bool saw;		  /* what applications were told is kept, to be compared */
 	bool calm;		  /* before each verb all hear out what is under way */
-	bool strict;		  /* an unexpected refusal fails the run */
-	bool strict_budgets;	  /* what is over its budget has failed */
-	bool small_report;	  /* if the run passes */
-	bool challenge;		  /* fill in reruns */
-	json_t *rerun;		  /* the one of them to carry out; NULL = none */
-	bool allow_spawn;	  /* it may start programs of this machine (c:spawn) */
-	bool explain;		  /* of a run that did not pass: last, state and ladder are made */
-	bool brief; /* the bundle of a passed run has no event logs, traces or database */
+	enum sim_strictness strictness;
+	bool strict_budgets; /* an exceeded budget fails the run in real time too */
+	bool small_report;   /* if the run passes */
+	bool challenge;	     /* fill in reruns */
+	json_t *rerun;	     /* the one of them to carry out; NULL = none */
+	bool allow_spawn;    /* it may start programs of this machine (c:spawn) */
+	bool explain;	     /* of a run that did not pass: last, state and ladder are made */
+	bool brief;	     /* the bundle of a passed run has no event logs, traces or database */
 	/* The run ends, unknown, as soon as it is not 0 (SIGALRM: its time is over); NULL = never. */
 	const volatile sig_atomic_t *interrupted;
 	char *doing; /* SIM_DOING_SIZE bytes that say what it is about; NULL = nobody asks */
@@ -160,6 +168,7 @@ struct sim_run {
 	bool asserts;	/* it has verdicts of its own, by assert() or c:rest() */
 	bool is_lesson; /* it has called lesson{} or asked a question */
 	bool checks;	/* it can fail by error() or c:rest(), or is a lesson */
+	bool rests;	/* it calls c:rest(), which reads the whole event log */
 	bool is_data; /* the file only returns a table or defines functions, so it cannot be run */
 	uint64_t loop_steps; /* that the check pass needed; see loops.h */
 	bool virtual_only;   /* the real-time backend skips it */
@@ -182,12 +191,15 @@ struct sim_run {
 	json_t *effects;	     /* see effects_json(); may be NULL */
 	json_t *reruns;		     /* see effects_reruns(); may be NULL */
 	unsigned challenged, needed; /* faults, and those of them that it depends on */
+	unsigned undecided;	     /* the challenged faults whose reruns gave no answer */
 	bool action_failed;	     /* the verdict is about a refused action, not a check */
 	bool explained;		     /* err has the `why` of its subject */
 	int missed_line,
 		rehearsal_line; /* of the check that failed, in this run and in virtual time */
 	bool rehearsed;		/* real host: all of it has passed in virtual time */
-	char *log;		/* last output and log path of crashed applications; may be NULL */
+	bool rehearsal_over;	/* real host: it has exceeded a budget in virtual time */
+	char *rehearsal_mistake; /* real host: why strict mode failed it in virtual time; may be NULL */
+	char *log;		 /* last output and log path of crashed applications; may be NULL */
 	json_t *files; /* its keys are the paths of the helpers and other inputs; may be NULL */
 	json_t *probe; /* the findings of probe(); may be NULL */
 	struct sim_told *said;

@@ -75,7 +75,7 @@ static bool step_is(const struct sim_topology *t, const struct wanted_step *step
 
 	if (event->kind == SIM_EVENT_ALARM)
 		return alarm_is(step, event);
-	if (event->number != step->signal)
+	if (event->number != step->signal || event->transient)
 		return false;
 	m = sdl_fields_unpack(event->number, event->bytes, event->len);
 	is = m != NULL;

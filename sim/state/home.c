@@ -75,6 +75,9 @@ static void registered(struct homes *h, const struct sim_event *event)
 	if (m && !h->home[i] && registered_at(event->number, m) == home_of(h->topology, d)) {
 		h->home[i] = true;
 		h->missing--;
+	} else if (m && !h->home[i] && registered_at(event->number, m)) {
+		/* The backup was ready first. That must not pass for a later failover. */
+		sim_history_mark_transient(h->history, h->next);
 	}
 	sdl_fields_free(&m);
 }

@@ -195,7 +195,7 @@ END_TEST
 START_TEST(a_run_with_actors_depends_on_the_seed_alone)
 {
 	static const char text[] = PHONES
-		"local m = mark()\n"
+		"strict(false) local m = mark()\n"
 		"every(\"700ms\", function() b:call \"1003\"; advance \"200ms\"; b:hangup() end)\n"
 		"parallel { function() for i = 1, 3 do a:call \"1004\"; advance \"900ms\"; "
 		"a:hangup() end end,\n"

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/json_text.h"
+#include "sim/base/job.h"
 #include "sim/tools/run/series.h"
 #include "sim/verb/show/review.h"
 #include "tests/lib/scenario.h"
@@ -13,7 +14,7 @@
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-#define ON(topology) "strict() local c = cluster '" topology "' "
+#define ON(topology) "local c = cluster '" topology "' "
 #define THREE	     ON("three-nodes")
 #define IVR                                                                                        \
 	THREE "local ivr = c:app('ivr', { ctimanagers = { 'ccm1', 'ccm2' } }) "                    \
@@ -25,9 +26,9 @@
 #define NOTHING_OUT "which took nothing out of service"
 #define NO_RECOVERY "never recover"
 
-static struct sim_run *challenge(const char *text)
+static struct sim_run *first_run(const char *text)
 {
-	char doing[SIM_DOING_SIZE];
+	static char doing[SIM_DOING_SIZE];
 	const struct sim_run_options o = {
 		.seed = 1, .speed = 1, .quiet = true, .challenge = true, .doing = doing
 	};
@@ -38,7 +39,14 @@ static struct sim_run *challenge(const char *text)
 	fclose(f);
 	sim_scenario_run(run, scenario_path, &o);
 	ck_assert_msg(run->verdict == SIM_PASSED, "%s", run->err.text);
-	challenge_run(run, 0);
+	return run;
+}
+
+static struct sim_run *challenge(const char *text)
+{
+	struct sim_run *run = first_run(text);
+
+	challenge_run(run);
 	ck_assert_int_eq(run->verdict, SIM_PASSED);
 	return run;
 }
@@ -92,6 +100,21 @@ START_TEST(a_fault_is_reported_unless_a_check_depends_on_it)
 		"%d: %s", note->line, note->message);
 	ck_assert_uint_eq(run->challenged, tests[_i].faults);
 	ck_assert_uint_eq(run->needed, tests[_i].needed);
+	ck_assert_uint_eq(run->undecided, note && strstr(note->message, "may not depend"));
+	scenario_done(run);
+}
+END_TEST
+
+START_TEST(a_challenge_that_runs_out_of_time_makes_the_verdict_unknown)
+{
+	struct sim_run *run = first_run(THREE "\nc:kill 'ccm1' " WAIT TALK);
+
+	*sim_job_signal = SIGALRM;
+	challenge_run(run);
+	*sim_job_signal = 0;
+	ck_assert_int_eq(run->verdict, SIM_UNKNOWN);
+	ck_assert_ptr_nonnull(strstr(run->err.text,
+				     ":2: the scenario passed, but its challenge ran out of time"));
 	scenario_done(run);
 }
 END_TEST
@@ -223,6 +246,8 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
+		SUITE_CASE_WITH(a_challenge_that_runs_out_of_time_makes_the_verdict_unknown,
+				scenario_set_up, scenario_tear_down),
 		EACH(a_fault_is_reported_unless_a_check_depends_on_it, COUNT(tests)),
 		EACH(a_fault_is_noticed_through_the_way_of_a_call, COUNT(ways)),
 		SUITE_CASE(a_review_has_the_notes_of_a_scenario),

@@ -35,7 +35,7 @@ START_TEST(every_fault_and_every_call_ends_in_both_modes)
 		if (!sweep_takes(i))
 			continue;
 		snprintf(text, sizeof(text),
-			 "local c = cluster('branch-office', { realistic = %s })\n"
+			 "strict(false) local c = cluster('branch-office', { realistic = %s })\n"
 			 "local a, b = c:phone '1001', c:phone '2001'\n"
 			 "local app = c:app('ivr', { ctimanagers = { 'ccm2' } })\n"
 			 "app:open 'CTIP_6001'\n"

@@ -125,7 +125,7 @@ END_TEST
 
 START_TEST(cmf_04_a_vacant_port_refuses_new_requests_while_it_waits)
 {
-	scenario_passes(VACATING "advance '200ms' ivr:call(port, '1002')\n"
+	scenario_passes(VACATING "strict(false) advance '200ms' ivr:call(port, '1002')\n"
 				 "sees('Response', { result = 'LINE_OUT_OF_SERVICE' }, '10ms')\n"
 				 "sees('LineOutOfService', {}, '250ms')");
 }

@@ -11,7 +11,7 @@ static void passes(const char *translations, const char *story)
 
 	snprintf(
 		text, sizeof(text),
-		"strict() local c = cluster [==[ return { nodes = { 'ccm1' },"
+		"local c = cluster [==[ return { nodes = { 'ccm1' },"
 		" groups = { g = { 'ccm1' } }, pools = { p = 'g' }, partitions = { 'Own' },"
 		" search_spaces = { Own = { 'Own' } }, translations = { %s },"
 		" dial_rules = { plus = { '+1.... 0' } },"

@@ -18,7 +18,7 @@
 	"local managers, devices = { 'ccm1', 'ccm2' }, { 'CTIP_6001' }\n"                          \
 	"local function handle(call) app:answer(call.device) end\n"                                \
 	"local function resume(call) if call.state ~= 'CONNECTED' then handle(call) end end\n"     \
-	"local handlers, lost = {}\n"                                                              \
+	"strict(false) local handlers, lost = {}\n"                                                \
 	"%s\n"                                                                                     \
 	"app = c:app('drill', { user = 'ivr', ctimanagers = managers, wait = false })\n"           \
 	"on(app, 'ProviderOpenCompleted', function()\n"                                            \

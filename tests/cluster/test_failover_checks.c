@@ -11,7 +11,7 @@
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-#define ON(topology) "strict() local c = cluster '" topology "' "
+#define ON(topology) "local c = cluster '" topology "' "
 #define THREE	     ON("three-nodes")
 #define IVR                                                                                        \
 	THREE "local ivr = c:app('ivr', { ctimanagers = { 'ccm1', 'ccm2' } }) "                    \
@@ -167,7 +167,7 @@ END_TEST
 START_TEST(a_number_from_a_trunk_is_known_by_its_significant_digits)
 {
 	scenario_passes(
-		"strict() local c = cluster [[ return { nodes = { 'a' }, groups = { g = { 'a' } }, "
+		"local c = cluster [[ return { nodes = { 'a' }, groups = { g = { 'a' } }, "
 		"pools = { p = 'g' }, phones = { { 'SEPA', dn = '2001' } }, sip_trunks = { { 'tr', "
 		"destinations = { '127.c.0.90' }, significant_digits = 3, prefix = '2' } } } ]] "
 		"local o = c:outside 'tr' c:talk('tr', '5550001'):hangup() advance '1s' "

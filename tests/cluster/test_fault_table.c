@@ -63,7 +63,7 @@ START_TEST(a_strict_scenario_fails_on_an_event_from_before_the_fault)
 	for (int placed = 0; placed <= !!(j.verb->where & SIM_FAULT); placed++) {
 		ck_assert_int_gt(
 			asprintf(&text,
-				 "strict() local c = cluster [[ %s ]]\n%s%s%s\n"
+				 "local c = cluster [[ %s ]]\n%s%s%s\n"
 				 "expect(c:phone '1001', 'StationRegisterAck', within '10s') "
 				 "advance '60s'",
 				 fault_topology,

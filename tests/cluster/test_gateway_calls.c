@@ -217,8 +217,8 @@ START_TEST(a_check_of_a_gateway_call_cannot_pass_by_mistake)
 END_TEST
 
 #define BRANCH_PRI                                                                                 \
-	"strict() " REALISTIC "c:administer 'change gateway hq-gw --pool branch "                  \
-	"--gatewaysrstpatterns 8.[2-9]XX' advance '1m' "
+	REALISTIC "c:administer 'change gateway hq-gw --pool branch "                              \
+		  "--gatewaysrstpatterns 8.[2-9]XX' advance '1m' "
 
 START_TEST(gwy_04_checks_follow_a_gateway_into_fallback_and_back)
 {
@@ -231,7 +231,7 @@ START_TEST(gwy_04_checks_follow_a_gateway_into_fallback_and_back)
 			"assert(expect(mgcp, 'GatewayRegistered', within '1m').node == '1')\n"
 			"call:expect_dropped()\n");
 	scenario_passes(
-		"strict() " GATEWAYS
+		GATEWAYS
 		"c:administer 'change gateway hq-gw --gatewayswitchback immediate' advance '1m'\n"
 		"c:kill 'ccm1' mgcp:wait_for_node 'ccm2' local call = c:talk(mgcp, '1001')\n"
 		"c:start 'ccm1' mgcp:wait_for_node 'ccm1' call:expect_preserved(within '1m')\n");
@@ -240,15 +240,15 @@ END_TEST
 
 START_TEST(a_strict_scenario_can_use_several_calls_retries_and_transfers)
 {
-	scenario_passes("strict() " GATEWAYS
+	scenario_passes(GATEWAYS
 			"local first = c:talk(mgcp, '1001') c:talk(mgcp, '1002') first:hangup()\n"
 			"a:wait_for_state 'IDLE' b:wait_for_state 'CONNECTED'\n"
 			"h323:call '5551003' never(a, 'StationCallState', within '5s')\n");
 	scenario_passes(
-		"strict() " GATEWAYS
+		GATEWAYS
 		"c:power_off 'ccm1' h323:call '1001' expect(h323, 'GatewayCall', within '20s')\n");
 	scenario_passes(
-		"strict() " GATEWAYS
+		GATEWAYS
 		"c:talk(h323, '1001') a:transfer '1002' b:wait_for_state 'RINGING' b:answer()\n"
 		"b:wait_for_state 'CONNECTED' a:transfer() a:wait_for_state 'IDLE' advance "
 		"'100ms'\n"

@@ -41,7 +41,7 @@ static const struct wait {
 	[EXPECTED_KINDS] = { "advance '24h'", NULL },
 	{ "expect(a, 'StationCallState', day)", "timed out" },
 	{ "never(a, 'StationCallState', day)", NULL },
-	{ "always(function() return true end, day)", NULL },
+	{ "always(function() return c:node '1001' end, day)", NULL },
 	{ "eventually(function() return false end, day)", "did not become true" },
 	{ "c:kill 'phones' expect_audio(a, day)", "the phone is not running" },
 	{ "expect_refused(function() a:offhook() end, day)", "it was not refused" },

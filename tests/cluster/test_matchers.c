@@ -72,6 +72,7 @@ START_TEST(names_may_be_added_later_or_be_unknown_on_purpose)
 			       "if " RINGS
 			       " > 0 then c:administer 'add port P9 --pool devices' end");
 	scenario_passes(CLUSTER
+			"strict(false) "
 			"never(c, 'CtiProviderOpenFailure', { LoginUserId = 'x y' }, within '1s')"
 			"c:app('x', { user = 'x y', password = 'x', ctimanagers = { 'ccm1' } })");
 	scenario_passes(CLUSTER "never(c, 'SDLLinkISV', { RemoteNodeID = 4 }, within '1s') "
@@ -144,7 +145,7 @@ START_TEST(every_event_of_a_run_is_a_valid_matcher)
 	};
 	struct sim_run *run = calloc(1, sizeof(*run));
 
-	fputs(ACTORS, f);
+	fputs("strict(false) " ACTORS, f);
 	sim_scenario_run(run, "sim/scenarios/failover-story.lua", &o);
 	fclose(f);
 	ck_assert_ptr_nonnull(strstr(text, "DeviceUnregistered"));

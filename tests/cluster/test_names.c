@@ -30,7 +30,7 @@ static const char model_scenario[] =
 	"  expect(phone, 'MediaStreamStarted', within '2s', from(m))\n"
 	"  if p[3] then expect(app, 'NewCall', { device = p.name, dn = p.dn }, within '1s', "
 	"from(m)) end\n"
-	"  phone:hangup() advance '1s' peer:hangup() m = mark()\n"
+	"  phone:hangup() advance '1s' m = mark()\n"
 	"  phone:call '1000'\n"
 	"  expect(peer, 'StationCallState', { state = 'RingIn' }, within '20s', from(m))\n"
 	"  phone:hangup() advance '1s'\n"
@@ -104,7 +104,7 @@ START_TEST(commands_and_references_ignore_case_and_an_exact_match_wins)
 			"expect(c:phone 'sepaa', 'StationCallState', { state = 'RingIn' },"
 			" within '5s')\n"
 			"m = mark() c:administer 'change phone sepbb --name SEPbb'\n"
-			"c:phone('SEPbb'):hangup()\n"
+			"expect_refused(function() c:phone('SEPbb'):hangup() end, 'no call')\n"
 			"expect(c, 'DeviceRegistered', { DeviceName = 'SEPbb' }, within '30s',"
 			" from(m))\n");
 }

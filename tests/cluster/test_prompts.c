@@ -10,7 +10,7 @@
 #include "tests/lib/suite.h"
 
 #define LAB                                                                                        \
-	"strict() local c = cluster [[ return {"                                                   \
+	"local c = cluster [[ return {"                                                            \
 	" nodes = { 'ccm1', 'ccm2' }, groups = { g = { 'ccm1', 'ccm2' } }, pools = { p = 'g' },"   \
 	" phones = { { 'SEP000000000001', model = 7960, dn = '1001' },"                            \
 	"  { 'SEP000000000002', model = 7961, sip = true, dn = '1002' },"                          \

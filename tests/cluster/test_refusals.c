@@ -80,7 +80,7 @@ START_TEST(a_refusal_on_the_last_line_fails_unless_it_is_expected)
 		ck_assert_int_eq(run->refusals[0].line, 2);
 		ck_assert_str_eq(run->refusals[0].error, refused[i].error);
 		scenario_done(run);
-		snprintf(text, sizeof(text), "strict() %s expect_refused(function() %s end, '%s')",
+		snprintf(text, sizeof(text), "%s expect_refused(function() %s end, '%s')",
 			 refused[i].before, refused[i].action, refused[i].error);
 		scenario_passes(text);
 	}
@@ -107,27 +107,48 @@ START_TEST(late_and_lost_actions_are_reported_at_their_line)
 }
 END_TEST
 
-START_TEST(other_checks_make_it_a_warning_except_in_strict_mode)
+START_TEST(a_refusal_fails_the_run_whatever_else_is_checked)
 {
 	struct sim_run *run = scenario_run(CAST "\nfor i = 1, 3 do a:answer() end\n" CHECK, 1);
 
-	ck_assert_int_eq(run->verdict, SIM_PASSED);
+	ck_assert_int_eq(run->verdict, SIM_FAILED);
 	ck_assert_uint_eq(run->refusals_n, 1);
 	ck_assert_uint_eq(run->refusals[0].count, 3);
 	ck_assert_str_eq(run->refusals[0].action, "SEPA answer");
 	scenario_done(run);
-	scenario_ends("strict()" CAST "\na:answer()\n" CHECK, SIM_FAILED, 2, "strict mode");
-	scenario_passes("strict()" TALKING
-			"a:hold() settle '9s' a:resume() settle '9s' s:hangup()");
-	scenario_passes("strict()" CAST "a:call '9999' s:call '9999#'");
-	scenario_passes(CAST "a:answer() c:rest()");
-	scenario_passes(CAST "a:logout()" CHECK);
-	scenario_ends("strict()" CAST "\na:logout()\n" CHECK, SIM_FAILED, 2, "strict mode");
-	scenario_passes(CAST "a:answer() if seen(c, 'SDLLinkOOS') > 0 then error 'down' end");
-	scenario_passes("-- Recorded in the console.\n" CAST "a:answer()");
-	scenario_passes("strict()" CAST "\n-- Recorded in the console, after that.\na:answer()");
-	scenario_passes("strict, beside = true, 1 function expect_refused() end " CAST
-			"expect_refused() a:answer()" CHECK);
+	scenario_ends(CAST "\na:logout()\n" CHECK, SIM_FAILED, 2, "strict(false)");
+	scenario_ends(CAST "\na:answer() c:rest()", SIM_FAILED, 2, "expect_refused");
+	scenario_passes(TALKING "a:hold() settle '9s' a:resume() settle '9s' s:hangup()");
+	scenario_passes(CAST "a:call '9999' s:call '9999#'");
+}
+END_TEST
+
+START_TEST(without_strict_mode_a_refusal_is_only_reported)
+{
+	struct sim_run *run = scenario_run("strict(false)" CAST "a:answer()", 1);
+
+	ck_assert_int_eq(run->verdict, SIM_PASSED);
+	ck_assert_uint_eq(run->refusals_n, 1);
+	scenario_done(run);
+	scenario_ends("strict(false) strict()" CAST "\na:answer()", SIM_FAILED, 2, "refused");
+	scenario_refused(CAST "\nstrict 'no'", 2, "write strict(false)");
+}
+END_TEST
+
+START_TEST(a_fault_that_is_cancelled_before_its_signal_was_never_injected)
+{
+	static const char *const faults[] = {
+		"c:at('ccm1:callmanager', 'CcSetupReq', 'kill ccm1')",
+		"c:crash_at('ccm1:callmanager', 'CcSetupReq')",
+	};
+	static const char *const ends[] = { CHECK, "c:rest()", "c:clear_faults()" CHECK };
+
+	for (size_t i = 0; i < 2 * 3; i++) {
+		char text[1000];
+
+		snprintf(text, sizeof(text), CAST "\n%s\n%s", faults[i / 3], ends[i % 3]);
+		scenario_ends(text, SIM_FAILED, 2, "never injected");
+	}
 }
 END_TEST
 
@@ -142,38 +163,39 @@ START_TEST(an_expected_refusal_must_happen_for_the_given_reason)
 	scenario_refused(CAST "\nexpect_refused(a:answer())", 2, "function()");
 	scenario_passes(CAST "expect_refused(function() c:start 'phones' end, 'runs already')");
 	scenario_passes(CAST "expect_refused(function() a:offhook { line = 2 } end, 'no line 2')");
-	scenario_passes("strict()" CAST "parallel { function() advance '1s' b:offhook() end, "
+	scenario_passes(CAST
+			"parallel { function() advance '1s' b:offhook() end, "
 			"function() expect_refused(function() advance '2s' a:answer() end) end }");
-	scenario_passes("strict()" APP(
+	scenario_passes(APP(
 		"") "ivr:open 'SEP000000000008'"
 		    "expect(ivr, 'Response', { result = 'ACCESS_TO_DEVICE_DENIED' }, within '1s')");
-	scenario_ends("strict()" APP("") "settle '9s'\nivr:open 'SEP000000000008'\n"
-					 "expect(ivr, 'Response', within '1s')",
-		      SIM_FAILED, 2, "strict mode");
+	scenario_ends(APP("") "settle '9s'\nivr:open 'SEP000000000008'\n"
+			      "expect(ivr, 'Response', within '1s')",
+		      SIM_FAILED, 2, "refused: ");
 }
 END_TEST
 
 START_TEST(strict_mode_allows_interrupted_and_delayed_actions)
 {
-	scenario_passes(CAST "strict() a:call '1002' c:kill 'ccm1'");
-	scenario_passes(CAST "strict() c:freeze 'ccm1' a:call '1002' advance '1s' c:thaw 'ccm1'");
-	scenario_passes(BRANCH "strict() c:fail_wan 'branch' a:offhook() a:dial '1001' "
+	scenario_passes(CAST "a:call '1002' c:kill 'ccm1'");
+	scenario_passes(CAST "c:freeze 'ccm1' a:call '1002' advance '1s' c:thaw 'ccm1'");
+	scenario_passes(BRANCH "c:fail_wan 'branch' a:offhook() a:dial '1001' "
 			       "s:call '1002' advance '9s' c:restore_wan 'branch'");
-	scenario_passes(APP("") "strict() ivr:open 'CTIP_6001' c:kill 'ccm1' advance '3s'");
-	scenario_passes(APP("") "strict() c:at('ccm1:ctimanager', 'CtiDeviceOpenDeviceRes', 'kill "
+	scenario_passes(APP("") "ivr:open 'CTIP_6001' c:kill 'ccm1' advance '3s'");
+	scenario_passes(APP("") "c:at('ccm1:ctimanager', 'CtiDeviceOpenDeviceRes', 'kill "
 				"ccm1:ctimanager') ivr:open 'CTIP_6001'");
-	scenario_passes(APP(
-		"") "strict() c:kill 'ccm3' local x = c:app('x', { user = 'ivr', ctimanagers = { "
-		    "'ccm3' } }) x:open 'CTIP_6001' c:start 'ccm3' expect(x, "
-		    "'ProviderInService', within '60s')");
-	scenario_ends(CAST "strict()\na:answer() advance '1s' c:kill 'ccm1'", SIM_FAILED, 2,
+	scenario_passes(
+		APP("") "c:kill 'ccm3' local x = c:app('x', { user = 'ivr', ctimanagers = { "
+			"'ccm3' } }) x:open 'CTIP_6001' c:start 'ccm3' expect(x, "
+			"'ProviderInService', within '60s')");
+	scenario_ends(CAST "\na:answer() advance '1s' c:kill 'ccm1'", SIM_FAILED, 2,
 		      "nothing rings");
 }
 END_TEST
 
 /* A call cannot be held while its redirect is on its way to the other node. */
 #define REDIRECTING                                                                                \
-	"strict() local c = cluster [[ return { nodes = { 'ccm1', 'ccm2' }, groups = { g = { "     \
+	"local c = cluster [[ return { nodes = { 'ccm1', 'ccm2' }, groups = { g = { "              \
 	"'ccm1' }, "                                                                               \
 	"h = { 'ccm2' } }, pools = { p = 'g', q = 'h' }, phones = { { 'SEPA1', count = 2, dn = "   \
 	"'1001', "                                                                                 \
@@ -188,12 +210,11 @@ END_TEST
 START_TEST(a_hold_that_only_makes_way_does_not_refuse_its_key)
 {
 	scenario_passes(REDIRECTING "a:answer() advance '9s'");
-	scenario_ends(REDIRECTING "\na:hold() advance '9s'", SIM_FAILED, 2, "strict mode");
+	scenario_ends(REDIRECTING "\na:hold() advance '9s'", SIM_FAILED, 2, "refused: ");
 }
 END_TEST
 
-#define OPENING                                                                                    \
-	APP("") "strict() ivr:open 'CTIRP_5000' expect(ivr, 'DeviceInService', within '2s') "
+#define OPENING APP("") "ivr:open 'CTIRP_5000' expect(ivr, 'DeviceInService', within '2s') "
 
 START_TEST(an_open_that_its_own_close_cuts_short_is_not_refused)
 {
@@ -219,11 +240,11 @@ START_TEST(a_check_that_was_not_made_does_not_pass)
 		      "condition");
 	scenario_ends(CAST "\nalways(function() return 0 end, within '1s')", SIM_FAILED, 2,
 		      "condition");
-	scenario_passes(CAST "always(function() return 2 end, within '1s')");
+	scenario_passes(CAST
+			"always(function() return 2 + seen(c, 'SDLLinkOOS') end, within '1s')");
 	scenario_ends(CAST "on(c, 'SDLLinkOOS', function() assert(false) end)\na:answer()",
-		      SIM_FAILED, 2, "checks nothing else");
-	scenario_ends(CAST
-		      "strict()\nc:at('ccm1:callmanager', 'StationOffHook', 'kill ccm1')\n" CHECK,
+		      SIM_FAILED, 2, "refused: ");
+	scenario_ends(CAST "\nc:at('ccm1:callmanager', 'StationOffHook', 'kill ccm1')\n" CHECK,
 		      SIM_FAILED, 2, "never injected");
 }
 END_TEST
@@ -235,7 +256,9 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(a_refusal_on_the_last_line_fails_unless_it_is_expected),
 		CASE(late_and_lost_actions_are_reported_at_their_line),
-		CASE(other_checks_make_it_a_warning_except_in_strict_mode),
+		CASE(a_refusal_fails_the_run_whatever_else_is_checked),
+		CASE(without_strict_mode_a_refusal_is_only_reported),
+		CASE(a_fault_that_is_cancelled_before_its_signal_was_never_injected),
 		CASE(strict_mode_allows_interrupted_and_delayed_actions),
 		CASE(a_hold_that_only_makes_way_does_not_refuse_its_key),
 		CASE(an_open_that_its_own_close_cuts_short_is_not_refused),

@@ -65,7 +65,7 @@ END_TEST
 START_TEST(rep_01_a_stale_node_rejects_a_new_phone_and_withholds_new_rights)
 {
 	scenario_passes(SPLIT_LAB
-			"local u = c:app('u', { ctimanagers = { 'sub' } })\n"
+			"strict(false) local u = c:app('u', { ctimanagers = { 'sub' } })\n"
 			"isolate() local m = mark()\n"
 			"c:administer 'add phone SEP000000000019 --pool s --model 7960'\n"
 			"c:administer 'add line SEP000000000019 1 2009'\n"

@@ -68,7 +68,7 @@ static void run_file(const char *name, struct sim_run_options options)
 {
 	options.seed = 1;
 	options.speed = 1;
-	options.quiet = options.strict = true;
+	options.quiet = true;
 	sim_run_free(&run);
 	sim_scenario_run(&run, in_root(name), &options);
 }

@@ -72,8 +72,7 @@ START_TEST(numbers_and_hyphens_give_the_same_run_as_names_and_underscores)
 		char text[2][400];
 
 		for (size_t k = 0; k < 2; k++)
-			snprintf(text[k], sizeof(text[k]), ACTORS "strict() %s advance '1s'",
-				 rows[i][k]);
+			snprintf(text[k], sizeof(text[k]), ACTORS "%s advance '1s'", rows[i][k]);
 		ck_assert_msg(trace_hash(text[0]) == trace_hash(text[1]), "%s", rows[i][1]);
 	}
 }

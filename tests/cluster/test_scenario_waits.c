@@ -4,7 +4,7 @@
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-#define WITH(topology, options) "strict() local c = cluster('" topology "', {" options "}) "
+#define WITH(topology, options) "local c = cluster('" topology "', {" options "}) "
 #define BRANCH			WITH("branch-office", "") "local g = c:phones { site = 'branch' } "
 #define HOTLINE			WITH("hotline", "")
 #define PAIR			WITH("three-nodes", "") "local g = c:phones { '1001', 1002 } "

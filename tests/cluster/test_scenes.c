@@ -48,7 +48,7 @@ static void write_scenario(const char *path, const char *subject, const char *sc
 	FILE *f = fopen(path, "w");
 
 	ck_assert_ptr_nonnull(f);
-	fputs("local function define_scenes() ", f);
+	fputs("strict(false) local function define_scenes() ", f);
 	append_file(f, subject, scene ? strtol(scene, NULL, 10) : 0);
 	fputs("end\n", f);
 	append_file(f, "library", 0);

@@ -43,6 +43,9 @@ static void run_scenario(const struct sim_verb *verb)
 			"\"60s\"\n",
 			EXAMPLES);
 	put_acts(f, verb_setup_acts(verb));
+	/* Nothing in this scenario causes the signal at which these faults wait. */
+	if (verb->run == sim_do_at || verb->run == sim_do_crash_at)
+		fputs("strict(false)\n", f);
 	fprintf(f, "%s\nadvance \"2s\"\n", verb->example);
 	fclose(f);
 	run = scenario_run(text, 1);

@@ -199,10 +199,10 @@ static void check_only_finding(const struct sim_run *run, const struct mistake *
 		      "%s: line %d, %s: %s", m->text, w->line, w->code, w->message);
 }
 
-START_TEST(a_check_that_proved_nothing_fails_at_its_line_in_strict_mode)
+START_TEST(a_check_that_proved_nothing_fails_at_its_line)
 {
 	for (size_t i = 0; i < N(mistakes); i++) {
-		struct sim_run *run = run_with("strict()", mistakes[i].text);
+		struct sim_run *run = run_with("", mistakes[i].text);
 
 		check_only_finding(run, &mistakes[i], false);
 		ck_assert_msg(run->verdict == SIM_FAILED && strstr(run->err.text, ":2: warning: "),
@@ -216,7 +216,7 @@ START_TEST(without_strict_mode_the_run_passes_but_the_check_does_not)
 {
 	const struct mistake m = { "impossible-event",
 				   "\nnever(ivr, 'NewCall', { device = 'PORT' }, within '1s')" };
-	struct sim_run *run = run_with("", m.text);
+	struct sim_run *run = run_with("strict(false)", m.text);
 
 	check_only_finding(run, &m, false);
 	ck_assert_int_eq(run->verdict, SIM_PASSED);
@@ -229,7 +229,7 @@ END_TEST
 START_TEST(a_note_does_not_fail_in_strict_mode)
 {
 	for (size_t i = 0; i < N(notes); i++) {
-		struct sim_run *run = run_with("strict()", notes[i].text);
+		struct sim_run *run = run_with("", notes[i].text);
 
 		check_only_finding(run, &notes[i], true);
 		ck_assert_msg(run->verdict == SIM_PASSED, "%s: %s", notes[i].text, run->err.text);
@@ -241,7 +241,7 @@ END_TEST
 START_TEST(correct_checks_get_no_finding_of_their_own)
 {
 	for (size_t i = 0; i < N(correct); i++) {
-		struct sim_run *run = run_with("strict()", correct[i]);
+		struct sim_run *run = run_with("", correct[i]);
 
 		ck_assert_msg(run->verdict == SIM_PASSED &&
 				      (!run->warnings_n ||
@@ -256,17 +256,43 @@ END_TEST
 
 START_TEST(an_event_of_the_startup_does_not_show_the_effect_of_a_fault)
 {
-	scenario_ends(PHONES "strict() c:kill 'ccm1' c:kill 'ccm2'\n"
+	scenario_ends(PHONES "c:kill 'ccm1' c:kill 'ccm2'\n"
 			     "expect(a, 'StationRegisterAck', within '9s')",
 		      SIM_FAILED, 4, "before the fault at line 3");
-	scenario_ends(PHONES "strict() with_down('ccm1', function()\n"
+	scenario_ends(PHONES "with_down('ccm1', function()\n"
 			     "expect(a, 'StationRegisterAck', within '9s') end)",
 		      SIM_FAILED, 4, "before the fault at line 3");
 }
 END_TEST
 
+/* With some seeds, the phone's backup is ready before its primary. */
+START_TEST(a_registration_at_the_backup_during_the_start_is_no_failover)
+{
+	for (uint64_t seed = 1; seed <= 8; seed++) {
+		struct sim_run *run = scenario_run(
+			"local c = cluster [[ return { nodes = { 'a', 'b', 'c' }, pools = { p = "
+			"'g' }, "
+			"groups = { g = { 'a', 'b' } }, phones = { { 'SEPA', dn = '1001' } } } ]] "
+			"local phone = c:phone '1001' c:kill 'a:callmanager' "
+			"expect(phone, 'StationRegisterAck', { node = 'b' }, within '9s') "
+			"assert(seen(phone, 'StationRegisterAck') == 2)",
+			seed);
+
+		ck_assert_msg(run->verdict == SIM_PASSED, "%s", run->err.text);
+		scenario_done(run);
+	}
+}
+END_TEST
+
+START_TEST(the_node_of_a_table_that_is_no_event_may_be_a_name)
+{
+	scenario_passes(CLUSTER "for _, case in ipairs { { node = 'ccm1' } } do "
+				"assert(case.node == 'ccm1') end");
+}
+END_TEST
+
 #define TALK                                                                                       \
-	"strict() local c = cluster 'sip-lab' local x, y = c:outside '2001', c:outside '2002' "    \
+	"local c = cluster 'sip-lab' local x, y = c:outside '2001', c:outside '2002' "             \
 	"x:call '2002' advance '1s' y:answer() advance '1s' "
 
 START_TEST(audio_checks_and_empty_scenarios_get_warnings)
@@ -275,7 +301,7 @@ START_TEST(audio_checks_and_empty_scenarios_get_warnings)
 		      SIM_FAILED, 2, "let time pass first");
 	scenario_ends(TALK "local t\nexpect_audio(x, { tone = t, gap = '100ms' }, within '2s')",
 		      SIM_FAILED, 2, "tone is nil");
-	scenario_ends("strict()\n" CLUSTER, SIM_FAILED, 2, "neither a check nor an action");
+	scenario_ends("\n" CLUSTER, SIM_FAILED, 2, "neither a check nor an action");
 }
 END_TEST
 
@@ -385,8 +411,10 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		CASE(a_check_that_proved_nothing_fails_at_its_line_in_strict_mode),
+		CASE(a_check_that_proved_nothing_fails_at_its_line),
 		CASE(without_strict_mode_the_run_passes_but_the_check_does_not),
+		CASE(a_registration_at_the_backup_during_the_start_is_no_failover),
+		CASE(the_node_of_a_table_that_is_no_event_may_be_a_name),
 		CASE(a_note_does_not_fail_in_strict_mode),
 		CASE(correct_checks_get_no_finding_of_their_own),
 		CASE(an_event_of_the_startup_does_not_show_the_effect_of_a_fault),

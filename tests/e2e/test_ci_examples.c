@@ -187,7 +187,7 @@ START_TEST(each_step_for_github_does_what_it_says)
 	for (size_t i = 0; i < commands_n; i++) {
 		if (builds(commands[i]))
 			continue;
-		runs += strstr(commands[i], "rehome run --strict") != NULL;
+		runs += strstr(commands[i], "rehome run --challenge") != NULL;
 		ck_assert_msg(shell(commands[i]) == 0, "%s", commands[i]);
 	}
 	ck_assert_uint_eq(runs, 2);

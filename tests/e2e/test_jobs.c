@@ -146,9 +146,9 @@ START_TEST(a_mistake_in_an_option_is_named)
 	       "exits 2 rehome explore --seeds 1 --bundles ok.lua/x; has said 'cannot be written'\n"
 	       "exits 2 rehome run ok.lua --report ''; has said 'folder is empty'\n"
 	       "echo \"$cluster never(c, 'SDLLinkOOS', within '1s', clause 'CMF-06')\" >c.lua\n"
-	       "exits 0 rehome run ok.lua c.lua --list --name ok,typo,c.lua --clause CMF,CTF\n"
-	       "has said 'name typo matches no'; has said 'clause CTF matches no'\n"
-	       "test $(grep -c warning said) = 2\n"
+	       "exits 2 rehome run ok.lua c.lua --list --name ok,typo,c.lua --clause CMF\n"
+	       "has said 'name typo matches no'\n"
+	       "exits 2 rehome run c.lua --clause CMF,CTF; has said 'clause CTF matches no'\n"
 	       "exits 0 rehome bench --help; has said '^  encoding '\n");
 }
 END_TEST
@@ -189,7 +189,7 @@ START_TEST(the_users_of_a_database_violate_no_invariant)
 	       "x:open 'SEP000000000001' expect(x, 'LineInService', within '5s')\n"
 	       "c:rest({ prove = true })\n"
 	       "EOF\n"
-	       "exits 0 rehome run d.lua --strict --no-report\n");
+	       "exits 0 rehome run d.lua --no-report\n");
 }
 END_TEST
 

@@ -358,11 +358,11 @@ END_TEST
 START_TEST(steps_are_reflowed_and_a_scenario_can_have_its_own_step)
 {
 	ck_assert_int_eq(chdir(rehome_place), 0);
-	rehome_write("steps.lua", "cluster 'three-nodes'\n"
+	rehome_write("steps.lua", "assert(cluster 'three-nodes')\n"
 				  "step('One', ' a\\n\\tb \\n \\n\\n c\\n') step('Two', 'd')\n");
 	ck_assert_int_eq(rehome_run("run steps.lua"), 0);
 	rehome_says("\nStep 1 of 2: One\na b\n\nc\n\nStep 2 of 2: Two\nd\n");
-	rehome_write("own.lua", "cluster 'three-nodes'\n"
+	rehome_write("own.lua", "assert(cluster 'three-nodes')\n"
 				"function step(n) return n + 1 end goal, choose = step(1), 3\n"
 				"board, callout = {}, nil\n"
 				"step = goal + choose say('own ' .. step)\n");

@@ -105,7 +105,7 @@ START_TEST(the_report_of_a_large_run_is_small_and_has_all_faults)
 }
 END_TEST
 
-START_TEST(events_txt_and_the_ladder_report_a_wrapped_event_log)
+START_TEST(the_ladder_reports_a_wrapped_event_log_but_events_txt_is_whole)
 {
 	rehome_write("s.lua",
 		     "cluster [[ return { nodes = { 'ccm1' }, groups = { g = { 'ccm1' } },\n"
@@ -113,7 +113,7 @@ START_TEST(events_txt_and_the_ladder_report_a_wrapped_event_log)
 		     "} } ]]\n"
 		     "advance '1s'\n");
 	rehome_script("", "\"$program\" run s.lua --record-size 1 --report r >out\n"
-			  "grep -q 'some events are missing' r/*/events.txt\n"
+			  "test $(grep -c 'StationRegisterAck' r/*/events.txt) = 1000\n"
 			  "\"$program\" ladder r/s-* --svg l.svg 2>note >out\n"
 			  "grep -q 'omits some signals' note\n");
 }
@@ -121,7 +121,7 @@ END_TEST
 
 START_TEST(the_output_of_a_run_ends_with_a_note_at_its_limit)
 {
-	rehome_write("s.lua", "local c = cluster 'three-nodes'\n"
+	rehome_write("s.lua", "assert(cluster 'three-nodes')\n"
 			      "for i = 1, 10000 do say(('x'):rep(1000)) end\n");
 	rehome_script("", "\"$program\" run s.lua --no-report >out\n"
 			  "test \"$(grep -c 'further output is omitted' out)\" = 1\n");
@@ -168,7 +168,7 @@ int main(int argc, char **argv)
 		CASE(the_events_of_an_application_report_a_wrapped_event_log),
 		CASE(a_long_checklist_has_a_note_in_place_of_further_findings),
 		CASE(the_history_command_reports_older_calls),
-		CASE(events_txt_and_the_ladder_report_a_wrapped_event_log),
+		CASE(the_ladder_reports_a_wrapped_event_log_but_events_txt_is_whole),
 		CASE(the_report_of_a_large_run_is_small_and_has_all_faults),
 		CASE(the_output_of_a_run_ends_with_a_note_at_its_limit),
 	};

@@ -12,8 +12,9 @@
 #include "tests/lib/scenario.h"
 #include "tests/lib/suite.h"
 
-#define WARNS	PHONES "never(c, 'SDLLinkOOS', within '1ms')\na:pickup()\n"
-#define CRASHES CLUSTER "c:spawn { name = 'mine', cmd = { 'sh', beside 'crash.sh' } }\n"
+#define WARNS	 PHONES "never(c, 'SDLLinkOOS', within '1ms')\na:pickup()\n"
+#define EXPLORES "strict(false) " WARNS
+#define CRASHES	 CLUSTER "c:spawn { name = 'mine', cmd = { 'sh', beside 'crash.sh' } }\n"
 
 static void set_up(void)
 {
@@ -50,7 +51,7 @@ START_TEST(refusals_are_in_every_output_on_both_hosts)
 {
 	static const char line[] = "s/w.lua:4: refused: SEP000000000001 pickup";
 
-	rehome_write("s/w.lua", WARNS);
+	rehome_write("s/w.lua", EXPLORES);
 	ck_assert_int_eq(rehome_run("run s --junit out/a/j.xml --summary out/b/s.md --report "
 				    "out/c/r --trace out/d/t"),
 			 0);
@@ -75,8 +76,8 @@ START_TEST(warnings_are_in_every_output)
 {
 	static const char line[] = "s/w.lua:3: warning: assert was never reached";
 
-	rehome_write("s/w.lua", CLUSTER "never(c, 'SDLLinkOOS', within '1ms')\n"
-					"if not c then assert(c) end\n");
+	rehome_write("s/w.lua", "strict(false) " CLUSTER "never(c, 'SDLLinkOOS', within '1ms')\n"
+				"if not c then assert(c) end\n");
 	ck_assert_int_eq(rehome_run("run s --junit out/a/j.xml --summary out/s.md --report out/r"),
 			 0);
 	rehome_says(line);
@@ -104,7 +105,7 @@ END_TEST
 
 START_TEST(scenarios_that_do_not_run_are_skipped_with_the_reason)
 {
-	rehome_write("s/w.lua", WARNS);
+	rehome_write("s/w.lua", EXPLORES);
 	rehome_write("s/crash.lua", CRASHES);
 	rehome_write("s/lab.lua", "return { operator = '1001' }");
 	ck_assert_int_eq(rehome_run("run s --no-report --tap --junit out/a/j.xml"), 0);
@@ -126,6 +127,48 @@ START_TEST(scenarios_that_do_not_run_are_skipped_with_the_reason)
 	ck_assert(rehome_wrote("s/lab.lua", "operator"));
 	ck_assert_int_eq(rehome_run("run /dev/null"), 2);
 	rehome_says("pipe or device");
+}
+END_TEST
+
+START_TEST(a_named_file_that_cannot_run_is_an_input_error)
+{
+	rehome_write("s/lab.lua", "return { nodes = { 'a' } }");
+	rehome_write("s/t.lua", "assert(cluster 'lab.lua')");
+	rehome_write("s/u.lua", "assert(cluster('three-nodes', { virtual = true }))");
+	rehome_write("s/crash.lua", CRASHES);
+	ck_assert_int_eq(rehome_run("run s/t.lua s/crash.lua --junit out/a/j.xml"), 2);
+	rehome_says("s/crash.lua: c:spawn requires");
+	junit_has("count(//skipped) = 1 and //testcase[@name='s/crash.lua']/error");
+	ck_assert_int_eq(rehome_run("run s ./s/crash.lua --shard 1/2"), 2);
+	ck_assert_int_eq(rehome_run("run s/t.lua s/u.lua --host=real"), 2);
+	rehome_says("s/u.lua: 'virtual = true' requires");
+	ck_assert_int_eq(rehome_run("run s/u.lua s/lab.lua"), 2);
+	rehome_says("s/lab.lua: this is a topology");
+	ck_assert_int_eq(rehome_run("run s --name t.lua,typo"), 2);
+	rehome_says("--name typo matches no scenario");
+	/* As after *.lua: the topology is one that a named scenario reads. */
+	ck_assert_int_eq(rehome_run("run s/lab.lua s/t.lua --no-report"), 0);
+}
+END_TEST
+
+/* Two processes share a processor for two seconds, so the application is kept waiting. */
+#define OVERLOADS                                                                                  \
+	"c:spawn { name = 'hog', wait = false, cmd = { 'taskset', '-c', '0', 'bash', beside "      \
+	"'hog.sh' } }\n"
+
+START_TEST(an_overloaded_machine_does_not_hide_a_mistake)
+{
+	rehome_write("s/hog.sh", "spin() { while ((SECONDS < 3)); do :; done; }\n"
+				 "spin & spin; exec sleep 600\n");
+	rehome_write("s/idle.lua",
+		     PHONES "on(b, 'StationCallState', function() c:kill 'ccm3' end)\n"
+			    "c:freeze 'ccm1' advance '1ms' a:offhook()\n" OVERLOADS);
+	rehome_write("s/refused.lua",
+		     PHONES "b:answer()\n" OVERLOADS "expect(a, 'StationStartTone', within '1s')");
+	ck_assert_int_eq(rehome_run("run s --host=real --allow-spawn --jobs 2 --no-report"), 1);
+	rehome_says("idle.lua:3: warning: the handler never ran");
+	rehome_says("refused.lua:3: refused: SEP000000000002 answer");
+	rehome_says("2 failed");
 }
 END_TEST
 
@@ -220,6 +263,8 @@ int main(int argc, char **argv)
 		CASE(warnings_are_in_every_output),
 		CASE(real_time_reports_a_deadline_met_by_the_slack_and_a_skipped_check),
 		CASE(scenarios_that_do_not_run_are_skipped_with_the_reason),
+		CASE(a_named_file_that_cannot_run_is_an_input_error),
+		CASE(an_overloaded_machine_does_not_hide_a_mistake),
 		CASE(tap_and_junit_are_valid_for_any_names_and_messages),
 		CASE(outputs_do_not_overwrite_inputs_databases_or_each_other),
 		CASE(a_long_series_keeps_whole_bundles_only_of_runs_that_did_not_pass),

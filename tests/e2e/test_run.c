@@ -76,7 +76,7 @@ static const char two_scenarios[] =
 START_TEST(a_challenge_adds_notes)
 {
 	rehome_script(two_scenarios,
-		      "\"$program\" run s --challenge --strict --junit j.xml >said\n"
+		      "\"$program\" run s --challenge --junit j.xml >said\n"
 		      "grep 'a.lua.*depends on 1 of 1 fault' said\n"
 		      "grep \"b.lua:1: note: this test also passes without 'kill ccm3'\" said\n"
 		      "grep -q 'also passes without' j.xml\n");
@@ -158,7 +158,7 @@ END_TEST
 
 START_TEST(a_scenario_that_expects_nothing_passes_and_it_is_said)
 {
-	rehome_write("nothing.lua", "\xef\xbb\xbflocal c = cluster 'three-nodes'\n");
+	rehome_write("nothing.lua", "\xef\xbb\xbflocal c = cluster 'three-nodes' c:kill 'ccm1'\n");
 	ck_assert_msg(rehome_run("run %s/nothing.lua --report %s/r", rehome_place, rehome_place) ==
 			      0,
 		      "%s", rehome_output);
@@ -176,7 +176,7 @@ START_TEST(a_scenario_that_expects_nothing_passes_and_it_is_said)
 END_TEST
 
 /* Both ways: struck by the harness, and by the program itself. */
-START_TEST(a_fault_that_never_struck_is_told_beside_the_verdict)
+START_TEST(a_fault_that_never_struck_fails_the_run)
 {
 	static const char *const faults[] = { "cut ccm3 ccm2", "kill ccm3:ctimanager" };
 	static const char *const hosts[] = { "real", "virtual" };
@@ -192,9 +192,9 @@ START_TEST(a_fault_that_never_struck_is_told_beside_the_verdict)
 		rehome_write("waits.lua", text);
 		ck_assert_msg(
 			rehome_run("run %s/waits.lua --host=%s --retry-unknown 3 --report %s/r",
-				   rehome_place, hosts[i / 2], rehome_place) == 0,
+				   rehome_place, hosts[i / 2], rehome_place) == 1,
 			"%s", rehome_output);
-		rehome_says("verdict: passed  (a fault was never injected: ccm3:ctimanager did not "
+		rehome_says("verdict: failed  (a fault was never injected: ccm3:ctimanager did not "
 			    "come to CtiDeviceOpenDeviceRes)");
 	}
 	rehome_write("waits.lua",
@@ -267,21 +267,31 @@ static const char *const absences[] = {
 	"always(function() return seen(a, 'StationRegisterAck', from(m)) == 0 end, within '1s')",
 };
 
-START_TEST(a_cluster_starts_although_its_start_overflows_the_event_logs)
+/* The programs write their smallest logs several times over while the scenario does not look. */
+START_TEST(checks_see_every_event_although_the_event_logs_wrap)
 {
 	rehome_write(
 		"big.lua",
-		"assert(cluster [[ return { nodes = { 'a', 'b' }, groups = { g = { 'a', 'b' } },\n"
-		"pools = { p = 'g' }, phones = { { 'SEP10000', count = 2000, dn = '10000' } } } "
-		"]])\n");
-	for (int real = 0; real < 2; real++)
-		ck_assert_msg(rehome_run("run %s/big.lua --no-report --record-size 1 --host=%s",
-					 rehome_place, real ? "real" : "virtual") == 0,
-			      "%.2000s", rehome_output);
+		"local c = cluster [[ return { nodes = { 'a', 'b' }, groups = { g = { 'a', 'b' } "
+		"},\n"
+		"pools = { p = 'g' }, phones = { { 'SEP10000', count = 1000, dn = '10000' } } } "
+		"]]\n"
+		"local phones, m = c:phones(), mark()\n"
+		"c:kill 'a'\n"
+		"phones:wait_for_node 'b'\n"
+		"for i = 1, #phones, 50 do\n"
+		"  assert(seen(phones[i], 'StationRegisterAck', { node = 'b' }, from(m)) == 1)\n"
+		"end\n");
+	rehome_script("",
+		      "for host in virtual real; do\n"
+		      "  \"$program\" run big.lua --record-size 1 --host=$host --report r >out\n"
+		      "  grep -q 'kill a: 1000 phones moved to b' out\n"
+		      "  test $(grep -c 'events are missing' r/big-$host-1/events.txt) = 0\n"
+		      "done\n");
 }
 END_TEST
 
-START_TEST(what_did_not_come_is_unknown_where_records_were_overwritten_unread)
+START_TEST(an_event_that_the_log_has_overwritten_still_violates_a_check)
 {
 	char text[500];
 
@@ -294,9 +304,18 @@ START_TEST(what_did_not_come_is_unknown_where_records_were_overwritten_unread)
 		 absences[_i]);
 	rehome_write("lost.lua", text);
 	ck_assert_int_eq(rehome_run("run %s/lost.lua --no-report --record-size 1", rehome_place),
-			 3);
-	rehome_says("lost.lua:6: event log entries were overwritten before they were read");
-	ck_assert_int_eq(rehome_run("run %s/lost.lua --no-report", rehome_place), 1);
+			 1);
+	rehome_says("lost.lua:6: ");
+}
+END_TEST
+
+START_TEST(the_invariants_are_checked_on_the_whole_run_however_long_it_is)
+{
+	rehome_write("long.lua", "local c = cluster 'three-nodes'\n"
+				 "c:talk('1001', '1002')\n"
+				 "c:kill 'ccm1' advance '20m' c:rest()\n");
+	ck_assert_msg(rehome_run("run %s/long.lua --no-report --record-size 1", rehome_place) == 0,
+		      "%.2000s", rehome_output);
 }
 END_TEST
 
@@ -392,12 +411,13 @@ int main(int argc, char **argv)
 		CASE(watch_reruns_the_file_that_was_saved_and_outlasts_an_error),
 		CASE(a_mistake_that_only_the_run_finds_is_told_without_records_of_programs),
 		CASE(a_scenario_that_expects_nothing_passes_and_it_is_said),
-		CASE(a_cluster_starts_although_its_start_overflows_the_event_logs),
-		CASE(a_fault_that_never_struck_is_told_beside_the_verdict),
+		CASE(checks_see_every_event_although_the_event_logs_wrap),
+		CASE(the_invariants_are_checked_on_the_whole_run_however_long_it_is),
+		CASE(a_fault_that_never_struck_fails_the_run),
 		CASE(a_scenario_passes_on_both_hosts_and_a_seed_repeats_its_trace),
 		CASE(what_came_too_late_after_an_event_does_not_pass_on_the_real_host_either),
-		{ .name = "what_did_not_come_is_unknown_where_records_were_overwritten_unread",
-		  .test = what_did_not_come_is_unknown_where_records_were_overwritten_unread,
+		{ .name = "an_event_that_the_log_has_overwritten_still_violates_a_check",
+		  .test = an_event_that_the_log_has_overwritten_still_violates_a_check,
 		  .stress = true,
 		  .setup = rehome_set_up,
 		  .teardown = rehome_tear_down,

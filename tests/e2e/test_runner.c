@@ -166,7 +166,7 @@ START_TEST(that_a_fault_never_struck_is_in_every_form)
 		rehome_run("run %s/s --name waits --tap --junit %s/j.xml --summary %s/s.md "
 			   "--report %s/r",
 			   rehome_place, rehome_place, rehome_place, rehome_place),
-		0);
+		1);
 	rehome_says(said);
 	has("j.xml", said);
 	has("s.md", said);
@@ -310,30 +310,44 @@ START_TEST(a_run_that_only_lets_time_pass_is_unknown_too_when_its_time_is_over)
 }
 END_TEST
 
-START_TEST(what_takes_longer_than_its_budget_is_told_and_fails_only_if_asked_to)
+#define OVER_BUDGET                                                                                \
+	HEAD "budget '2s'\nlocal m = mark()\n"                                                     \
+	     "local e = expect(ivr, 'DeviceInService', within '2s')\n"                             \
+	     "took('open', m, e, within '1us')\n"                                                  \
+	     "took('open, with room', m, e, within '10s')\n"
+
+START_TEST(what_takes_longer_than_its_budget_fails)
 {
-	rehome_write("budget.lua",
-		     HEAD "budget '2s'\nlocal m = mark()\n"
-			  "local e = expect(ivr, 'DeviceInService', within '2s')\n"
-			  "took('open', m, e, within '1us')\n"
-			  "took('open, with room', m, e, within '10s')\nadvance '3s'\n");
+	rehome_write("budget.lua", OVER_BUDGET "advance '3s'\n");
 	ck_assert_int_eq(rehome_run("run %s/budget.lua --report %s/r", rehome_place, rehome_place),
-			 0);
+			 1);
 	rehome_says("OVER BUDGET of 0 ms");
 	rehome_says("OVER BUDGET of 2000 ms");
+	rehome_says("over budget: the whole run took 3");
+	rehome_says(" ms of 2000 ms, open took ");
 	has("r/budget-virtual-1/times.json", "\"budget_ms\": 2000");
 	has("r/budget-virtual-1/times.json", "\"over\": true");
 	has("r/budget-virtual-1/times.json", "\"over\": false");
-	ck_assert_int_eq(rehome_run("run %s/budget.lua --strict-budgets --report %s/r",
-				    rehome_place, rehome_place),
-			 1);
-	rehome_says("over budget: the whole run took 3");
-	rehome_says(" ms of 2000 ms, open took ");
-	rehome_says("--seed 1 --strict-budgets\n");
 	has("r/budget-virtual-1/run.json", "\"verdict\": \"failed\"");
 	has("r/budget-virtual-1/report.html", "verdict: failed");
 	ck_assert_int_eq(rehome_run("replay %s/r/budget-virtual-1", rehome_place), 0);
 	rehome_says("verdict: failed, as recorded");
+	rehome_write("budget.lua", OVER_BUDGET);
+	ck_assert_int_eq(rehome_run("run %s/budget.lua --no-report --host=real", rehome_place), 1);
+	rehome_says("over budget: ");
+}
+END_TEST
+
+START_TEST(a_budget_is_only_reported_when_exploring_or_with_simulated_load)
+{
+	rehome_write("budget.lua", OVER_BUDGET);
+	ck_assert_int_eq(rehome_run("run %s/budget.lua --no-report --busy 5ms", rehome_place), 0);
+	rehome_write("budget.lua", "strict(false)" OVER_BUDGET);
+	ck_assert_int_eq(rehome_run("run %s/budget.lua --no-report", rehome_place), 0);
+	rehome_says("OVER BUDGET of 0 ms");
+	ck_assert_int_eq(rehome_run("run %s/budget.lua --no-report --strict-budgets", rehome_place),
+			 1);
+	rehome_says("--seed 1 --strict-budgets\n");
 }
 END_TEST
 
@@ -547,7 +561,8 @@ int main(int argc, char **argv)
 		CASE(when_the_time_of_all_is_over_what_runs_is_unknown_and_says_what_it_waited_for),
 		SUITE_STRESS(a_run_that_only_lets_time_pass_is_unknown_too_when_its_time_is_over,
 			     set_up, rehome_tear_down),
-		CASE(what_takes_longer_than_its_budget_is_told_and_fails_only_if_asked_to),
+		CASE(what_takes_longer_than_its_budget_fails),
+		CASE(a_budget_is_only_reported_when_exploring_or_with_simulated_load),
 		CASE(scenarios_of_one_name_leave_bundles_of_their_own),
 		CASE(a_run_that_was_killed_is_repeated_with_all_its_options),
 		CASE(the_line_that_repeats_a_run_can_be_pasted),

@@ -146,7 +146,7 @@ START_TEST(without_leave_nothing_is_run_and_the_command_is_shown)
 	/* There are no such programs in virtual time, whatever is allowed. */
 	ck_assert_int_eq(rehome_run("run %s/leave.lua --allow-spawn", rehome_place), 2);
 	rehome_says("requires --host=real --allow-spawn");
-	rehome_write("other.lua", "cluster 'three-nodes'\n");
+	rehome_write("other.lua", "assert(cluster 'three-nodes')\n");
 	ck_assert_int_eq(rehome_run("run %s --list", rehome_place), 0);
 	rehome_says("other.lua");
 	ck_assert(!rehome_said("leave.lua"));

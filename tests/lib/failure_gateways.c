@@ -54,6 +54,7 @@ int failure_gateway_cells(void)
 }
 
 static const char scenario[] =
+	"strict(false) -- each cell takes only some of the branches\n"
 	"local c = cluster([[ return { nodes = { 'ccm1', 'ccm2', 'ccm3' },\n"
 	" groups = { g = { 'ccm1', 'ccm2' }, p = { 'ccm3', 'ccm2' } }, pools = { g = 'g', p = 'p' "
 	"},\n"

@@ -63,7 +63,7 @@ is_told("ada", 0, "Calling 1003 from SEP000000000001, line 1001.", m)
 say "Wrong passwords cause a delay, which also applies to a correct password afterward."
 m = mark()
 for _ = 1, 5 do
-	web:profile("carl", "euler")
+	expect_refused(function() web:profile("carl", "euler") end, "AUTHENTICATION")
 end
 web:profile("carl", "gauss")
 is_told("carl", 2, "Too many wrong passwords; please try again in a minute.", m)

@@ -27,7 +27,7 @@ expect(ivr, "DeviceDataPassThroughEvent", { device = "SEP000000000001" }, within
 old:qrt "1"
 expect(ivr, "DeviceDataPassThroughEvent", { device = "SEP000000000005" }, within "2s", from(m), clause "DEV-12")
 m = mark()
-udp:qrt "3"
+expect_refused(function() udp:qrt "3" end, "UDP_PASS_THROUGH_NOT_SUPPORTED")
 never(ivr, "DeviceDataPassThroughEvent", within "1s", from(m), clause "DEV-12")
 
 -- A SIP phone of a model that may not be controlled is refused, an SCCP phone of any model is not.

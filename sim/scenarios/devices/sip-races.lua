@@ -1,4 +1,5 @@
 -- Messages that cross: whoever is too late hears so, and both sides end up with the same. In the end nothing is left.
+strict(false) -- an action that loses the race is refused
 local c   = cluster "sip-phones"
 local sip = c:phone "SEP000000000001"
 local old = c:phone "SEP000000000005"

@@ -1,5 +1,4 @@
 -- A model that has only SIP sends a whole number at once, although it has no dial rules.
-strict()
 local c = cluster [[ return {
 	nodes = { "ccm1" }, groups = { g = { "ccm1" } }, pools = { p = "g" },
 	phones = { { "SEP000000001001", dn = "1001", model = 8845 }, { "SEP000000001002", dn = "1002" } },

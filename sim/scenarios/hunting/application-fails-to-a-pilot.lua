@@ -1,6 +1,5 @@
 -- The application of a route point fails. The waiting call follows forward on failure to a hunt
 -- pilot, and so does a later call, by forward no answer.
-strict()
 local c = cluster "hunting"
 local first, second = c:phone "1001", c:phone "1002"
 local agent, other = c:phone "1011", c:phone "1012"

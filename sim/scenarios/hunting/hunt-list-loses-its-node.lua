@@ -1,6 +1,5 @@
 -- The hunt lists run on ccm3, then ccm2. When ccm3 dies, an answered call is not affected and the
 -- circular order continues on ccm2. When ccm2 dies too, the pilot is out of service.
-strict()
 local c = cluster "hunting"
 local a, b = c:phone "1001", c:phone "1002"
 local first, second = c:phone "1011", c:phone "1012"

@@ -1,5 +1,4 @@
 -- The node of a ringing member dies. The call moves to the next member, and the caller notices nothing.
-strict()
 local c = cluster "hunting"
 local caller, lost, survivor = c:phone "1001", c:phone "1011", c:phone "1012"
 

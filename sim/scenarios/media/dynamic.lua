@@ -49,7 +49,6 @@ expect(ivr, "CallStateChanged", { state = "DISCONNECTED", cause = "RECOVERYONTIM
 	clause "MED-03")
 expect(ivr, "CallClosed", within "2s", from(m), clause "MED-03")
 never(ivr, "DeviceOutOfService", within "300ms", from(m), clause "MED-03")
-a:hangup()
 settle "3s"
 m = mark()
 ivr:media "auto"

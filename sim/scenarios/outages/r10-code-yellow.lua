@@ -1,6 +1,5 @@
 -- Report R10 of docs/internals/sources.md. A subscriber spends three seconds in Code Yellow and refuses 26
 -- calls. The administrator finds only an alarm: no phone has moved, and no call was dropped.
-strict()
 local c = cluster "two-groups"
 local talker, listener = c:phone "2001", c:phone "1001"
 local callers = { c:phone "2002", c:phone "2003" }

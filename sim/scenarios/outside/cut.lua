@@ -1,5 +1,4 @@
 -- A cut between a node and one outside phone stops that phone's signaling, but not its audio.
-strict()
 local c = cluster "sip-lab"
 local a = c:outside("2001", { tone = 600, nodes = "ccm1" })
 local b = c:outside("2002", { tone = 900, nodes = "ccm1", transport = "tcp", respond = "answer" })

@@ -1,5 +1,4 @@
 -- An outside phone without an early offer holds a call, sends digits, and transfers in both ways.
-strict()
 local c = cluster "sip-lab"
 local desk, other = c:phone "1001", c:phone "1002"
 local a = c:outside("2001", { offer = "delayed", codec = "pcma" })

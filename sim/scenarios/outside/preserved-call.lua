@@ -1,5 +1,4 @@
 -- Two outside phones keep their audio when their CallManager dies, and call again through the standby.
-strict()
 local c = cluster "sip-lab"
 local a = c:outside("2001", { tone = 600 })
 local b = c:outside("2002", { tone = 900, transport = "tcp", respond = "answer" })

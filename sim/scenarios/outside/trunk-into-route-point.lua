@@ -1,6 +1,5 @@
 -- Calls come in on a trunk at ccm2, and an application routes them to its port. Its devices are at
 -- ccm1 until that node dies.
-strict()
 local c = cluster [[ return {
 	nodes = { "ccm1", "ccm2" },
 	groups = { devices = { "ccm1", "ccm2" } },

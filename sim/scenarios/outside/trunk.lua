@@ -1,6 +1,5 @@
 -- The far end of a trunk refuses a call, reaches an extension through the auto attendant, and finds
 -- the second node when the first has died.
-strict()
 local c = cluster "sip-lab"
 expect(c:app "aa", "LineInService", within "5s", times(5))
 local far = c:outside("lab-trunk", { respond = "486", transport = "tcp" })

@@ -130,7 +130,6 @@ end
 for i = 3, 6 do
 	expect(apps[i], "ProviderOutOfService", { no_backup = "true" }, within "5s", from(failed), clause "MGR-06")
 	never(apps[i], "ProviderInService", within "10ms", from(failed), clause "MGR-06")
-	phone(on_failure, i):hangup()
 	phone(caller, i):hangup()
 end
 settle "10s"

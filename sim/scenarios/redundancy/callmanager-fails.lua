@@ -77,7 +77,6 @@ local function calls_end(m)
 	never(talk, "MediaStreamStopped", within "100ms", from(m), clause "CAL-02")
 	never(ivr, "ExistingCall", within "100ms", from(m), clause "CMF-06")
 	talk:hangup()
-	near:hangup()
 	expect(ivr, "CallClosed", { device = "SEP000000000009" }, within "3s", from(m), clause "CAL-04")
 end
 
@@ -159,7 +158,6 @@ for _, way in ipairs(ways) do
 		settle "10s" -- nobody is on the way any more
 	else
 		moved(m)
-		talk:hangup()
 		m = mark()
 		c:start(way.back or cm)
 		come_back(m)

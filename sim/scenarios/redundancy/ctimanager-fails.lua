@@ -102,7 +102,9 @@ for _, way in ipairs(ways) do
 		way[3](here)
 	end
 	never(ivr, "ProviderOutOfService", within "300ms", from(m), clause "CTF-05")
-	anna:hangup()
+	if not way.ends then
+		anna:hangup()
+	end
 	bert:hangup()
 	for _, device in ipairs(way.ends and {} or { "CTIP_6001", "CTIRP_5000" }) do
 		expect(ivr, "CallClosed", { device = device }, within "3s", from(m))

@@ -84,6 +84,7 @@ for _, case in ipairs(cases) do
 	if case.back then
 		expect(ivr, "ProviderInService", { node = "ccm1" }, within "5s", from(m))
 		starts(here)
+		settle "10s" -- until it has frozen
 		c:kill(primary)
 	end
 	has_all(m, case.back and here or other)

@@ -1,5 +1,6 @@
 -- CAL-01: a pickup that came to nothing was answered after its call had ended; the library took the answer for the beginning of a
 -- call, and ended its observation when the CTIManager went.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,5 +1,6 @@
 -- CAL-01: who answered another call while the first one was on its way to somebody else had two calls connected at once: the first
 -- one could not be held just then, and was not held later. Whoever came first was not heard any more.
+strict(false) -- the redirect is refused while the scenario goes on
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,5 +1,6 @@
 -- An application starts a call and unregisters the port at once. It must not be left with the handle
 -- of a call that it gets no events of (CAL-01).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1" },

@@ -24,7 +24,6 @@ second:call "5800"
 expect(desk, "Shown", { text = "1003 waits: no port is free" }, within "5s")
 c:leave_group("desk", "Standard CTI Enabled")
 expect(desk, "ProviderClosed", within "10s")
-first:hangup()
 second:hangup()
 local m = mark()
 c:join_group("desk", "Standard CTI Enabled")

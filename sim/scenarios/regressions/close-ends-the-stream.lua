@@ -1,5 +1,6 @@
 -- CAL-04: an application that closed a port with a call on it went on transmitting for ever: what the CTIManager
 -- says of the call's media after the close is not told any more, so the close itself ends the stream.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

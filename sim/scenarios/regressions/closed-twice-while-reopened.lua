@@ -1,5 +1,6 @@
 -- CMF-11: a device that was being reopened was closed twice; the second close was answered at once with success, and then the
 -- device came into service, for the first had to wait for the reopening.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

@@ -1,5 +1,6 @@
 -- A trunk's peer dies after an INVITE without SDP, and the call is then answered. There is no audio,
 -- and the call ends when the missing ACK times out (CAL-01).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

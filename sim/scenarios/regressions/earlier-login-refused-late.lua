@@ -1,5 +1,6 @@
 -- MED-03: a login with a wrong password is refused after a second login has succeeded. The test application took its
 -- provider for closed, opened another one, and lost track of the first.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm3" },

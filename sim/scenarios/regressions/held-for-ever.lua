@@ -25,5 +25,5 @@ expect(bert, "StationCallState", { state = "Hold" }, within "3s", from(m))
 c:slow("ccm1:callmanager", "ccm2:callmanager", "500ms")
 advance "1500ms"
 m = mark()
-app:transfer("SEP000000000002", "777")
+expect_refused(function() app:transfer("SEP000000000002", "777") end, "TRANSFERFAILED_DESTINATION_UNALLOCATED")
 expect(bert, "StationCallState", { state = "OnHook" }, within "3s", from(m), clause "CAL-01")

@@ -22,7 +22,7 @@ bert:transfer()
 expect(bert, "StationCallState", { state = "OnHook" }, within "3s", from(m))
 
 m = mark()
-anna:resume()
+expect_refused(function() anna:resume() end, "ILLEGAL_CALLSTATE")
 never(anna, "StationCallState", { state = "Connected" }, within "1s", from(m), clause "CAL-01")
 never(ivr, "CallStateChanged", { state = "CONNECTED" }, within "1s", from(m), clause "CAL-06")
 m = mark()

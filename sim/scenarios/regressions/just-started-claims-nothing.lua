@@ -1,5 +1,6 @@
 -- CMF-17: a CTIManager that had just started took a CallManager that it had not met yet for lost, and had a port that was registered
 -- there registered at the next one, too.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

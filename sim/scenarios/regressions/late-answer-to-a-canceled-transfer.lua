@@ -1,5 +1,6 @@
 -- CAL-04: a leg's agreement to a transfer that was canceled meanwhile does not count for the next request.
 -- Otherwise a call would be parked, or retrieved, although its other side has refused.
+strict(false) -- an action that loses the race is refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

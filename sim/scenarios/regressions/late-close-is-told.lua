@@ -1,4 +1,5 @@
 -- CTF-10: a close of a line that was answered too late left the application with a line that its CTIManager had closed.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

@@ -1,5 +1,6 @@
 -- CMF-06: a device that was reopened, but answered too late, was closed and opened again; the application was told that
 -- it was in service both times, and never in between that it was not.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

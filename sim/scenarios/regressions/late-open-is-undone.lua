@@ -1,5 +1,6 @@
 -- CTF-10: an open that was answered too late stayed open at the CTIManager, although the application had been told of a
 -- time-out: it could neither use the device nor open it again.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

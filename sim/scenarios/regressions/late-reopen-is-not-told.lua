@@ -1,5 +1,6 @@
 -- CMF-06: a reopen that was answered after the application's time-out told the application that its device is in service,
 -- although the library closes such an open again; the next answer told it once more.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

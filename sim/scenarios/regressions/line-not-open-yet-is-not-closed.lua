@@ -1,5 +1,6 @@
 -- CTF-10: the right of control of all devices was taken away while a line was being opened: the application was told that the line was closed,
 -- of which it had no handle yet, and then that its opening had failed.
+strict(false) -- an action that loses the race is refused
 local ALL = "Standard CTI Allow Control of All Devices"
 local c   = cluster "three-nodes"
 c:join_group("ivr", ALL)

@@ -1,5 +1,6 @@
 -- CMF-18: two applications registered a port while its CallManager was down. The second was refused when the port
 -- came into service, but the line that only it had open stayed open at the CallManager.
+strict(false) -- an action that loses the race is refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,5 +1,6 @@
 -- APP-08: a softphone is started while none of its CTIManagers runs. It said nothing at all, and "connecting" for ever. One
 -- that had lost them all was "going to the next one", and never said that none was there.
+strict(false) -- the second login never gets a response
 local c = cluster "softphones"
 
 local function softphone(name)

@@ -1,5 +1,6 @@
 -- A phone goes off hook just before it learns of an incoming call, and so answers it. Its next call
 -- must be dialed, whichever side hangs up.
+strict(false) -- an action that loses the race is refused
 local c = cluster [[ return {
 	nodes = { "ccm1" },
 	groups = { g = { "ccm1" } },

@@ -1,5 +1,6 @@
 -- APF-04: a port was opened and closed again while its last owner's ringing call went to CFOF. The close was answered at once
 -- and the open carried out afterwards, for nobody: the port stayed registered, and no application could have its media.
+strict(false) -- an action that loses the race is refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

@@ -1,5 +1,6 @@
 -- An outside phone restarts during a call, and uses the same RTP port for its next call. The first
 -- call's leg lasts until its session expires, and must not be compared with the new call (CAL-01).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3", "ccm4" },

@@ -1,5 +1,6 @@
 -- CAL-04: a pickup had heard of a call at ccm1 and waited for what ccm2 would say, when both were lost at once: it asked ccm1 for
 -- the call over a link whose loss it had been told of already, and waited for the answer for ever.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

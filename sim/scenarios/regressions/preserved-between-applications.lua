@@ -1,5 +1,6 @@
 -- CAL-04: two applications talked when their CallManager ended; nothing could end the two streams, since each side
 -- heard the other one. Whoever hangs up ends its own.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

@@ -1,5 +1,6 @@
 -- CAL-04: the stream of a preserved call never ended when the other side had ended its own before it was heard even
 -- once: neither its last tick nor its silence counted.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1" },

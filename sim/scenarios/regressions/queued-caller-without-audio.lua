@@ -1,5 +1,6 @@
 -- A caller is answered on a stream that never starts, and the queue's CallManager becomes
 -- unreachable. When the console gives up on the stream, it must also remove the caller (APP-08).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

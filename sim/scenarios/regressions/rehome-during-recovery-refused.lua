@@ -1,5 +1,6 @@
 -- CMF-16: a route point that is still recovering from a CallManager failure begins to rehome, and every member refuses
 -- its line. The application was not notified of that rehome, so it must not be notified that the rehome failed.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

@@ -1,5 +1,6 @@
 -- CMF-04: a port becomes vacant and unregisters while a watcher's request is pending. The response must come before
 -- the port goes out of service.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3", "ccm4", "ccm5" },

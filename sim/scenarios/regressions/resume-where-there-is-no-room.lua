@@ -28,7 +28,7 @@ one:hold()
 expect(two, "StationCallState", { state = "Hold" }, within "2s", from(m))
 advance "1s"
 m = mark()
-two:resume()
+expect_refused(function() two:resume() end, "REDIRECT_CALL_DESTINATION_BUSY")
 never(caller, "StationCallState", { state = "OnHook" }, within "2s", from(m), clause "CAL-01")
 one:resume()
 expect(one, "StationCallState", { state = "Connected" }, within "2s", from(m), clause "CAL-01")

@@ -25,7 +25,7 @@ m = mark()
 one:hold()
 expect(two, "StationCallState", { state = "Hold" }, within "2s", from(m))
 m = mark()
-two:resume()
+expect_refused(function() two:resume() end, "REDIRECT_CALL_PENDING_REDIRECT_TRANSACTION")
 advance "1s"
 other:call "8800"
 expect(other, "StationCallState", { state = "Connected" }, within "2s", from(m), clause "CAL-01")

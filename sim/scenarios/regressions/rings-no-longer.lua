@@ -1,5 +1,6 @@
 -- CAL-04: both calls that were left in a conference rang at phones, parked calls that came back. The conference asked every five
 -- seconds for the two to be connected, was refused as they rang, and each time the phones rang anew: for ever.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3", "ccm4" },

@@ -34,7 +34,7 @@ local m = mark()
 anna:resume()
 expect(anna, "StationCallState", { state = "Connected" }, within "1s", from(m))
 advance "300ms"
-app:redirect("SEP000000000001", "777", { party = "1003" })
+expect_refused(function() app:redirect("SEP000000000001", "777", { party = "1003" }) end, "REDIRECT_CALL_UNKNOWN_DESTINATION")
 advance "300ms"
 m = mark()
 anna:resume()

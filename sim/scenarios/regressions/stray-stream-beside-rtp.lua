@@ -1,5 +1,6 @@
 -- The peer of an earlier, preserved call still sends to a phone that now talks to an outside phone.
 -- When that stream ends, the phone must not take the outside phone for gone (CAL-02).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

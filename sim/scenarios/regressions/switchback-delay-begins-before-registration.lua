@@ -1,5 +1,6 @@
 -- GWY-03: the delay of a switchback counts from the primary's first answer, even if the gateway is
 -- still registering with its backup then.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

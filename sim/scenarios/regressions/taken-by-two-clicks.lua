@@ -15,7 +15,7 @@ ada:call "5000"
 shows("1002 is waiting", m)
 c:slow("app:rita", "ccm1:ctimanager", "50ms")
 rita:take()
-rita:take()
+expect_refused(function() rita:take() end, "OPERATION_NOT_AVAILABLE_IN_CURRENT_STATE")
 shows("connected with 1002", m)
 
 m = mark()

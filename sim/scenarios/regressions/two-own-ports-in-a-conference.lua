@@ -1,5 +1,6 @@
 -- Two ports of the auto attendant are all that is left of a preserved conference. Nobody can hang
 -- up, so the application must end its media (CAL-04).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm2" },

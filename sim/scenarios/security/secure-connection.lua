@@ -40,5 +40,8 @@ expect(encrypted, "ProviderOpenCompleted", {}, within "5s", clause "GRP-06")
 -- Somebody else's key is no better than a wrong password, and without a key nobody gets in.
 local thief = c:app("thief", { user = "guarded", key = "other", ctimanagers = { "ccm1" } })
 expect(thief, "Response", { result = "DIRECTORY_LOGIN_FAILED" }, within "5s", clause "GRP-06")
-local keyless = c:app("keyless", { user = "other", key = "nobody", ctimanagers = { "ccm1" }, wait = false })
+local keyless
+expect_refused(function()
+	keyless = c:app("keyless", { user = "other", key = "nobody", ctimanagers = { "ccm1" }, wait = false })
+end, "USER_NOT_AUTH_FOR_SECURITY")
 never(keyless, "ProviderOpenCompleted", {}, within "3s", clause "GRP-06")

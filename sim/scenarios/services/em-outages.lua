@@ -1,5 +1,4 @@
 -- Logins while the login node, the publisher, replication or the WAN has failed.
-strict()
 local c = cluster("hot-desks", { virtual = true, sites = { branch = { pools = { { "office", srst = true } } } },
 	parameters = { ["Simulate Database Replication"] = true, ["Intra-cluster Multiple Login Behavior"] = 2 } })
 local desk, other, caller, reception = c:phone "1001", c:phone "1002", c:phone "1003", c:phone "1009"

@@ -62,6 +62,7 @@ ivr:open "SEP000000000002"
 ivr:open "SEP000000000003"
 expect(ivr, "DeviceInService", { device = "SEP000000000002" }, within "5s", from(m), clause "SUP-02 SUP-03")
 expect(ivr, "DeviceInService", { device = "SEP000000000003" }, within "5s", from(m), clause "SUP-01 SUP-04")
+expect(ivr, "LineInService", { device = "SEP000000000002" }, within "5s", from(m))
 m = mark()
 ivr:deacquire "SEP000000000002"
 expect(ivr, sequence {

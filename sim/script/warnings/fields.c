@@ -3,6 +3,7 @@
 
 #include "sdl/view/fields.h"
 #include "sim/script/warnings/survey.h"
+#include "sim/topology/site.h"
 
 #define CODE "impossible-value"
 
@@ -35,6 +36,15 @@ void survey_field(struct survey *s, size_t site_index, struct lexer l)
 	site->fields[site->fields_n++] = f;
 }
 
+void fields_judge_node(struct engine *e, enum severity severity, int line, const char *name)
+{
+	if (sim_server_number(engine_topology(e), name))
+		warning_add(e, severity, line, "node-name",
+			    "the node of an event is its number as a string, so it never equals "
+			    "\"%s\"; put node = \"%s\" in the matcher",
+			    name, name);
+}
+
 void fields_judge(struct engine *e, const struct site *site, size_t index)
 {
 	const struct sim_event *event;
@@ -62,7 +72,9 @@ void fields_judge(struct engine *e, const struct site *site, size_t index)
 				    "%s is the string \"false\", which is true in Lua; compare it "
 				    "with \"true\"",
 				    f->name);
-		else if (f->use == FIELD_TEXT && strcmp(f->name, "node") != 0 &&
+		else if (f->use == FIELD_TEXT && !strcmp(f->name, "node"))
+			fields_judge_node(e, WARNING, f->line, f->text);
+		else if (f->use == FIELD_TEXT &&
 			 !sdl_field_accepts(event->number, f->name, f->text, text, sizeof(text)))
 			warning_add(
 				e, WARNING, f->line, CODE,

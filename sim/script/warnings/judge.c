@@ -5,7 +5,6 @@
 #include "sim/host/fault/outside_cut.h"
 #include "sim/script/warnings/private.h"
 #include "sim/script/actions.h"
-#include "sim/topology/site.h"
 
 /* ---- checks that did not run --------------------------------------------------------- */
 
@@ -167,11 +166,9 @@ static void judge_fact(struct engine *e, struct fact *f)
 			    "the number %s is not in the dial plan, and nothing checks what became "
 			    "of the call at %s",
 			    f->what, f->who);
-	} else if (f->kind == FACT_NODE && sim_server_number(engine_topology(e), f->what)) {
-		warning_add(e, WARNING, f->line, "node-name",
-			    "the node of an event is its number as a string, so it never equals "
-			    "\"%s\"; put node = \"%s\" in the matcher",
-			    f->what, f->what);
+	} else if (f->kind == FACT_NODE) {
+		/* The table may not be an event. The node of a call record, for one, is a name. */
+		fields_judge_node(e, NOTE, f->line, f->what);
 	} else if (f->kind == FACT_FIELD && !account_fact(a, FACT_OWN, false, "%s", f->what) &&
 		   !(account_fact(a, FACT_PRESENCE, false, "%d %s", f->line, f->what) &&
 		     any_event_has(f->what))) {
@@ -196,8 +193,8 @@ static void judge_whole(struct engine *e)
 	if (e->account->skipped_rest)
 		warning_add(e, checked ? NOTE : WARNING, e->account->skipped_rest, "not-reached",
 			    "the invariants were not checked, because c:rest() needs virtual time");
-	else if (!checked && !run->checks && !e->waits && !e->account->last_fault.line &&
-		 !actions_count(e->actions))
+	else if (!checked && !run->checks && !run->spawns && !e->waits &&
+		 !e->account->last_fault.line && !actions_count(e->actions))
 		warning_add(e, WARNING, e->cluster_line, "not-reached",
 			    "the scenario starts a cluster, but has neither a check nor an action");
 }
@@ -236,8 +233,11 @@ void account_judge(struct engine *e)
 	faults_judge_opens(e);
 	judge_user_groups(e);
 	/* A run that ended early has not reached the rest for that reason. */
-	if (e->fatal)
+	if (e->fatal && !(e->finished && e->run->blame == SIM_BLAME_OVERLOAD)) {
+		if (e->run->blame == SIM_BLAME_OVERLOAD)
+			warnings_judge(e);
 		return;
+	}
 	for (size_t i = 0; i < a->sites_n; i++)
 		mark_checked(a, &a->sites[i]);
 	for (size_t i = 0; i < a->sites_n; i++)

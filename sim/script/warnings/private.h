@@ -200,4 +200,7 @@ __attribute__((format(printf, 5, 6))) void warning_add(struct engine *e, enum se
 						       const char *format, ...);
 void warnings_judge(struct engine *e);
 
+/* fields.c: a field `node` is compared with that text. */
+void fields_judge_node(struct engine *e, enum severity severity, int line, const char *name);
+
 #endif

@@ -6,7 +6,7 @@
 #include "common/base/checked.h"
 #include "sim/base/json_text.h"
 #include "sim/script/warnings/private.h"
-#include "sim/script/refusal.h"
+#include "sim/script/strict.h"
 
 /* Notes stop earlier, so that they cannot crowd out a warning. */
 #define NOTES_MAX    100
@@ -71,17 +71,13 @@ void warnings_judge(struct engine *e)
 {
 	for (size_t i = 0; i < e->run->warnings_n && e->run->judged_n; i++)
 		withdraw(e->run, &e->run->warnings[i]);
-	for (size_t i = 0; i < e->run->warnings_n && !e->fatal; i++) {
+	for (size_t i = 0; i < e->run->warnings_n; i++) {
 		const struct sim_report_warning *w = &e->run->warnings[i];
 
-		if (w->note || !refusals_strict(e, w->line))
-			continue;
-		sim_fail(
-			&e->err, SIM_FAILED,
-			"%s:%d: warning: %s\nA warning is a failure in strict mode. If the line is "
-			"correct, end it with the comment -- nowarn",
-			e->path, w->line, w->message);
-		e->fatal = e->action_failed = true;
+		if (!w->note)
+			strict_fail(e, w->line,
+				    "warning: %s\nIf the line is correct, end it with -- nowarn.",
+				    w->message);
 	}
 }
 

@@ -72,7 +72,8 @@ static int read_run(struct replay *r, const char *dir, const json_t *o, struct s
 		.busy_ms = (int)json_integer_value(json_object_get(o, "busy_ms")),
 		.realistic = json_is_true(json_object_get(o, "realistic")),
 		.calm = json_is_true(json_object_get(o, "calm")),
-		.strict = json_is_true(json_object_get(o, "strict")),
+		.strictness = json_is_true(json_object_get(o, "strict")) ? SIM_STRICT_ALWAYS
+									 : SIM_STRICT_ON_REQUEST,
 		.strict_budgets = json_is_true(json_object_get(o, "strict_budgets")),
 		.topology = r->topology,
 		.quiet = true,

@@ -12,16 +12,11 @@
 #include "sim/base/job.h"
 #include "sim/base/json_text.h"
 
-/* In real time, a rerun that fails would otherwise wait for the whole deadline of its check. */
-#define LIMIT_FACTOR 3
-#define LIMIT_MIN_S  10
-
 enum outcome { PASSES = 10, FAILS, UNCLEAR };
 
 struct attempt {
 	const char *path;
 	struct sim_run_options options;
-	unsigned limit_s; /* 0 = none */
 };
 
 static int attempt_run(void *arg)
@@ -33,11 +28,10 @@ static int attempt_run(void *arg)
 
 	if (null < 0 || dup2(null, STDOUT_FILENO) < 0 || dup2(null, STDERR_FILENO) < 0)
 		return UNCLEAR;
-	alarm(a->limit_s);
 	sim_scenario_run(&run, a->path, &a->options);
 	if (run.verdict == SIM_PASSED)
 		outcome = PASSES;
-	else if ((run.verdict == SIM_FAILED && !run.action_failed) || *sim_job_signal == SIGALRM)
+	else if (run.verdict == SIM_FAILED && !run.action_failed)
 		outcome = FAILS;
 	sim_run_free(&run);
 	return (int)outcome;
@@ -75,6 +69,17 @@ static void add_note(struct sim_run *run, const json_t *rerun, const char *messa
 	run->warnings[at] = w;
 }
 
+/* The user has asked a question that now has no answer. */
+static void end_early(struct sim_run *run, const json_t *rerun)
+{
+	run->verdict = SIM_UNKNOWN;
+	run->blame = SIM_BLAME_ENDED;
+	sim_fail(&run->err, SIM_UNKNOWN, "%s:%d: the scenario passed, but its challenge %s at '%s'",
+		 run->path, (int)json_integer_value(json_object_get(rerun, "line")),
+		 *sim_job_signal == SIGALRM ? "ran out of time (--timeout)" : "was interrupted",
+		 sim_json_string(rerun, "fault"));
+}
+
 /* Returns the index of the next fault's first rerun. */
 static size_t challenge_fault(struct sim_run *run, struct attempt *a, size_t i)
 {
@@ -89,18 +94,19 @@ static size_t challenge_fault(struct sim_run *run, struct attempt *a, size_t i)
 		result = outcome == PASSES ? result : outcome;
 	}
 	if (*sim_job_signal) {
-		add_note(run, first, "the challenge was interrupted at this fault");
+		end_early(run, first);
 		return SIZE_MAX;
 	}
 	run->challenged++;
 	run->needed += result == FAILS;
+	run->undecided += result == UNCLEAR;
 	if (result != FAILS)
 		add_note(run, first,
 			 sim_json_string(first, result == PASSES ? "message" : "unclear"));
 	return i;
 }
 
-void challenge_run(struct sim_run *run, int64_t took_ns)
+void challenge_run(struct sim_run *run)
 {
 	const struct sim_run_options *o = &run->options;
 	/* The simulation is faster, and answers the same question if the scenario passes there. */
@@ -113,15 +119,12 @@ void challenge_run(struct sim_run *run, int64_t took_ns)
 			       .record_size = o->record_size,
 			       .busy_ms = o->busy_ms,
 			       .quiet = true,
-			       .strict = o->strict,
+			       .strictness = o->strictness,
 			       .allow_spawn = o->allow_spawn,
-			       .interrupted = o->interrupted },
-			     0 };
+			       .interrupted = o->interrupted } };
 
-	if (a.options.real) {
+	if (a.options.real)
 		a.options.clock_rate = o->clock_rate;
-		a.limit_s = LIMIT_MIN_S + (unsigned)(LIMIT_FACTOR * took_ns / 1000000000);
-	}
 	for (size_t i = 0; i < json_array_size(run->reruns);) {
 		json_t *rerun = json_array_get(run->reruns, i);
 

@@ -46,7 +46,7 @@ static void read_options(const struct sim_command *c, struct sim_run_options *o)
 	o->rewrite = flag(c, "rewrite");
 	o->scoring = flag(c, "scoreboard") ? SIM_SCORE_ALL : SIM_SCORE_NONE;
 	o->step = flag(c, "step");
-	o->strict = flag(c, "strict");
+	o->strictness = flag(c, "strict") ? SIM_STRICT_ALWAYS : SIM_STRICT_BY_DEFAULT;
 	o->strict_budgets = flag(c, "strict-budgets");
 	o->challenge = flag(c, "challenge");
 	o->allow_spawn = flag(c, "allow-spawn");

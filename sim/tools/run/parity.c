@@ -18,7 +18,8 @@ void parity_repeat(struct sim_run *run, struct mutant_set mutants)
 	snprintf(run->repeat, sizeof(run->repeat), "rehome run %s --parity --seed %llu%s%s%s%s%s",
 		 SHELL_WORD(run->path), (unsigned long long)run->options.seed, speed,
 		 run->options.realistic ? " --realistic" : "",
-		 run->options.strict ? " --strict" : "", *names ? " --mutant " : "", names);
+		 run->options.strictness == SIM_STRICT_ALWAYS ? " --strict" : "",
+		 *names ? " --mutant " : "", names);
 }
 
 void parity_run(struct sim_run *run, const char *path, const struct sim_run_options *options,

@@ -209,8 +209,8 @@ void parity_repeat(struct sim_run *run, struct mutant_set mutants);
 
 /* ---- challenge.c --------------------------------------------------------------------------- */
 
-/* Adds notes to a run that has passed in that much real time. */
-void challenge_run(struct sim_run *run, int64_t took_ns);
+/* Adds notes to a run that has passed. If it is cut short, the run becomes unknown. */
+void challenge_run(struct sim_run *run);
 
 /* ---- saved.c ------------------------------------------------------------------------------- */
 

@@ -158,10 +158,27 @@ static unsigned count_warnings(const struct series_result *r)
 	return n;
 }
 
+static void remark_challenge(const struct series_result *r, FILE *f)
+{
+	int faults, needed, undecided, decided;
+
+	if (json_unpack(r->told, "{s:{s:i, s:i, s:i}}", "challenge", "faults", &faults, "needed",
+			&needed, "undecided", &undecided) < 0)
+		return;
+	decided = faults - undecided;
+	if (!faults)
+		fputs("no fault was challenged\n", f);
+	if (decided)
+		fprintf(f, "depends on %d of %d fault%s\n", needed, decided,
+			decided > 1 ? "s" : "");
+	if (undecided)
+		fprintf(f, "the challenge of %d fault%s was inconclusive\n", undecided,
+			undecided > 1 ? "s" : "");
+}
+
 char *show_remarks(const struct series_result *r)
 {
 	const unsigned warnings = count_warnings(r);
-	int faults, needed;
 	char *text = NULL;
 	size_t n;
 	FILE *f = checked_memstream(&text, &n);
@@ -170,14 +187,7 @@ char *show_remarks(const struct series_result *r)
 		fputs("the scenario has no expectations; only its actions were checked\n", f);
 	if (r->verdict == SIM_PASSED && warnings)
 		fprintf(f, "%u warning%s\n", warnings, warnings > 1 ? "s" : "");
-	if (!json_unpack(r->told, "{s:{s:i, s:i}}", "challenge", "faults", &faults, "needed",
-			 &needed)) {
-		if (faults)
-			fprintf(f, "depends on %d of %d fault%s\n", needed, faults,
-				faults > 1 ? "s" : "");
-		else
-			fputs("no fault was challenged\n", f);
-	}
+	remark_challenge(r, f);
 	if (*series_text(r, "unstruck"))
 		fprintf(f, "a fault was never injected: %s\n", series_text(r, "unstruck"));
 	fclose(f);

@@ -121,8 +121,9 @@ void worker_tell(const struct sim_run *run, const char *kept, int to)
 		json_object_set_new(o, "clock_rate", json_integer(run->options.clock_rate));
 	if (run->options.challenge && run->verdict == SIM_PASSED)
 		json_object_set_new(o, "challenge",
-				    json_pack("{s:i, s:i}", "faults", (int)run->challenged,
-					      "needed", (int)run->needed));
+				    json_pack("{s:i, s:i, s:i}", "faults", (int)run->challenged,
+					      "needed", (int)run->needed, "undecided",
+					      (int)run->undecided));
 	json_object_set(o, "probe", run->probe);
 	json_dumpf(o, f, JSON_COMPACT);
 	json_decref(o);
@@ -185,7 +186,6 @@ void worker_run(const struct series *s, const struct series_job *job, int told)
 	struct sim_run_options o = s->options;
 	struct last last = { job->result.attempt <= s->retries, told };
 	const enum series_retention retention = series_retention(s, job->result.number);
-	const int64_t began_ns = series_now();
 	char paths[2][SERIES_PATH_SIZE];
 	const char *bundles[2] = { NULL, NULL };
 	sigset_t all;
@@ -218,7 +218,7 @@ void worker_run(const struct series *s, const struct series_job *job, int told)
 	else
 		sim_scenario_run(run, job->result.item->path, &o);
 	if (run->verdict == SIM_PASSED && run->reruns)
-		challenge_run(run, series_now() - began_ns);
+		challenge_run(run);
 	sigfillset(&all);
 	sigprocmask(SIG_SETMASK, &all, NULL); /* a signal would cut the result short */
 	judge_bundle(run);

@@ -315,6 +315,7 @@ void shrink_write(const struct plan *plan, const struct watch_breach *breach, bo
 	fprintf(out, "-- %s: %s.\n-- Found by exploration, seed %llu: %s.\n",
 		watch_rule_clause(breach->rule), watch_rule_def(breach->rule)->text,
 		(unsigned long long)plan->seed, breach->text);
+	fputs("strict(false) -- random actions can be refused\n", out);
 	fprintf(out, "local c = cluster([[\n%s]], { seed = \"%llu\", speed = %d })\n", plan->source,
 		(unsigned long long)plan->seed, plan->speed);
 	for (size_t i = 0; i < plan->apps_n; i++)

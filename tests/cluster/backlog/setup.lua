@@ -1,4 +1,5 @@
 -- With a window of 1, all devices but the first are in a backlog. CTIP_6005 shares its line with a phone.
+strict(false) -- the scenarios provoke refusals, and each uses only some of the helpers
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3", "ccm4" },

@@ -1,5 +1,4 @@
 -- Precedes each other file of this directory; see ../test_call_model.c.
-strict()
 local c = cluster [==[ return {
 	nodes = { "ccm1", "ccm2", "ccm3" },
 	groups = { g1 = { "ccm1", "ccm2" }, g2 = { "ccm2", "ccm3" }, g3 = { "ccm3", "ccm1" } },

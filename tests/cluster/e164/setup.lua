@@ -1,5 +1,4 @@
 -- Precedes each other scenario of this directory; see ../test_e164.c.
-strict()
 local c = cluster [==[ return {
 	nodes = { "ccm1" }, groups = { g = { "ccm1" } }, pools = { p = "g" },
 	phones = { { "SEP1", count = 4, dn = "\\+14085550101" } },

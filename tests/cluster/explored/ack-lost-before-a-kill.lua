@@ -1,5 +1,6 @@
 -- The ACK to a trunk is lost, and its CallManager is killed before it can repeat it. The trunk ends the
 -- call 32 s later, which does not violate CAL-02 for the other party.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

@@ -1,5 +1,6 @@
 -- A SIP phone cancels a call that is answered at the same time, and then loses its CallManager. It
 -- has no stream to preserve.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm2", "ccm3" },

@@ -1,5 +1,6 @@
 -- An application redirects a call and closes its port, while the peer is locked for a transfer.
 -- The redirect is not a forward on failure.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

@@ -1,4 +1,5 @@
 -- A line is opened again without auto-accept while a CTIManager without power still has it open.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm3" },

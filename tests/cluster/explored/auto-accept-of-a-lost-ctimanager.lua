@@ -1,4 +1,5 @@
 -- Auto-accept that was requested through a lost CTIManager ends if the line is reopened without it.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

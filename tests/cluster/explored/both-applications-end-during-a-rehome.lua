@@ -1,5 +1,6 @@
 -- Two CTIManagers reopen a port at different members just as both of their applications end. The
 -- brief duplicate is allowed.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3", "ccm4" },

@@ -1,5 +1,6 @@
 -- A conference party transfers its call to a hunt pilot, which forwards it to another one. The
 -- record keeps the bridge as its called party.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm2", "ccm3" },

@@ -1,5 +1,6 @@
 -- A SIP phone hangs up while its leg is locked for a transfer, so the CallManager still has the
 -- call (CAL-01).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,5 +1,6 @@
 -- A call is offered and accepted while app3's line is still failing over. It must arrive there as an
 -- existing call, not as a new one that was never offered.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm3" },

@@ -1,5 +1,6 @@
 -- A CallManager freezes as a watching application begins a call on a port. At the thaw, the port
 -- loses its registration first, and refuses the call.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

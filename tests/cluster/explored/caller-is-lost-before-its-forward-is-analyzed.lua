@@ -1,5 +1,6 @@
 -- The caller is lost between a hunt pilot's forward and its digit analysis. The record names the
 -- forward's destination.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm2", "ccm3" },

@@ -1,5 +1,6 @@
 -- An application registers and closes a port that is leaving its CallManager. The port must not be
 -- registered there again.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

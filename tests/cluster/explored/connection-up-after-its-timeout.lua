@@ -1,5 +1,6 @@
 -- A connection to a CTIManager comes up just after the application has given up on it. It must
 -- not be taken for the next connection.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm4" },

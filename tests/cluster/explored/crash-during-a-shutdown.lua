@@ -1,5 +1,6 @@
 -- A CallManager reaches its crash point while it shuts down. The checker must learn that it has
 -- ended.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,4 +1,5 @@
 -- An application lists a device while its CTIManager waits to reread the user's devices, and must be told when it loses it.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1" },

@@ -1,5 +1,6 @@
 -- An application changes Call Forward All of its port, which then moves to another CallManager. The
 -- new CallManager must use the current setting.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { { "ccm1" }, "ccm3" },

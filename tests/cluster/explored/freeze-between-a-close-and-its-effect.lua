@@ -1,5 +1,6 @@
 -- A CallManager freezes just after an application has closed a device with a call, and loses its
 -- CTIManagers. The close ends the call, not that loss.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm4" },

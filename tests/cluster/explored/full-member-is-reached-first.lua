@@ -1,5 +1,6 @@
 -- A route point is reopened through a CTIManager that has just started and has reached only a full
 -- CallManager. It must wait for the other members instead of being closed (CMF-11).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

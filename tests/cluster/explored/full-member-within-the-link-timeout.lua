@@ -1,4 +1,5 @@
 -- A CTIManager that has just started waits for the link timeout, which is longer in realistic mode.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,5 +1,6 @@
 -- A cut loses a node's acceptance of a gateway, so the node sends it calls until its timer expires
 -- (CAL-07).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm2", "ccm3" },

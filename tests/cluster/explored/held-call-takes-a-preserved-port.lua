@@ -1,5 +1,6 @@
 -- A call that is on hold at once takes over the media port of a preserved call. The application must
 -- stop sending to the party of the preserved call.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { { "ccm1", webdialer = true }, "ccm3", "ccm4" },

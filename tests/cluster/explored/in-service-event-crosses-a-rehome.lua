@@ -1,5 +1,6 @@
 -- A port is still at a node that has left its group. It rehomes while a second application's
 -- DeviceInService for that node is on its way.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3", "ccm4" },

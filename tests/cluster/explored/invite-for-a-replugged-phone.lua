@@ -1,4 +1,5 @@
 -- An outside phone is unplugged and plugged in again while an INVITE for it is in its queue.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { { "ccm1" }, "ccm2", "ccm3" },

@@ -1,5 +1,6 @@
 -- A restarted auto attendant finds a call on its port, and has no route point to send it to. It
 -- must free the port.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm3" },

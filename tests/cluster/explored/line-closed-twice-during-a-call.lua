@@ -1,4 +1,5 @@
 -- An application closes a line twice during a provider failover, and must still end the stream of its call.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

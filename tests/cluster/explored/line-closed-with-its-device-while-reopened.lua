@@ -1,5 +1,6 @@
 -- An application closes a line and its device while the line is being reopened. Both requests must
 -- get a response.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1" },

@@ -1,5 +1,4 @@
 -- A line that moves to another button stays on its old one until the phone has restarted.
-strict()
 local c = cluster("hot-desks", { virtual = true })
 local caller, reception = c:phone "1003", c:phone "1009"
 

@@ -1,5 +1,6 @@
 -- A line is opened again while libcti undoes an open that was answered too late. Call events of the
 -- late open must not reach the application.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,4 +1,5 @@
 -- A line that is opened just as its port leaves for a full node must be reported out of service.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm3" },

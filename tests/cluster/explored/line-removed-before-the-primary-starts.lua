@@ -1,5 +1,6 @@
 -- A line is removed before the primary starts, so that CallManager is not notified. The route point
 -- fails over to it while the database is locked, and must still lose the line.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,5 +1,6 @@
 -- A line is removed while an open is pending at a member that then fails. The next member has
 -- started after the change, and the route point must still lose the line.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

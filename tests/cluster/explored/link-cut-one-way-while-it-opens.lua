@@ -1,4 +1,5 @@
 -- CMF-12: a link that is cut in one direction while it is being opened goes out of service.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,4 +1,5 @@
 -- Both ends see a connection that drop_link breaks, even across a failed WAN link.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm2" },

@@ -1,4 +1,5 @@
 -- A link is dropped between two hellos. It must not come into service without its line.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

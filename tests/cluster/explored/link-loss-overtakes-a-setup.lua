@@ -1,5 +1,6 @@
 -- A CallManager notices the loss of a link while a call from that node is on its way to a line. The
 -- new leg must end, although it was not there to hear of the loss.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3", "ccm4" },

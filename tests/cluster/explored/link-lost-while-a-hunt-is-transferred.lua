@@ -1,4 +1,5 @@
 -- A hunt logs the loss of the node of its next caller.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

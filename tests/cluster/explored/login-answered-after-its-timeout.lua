@@ -1,4 +1,5 @@
 -- The response to a login is still queued when its timer expires.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

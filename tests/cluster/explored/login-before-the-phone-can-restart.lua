@@ -1,5 +1,6 @@
 -- The lines of a profile stay out of service until the phone can restart. Its CallManager may not
 -- know what delays that.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,5 +1,6 @@
 -- A phone goes off hook and so answers a call on a shared line that it has not yet seen ring.
 -- The caller hangs up before the call connects. The phone's next call must be dialed.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm2", "ccm3" },

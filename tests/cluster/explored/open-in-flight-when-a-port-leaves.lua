@@ -1,5 +1,6 @@
 -- A port is reset while an open is on its way to the CallManager, and the CTIManager then loses
 -- its applications. The CallManager must not keep the registration.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

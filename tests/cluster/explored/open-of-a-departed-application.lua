@@ -1,5 +1,6 @@
 -- An application opens a port while its previous CTIDeviceLineMgr ends, and disconnects at once.
 -- The port must not stay open for it.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1" },

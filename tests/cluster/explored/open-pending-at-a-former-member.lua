@@ -1,5 +1,6 @@
 -- A phone is given another group while its open is on the way to a member that then fails. The
 -- CTIManager must not keep waiting for the response.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

@@ -1,4 +1,5 @@
 -- A route point waits for an owner with the settings that a stale CTIManager gave it (CTF-09).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

@@ -1,4 +1,5 @@
 -- A retrieval has a reason for its end if the parked party hangs up at the last moment.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

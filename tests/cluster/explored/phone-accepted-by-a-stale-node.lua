@@ -1,4 +1,5 @@
 -- A stale node has accepted a phone of another group, and releases it when it catches up.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm2", "ccm3", "ccm4" },

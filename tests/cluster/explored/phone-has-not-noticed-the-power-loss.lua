@@ -1,4 +1,5 @@
 -- The recovery is not complete while a phone still counts on a node without power.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { { "ccm1" }, "ccm2" },

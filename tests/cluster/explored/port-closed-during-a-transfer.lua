@@ -1,4 +1,5 @@
 -- A call has a reason for its end if its port is closed while the call is being transferred.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

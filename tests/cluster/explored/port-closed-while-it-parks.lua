@@ -1,4 +1,5 @@
 -- A call that a port parks just before it is closed was not dropped.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

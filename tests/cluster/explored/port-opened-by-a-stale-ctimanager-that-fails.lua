@@ -1,4 +1,5 @@
 -- A port gets old settings from a stale CTIManager, which fails before it has caught up. The next open must correct them.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

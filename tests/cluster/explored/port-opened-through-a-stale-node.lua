@@ -1,4 +1,5 @@
 -- A port that a stale CTIManager opened loses its removed line when that node catches up.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

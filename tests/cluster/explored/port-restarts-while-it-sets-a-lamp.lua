@@ -1,4 +1,5 @@
 -- A port restarts while the database writes a lamp for it, and the CallManagers must still learn of the lamp.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,4 +1,5 @@
 -- A prediction for a park number is checked against the parked call that the caller retrieves.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,4 +1,5 @@
 -- The primary fills up while a phone is in SRST, and the phone must return to the backup instead.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

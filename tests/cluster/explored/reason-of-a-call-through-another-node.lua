@@ -1,4 +1,5 @@
 -- A call that reaches a gateway through another node has a reason for its end.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,4 +1,5 @@
 -- A transferred call moves on to the next gateway, and its record must still show the transfer.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

@@ -1,4 +1,5 @@
 -- A redirected call has no media while the caller has not acknowledged the first offer.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3", "ccm4" },

@@ -1,4 +1,5 @@
 -- An outside phone's REFER arrives as CallManager ends the call. The dialog responds with 487.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

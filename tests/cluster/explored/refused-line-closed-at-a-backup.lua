@@ -1,5 +1,6 @@
 -- The primary refuses a restricted line, and the application closes that line. Nothing keeps the route
 -- point at a backup then (CMF-07).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm2", "ccm3", "ccm4" },

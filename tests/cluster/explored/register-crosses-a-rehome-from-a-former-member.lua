@@ -1,5 +1,6 @@
 -- A port is still at a node that has left its group. A registration crosses its rehome, and
 -- recreates it there for a moment.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3", "ccm4" },

@@ -1,5 +1,6 @@
 -- An application registers a device while its provider logs in at another CTIManager. The response to
 -- the login must still be recognized.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

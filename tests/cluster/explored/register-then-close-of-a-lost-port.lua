@@ -1,5 +1,6 @@
 -- An application registers and then closes a port that could not be reopened. The registration
 -- must be answered at once.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

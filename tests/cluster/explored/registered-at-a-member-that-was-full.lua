@@ -1,5 +1,6 @@
 -- A CallManager is full when one CTIManager asks it for a route point, and has room when another
 -- does. The first CTIManager must follow the device there instead of closing it.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

@@ -1,4 +1,5 @@
 -- A registration that crosses a reset of the port ends when its application fails.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm3" },

@@ -1,5 +1,6 @@
 -- MED-03: the route point tries a full node while the caller of the proof dials. Its line is then out of service
 -- for a moment, which does not mean that the call has been offered.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,4 +1,5 @@
 -- CMF-18: a rehome stays pending if its application ends before the target CallManager fails.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

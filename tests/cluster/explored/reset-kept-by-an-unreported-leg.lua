@@ -1,5 +1,6 @@
 -- A call ends just as its consultation begins. The unreported second leg keeps the route point from
 -- leaving, and the pending reset must be carried out when that leg ends.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm3" },

@@ -1,5 +1,6 @@
 -- A port is reset during a call, and its CTIManager fails. The reset must be carried out when the
 -- port is reopened.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm4" },

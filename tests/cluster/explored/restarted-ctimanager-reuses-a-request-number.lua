@@ -1,5 +1,6 @@
 -- A restarted CTIManager reuses the number of an answered request, for one whose route point then
 -- goes (CMF-04).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm2", "ccm3", "ccm4" },

@@ -1,5 +1,6 @@
 -- A line is restricted while its device moves to another CallManager. It must be closed (CMF-11),
 -- not retried forever.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

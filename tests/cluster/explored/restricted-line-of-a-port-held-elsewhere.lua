@@ -1,5 +1,6 @@
 -- A port is held at its second member for another application, and its line is restricted there.
 -- The open must end in a close (CMF-11) instead of being retried forever.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

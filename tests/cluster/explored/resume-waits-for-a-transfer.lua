@@ -1,5 +1,6 @@
 -- A SIP phone resumes its call while a conference of two becomes a plain call. The leg saves the
 -- request until the slow link has delivered the commit.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

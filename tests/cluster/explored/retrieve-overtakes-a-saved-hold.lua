@@ -1,5 +1,6 @@
 -- A phone starts a call while its other call is being transferred, and retrieves that call before
 -- it is on hold. The new call gives way.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

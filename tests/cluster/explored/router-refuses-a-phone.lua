@@ -1,4 +1,5 @@
 -- A full SRST router refuses a phone whose old registration it still has. The phone must try again.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1" },

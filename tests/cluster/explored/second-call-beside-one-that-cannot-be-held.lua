@@ -1,5 +1,6 @@
 -- A phone without its required MTP cannot hold, so its call goes on while its next one fails
 -- (MRS-06).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm3" },

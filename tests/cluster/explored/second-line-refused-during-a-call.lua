@@ -1,5 +1,6 @@
 -- A port is reopened with a call on its first line, and its second line is refused. The application
 -- has not heard of the call, so it must not get the events of its end.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,5 +1,6 @@
 -- A preserved call on a shared line outlives its CallManager. The first shared call after the restart
 -- is another call, and an application at a third device sees both (CAL-01).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

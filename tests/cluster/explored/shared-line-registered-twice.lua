@@ -1,4 +1,5 @@
 -- A phone has left a registration behind when a held call on its shared line ends.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm2", "ccm3" },

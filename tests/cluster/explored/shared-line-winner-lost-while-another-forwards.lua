@@ -1,5 +1,6 @@
 -- The node of a port that has answered a shared line is lost just after the caller has taken the call,
 -- while another device of the line forwards it.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

@@ -1,5 +1,6 @@
 -- A SIP phone dials and answers another call at once. The dialed call connects last, and must get the
 -- phone's audio back.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1" },

@@ -1,5 +1,6 @@
 -- CMF-14: a SIP phone starts a second call before its answer to the first is acknowledged. It has no
 -- stream when it then loses its CallManager, so no call is preserved.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

@@ -1,4 +1,5 @@
 -- A call without its MTP cannot be held, so it must end when a SIP phone answers another one.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,5 +1,6 @@
 -- The clocks of a SIP phone and its CallManager differ by more than the grace of its registration.
 -- The registration expires, and the phone registers again.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1" },

@@ -1,5 +1,6 @@
 -- The softphone's line is restricted while its CTIManager is down. It must forget the calls of the
 -- line that it cannot open again (APP-08).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm3" },

@@ -1,5 +1,6 @@
 -- Only a stale backup accepts a newly restricted line, and the port must not stay there when that node
 -- has caught up.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

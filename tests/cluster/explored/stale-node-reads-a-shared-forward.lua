@@ -1,4 +1,5 @@
 -- A stale node may read a forward that was set earlier through another device of the line.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm3" },

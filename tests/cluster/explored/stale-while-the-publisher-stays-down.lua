@@ -1,4 +1,5 @@
 -- A subscriber cannot catch up while the publisher stays down.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,5 +1,6 @@
 -- CTF-07: a close ends the call, although two freezes and a CTIManager's failure come in between.
 -- The turn that the second freeze interrupts keeps the time of the first thaw.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },

@@ -1,4 +1,5 @@
 -- Two off hooks that a WAN failure delayed meet the same ringing call. The phone must dial afterward.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { { "ccm1", webdialer = true }, "ccm3" },

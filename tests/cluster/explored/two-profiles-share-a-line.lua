@@ -1,5 +1,6 @@
 -- Two device profiles share a line. One phone answers its call, and an application that watches
 -- the other sees the call become remote.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm3" },

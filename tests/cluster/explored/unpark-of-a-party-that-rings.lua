@@ -1,5 +1,6 @@
 -- An application retrieves a parked call that was transferred to a phone that still rings. It gets
 -- its response at once (MGR-14).
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm2" },

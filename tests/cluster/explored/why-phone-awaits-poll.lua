@@ -1,4 +1,5 @@
 -- rehome why explains a phone whose avoid time has ended, and that waits for its next poll.
+strict(false) -- random actions can be refused
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm3" },

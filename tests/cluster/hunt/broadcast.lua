@@ -1,4 +1,3 @@
-strict()
 admin "change linegroup first --distributealgorithm broadcast --members 1011,1012,1013,2000,6002"
 act(app, "call", "SEPA", "7000")
 rings "SEP1 SEP2 SEP3 SEPX SEPY"

@@ -1,6 +1,7 @@
 -- The caller hangs up, holds or loses its node at each stage of a hunt. The delays are for the
 -- request to the hunt list, the offer to a member, ringing, the next request and the pilot's forward.
 -- Not strict, because a call that has not been answered cannot be held.
+strict(false) -- an action that loses the race is refused
 admin "change linegroup first --members 1012,1013 --rnareversiontimeout 1"
 admin "change huntlist list --members first"
 admin "change huntpilot 7000 --cfnadestination 1002"

@@ -1,4 +1,3 @@
-strict()
 admin "change linegroup first --distributealgorithm circular"
 serves("SEP1", "SEPA")
 serves("SEP2", "SEPB")

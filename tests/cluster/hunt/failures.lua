@@ -1,4 +1,3 @@
-strict()
 -- Hunting continues on the next node of the group, whether the first one dies or hangs.
 for _, how in ipairs { "kill", "freeze" } do
 	act(app, "call", "SEPA", "7000")

@@ -1,4 +1,3 @@
-strict()
 local a, start = c:phone "SEPA", mark()
 
 local function connect()

@@ -1,4 +1,3 @@
-strict()
 admin "change huntlist list --members first"
 admin "change linegroup first --members 1011,6002"
 off_hook "SEP1"

@@ -1,4 +1,3 @@
-strict()
 admin "change linegroup first --distributealgorithm longest_idle --busy stop"
 serves("SEP1", "SEPA")
 serves("SEP2", "SEPB")

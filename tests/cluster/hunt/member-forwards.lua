@@ -1,4 +1,3 @@
-strict()
 admin "change number 1011 --cfadestination 1002 --cfbdestination 1002"
 admin "change number 1013 --cfnadestination 1002 --cfnaduration 2"
 admin "change linegroup first --members 1011,6002,6001,1013 --rnareversiontimeout 8"

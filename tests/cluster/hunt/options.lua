@@ -1,4 +1,3 @@
-strict()
 local function try(option, outcomes)
 	for i, value in ipairs { "this-group", "next-group", "stop", "next-member" } do
 		admin(("change linegroup first --%s %s"):format(option, value))

@@ -1,4 +1,3 @@
-strict()
 local basic = c:app("basic", { user = "ivr", ctimanagers = { "ccm2" } })
 basic:open "SEPA"
 settle "5s"

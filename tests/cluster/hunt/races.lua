@@ -1,6 +1,7 @@
 -- Things happen around the moment at which a member times out, while the link between the two
 -- nodes with phones is slow. Whoever wins, the call is never lost and nothing is left over.
 -- Not strict, because a key press that loses a race is refused.
+strict(false) -- an action that loses the race is refused
 admin "change linegroup first --members 1013,2000,1011 --rnareversiontimeout 1"
 c:slow("ccm1", "ccm2", "20ms")
 local a, b, member = c:phone "SEPA", c:phone "SEPB", c:phone "SEP3"

@@ -1,4 +1,3 @@
-strict()
 -- A member whose node responds after the timeout is released, and hunting does not wait for it.
 admin "change linegroup first --members 1013,1011 --rnareversiontimeout 1"
 admin "change huntpilot 7000 --cfnaduration 30"

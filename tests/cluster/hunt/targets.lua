@@ -1,4 +1,3 @@
-strict()
 local function answered(fields)
 	rings "SEP1"
 	got("NewCall", "SEP1", fields)

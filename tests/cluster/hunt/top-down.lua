@@ -1,4 +1,3 @@
-strict()
 serves("SEP1", "SEPA")
 serves("SEP1", "SEPC")
 

@@ -1,5 +1,6 @@
 -- Four SCCP phones (1001...) and four SIP phones (2001...) whose group is ccm1, ccm2, ccm3, and a
 -- phone (3001) that is always on ccm4.
+strict(false) -- the scenarios provoke refusals, and each uses only some of the helpers
 local c, sccp, sip, other
 
 local function start(options)

@@ -1,5 +1,4 @@
 -- The start of each scenario of test_overload.c.
-strict()
 local TOPOLOGY = [[ return {
 	nodes = { "ccm1", "ccm2" },
 	groups = { west = { "ccm1", "ccm2" }, east = { "ccm2" } },

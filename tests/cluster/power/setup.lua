@@ -1,3 +1,4 @@
+strict(false) -- the scenarios provoke refusals, and each uses only some of the helpers
 local SLOW = { ["Node Boot Time"] = 100, ["CallManager Start Time"] = 40, ["CTIManager Start Time"] = 20 }
 local CALLMANAGER = { NodeID = "ccm3", RemoteNodeID = "ccm1", LocalApplicationId = 100, RemoteApplicationId = 100 }
 local function connect(c, name, options)

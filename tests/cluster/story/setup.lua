@@ -1,4 +1,5 @@
 -- The first part of each scenario in this directory.
+strict(false) -- some scenarios provoke refusals
 local c = cluster [[ return {
 	nodes = { "ccm1", "ccm2", "ccm3" },
 	groups = { first = { "ccm1", "ccm2" }, second = { "ccm2" }, third = { "ccm3" } },

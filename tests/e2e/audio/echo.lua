@@ -1,6 +1,5 @@
 -- A phone hears its own tone from an application that echoes RTP: in a call, in a conference, and
 -- after the CallManager has failed. The test defines MODE and HERE before this text.
-strict()
 local c = cluster "three-nodes"
 local a, b = c:phone "1001", c:phone "1002"
 local app = c:spawn {
