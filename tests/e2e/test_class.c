@@ -716,6 +716,103 @@ START_TEST(a_student_joins_and_the_teacher_sees_the_answer)
 }
 END_TEST
 
+static void shows_student(const char *name)
+{
+	browser_showsf("$('student').textContent === '%s'", name);
+}
+
+static void enter_by_link(const char *key, const char *name)
+{
+	char link[100];
+
+	snprintf(link, sizeof(link), "%s.%s", code, key);
+	visit("", link);
+	browser_click_button("Continue as");
+	shows_student(name);
+}
+
+/* A page that resends a stored answer does so before it shows the question. */
+static void waits_at(const char *question)
+{
+	browser_showsf("document.querySelector('.question p').textContent === '%s'", question);
+}
+
+static void answers_yes(void)
+{
+	waits_at("Sure?");
+	browser_click_button("yes");
+	browser_shows("!!storedPlace().given[1]");
+}
+
+START_TEST(a_tab_never_gives_one_students_answers_to_another)
+{
+	write_lesson("Sure?", "yes", "");
+	browser_begin();
+	start("own.lua");
+	join(s1, "s1");
+	join(s2, "s2");
+	ask(s1, "/lesson", OWN, FINE);
+	ask(s2, "/lesson", OWN, FINE);
+	enter_by_link(s1, "s1");
+	answers_yes();
+	/* As release 0.5.0 stored it. */
+	browser_ask("sessionStorage['rehome/lesson'] = JSON.stringify(storedPlace())");
+	enter_by_link(s2, "s2");
+	waits_at("Sure?");
+	ask(teacher, "/grades.csv", NULL, "\ns2,own,CMF-01,Sure?,,yes,0,,0\r\n");
+
+	/* The tab keeps its student when another tab has let someone else in. */
+	browser_askf("localStorage['rehome#%s'] = '%s'", code, s1);
+	visit("", code);
+	browser_click_button("Continue as s2");
+	answers_yes();
+
+	/* Another class at the same address, entered by changing only the fragment. */
+	char words[100];
+
+	snprintf(words, sizeof(words), "own.lua --store other.db --port %u", port);
+	stop(SIGINT);
+	start(words);
+	join(s1, "other");
+	ask(s1, "/lesson", OWN, FINE);
+	browser_askf("location.hash = '%s.%s'", code, s1);
+	browser_click_button("Continue as other");
+	waits_at("Sure?");
+	ask(teacher, "/state", NULL, "\"answers\":[]");
+	browser_end();
+}
+END_TEST
+
+START_TEST(a_tab_resumes_its_own_attempt_and_not_that_of_another_tab)
+{
+	rehome_write("own.lua",
+		     "lesson { title = 'Own', clause = 'CMF-01', text = 'Text' }\n"
+		     "cluster [[ return { nodes = { 'ccm1' } } ]] step('Repair', 'Text')\n"
+		     "local a = choose('Sure?', { 'no', 'yes' }, 'yes')\n"
+		     "goal('Both', a == choose('Next?', { 'no', 'yes' }, 'yes'), 'why')\n");
+	browser_begin();
+	start("own.lua");
+	join(s1, "s1");
+	ask(s1, "/lesson", OWN, FINE);
+	enter_by_link(s1, "s1");
+	answers_yes();
+
+	/* The page has the only copy of that setting, in the form of release 0.5.0. */
+	browser_ask("(sessionStorage['rehome/lesson'] = JSON.stringify(storedPlace()), "
+		    "storePlace(null), storePlace = () => {}, "
+		    "sendAnswer = () => {}, 0)");
+	stop(SIGKILL);
+	start("own.lua");
+	browser_reload();
+	waits_at("Next?");
+
+	ask(s1, "/lesson", "{}", FINE);
+	ask(s1, "/lesson", OWN, FINE);
+	waits_at("Sure?");
+	browser_end();
+}
+END_TEST
+
 START_TEST(the_teacher_sees_the_settings_and_goals_of_a_challenge)
 {
 	write_challenge("both");
@@ -761,6 +858,8 @@ int main(int argc, char **argv)
 		CASE(a_stuck_process_disturbs_nobody_and_a_dead_one_is_replaced),
 		CASE(bad_input_is_refused_before_the_class_starts),
 		CASE(a_student_joins_and_the_teacher_sees_the_answer),
+		CASE(a_tab_never_gives_one_students_answers_to_another),
+		CASE(a_tab_resumes_its_own_attempt_and_not_that_of_another_tab),
 	};
 
 	return suite_main(argc, argv, "e2e/test_class", cases, sizeof(cases) / sizeof(cases[0]));

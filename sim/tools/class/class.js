@@ -24,7 +24,7 @@ function enter(key) {
 }
 
 async function startJoin() {
-	const key = personal || localStorage['rehome#' + secret];
+	const key = personal || sessionStorage['rehome#' + secret] || localStorage['rehome#' + secret];
 	$('join').hidden = false;
 	$('form').onsubmit = e => {
 		e.preventDefault();

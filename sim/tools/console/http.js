@@ -1,5 +1,6 @@
 // The console's transport over HTTP. The web page has another one with the same functions.
-/* global model, film, story, startApplication, unopenedDevices, el, live, notice, handlers, start, addModes, choose, leaveLessons, studentSecret, startStudent */
+/* global model, film, story, startApplication, unopenedDevices, el, live, notice, handlers, start, addModes, choose, leaveLessons, studentSecret,
+   studentIsNew, startStudent, keepPlaceFor */
 /* exported post, get, download */
 const token = studentSecret || location.hash.slice(1);
 
@@ -44,6 +45,9 @@ function listen() {
 	events.addEventListener('gone', () => events.close());
 }
 
+// Opening a link that differs only after the # does not load a page.
+addEventListener('hashchange', () => location.reload());
+keepPlaceFor(token, !studentIsNew && performance.getEntriesByType('navigation')[0]?.type === 'reload');
 start();
 addModes([['play', 'Play'], ['learn', 'Learn']], name => name === 'learn' ? choose('lessons') : leaveLessons());
 if (token) {

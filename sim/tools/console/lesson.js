@@ -12,11 +12,13 @@ async function tell(path, body) {
 const course = { extras: () => [], play: () => false, isOpen: () => true };
 
 // The place in the open lesson, which survives a reload: the step `at`, whether it is `shown`, and the answers `given` by question.
+// A tab can serve several people in turn, so a transport that has users sets a key for each.
 const PLACE_KEY = 'rehome/lesson';
+let placeKey = PLACE_KEY;
 
 function storedPlace() {
 	try {
-		return JSON.parse(sessionStorage.getItem(PLACE_KEY));
+		return JSON.parse(sessionStorage.getItem(placeKey));
 	} catch (e) {
 		return null;
 	}
@@ -24,10 +26,19 @@ function storedPlace() {
 
 function storePlace(place) {
 	try {
-		sessionStorage.setItem(PLACE_KEY, JSON.stringify(place));
+		sessionStorage.setItem(placeKey, JSON.stringify(place));
 	} catch (e) {
 		// A reload then begins the lesson again.
 	}
+}
+
+// Up to release 0.5.0, a place had no owner. Only a reload shows that it is the present user's.
+function keepPlaceFor(user, reloaded) {
+	const unowned = storedPlace();
+	storePlace(null);
+	placeKey = PLACE_KEY + '/' + user;
+	if (unowned && reloaded)
+		storePlace(unowned);
 }
 
 const keptPlace = () => story.lesson && course.isOpen() && storedPlace()?.lesson === story.lesson ? storedPlace() : { lesson: story.lesson, given: {} };
