@@ -10,7 +10,7 @@ services:
     environment:
       REHOME_RELAY_ADDRESS: rehome # the name by which the other services reach it
     ports:
-      - 127.0.0.1:8080:8080 # the console
+      - 127.0.0.1:8080:8080 # the console, over HTTPS
     volumes:
       - shared:/shared
 

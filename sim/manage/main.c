@@ -119,6 +119,7 @@ static void open_plain(struct program *p)
 								      o->config.node, PLAIN_PORT)
 							    .port,
 					    .listen = &o->params.listen,
+					    .plain = true,
 					    .routes = plain_routes,
 					    .arg = p,
 					    .body_max = LOGIN_API_BODY_MAX,

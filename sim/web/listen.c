@@ -8,6 +8,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
+
 #define IDLE_S	    10
 #define HEADERS_MAX 32768 /* half of it is for what comes in */
 /* Scripts keep their connections between requests, and a thread waits at little cost. */
@@ -86,9 +88,19 @@ static struct MHD_Daemon *start_daemon(struct web *web, int fd, const char *tls_
 		web->key ? tls : tls + 3, MHD_OPTION_END);
 }
 
+static int take_certificate(struct web *web, const struct web_options *o, struct sim_error *err)
+{
+	if (!o->certificate)
+		return web_certificate_make(web, o->authority, err);
+	web->certificate = checked_strdup(o->certificate);
+	web->key = checked_strdup(o->key);
+	return 0;
+}
+
 int web_listen(struct web *web, const struct web_options *o, struct sim_error *err)
 {
 	struct sockaddr_in here = { .sin_family = AF_INET, .sin_port = htons(o->port) };
+	bool https;
 	int fd;
 
 	snprintf(web->ip, sizeof(web->ip), "%s", o->address ? o->address : "127.0.0.1");
@@ -105,12 +117,13 @@ int web_listen(struct web *web, const struct web_options *o, struct sim_error *e
 	if (!o->published && !public_addresses_allow(o->listen, ntohl(here.sin_addr.s_addr)))
 		return sim_fail(err, SIM_USAGE, "%s is not a loopback address (127.0.0.0/8)",
 				web->ip);
-	if (o->https && !o->socket && web_certificate_make(web, o->authority, err) < 0)
+	https = o->https || (!o->plain && !ip_is_loopback(ntohl(here.sin_addr.s_addr)));
+	if (https && !o->socket && take_certificate(web, o, err) < 0)
 		return -1;
 	fd = o->socket ? open_local(web, o->socket, err) : open_port(web, &here, err);
 	if (fd < 0)
 		return -1;
-	snprintf(web->address, sizeof(web->address), "http%s://%s:%u", o->https ? "s" : "",
+	snprintf(web->address, sizeof(web->address), "http%s://%s:%u", https ? "s" : "",
 		 here.sin_addr.s_addr ? web->ip : web->name, ntohs(here.sin_port));
 	web->daemon = start_daemon(web, fd, o->tls_min ? o->tls_min : "1.0");
 	if (!web->daemon)

@@ -510,6 +510,11 @@ const char *web_certificate(const struct web *web)
 	return web->certificate;
 }
 
+const char *web_key(const struct web *web)
+{
+	return web->key;
+}
+
 /* ---- a loop for those that have none ------------------------------------------------------ */
 
 static void ends(sigset_t *set)

@@ -23,7 +23,7 @@
  * are no server-sent events.
  *
  * What protects it, without anything for a route to do:
- *  - It binds only to 127/8 or to an address that the user gave with --listen.
+ *  - It binds only to 127/8 or to an address that the user gave with --listen, and uses HTTPS there.
  *  - A request whose Host is not this server's address or localhost is refused: a name that somebody
  *    has resolve to 127.0.0.1 makes his page no page of ours.
  *  - What changes something (all methods but GET and HEAD) needs the token of the run, in the header
@@ -103,6 +103,10 @@ struct web_options {
 	const char *token;
 	/* HTTPS, with a certificate made now for that address and localhost; web_certificate has it. */
 	bool https;
+	/* Any address but loopback implies https, unless the protocol is plain in CUCM too. */
+	bool plain;
+	/* Of an earlier server at that address, so that browsers need not accept a new certificate. */
+	const char *certificate, *key;
 	const char *tls_min; /* "1.0" to "1.3"; NULL = "1.0" */
 	/* A directory whose certificate authority signs that certificate; see WEB_AUTHORITY_FILE. By
 	 * default it is self-signed. */
@@ -125,6 +129,7 @@ const char *web_address(const struct web *web);
 const char *web_token(const struct web *web);
 /* PEM, for clients that want to know whom they talk to; NULL without https. */
 const char *web_certificate(const struct web *web);
+const char *web_key(const struct web *web);
 
 /* The authority's certificate, allocated; NULL with *err. */
 char *web_authority(const char *dir, struct sim_error *err);

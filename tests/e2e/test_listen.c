@@ -191,6 +191,37 @@ START_TEST(a_wrong_address_is_explained)
 }
 END_TEST
 
+/* serve starts a server. fetch writes its certificate and its page's status to a file. */
+static const char pages[] = "server=\n"
+			    "trap '[ -z \"$server\" ] || { kill $server; wait; }' EXIT\n"
+			    "serve() {\n"
+			    "	: >out; \"$program\" \"$@\" --port 8099 >out & server=$!\n"
+			    "	until grep -q :// out; do kill -0 $server; sleep 0.05; done\n"
+			    "}\n"
+			    "stop() { kill $server; wait $server; server=; }\n"
+			    "fetch() {\n"
+			    "	python3 -c 'import http.client, ssl\n"
+			    "c = http.client.HTTPSConnection(\"" FIRST
+			    ":8099\", context=ssl._create_unverified_context())\n"
+			    "c.request(\"GET\", \"/\")\n"
+			    "print(c.sock.getpeercert(True).hex(), c.getresponse().status)' >$1\n"
+			    "	grep -q ' 200$' $1\n"
+			    "}\n";
+
+START_TEST(the_console_and_a_class_use_https_on_any_address_but_loopback)
+{
+	rehome_script(pages,
+		      "serve console --host=virtual --listen " FIRST "\n"
+		      "grep -q 'https://" FIRST ":8099/#' out; fetch page; stop\n"
+		      "serve console --host=virtual --listen 0.0.0.0; fetch page; stop\n"
+		      "serve console --host=virtual --listen 127.0.0.2; grep -q http:// out; stop\n"
+		      "serve class 1 --memory 8000 --listen " FIRST "\n"
+		      "grep -q '^teacher: *https://' out; fetch first; stop\n"
+		      "serve class 1 --memory 8000 --listen " FIRST "; fetch resumed; stop\n"
+		      "cmp first resumed\n");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	struct suite_case cases[] = {
@@ -199,6 +230,7 @@ int main(int argc, char **argv)
 		CASE(default_passwords_are_refused_at_the_start_and_later),
 		CASE(without_listen_nothing_leaves_loopback),
 		CASE(a_wrong_address_is_explained),
+		CASE(the_console_and_a_class_use_https_on_any_address_but_loopback),
 	};
 
 	cases[0].loop_to = sizeof(layouts) / sizeof(layouts[0]);

@@ -16,7 +16,7 @@ from typing import Any
 
 OPTIONS = """--headless --no-sandbox --disable-gpu --disable-quic --no-first-run --disable-sync
     --disable-background-networking --disable-component-update --remote-debugging-pipe
-    --window-size=1366,768""".split()
+    --ignore-certificate-errors --window-size=1366,768""".split()
 
 
 def main(program: str, directory: str, screenshot: str = "") -> None:

@@ -11,6 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/base/json_text.h"
 #include "sim/tools/lesson/lesson.h"
 
@@ -136,11 +137,39 @@ static long number(const struct sim_command *command, const char *name, const ch
 	return value;
 }
 
+/* A column of the certificate that is stored for the address, allocated; or NULL. */
+static char *stored_pem(const char *column, const char *address)
+{
+	const char *text =
+		class_sql(&room, "SELECT %s FROM certificate WHERE address = %Q", column, address);
+
+	return text && *text ? checked_strdup(text) : NULL;
+}
+
+/* Open pages can reconnect only if the certificate is the one that their browsers have accepted. */
+static bool start_server(struct web_options o)
+{
+	char *certificate = stored_pem("pem", o.address);
+	char *key = stored_pem("key", o.address);
+
+	o.certificate = key ? certificate : NULL;
+	o.key = key;
+	o.token = class_sql(&room, "SELECT teacher FROM class");
+	if (!room.error.status && web_new(&room.web, &o, &room.error) == 0 && web_key(room.web))
+		class_sql(&room,
+			  "INSERT OR IGNORE INTO certificate VALUES (%Q, %Q, %Q, unixepoch())",
+			  o.address, web_certificate(room.web), web_key(room.web));
+	free(certificate);
+	free(key);
+	return !room.error.status;
+}
+
 /* The store keeps the secrets and the port, so that a class resumes with the same links. */
 static bool open_room(const struct sim_command *command)
 {
 	struct web_options o = { .address = sim_command_value(command, "listen"),
 				 .published = sim_command_value(command, "listen") != NULL,
+				 .tls_min = "1.2",
 				 .routes = class_routes,
 				 .arg = &room,
 				 .body_max = STUDENT_PACKET_MAX / 2,
@@ -157,8 +186,7 @@ static bool open_room(const struct sim_command *command)
 		sim_topology_destroy(&topology);
 	o.port = (uint16_t)number(command, "port", class_sql(&room, "SELECT port FROM class"), 0,
 				  65535);
-	o.token = class_sql(&room, "SELECT teacher FROM class");
-	return !room.error.status && web_new(&room.web, &o, &room.error) == 0 &&
+	return start_server(o) &&
 	       class_sql(&room, "UPDATE class SET port = %Q; COMMIT; SELECT code FROM class",
 			 strrchr(web_address(room.web), ':') + 1);
 }

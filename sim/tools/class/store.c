@@ -36,6 +36,9 @@ static const char schema[] =
 	"CREATE TABLE IF NOT EXISTS answer(student, n, given, PRIMARY KEY (n, student));"
 	"CREATE TABLE IF NOT EXISTS first_attempt(student, n, first, PRIMARY KEY (n, student));"
 	"CREATE TABLE IF NOT EXISTS closed(joining UNIQUE);" /* has a row while joining is closed */
+	"CREATE TABLE IF NOT EXISTS certificate(address UNIQUE, pem, key, made);"
+	/* It is valid for a year. */
+	"DELETE FROM certificate WHERE made < unixepoch('now', '-300 days');"
 	"CREATE TEMP TRIGGER forget AFTER DELETE ON student"
 	" BEGIN DELETE FROM answer WHERE student = old.id;"
 	" DELETE FROM first_attempt WHERE student = old.id; END;"
