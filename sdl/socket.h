@@ -19,6 +19,12 @@
  *
  * By default, nothing is bound or sent outside 127.0.0.0/8. Such a socket gets a SocketDown with the
  * reason, such a datagram is dropped, and both raise the alarm OutsideAddressRefused.
+ *
+ * With --listen, what may be sent depends on where the program has the address from:
+ *
+ *	a peer has sent from it		always
+ *	the configuration		if the user has allowed it; see sdl_destination_refusal()
+ *	a peer has named it		unless that is a way around the above; see sdl_may_follow()
  */
 #ifndef SDL_SOCKET_H
 #define SDL_SOCKET_H
@@ -58,6 +64,15 @@ struct sdl_address sdl_loopback_address(const struct sdl_process *self, uint8_t 
 					uint16_t port);
 /* NULL if the program may send to that IP address, or else the reason, a constant string for users. */
 const char *sdl_address_refusal(const struct sdl_process *self, uint32_t ip);
+/* The same for an address from the configuration, which the program would contact by itself. */
+const char *sdl_destination_refusal(const struct sdl_process *self, struct sdl_address destination);
+/* Adds to the allow list with which the program has started. Port 0 stands for all ports. */
+void sdl_destination_allow(struct sdl_process *self, struct sdl_address destination);
+/* Notes an IP address of the configuration for sdl_may_follow(), until the program ends. */
+void sdl_destination_note(const struct sdl_process *self, uint32_t ip);
+/* Whether to use an address that a peer has named, as in a Contact or an SDP. Not if it is a
+ * configured one that is neither allowed nor the peer's own; that raises OutsideAddressRefused. */
+bool sdl_may_follow(struct sdl_process *self, uint32_t peer_ip, struct sdl_address named);
 
 /* Can programs that are not part of Rehome listen at the cluster's addresses? Not in a simulation or a
  * replay, so the answer must not change anything that is recorded. */

@@ -117,6 +117,22 @@ int da_on_gateways_cut(struct sdl_process *self, const struct sdl_signal *sig)
 	return sdl_state(self);
 }
 
+int da_on_allow(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	const DaAllow *allow = sig->msg;
+	const struct cm_trunk *trunk;
+
+	sdl_destination_allow(self, (struct sdl_address){ allow->ip, (uint16_t)allow->port });
+	for (uint32_t at = 0; (trunk = cm_trunk_plan_next(cm_context(self)->trunk_plan, &at));) {
+		CcRouteStep ind = CC_ROUTE_STEP__INIT;
+
+		ind.trunk = trunk->config->name;
+		if (!sdl_pid_none(trunk->sipd))
+			sdl_send(self, trunk->sipd, SIG_CcTrunkConfigInd, &ind);
+	}
+	return sdl_state(self);
+}
+
 int da_on_test_call(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	const struct da *da = sdl_data(self);

@@ -132,6 +132,7 @@ static void load_trunk(struct cm_trunk_plan *plan, const struct sdl_process *sel
 		else /* the address of a host name stays 0 */
 			sip_ipv4_parse(config->destination[i]->address, &to->ip);
 		to->port = (uint16_t)config->destination[i]->port;
+		sdl_destination_note(self, to->ip);
 	}
 	roster_add(&by_name, &plan->next.trunks,
 		   &(struct entry){ .name = trunk->config->name,

@@ -284,7 +284,7 @@ static struct destination new_destination(struct sdl_process *self, const struct
 	else
 		snprintf(to.text, sizeof(to.text), "%.50s:%u",
 			 trunk->config->destination[i]->address, to.address.port);
-	to.refusal = to.address.ip ? sdl_address_refusal(self, to.address.ip)
+	to.refusal = to.address.ip ? sdl_destination_refusal(self, to.address)
 				   : "host names are not resolved; use an IPv4 address";
 
 	if (to.refusal) {
@@ -294,7 +294,8 @@ static struct destination new_destination(struct sdl_process *self, const struct
 	return to;
 }
 
-/* A destination keeps its state unless the way in which it is pinged has changed. */
+/* A destination keeps its state unless the way in which it is pinged has changed, or the user has
+ * allowed it. */
 static void configure(struct sdl_process *self, const struct cm_trunk *trunk)
 {
 	struct sipd *d = sdl_data(self);
@@ -312,9 +313,10 @@ static void configure(struct sdl_process *self, const struct cm_trunk *trunk)
 		while (k < before.n &&
 		       strcmp(before.destination[k].text, d->destination[i].text) != 0)
 			k++;
-		if (k < before.n)
+		if (k < before.n && before.destination[k].refusal == d->destination[i].refusal)
 			d->destination[i] = before.destination[k];
-		d->reported = d->reported && k < before.n;
+		else
+			d->reported = false;
 	}
 }
 

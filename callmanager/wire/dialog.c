@@ -92,6 +92,8 @@ static void aim(struct sdl_process *self, const WireMessage *base, struct sdl_fl
 	if (d->pinned || !sip_ipv4_parse(hop->host, &next.ip) ||
 	    sdl_address_refusal(self, next.ip) || sdl_address_equal(next, flow->local))
 		return;
+	if (!sdl_may_follow(self, d->peer_ip, next))
+		return;
 	if (flow->tcp && next.ip != flow->remote.ip)
 		flow->socket = 0;
 	flow->remote = next;

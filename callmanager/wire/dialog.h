@@ -54,7 +54,8 @@ struct dialog {
 	WireMethod their_method; /* with their_cseq */
 	bool caller;
 	enum dialog_setup setup;
-	bool pinned; /* the peer's Contact cannot be trusted: keep to the address in use */
+	bool pinned;	  /* the peer's Contact cannot be trusted: keep to the address in use */
+	uint32_t peer_ip; /* where the first INVITE came from or went to */
 
 	/* The INVITE or UPDATE that is in progress, in one direction. Of our first INVITE, reference
 	 * is the offer state that it began. Our UPDATE has no offer, and leaves the state idle. */
@@ -169,7 +170,7 @@ struct dialog_sdp_out {
 };
 
 /* NULL if wire is NULL. */
-SipSdp *dialog_sdp_read(const WireSdp *wire, struct dialog_sdp_in *in);
+SipSdp *dialog_sdp_read(struct sdl_process *self, const WireSdp *wire, struct dialog_sdp_in *in);
 void dialog_sdp_note_offer(struct dialog *d, const WireSdp *offer);
 void dialog_sdp_note_address(struct dialog *d, const WireSdp *theirs);
 /* With sdp NULL, an answer that rejects the stream. */

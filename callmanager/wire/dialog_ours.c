@@ -134,6 +134,7 @@ static void keep_base(struct dialog *d, const WireMessage *m)
 	d->call_hash = dialog_hash(m->call_id);
 	d->cseq = m->cseq;
 	/* A phone behind NAT has registered a Contact that is not its address. */
+	d->peer_ip = d->link.flow.remote.ip;
 	d->pinned = sip_ipv4_parse(m->uri->host, &ip) &&
 		    (ip != d->link.flow.remote.ip ||
 		     (!d->link.flow.tcp &&

@@ -60,7 +60,7 @@ static void take_provisional(struct sdl_process *self, const WireMessage *m)
 	    (m->status == 100 && x->status))
 		return;
 	res.status = x->status = m->status;
-	res.sdp = m->status > 100 ? dialog_sdp_read(m->sdp, &sdp) : NULL;
+	res.sdp = m->status > 100 ? dialog_sdp_read(self, m->sdp, &sdp) : NULL;
 	if (res.sdp && d->offer == OFFER_SENT)
 		wire_keep(&d->early, res.sdp);
 	dialog_report(self, &res);
@@ -91,7 +91,7 @@ static void take_refreshed(struct sdl_process *self, const WireMessage *m)
 	update.call_id = d->call_id;
 	update.cseq = d->their_cseq;
 	update.has_update = update.update = true;
-	update.sdp = dialog_sdp_read(m->sdp, &sdp);
+	update.sdp = dialog_sdp_read(self, m->sdp, &sdp);
 	sdl_send(self, d->user, SIG_SipInvite, &update);
 }
 
@@ -126,7 +126,7 @@ static void take_success(struct sdl_process *self, const SipWireData *data)
 	if (!d->ours_refreshes) {
 		res.status = m->status;
 		/* Some gateways do not repeat the answer of their 183. */
-		res.sdp = m->sdp ? dialog_sdp_read(m->sdp, &sdp)
+		res.sdp = m->sdp ? dialog_sdp_read(self, m->sdp, &sdp)
 				 : wire_recall(self, &d->early, &sip_sdp__descriptor);
 		dialog_report(self, &res);
 		wire_forget(&d->early);

@@ -17,8 +17,9 @@ static const SipDirection directions[] = {
 	[WIRE_DIRECTION__WIRE_INACTIVE] = SIP_DIRECTION__SIP_INACTIVE,
 };
 
-SipSdp *dialog_sdp_read(const WireSdp *wire, struct dialog_sdp_in *in)
+SipSdp *dialog_sdp_read(struct sdl_process *self, const WireSdp *wire, struct dialog_sdp_in *in)
 {
+	const struct dialog *d = sdl_data(self);
 	SipSdp *sdp = &in->sdp;
 
 	if (!wire)
@@ -33,7 +34,10 @@ SipSdp *dialog_sdp_read(const WireSdp *wire, struct dialog_sdp_in *in)
 		in->law[sdp->n_law] =
 			wire->codec[sdp->n_law] == WIRE_CODEC__WIRE_PCMA ? A_LAW : MU_LAW;
 	sdp->has_ip = sdp->has_port = sdp->has_codec = true;
-	sdp->ip = wire->ip;
+	/* Address 0 holds the call, so that no device sends media. */
+	if (sdl_may_follow(self, d->peer_ip,
+			   (struct sdl_address){ wire->ip, (uint16_t)wire->port }))
+		sdp->ip = wire->ip;
 	sdp->port = wire->port;
 	sdp->codec = sdp->n_law ? sdp->law[0] : MU_LAW;
 	sdp->has_event_payload = wire->event_payload != 0;

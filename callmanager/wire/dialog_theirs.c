@@ -10,19 +10,25 @@ struct invite_memory {
 	char to[SIP_NUMBER_SIZE];
 };
 
-static SipInvite *translate(const struct dialog *d, const SipWireData *data,
+static const WireAddress *party_of(const WireMessage *m)
+{
+	if (m->asserted_identity)
+		return m->asserted_identity;
+	return m->remote_party ? m->remote_party : m->from;
+}
+
+static SipInvite *translate(struct sdl_process *self, const SipWireData *data,
 			    struct invite_memory *memory)
 {
+	const struct dialog *d = sdl_data(self);
 	const WireMessage *m = data->message;
-	const WireAddress *party = m->asserted_identity ? m->asserted_identity
-				   : m->remote_party	? m->remote_party
-							: m->from;
+	const WireAddress *party = party_of(m);
 	SipInvite *invite = &memory->invite;
 
 	sip_invite__init(invite);
 	invite->call_id = d->call_id;
 	invite->cseq = m->cseq;
-	invite->sdp = dialog_sdp_read(m->sdp, &memory->sdp);
+	invite->sdp = dialog_sdp_read(self, m->sdp, &memory->sdp);
 	invite->from = party->uri->user;
 	invite->from_name = party->display;
 	invite->to = sip_uri_number(m->uri, memory->to);
@@ -73,6 +79,7 @@ int dialog_on_first_request(struct sdl_process *self, const struct sdl_signal *s
 	d->their_cseq = m->cseq;
 	d->their_method = m->method;
 	d->min_se_s = m->min_se_s;
+	d->peer_ip = d->link.flow.remote.ip;
 	d->pinned = is_translated(m->top_via, &d->link.flow);
 	begin(self, data, wire_server_add(&d->link, data));
 	dialog_sdp_note_address(d, m->sdp);
@@ -81,7 +88,7 @@ int dialog_on_first_request(struct sdl_process *self, const struct sdl_signal *s
 		contact.uri.transport = WIRE_TRANSPORT__WIRE_TCP;
 	d->link.flow.remote.port = d->theirs->reply_port;
 	dialog_identify(self, data, &contact.address);
-	wire_keep(&d->wanted, translate(d, data, &memory));
+	wire_keep(&d->wanted, translate(self, data, &memory));
 	sdl_send(self, sdl_pid_unpack(data->owner), SIG_SipWireRequest, data);
 	d->state = DIALOG_SCREENING;
 	return DIALOG_SCREENING;
@@ -276,7 +283,7 @@ static void acknowledged(struct sdl_process *self, const WireSdp *answer)
 	struct dialog_sdp_in sdp;
 
 	ack.cseq = d->theirs->cseq;
-	ack.sdp = d->offer == OFFER_MADE ? dialog_sdp_read(answer, &sdp) : NULL;
+	ack.sdp = d->offer == OFFER_MADE ? dialog_sdp_read(self, answer, &sdp) : NULL;
 	wire_server_acked(self, d->theirs);
 	offer_step(self, &d->offer, OFFER_GOT_ACK);
 	d->setup = DIALOG_COMPLETE;
@@ -312,7 +319,7 @@ void dialog_take_invite(struct sdl_process *self, const SipWireData *data, struc
 		begin(self, data, x);
 		if (m->method == METHOD(INVITE))
 			dialog_reply(self, x, m, 100);
-		sdl_send(self, d->user, SIG_SipInvite, translate(d, data, &memory));
+		sdl_send(self, d->user, SIG_SipInvite, translate(self, data, &memory));
 	}
 }
 

@@ -321,7 +321,10 @@ static const char *check_start(struct sdl_process *self, const SipWireStart *sta
 		return "the SIP port is closed";
 	if (!wire_entry_fits(self, start->invite != NULL))
 		return start->invite ? "too many SIP dialogs" : "too many SIP transactions";
-	return sdl_address_refusal(self, start->flow->remote_ip);
+	/* Only the flow of a peer that has come in by itself has a socket. */
+	if (start->flow->socket)
+		return sdl_address_refusal(self, start->flow->remote_ip);
+	return sdl_destination_refusal(self, sdl_flow_of(start->flow).remote);
 }
 
 static int on_start(struct sdl_process *self, const struct sdl_signal *sig)

@@ -289,6 +289,9 @@ size_t param_set_write(const struct param_set *set, char *buf, size_t size)
 	if (set->listen.n && n < size)
 		n += (size_t)snprintf(buf + n, size - n, "listen=%s\n",
 				      public_addresses_text(&set->listen, addresses));
+	for (uint32_t i = 0; i < set->allowed.n && n < size; i++)
+		n += (size_t)snprintf(buf + n, size - n, "allow=%s\n",
+				      allow_entry_text(set->allowed.entry[i], value));
 	for (int i = 0; i < PARAM_IDS && n < size; i++) {
 		if (is_default(set, (enum param_id)i))
 			continue;
@@ -309,6 +312,8 @@ static int read_line(struct param_set *set, char *line, char *why, size_t why_si
 		*value++ = '\0';
 	if (value && !strcmp(line, "listen"))
 		return public_addresses_parse(&set->listen, value, why, why_size);
+	if (value && !strcmp(line, "allow"))
+		return allow_list_parse(&set->allowed, value, why, why_size);
 	if (value && !strcmp(line, "realistic") && !strcmp(value, "1")) {
 		param_set_realistic(set);
 		return 0;

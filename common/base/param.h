@@ -14,6 +14,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "common/base/allow_list.h"
 #include "common/base/public_address.h"
 
 enum param_service {
@@ -65,6 +66,7 @@ struct param_set {
 	bool realistic;			/* param_set_realistic was called */
 	int speed;			/* divisor of scaled timers, 1 or more */
 	struct public_addresses listen; /* --listen */
+	struct allow_list allowed;	/* --allow */
 };
 
 const struct param_def *param_def(enum param_id id);

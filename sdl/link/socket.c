@@ -215,6 +215,7 @@ void sockets_free(struct sockets *s)
 		next = h->next;
 		free(h);
 	}
+	roster_free(&s->configured);
 }
 
 /* ---- addresses ------------------------------------------------------------------------------ */
@@ -255,6 +256,42 @@ const char *sdl_address_refusal(const struct sdl_process *self, uint32_t ip)
 	return NULL;
 }
 
+static const char not_allowed[] = "blocked until you allow it";
+
+const char *sdl_destination_refusal(const struct sdl_process *self, struct sdl_address destination)
+{
+	const struct public_address to = { destination.ip, destination.port };
+	const char *reason = sdl_address_refusal(self, to.ip);
+
+	if (reason || ip_is_loopback(to.ip))
+		return reason;
+	return allow_list_covers(&self->type->program->params.allowed, to) ? NULL : not_allowed;
+}
+
+void sdl_destination_allow(struct sdl_process *self, struct sdl_address destination)
+{
+	allow_list_add(&self->type->program->params.allowed,
+		       (struct public_address){ destination.ip, destination.port });
+}
+
+static struct roster_key key_of_ip(const void *row)
+{
+	return (struct roster_key){ row, sizeof(uint32_t) };
+}
+
+static const struct roster_kind by_ip = { sizeof(uint32_t), key_of_ip };
+
+void sdl_destination_note(const struct sdl_process *self, uint32_t ip)
+{
+	struct sdl_program *p = self->type->program;
+
+	/* A peer may hand the cluster's own media addresses back to it. */
+	if (!ip_is_unicast(ip) || public_addresses_allow(&p->params.listen, ip))
+		return;
+	if (!roster_find(&by_ip, &p->sockets.configured, &ip, sizeof(ip)))
+		roster_add(&by_ip, &p->sockets.configured, &ip);
+}
+
 /* One alarm for each address, not one for each packet. It is recorded for RTP too. */
 static void raise_refused(struct sdl_program *p, struct sdl_address a, const char *reason)
 {
@@ -286,6 +323,18 @@ static const char *check_peer(struct sdl_process *self, struct sdl_address peer)
 	if (reason)
 		raise_refused(self->type->program, peer, reason);
 	return reason;
+}
+
+bool sdl_may_follow(struct sdl_process *self, uint32_t peer_ip, struct sdl_address named)
+{
+	struct sdl_program *p = self->type->program;
+
+	if (named.ip == peer_ip || allow_list_has_host(&p->params.allowed, named.ip))
+		return true;
+	if (!roster_find(&by_ip, &p->sockets.configured, &named.ip, sizeof(named.ip)))
+		return true;
+	raise_refused(p, named, "a trunk's destination, blocked until 'rehome allow' names it");
+	return false;
 }
 
 static const char *check_local(struct sdl_program *p, struct sdl_address local)

@@ -2,6 +2,7 @@
 #ifndef SDL_LINK_SOCKET_H
 #define SDL_LINK_SOCKET_H
 
+#include "common/base/roster.h"
 #include "sdl/program.h"
 
 struct sockets {
@@ -11,6 +12,7 @@ struct sockets {
 	size_t held_bytes;
 	uint32_t refused[8]; /* the latest addresses in an OutsideAddressRefused */
 	uint32_t refused_n;
+	struct roster configured; /* of uint32_t: see sdl_destination_note() */
 };
 
 /* A LinkFault for SDL_APP_OUTSIDE. */

@@ -19,10 +19,10 @@
 
 #include "sim/base/error.h"
 
-/* Runs a command without arguments ("poke", "status") in the cluster whose run directory is dir.
- * Returns its exit status. */
-typedef int sim_admin_ask(const char *dir, const char *verb, bool json, FILE *out,
-			  struct sim_error *err);
+/* Runs a command ("poke", "status") in the cluster whose run directory is dir. Its first argument
+ * may be NULL. Returns its exit status. */
+typedef int sim_admin_ask(const char *dir, const char *verb, const char *argument, bool json,
+			  FILE *out, struct sim_error *err);
 
 /* Runs `rehome admin WORDS`. Returns the exit status; *err has a message unless that is 0. */
 int sim_admin_run(const char *cluster, const char *const *words, size_t n, sim_admin_ask *ask,

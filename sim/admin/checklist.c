@@ -231,7 +231,7 @@ static int ask_cluster(void *arg, const char *verb, bool json, FILE *out, struct
 {
 	const struct work *w = arg;
 
-	return w->ask(w->dir, verb, json, out, err);
+	return w->ask(w->dir, verb, NULL, json, out, err);
 }
 
 int work_checklist(struct work *w, struct db_error *e)

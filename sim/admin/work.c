@@ -9,6 +9,9 @@
 #include <unistd.h>
 
 #include "common/base/checked.h"
+#include "common/db/db_sip.h"
+#include "common/sip/message.h"
+#include "common/base/checked.h"
 #include "common/base/shell_text.h"
 #include "common/db/db_replica.h"
 #include "sim/admin/admin.h"
@@ -204,13 +207,44 @@ static void close_database(struct work *w)
 	db_close(&w->db);
 }
 
+/* A trunk destination that the user types for a running cluster needs no `rehome allow`. One from
+ * a file does, and is not in w->object. */
+static void allow_typed(struct work *w)
+{
+	if (!w->admin.exposed || w->kind != admin_kind("siptrunk") ||
+	    w->operation->run == work_import)
+		return;
+
+	const char *typed = admin_text(&w->object, "destinations");
+	char *list = checked_strdup(typed ? typed : "");
+	char *rest = list;
+
+	for (const char *one; (one = strtok_r(rest, ", ", &rest));) {
+		char address[DB_ADDRESS_SIZE];
+		char entry[ALLOW_ENTRY_SIZE];
+		struct public_address to = { 0 };
+		struct sim_error err = { 0 };
+		struct db_destination d;
+		struct db_error unread;
+
+		if (db_parse_destination(one, address, &d, &unread) ||
+		    !sip_ipv4_parse(address, &to.ip) || ip_is_loopback(to.ip))
+			continue;
+		to.port = (uint16_t)d.port;
+		if (w->ask(w->dir, "allow", allow_entry_text(to, entry), false,
+			   w->json ? stderr : w->out, &err))
+			admin_warn(&w->admin, "%s", err.text);
+	}
+	free(list);
+}
+
 /* What runs is told; one that cannot be told looks by itself within a second. */
 static int tell(struct work *w)
 {
 	if (sim_run_dir_file_state(w->dir) == SIM_FILE_COPIED)
 		admin_warn(&w->admin, "the cluster has lost its database file and runs on a copy; "
 				      "'rehome save FILE' saves it");
-	return w->ask(w->dir, "poke", false, w->out, w->err);
+	return w->ask(w->dir, "poke", NULL, false, w->out, w->err);
 }
 
 /* Runs the operation, and finds what it does to the CallManagers of devices. */
@@ -279,6 +313,7 @@ int work_run(struct work *w, const char *const *words, size_t n)
 			work_in_use(w, &e);
 		status = complain_with_hints(w, &e);
 	} else {
+		allow_typed(w);
 		if (*w->dir && (w->admin.keys_changed || db_last_change(w->db) != before))
 			status = tell(w);
 		(w->operation->run == work_import ? work_imported : work_done)(w);

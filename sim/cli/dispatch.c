@@ -77,8 +77,14 @@ static int up_with_addresses(const struct sim_command *command, struct sim_up *u
 			     struct sim_topology *topology, struct sim_error *err)
 {
 	const char *listen = sim_command_value(command, "listen");
+	const char *allow = sim_command_value(command, "allow");
 	char why[300];
 
+	if (allow && !listen)
+		return sim_fail(err, SIM_USAGE,
+				"up: --allow requires --listen, with the address to send from");
+	if (allow && allow_list_parse(&up->allowed, allow, why, sizeof(why)))
+		return sim_fail(err, SIM_USAGE, "up: --allow: %s", why);
 	if (listen && public_addresses_parse(&up->listen, listen, why, sizeof(why)))
 		return sim_fail(err, SIM_USAGE, "up: --listen: %s", why);
 	if (sim_listen_read_relay(command, &up->relay, err) < 0)
@@ -268,11 +274,11 @@ static int in_cluster(struct sim_command *command, struct sim_error *err)
 	return status;
 }
 
-static int ask_cluster(const char *dir, const char *name, bool json, FILE *out,
-		       struct sim_error *err)
+static int ask_cluster(const char *dir, const char *name, const char *argument, bool json,
+		       FILE *out, struct sim_error *err)
 {
 	const struct sim_verb *verb = sim_verb(SIM_ON_CLUSTER, name);
-	const char *args[SIM_ARGS_MAX] = { 0 };
+	const char *args[SIM_ARGS_MAX] = { argument };
 
 	if (json)
 		args[sim_verb_option(verb, "json", strlen("json"))] = "true";

@@ -27,6 +27,7 @@ static const struct shared_row {
 	const char *names, *help, *label;
 } shared_rows[] = {
 	{ "up, down", .help = "Start a cluster, or shut it down." },
+	{ "env, allow", .help = "Print the variables for clients, or let trunks call out." },
 	{ "activate, deactivate", .help = "Turn a service of a node on or off." },
 	{ "softphone, attendant", .help = "Use a softphone or an attendant console." },
 	{ "freeze, thaw", .help = "Suspend programs." },

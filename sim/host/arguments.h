@@ -6,7 +6,7 @@
 
 #define ARGUMENTS_CONTROL_FD 3 /* the descriptor of the control channel in the program */
 #define ARGUMENTS_NUMBER_FD  4 /* and of what holds the cluster's number */
-#define ARGUMENTS_MAX	     (128 + PARAM_IDS)
+#define ARGUMENTS_MAX	     (128 + PARAM_IDS + ALLOW_LIST_MAX)
 
 /* Texts live in the list. */
 struct arguments {

@@ -324,6 +324,7 @@ void sim_host_params(const struct sim_host *host, uint8_t node, struct param_set
 		param_set_realistic(params);
 	params->speed = host->options.speed;
 	params->listen = host->options.listen;
+	params->allowed = host->options.allowed;
 	from_database = host->options.db && database_params(host, node, params);
 	for (size_t i = 0; !from_database && i < t->parameters_n; i++) {
 		char why[200];
@@ -358,6 +359,36 @@ void sim_host_state(struct sim_host *host, struct sim_program *program, enum sim
 		host->collecting->start(host);
 	if (host->collector && state == SIM_DOWN)
 		host->collecting->follow(host->collector);
+}
+
+static int tell_allowed(struct sim_host *host, struct sim_program *p, struct sim_error *err)
+{
+	const struct allow_list *allowed = &host->options.allowed;
+
+	/* One that starts later finds the list in its parameters. */
+	if (p->app != SDL_APP_CALLMANAGER || p->state == SIM_DOWN ||
+	    sim_host_start_pending(host, p))
+		return 0;
+	for (uint32_t i = 0; i < allowed->n; i++) {
+		DaAllow allow = DA_ALLOW__INIT;
+
+		allow.ip = allowed->entry[i].ip;
+		allow.port = allowed->entry[i].port;
+		if (sim_host_post(host, p, CM_DA, SIG_DaAllowInd, &allow, err) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+int sim_host_allow(struct sim_host *host, const struct allow_list *allowed, struct sim_error *err)
+{
+	int result = 0;
+
+	host->options.allowed = *allowed;
+	for (size_t i = 0; i < host->programs_n; i++)
+		if (tell_allowed(host, &host->programs[i], err) < 0)
+			result = -1;
+	return result;
 }
 
 struct sdl_address sim_host_public_address(const struct sim_host *host, uint8_t node, uint16_t port)

@@ -132,6 +132,7 @@ struct sim_host_options {
 	bool whole_log;			/* virtual time: the ring grows instead of wrapping */
 	bool all_alarms;		/* real time: alarms.log is not rotated */
 	struct public_addresses listen; /* for SIP, RTP and HTTPS */
+	struct allow_list allowed;	/* see sim/verb/allow.h */
 	/* virtual host */
 	struct mutant_set mutants;
 	uint32_t events_max;	  /* at one instant; more are a livelock; 0 = sdl/virt.h has one */
@@ -260,6 +261,8 @@ int sim_host_skew(struct sim_host *host, struct sim_program *program, int32_t pp
 
 /* ---- looks and signals --------------------------------------------------------------- */
 int64_t sim_host_now(const struct sim_host *host);
+/* Replaces options.allowed with a list that has grown, and tells the running CallManagers. */
+int sim_host_allow(struct sim_host *host, const struct allow_list *allowed, struct sim_error *err);
 /* The address of a node, such as "127.1.0.2" or the one given with --listen. A simulation uses those
  * of cluster 1. */
 #define SIM_ADDRESS_SIZE 16

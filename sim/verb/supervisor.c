@@ -1,3 +1,4 @@
+#include "sim/verb/allow.h"
 #include "sim/verb/supervisor.h"
 
 #include <errno.h>
@@ -181,6 +182,7 @@ static int begin(struct supervisor *s, struct sim_error *err)
 	if (s->up->listen.n && sim_listen_check_passwords(s->db, "up", !s->up->database, err) < 0)
 		return -1;
 	o.listen = s->up->listen;
+	o.allowed = s->up->allowed;
 	o.relay = s->up->relay;
 	o.db = s->db;
 	o.dir = s->dir.path;
@@ -424,6 +426,11 @@ static int show(const struct report *r, const struct sim_up *up, struct sim_erro
 		printf("%zu phones are not registered yet; 'rehome why PHONE' shows the reason\n",
 		       r->away);
 	sim_sip_hint(up->topology, &up->listen, (uint8_t)r->cluster, up->notes, stdout);
+	sim_blocked_print(&(struct sim_host_options){ .topology = up->topology,
+						      .listen = up->listen,
+						      .allowed = up->allowed,
+						      .dir = r->dir },
+			  stdout);
 	fflush(stdout);
 	fputs(r->port_errors, stderr);
 	fputs(r->missing_groups, stderr);

@@ -9,6 +9,7 @@
 #ifndef SIM_HARNESS_SUPERVISOR_H
 #define SIM_HARNESS_SUPERVISOR_H
 
+#include "common/base/allow_list.h"
 #include "common/base/public_address.h"
 #include "sim/host/relay.h"
 #include "sim/topology/topology.h"
@@ -24,6 +25,7 @@ struct sim_up {
 	 * unique name. */
 	const char *owner;
 	struct public_addresses listen;
+	struct allow_list allowed;
 	struct sim_relay_options relay;
 	const char *notes; /* printed when the cluster is ready; may be NULL */
 	const char *rerun; /* a file for sim_rerun_load(), or NULL */

@@ -225,6 +225,7 @@ int sim_do_database(struct sim_call *call);
 int sim_do_directory(struct sim_call *call);
 int sim_do_skew(struct sim_call *call);
 int sim_do_unplug(struct sim_call *call);   /* verb_unplug.c; also plug */
+int sim_do_allow(struct sim_call *call);    /* allow.c */
 int sim_do_overload(struct sim_call *call); /* verb_overload.c */
 int sim_do_relieve(struct sim_call *call);
 /* All pairs of the targets that the first two arguments name, the other way round too unless one_way;

@@ -1,10 +1,11 @@
-/* Trunk destinations, --listen addresses and digest nonces: an accepted address reads back the same
+/* Trunk destinations, --listen and --allow addresses, and digest nonces: an accepted address reads back the same
  * after printing, and a nonce that was not issued is refused. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "callmanager/registrar/nonce.h"
+#include "common/base/allow_list.h"
 #include "common/base/public_address.h"
 #include "common/db/db_sip.h"
 #include "tests/fuzz/input.h"
@@ -39,6 +40,23 @@ static void check_listen(const char *text)
 			abort();
 }
 
+static void check_allow(const char *text)
+{
+	struct allow_list first = { 0 }, second = { 0 };
+	char why[200], printed[ALLOW_ENTRY_SIZE];
+
+	if (allow_list_parse(&first, text, why, sizeof(why)) && first.n)
+		abort();
+	for (uint32_t i = 0; i < first.n; i++) {
+		allow_entry_text(first.entry[i], printed);
+		if (allow_list_parse(&second, printed, why, sizeof(why)) || second.n != i + 1)
+			abort();
+		if (!allow_list_covers(&second, first.entry[i]) ||
+		    !ip_is_unicast(first.entry[i].ip))
+			abort();
+	}
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	const struct cm_nonces nonces = { .key = { 1, 2 } };
@@ -48,6 +66,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		abort();
 	check_destination(text);
 	check_listen(text);
+	check_allow(text);
 	if (cm_nonce_check(&nonces, 1, 0, text))
 		abort();
 	free(text);

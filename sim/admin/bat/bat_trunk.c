@@ -63,7 +63,7 @@ static int find_destination(struct bat *bat, struct bat_member *m, struct db_err
 	else if (strncmp(address, "127.", strlen("127.")) != 0)
 		bat_warn(bat,
 			 "these trunks lead to real addresses, to which Rehome sends nothing "
-			 "unless you start it with --listen",
+			 "until you allow each",
 			 trunk);
 	m->name = taken ? NULL : text;
 	if (taken || srv)

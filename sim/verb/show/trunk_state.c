@@ -11,6 +11,7 @@
 #include "sim/host/fault/wan.h"
 #include "sim/host/fault/wiring.h"
 #include "sim/state/explain.h"
+#include "sim/verb/allow.h"
 
 #define CELL_SIZE 400
 
@@ -410,6 +411,7 @@ void sim_trunks_print(const struct cluster_state *view, FILE *out)
 		}
 		fputc('\n', out);
 		sim_table_print(&table, out);
+		sim_blocked_print(sim_host_options(view->host), out);
 	}
 	if (t->gateways_n) {
 		table = sim_table_new();

@@ -349,6 +349,19 @@ static const CallNote *entry_of(const struct call *c, const struct call_step *st
 	return NULL;
 }
 
+static void fix_trunk(const struct advice *v, const struct call_step *step)
+{
+	const CallNote *n = step->note;
+
+	if (sim_why_blocked(v->w, n->device))
+		return;
+	if (step == v->call->steps || step->prev->note->kind != n->kind)
+		sim_why_say(
+			v->w,
+			"The far end of the trunk was down or unreachable; see 'rehome why %s'.",
+			SHELL_WORD(n->device));
+}
+
 static void fix_step(const struct advice *v, const struct call_step *step)
 {
 	static const char *const options[] = { "--not-available", "--busy", "--no-answer" };
@@ -395,11 +408,8 @@ static void fix_step(const struct advice *v, const struct call_step *step)
 			    "The call came in through %s, so that is the number after its "
 			    "significant_digits and prefix.",
 			    v->caller);
-	else if (n->kind == NOTED(TRUNK_DOWN) &&
-		 (step == c->steps || step->prev->note->kind != n->kind))
-		sim_why_say(
-			w, "The far end of the trunk was down or unreachable; see 'rehome why %s'.",
-			SHELL_WORD(n->device));
+	else if (n->kind == NOTED(TRUNK_DOWN))
+		fix_trunk(v, step);
 	else if (n->kind == NOTED(NO_DEVICE))
 		sim_why_say(w, "To put it on a device, see 'rehome admin add line --help'.");
 }

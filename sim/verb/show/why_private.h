@@ -68,6 +68,10 @@ void sim_why_checked_call(struct sim_why *w, const struct sim_checked *checked);
  * calling device, or NULL. */
 void sim_why_advise(struct sim_why *w, const struct call *c, const char *caller);
 
+/* ---- why_trunk.c ---- */
+/* Says how to allow each blocked destination of the trunk, and returns their number. */
+size_t sim_why_blocked(struct sim_why *w, const char *trunk);
+
 /* ---- why_json.c ---- */
 json_t *sim_why_story_json(const struct call_names *names, const struct call *c);
 

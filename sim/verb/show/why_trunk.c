@@ -8,6 +8,7 @@
 #include "common/db/db_message.h"
 #include "sim/base/json_text.h"
 #include "sim/topology/trunk_place.h"
+#include "sim/verb/allow.h"
 #include "sim/verb/show/outside_state.h"
 #include "sim/verb/show/trunk_state.h"
 
@@ -78,6 +79,17 @@ static void show_calls(struct sim_why *w, const json_t *calls, bool channels)
 	sim_why_show(w, channels ? "channels" : "calls", &table, "tttt");
 }
 
+static void say_blocked(void *w, const struct sim_blocked *blocked)
+{
+	sim_why_say(w, "The destination %s is blocked. To allow it, run:\n  %s", blocked->address,
+		    blocked->command);
+}
+
+size_t sim_why_blocked(struct sim_why *w, const char *trunk)
+{
+	return sim_blocked_each(sim_host_options(w->call->host), trunk, say_blocked, w);
+}
+
 static void explain_trunk(struct sim_why *w, const struct cluster_state *view,
 			  const struct db_trunk *trunk, const struct cluster_state *ports)
 {
@@ -97,7 +109,7 @@ static void explain_trunk(struct sim_why *w, const struct cluster_state *view,
 	sim_why_sip_ports(w, ports, true);
 	state_explain_trunk(&x, trunk->name, sim_trunk_nodes(topology_of(w), trunk));
 	sim_why_say_all(w, &x);
-	if (trunk->ping.enabled)
+	if (!sim_why_blocked(w, trunk->name) && trunk->ping.enabled)
 		sim_why_say(
 			w, "A destination that is down returns to service when it answers a ping.");
 	sim_table_row(table, "NODE\tDESTINATION\tSTATE\tSINCE\tREASON");
