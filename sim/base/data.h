@@ -16,6 +16,7 @@
 #define SIM_DATA_DATA_H
 
 #include <stdbool.h>
+#include <stdint.h>
 #include <lua.h>
 
 #include "sim/base/error.h"
@@ -28,6 +29,8 @@ void *sim_memory_alloc(struct sim_memory *memory, size_t size); /* zeroed */
 const char *sim_memory_text(struct sim_memory *memory, const char *text);
 
 /* ---- file.c -------------------------------------------------------------------------- */
+#define SIM_DATA_BYTES_MAX (16 << 20) /* of a file */
+
 struct data_mistake {
 	const char *text;
 	const char *word; /* that it is about, or NULL */
@@ -50,8 +53,11 @@ struct sim_data {
 	size_t mistakes; /* collected so far */
 	bool library;	 /* the file may use the pure functions of Lua's library */
 	lua_State *L;
-	size_t used;
-	double steps; /* that the library has taken */
+	size_t used;	       /* bytes of Lua and of the checks in data_check.h */
+	double steps;	       /* that the library has taken */
+	uint64_t instructions; /* that the file has executed */
+	uint64_t allocated;    /* bytes in all, including those that were freed */
+	int64_t began_s;       /* the thread's CPU time when the file started */
 };
 
 /* 0, or -1 with the sentence. Without d->collect, read is left at the first error. */
@@ -82,7 +88,9 @@ const char **data_texts(struct sim_data *d, const char *what, const char *key, s
 const char **data_names(struct sim_data *d, const char *key, size_t *n);
 
 /* ---- print.c ------------------------------------------------------------------------- */
-/* A table of data as a text that sim_data_read reads; free(). NULL: there is something else in it. */
+/* A table of data as a text that sim_data_read reads; free(). NULL: there is something else in it than
+ * SIM_DATA_PRINTABLE. */
+#define SIM_DATA_PRINTABLE "strings, numbers, booleans and tables, up to 16 MiB in all"
 char *sim_data_print(lua_State *L, int table);
 
 #endif

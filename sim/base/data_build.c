@@ -2,6 +2,7 @@
 #include "sim/base/data_finding.h"
 
 #include <lauxlib.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "common/base/checked.h"
@@ -226,6 +227,14 @@ struct data_check *data_check_begin(struct sim_data *d, const char *code, const 
 	*c = (struct data_check){ .d = d, .code = code };
 	*(struct data_check **)lua_getextraspace(L) = c;
 	data_scan(&c->scan, code);
+	if (c->scan.too_large) {
+		sim_fail(d->err, SIM_USAGE,
+			 "%s:1: the file exceeds the limit of %d written fields; make it smaller",
+			 d->name, DATA_SCAN_MAX);
+		free(c);
+		return NULL;
+	}
+	d->used += (size_t)c->scan.items_n * (sizeof(*c->scan.items) + sizeof(*c->findings));
 	c->findings = checked_calloc((size_t)c->scan.items_n + 1, sizeof(*c->findings));
 	for (size_t i = 0; i < sizeof(tables) / sizeof(tables[0]); i++) {
 		lua_newtable(L);

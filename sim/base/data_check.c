@@ -33,6 +33,7 @@ bool data_find(struct data_check *c, int item, enum level level, const char *for
 	vsnprintf(text, sizeof(text), format, ap);
 	va_end(ap);
 	*f = (struct finding){ .level = level, .text = checked_strdup(text) };
+	c->d->used += strlen(text);
 	return true;
 }
 

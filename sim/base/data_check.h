@@ -30,7 +30,7 @@ const char *data_take_spelling(lua_State *L, const char *key, size_t *n);
 /* ---- for sim_data_read --------------------------------------------------------------- */
 struct data_check;
 /* Borrows the code, which is valid Lua. Pushes its environment, and the argument for *rewritten. That
- * is the code to run instead, or NULL. */
+ * is the code to run instead, or NULL. Returns NULL with d->err if the code has too many fields. */
 struct data_check *data_check_begin(struct sim_data *d, const char *code, const char **rewritten);
 /* Takes the result of the reading, reports the findings, and returns the final result. */
 int data_check_end(struct data_check **check, int result);

@@ -40,6 +40,8 @@ static void add_edit(struct scanner *s, const char *at, size_t n, const char *be
 {
 	struct edit *e;
 
+	if (s->edits_n > DATA_SCAN_MAX)
+		return;
 	s->edits = sim_grow(s->edits, s->edits_n, sizeof(*e));
 	e = &s->edits[s->edits_n++];
 	*e = (struct edit){ at, n, "" };
@@ -49,11 +51,17 @@ static void add_edit(struct scanner *s, const char *at, size_t n, const char *be
 		snprintf(e->with, sizeof(e->with), "%s", before);
 }
 
+static bool is_full(const struct scanner *s)
+{
+	return s->out->items_n > DATA_SCAN_MAX || s->edits_n > DATA_SCAN_MAX;
+}
+
+/* A full scanner sees the end of the text. */
 static void step(struct scanner *s)
 {
 	s->before = s->now;
 	s->now = s->next;
-	s->next = sim_lua_token(s->now.at + s->now.n);
+	s->next = sim_lua_token(is_full(s) ? "" : s->now.at + s->now.n);
 }
 
 static bool has_leading_zero(const struct sim_lua_token *t)
@@ -127,6 +135,8 @@ static struct data_item scan_field(struct scanner *s)
 	words = s->words;
 	while (!at_close(s) && !sim_lua_token_in(&s->now, ", ;"))
 		scan_element(s);
+	if (is_full(s))
+		return f;
 	f.value.n = (size_t)(s->before.at + s->before.n - f.value.at);
 	if (f.value.kind == SIM_LUA_NAME && f.value.n == first_n)
 		f.form = sim_lua_token_in(&f.value, "true false nil") ? DATA_PLAIN : DATA_NAME;
@@ -215,7 +225,7 @@ static void scan_table(struct scanner *s)
 		if (!at_close(s))
 			step(s);
 	}
-	if (needs_check(s, first))
+	if (!is_full(s) && needs_check(s, first))
 		rewrite_table(s, first, open, s->now.at);
 	step(s);
 }
@@ -250,8 +260,12 @@ void data_scan(struct data_scan *scan, const char *text)
 	*scan = (struct data_scan){ 0 };
 	for (step(&s); s.now.kind != SIM_LUA_END;)
 		scan_element(&s);
-	if (s.edits_n)
+	if (is_full(&s)) {
+		free(scan->items);
+		*scan = (struct data_scan){ .too_large = true };
+	} else if (s.edits_n) {
 		apply_edits(&s, text);
+	}
 	free(s.edits);
 	free(s.keys);
 }

@@ -14,6 +14,8 @@
 
 #include "sim/base/lua_token.h"
 
+#define DATA_SCAN_MAX 2000000 /* items, and changes of the text */
+
 #define DATA_VALUE_SLOT(i) (-2 * (i)-1)
 #define DATA_KEY_SLOT(i)   (-2 * (i)-2)
 
@@ -42,6 +44,7 @@ struct data_item {
 struct data_scan {
 	struct data_item *items;
 	int items_n;
+	bool too_large; /* the scan has stopped at DATA_SCAN_MAX, and has no items */
 	bool has_notes; /* a field is only a name, or an unusual number */
 	char *code;	/* the rewritten text; NULL if no constructor needs a check */
 };

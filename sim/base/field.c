@@ -12,6 +12,7 @@
 #include "sim/base/nearest.h"
 
 #define FIELDS_LISTED 8
+#define UNKNOWN_MAX   200 /* fields that are reported for one table; each needs a search for a hint */
 
 /* The first place that is not in a comment, if there is one. */
 static const char *place_of(const char *source, const char *text)
@@ -162,6 +163,10 @@ void data_only(struct sim_data *d, const char *what, const char *const *keys, in
 				what, value ? "'" : "an entry", value ? value : "",
 				value ? "'" : "");
 			lua_pop(d->L, 1);
+		}
+		if (d->mistakes - before == UNKNOWN_MAX) {
+			lua_pop(d->L, 1);
+			return;
 		}
 	}
 	if (positions < 0 && !*keys && d->mistakes == before)

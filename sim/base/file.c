@@ -5,18 +5,23 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "sim/base/blank.h"
 #include "sim/base/data.h"
 #include "sim/base/data_check.h"
+#include "sim/base/data_size.h"
 #include "sim/base/input.h"
 #include "sim/base/lua_library.h"
 #include "sim/base/lua_token.h"
 
-#define INSTRUCTIONS_MAX 20000000
-#define MEMORY_MAX	 (512u << 20)
-#define LARGE_FILE	 (1u << 20)
-#define FILE_MAX_BYTES	 (16u << 20)
+#define INSTRUCTIONS_MAX  20000000
+#define MEMORY_MAX	  (384u << 20)
+#define LARGE_FILE	  (1u << 20)
+#define INSTRUCTIONS_HOOK 500
+#define ALLOCATED_MAX	  (2ull << 30)
+#define BLOCK_OVERHEAD	  16 /* of malloc */
+#define CPU_MAX_S	  8 /* for instructions that are slow, such as comparisons of long strings */
 
 #define CHUNK "data" /* what Lua calls the file in its errors, which have no room for a path */
 
@@ -28,22 +33,42 @@ static void too_long(lua_State *L, lua_Debug *ar)
 	lua_error(L);
 }
 
+static int64_t cpu_s(void)
+{
+	struct timespec now = { 0 };
+
+	clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
+	return now.tv_sec;
+}
+
+static void count(lua_State *L, lua_Debug *ar)
+{
+	struct sim_data *d;
+
+	lua_getallocf(L, (void **)&d);
+	d->instructions += INSTRUCTIONS_HOOK;
+	if (d->instructions >= INSTRUCTIONS_MAX || cpu_s() - d->began_s > CPU_MAX_S)
+		too_long(L, ar);
+}
+
 static void *allocate(void *arg, void *ptr, size_t old, size_t size)
 {
 	struct sim_data *d = arg;
+	const size_t cost = size + BLOCK_OVERHEAD;
 	void *p;
 
-	old = ptr ? old : 0;
+	old = ptr ? old + BLOCK_OVERHEAD : 0;
 	if (size == 0) {
 		d->used -= old;
 		free(ptr);
 		return NULL;
 	}
-	if (size > old && d->used + (size - old) > MEMORY_MAX)
+	d->allocated += size;
+	if (cost > old && (d->used + (cost - old) > MEMORY_MAX || d->allocated > ALLOCATED_MAX))
 		return NULL;
 	p = realloc(ptr, size);
 	if (p)
-		d->used = d->used - old + size;
+		d->used = d->used - old + cost;
 	return p;
 }
 
@@ -108,6 +133,7 @@ static int read_table(lua_State *L)
 	if (!lua_istable(L, 2))
 		data_stop(r->d, NULL, "the file has to return a table, not a %s",
 			  luaL_typename(L, 2));
+	data_check_size(r->d);
 	r->read(r->d, r->arg);
 	return 0;
 }
@@ -117,6 +143,12 @@ static int failed(const struct sim_data *d)
 	const char *text = lua_isstring(d->L, -1) ? lua_tostring(d->L, -1) : "the file fails";
 	bool placed = !strncmp(text, CHUNK ":", strlen(CHUNK ":"));
 
+	if (!strcmp(text, "not enough memory"))
+		return sim_fail(
+			d->err, SIM_USAGE,
+			"%s:1: not enough memory: the limit is %u MiB at once and %llu GiB in "
+			"total; make its tables and strings smaller",
+			d->name, MEMORY_MAX >> 20, ALLOCATED_MAX >> 30);
 	return sim_fail(d->err, SIM_USAGE, "%s%s%s", d->name,
 			placed ? "" : ":1: ", placed ? text + strlen(CHUNK) : text);
 }
@@ -149,7 +181,8 @@ static int run(struct reading *r, const char *code, const char *rewritten)
 	lua_pushvalue(d->L, 2);
 	lua_setupvalue(d->L, 1, 1);
 	lua_remove(d->L, 2);
-	lua_sethook(d->L, too_long, LUA_MASKCOUNT, INSTRUCTIONS_MAX);
+	d->began_s = cpu_s();
+	lua_sethook(d->L, count, LUA_MASKCOUNT, INSTRUCTIONS_HOOK);
 	if (lua_pcall(d->L, rewritten != NULL, LUA_MULTRET, 0) != LUA_OK) {
 		failed(d);
 		data_explain(d, code, true);
@@ -194,7 +227,7 @@ int sim_data_read(struct sim_data *d, void (*read)(struct sim_data *d, void *arg
 		const char *rewritten;
 		struct data_check *check = data_check_begin(d, code, &rewritten);
 
-		result = data_check_end(&check, run(&reading, code, rewritten));
+		result = check ? data_check_end(&check, run(&reading, code, rewritten)) : -1;
 	} else {
 		result = failed(d);
 		data_explain(d, code, false);
@@ -208,7 +241,7 @@ int sim_data_read(struct sim_data *d, void (*read)(struct sim_data *d, void *arg
 char *sim_data_file(const char *path, const char *what, struct sim_error *err)
 {
 	size_t n;
-	char *text = sim_input_file(path, FILE_MAX_BYTES, &n);
+	char *text = sim_input_file(path, SIM_DATA_BYTES_MAX, &n);
 
 	if (!text)
 		sim_fail(err, SIM_USAGE, "%s: the %s cannot be read: %s", path, what,

@@ -39,7 +39,7 @@ static bool names_of(lua_State *L, const char *names[NAMES_MAX], size_t *n)
 	for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) {
 		if (lua_type(L, -2) != LUA_TSTRING)
 			places++;
-		else if (*n < NAMES_MAX)
+		else if (*n < NAMES_MAX && strlen(lua_tostring(L, -2)) == lua_rawlen(L, -2))
 			names[(*n)++] = lua_tostring(L, -2);
 		else
 			data = false;
@@ -87,9 +87,14 @@ static bool print(lua_State *L, FILE *out, int depth)
 	size_t n;
 	const char *text;
 
+	/* A table can have the same table many times, so its size does not bound the text. */
+	if (ftell(out) > SIM_DATA_BYTES_MAX)
+		return false;
 	switch (lua_type(L, -1)) {
 	case LUA_TSTRING:
 		text = lua_tolstring(L, -1, &n);
+		if (n > SIM_DATA_BYTES_MAX)
+			return false;
 		print_text(out, text, n);
 		return true;
 	case LUA_TNUMBER:
@@ -122,7 +127,7 @@ char *sim_data_print(lua_State *L, int table)
 	data = print(L, out, 0);
 	fclose(out);
 	lua_pop(L, 1);
-	if (!data) {
+	if (!data || size > SIM_DATA_BYTES_MAX) {
 		free(text);
 		text = NULL;
 	}

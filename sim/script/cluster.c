@@ -123,8 +123,7 @@ static void read_sites(lua_State *L, struct engine *e)
 	text = sim_data_print(L, lua_gettop(L));
 	lua_pop(L, 1);
 	if (!text)
-		engine_blame(L, "sites",
-			     "sites may contain only strings, numbers, booleans and tables");
+		engine_blame(L, "sites", "sites may contain only " SIM_DATA_PRINTABLE);
 	result = sim_topology_parse_sites(e->topology, text, &e->err);
 	free(text);
 	if (result < 0)

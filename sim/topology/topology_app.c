@@ -9,6 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define APPS_MAX 1000
+
 /* A name, a path or a text; or the table itself, written down. */
 static const char *read_config(struct loader *l, const char *what)
 {
@@ -22,9 +24,7 @@ static const char *read_config(struct loader *l, const char *what)
 	}
 	text = sim_data_print(l->d.L, -1);
 	if (!text)
-		data_stop(&l->d, "config",
-			  "%s: config can contain only strings, numbers, booleans and tables",
-			  what);
+		data_stop(&l->d, "config", "%s: config can contain only " SIM_DATA_PRINTABLE, what);
 	config = sim_topology_text(l->t, text);
 	free(text);
 	lua_pop(l->d.L, 1);
@@ -48,12 +48,31 @@ static void read_managers(struct loader *l, const char *what, struct sim_applica
 				     sim_nearest_node(&near, l->t, a->ctimanagers[i]));
 }
 
+/* Many applications can name the same file, and the database stores a copy for each. */
+static void check_config(struct loader *l, const char *what, const struct sim_application *a)
+{
+	struct sim_app_setup setup = { 0 };
+	struct sim_app_spec spec;
+	struct sim_error err;
+	bool valid;
+
+	sim_app_spec_of(a, &spec);
+	valid = sim_app_spec_check_options(&spec, &err) == 0 &&
+		sim_app_spec_read(&spec, &setup, &err) == 0;
+	l->config_bytes += setup.config ? strlen(setup.config) : 0;
+	free(setup.config);
+	sim_memory_free(&setup.memory);
+	if (l->config_bytes > SIM_DATA_BYTES_MAX)
+		topology_exceeds(l, "config", SIM_DATA_BYTES_MAX,
+				 "bytes in the configurations of all applications");
+	if (!valid)
+		data_stop(&l->d, NULL, "%s: %.600s", what, err.text);
+}
+
 static void read_app(struct loader *l, size_t i, void *apps)
 {
 	struct sim_application *a = (struct sim_application *)apps + i;
 	struct sim_nearest near;
-	struct sim_app_spec spec;
-	struct sim_error err;
 	const struct sim_user *user;
 	char what[200];
 
@@ -74,15 +93,15 @@ static void read_app(struct loader *l, size_t i, void *apps)
 		data_stop(&l->d, a->user, "%s: there is no user %s%s", what, a->user,
 			  sim_nearest_user(&near, l->t, a->user));
 	a->config = read_config(l, what);
-	sim_app_spec_of(a, &spec);
-	if (sim_app_spec_check(&spec, &err) < 0)
-		data_stop(&l->d, NULL, "%s: %.600s", what, err.text);
+	check_config(l, what, a);
 }
 
 void topology_read_apps(struct loader *l)
 {
 	const char **names = data_names(&l->d, "apps", &l->t->apps_n);
 
+	if (l->t->apps_n > APPS_MAX)
+		topology_exceeds(l, "apps", APPS_MAX, "applications");
 	l->t->apps = sim_topology_alloc(l->t, (l->t->apps_n + 1) * sizeof(*l->t->apps));
 	topology_each_entry(l, "apps", names, l->t->apps_n, read_app, l->t->apps);
 	lua_pop(l->d.L, 1);

@@ -16,6 +16,7 @@
 #include "sim/topology/topology_sip.h"
 
 #define THIRD_PARTY_ADVANCED 374 /* typemodel */
+#define ALL_LINES_MAX	     500000
 
 static int read_auto_answer(struct loader *l, const char *what)
 {
@@ -94,13 +95,13 @@ static void read_lines(struct loader *l, const char *what, struct sim_device *d)
 	lua_pop(l->d.L, 1);
 }
 
-static struct sim_device *add_device(struct loader *l)
+static struct sim_device *add_device(struct loader *l, size_t lines_n)
 {
-	if (l->t->devices_n == SIM_TOPOLOGY_DEVICES) {
-		data_mistake(&l->d, "count", "more than %d devices", SIM_TOPOLOGY_DEVICES);
-		l->mistakes.stopped = true;
-		data_stop(&l->d, NULL, "too many devices");
-	}
+	if (l->t->devices_n == SIM_TOPOLOGY_DEVICES)
+		topology_exceeds(l, "count", SIM_TOPOLOGY_DEVICES, "devices");
+	l->lines_n += lines_n;
+	if (l->lines_n > ALL_LINES_MAX)
+		topology_exceeds(l, "count", ALL_LINES_MAX, "lines on all devices");
 	if (l->t->devices_n == l->devices_size) {
 		l->devices_size = l->devices_size ? l->devices_size * 2 : 32;
 		l->t->devices =
@@ -122,7 +123,7 @@ static const char *counted(struct loader *l, const char *text, int by)
 static void repeat(struct loader *l, size_t first, int count)
 {
 	for (int i = 1; i < count; i++) {
-		struct sim_device *copy = add_device(l);
+		struct sim_device *copy = add_device(l, l->t->devices[first].lines_n);
 		struct sim_line *lines = NULL;
 
 		*copy = l->t->devices[first];
@@ -247,7 +248,7 @@ static void read_device(struct loader *l, size_t i, void *kind)
 			  "%s: a digest_hash is for one user, so it cannot be combined with count",
 			  d.name);
 	read_lines(l, d.name, &d);
-	*add_device(l) = d;
+	*add_device(l, d.lines_n) = d;
 	repeat(l, first, count);
 }
 

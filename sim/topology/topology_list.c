@@ -112,6 +112,13 @@ void topology_each_entry(struct loader *l, const char *section, const char **nam
 		data_stop(&l->d, NULL, "too many mistakes");
 }
 
+void topology_exceeds(struct loader *l, const char *word, size_t max, const char *what)
+{
+	data_mistake(&l->d, word, "more than %zu %s, which is the limit of a topology", max, what);
+	l->mistakes.stopped = true;
+	data_stop(&l->d, NULL, "too many %s", what);
+}
+
 size_t topology_push_list(struct loader *l, const char *key)
 {
 	topology_enter(&l->mistakes, key, NULL, 0);

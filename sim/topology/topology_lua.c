@@ -13,7 +13,8 @@
 #include "sim/topology/topology_sip.h"
 #include "sim/topology/topology_unused.h"
 
-#define TRIED_MAX 5000 /* devices, users and sites; storing more would delay the report */
+#define SPACE_PARTITIONS_MAX 1000 /* storing them takes quadratic time */
+#define TRIED_MAX	     5000 /* devices, users and sites; storing more would delay the report */
 
 static void read_node(struct loader *l, size_t i, void *nodes)
 {
@@ -171,6 +172,9 @@ static void read_space(struct loader *l, size_t i, void *spaces)
 	struct sim_space *s = (struct sim_space *)spaces + i;
 
 	s->partitions = data_texts(&l->d, "search_spaces", s->name, &s->partitions_n);
+	if (s->partitions_n > SPACE_PARTITIONS_MAX)
+		data_stop(&l->d, NULL, "search space %s has %zu partitions; the limit is %d",
+			  s->name, s->partitions_n, SPACE_PARTITIONS_MAX);
 }
 
 static void read_dial_rules(struct loader *l, size_t i, void *sets)

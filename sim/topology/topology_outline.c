@@ -5,7 +5,8 @@
 #include "sim/base/blank.h"
 #include "sim/base/grow.h"
 
-#define DEPTH_MAX 2 /* the sections, and their entries */
+#define ITEMS_MAX 1000000 /* the lines of later entries are found by their names */
+#define DEPTH_MAX 2	  /* the sections, and their entries */
 
 struct scanner {
 	struct outline *o;
@@ -58,7 +59,7 @@ static void scan_table(struct scanner *s, struct sim_lua_token section, int dept
 		}
 		item.end = s->now.at;
 		item.last = s->line_before;
-		if (depth <= DEPTH_MAX) {
+		if (depth <= DEPTH_MAX && s->o->n < ITEMS_MAX) {
 			s->o->items = sim_grow(s->o->items, s->o->n, sizeof(item));
 			s->o->items[s->o->n++] = item;
 		}

@@ -10,6 +10,8 @@ struct loader {
 	struct sim_data d; /* first, so that d->collect finds the loader */
 	struct sim_topology *t;
 	size_t devices_size;
+	size_t lines_n;	     /* of all devices so far */
+	size_t config_bytes; /* of all applications so far */
 	struct topology_mistakes mistakes;
 	bool checking_fields; /* a mistake is an unknown field */
 	bool faulty_section;  /* a mistake is outside all entries */
@@ -25,6 +27,9 @@ struct loader {
  * is also on top for `read`. A data_stop() ends only that entry. `names` is NULL for a list. */
 void topology_each_entry(struct loader *l, const char *section, const char **names, size_t n,
 			 void (*read)(struct loader *l, size_t i, void *arg), void *arg);
+/* Reports that the topology has more than `max` of something, and stops reading it. */
+[[noreturn]] void topology_exceeds(struct loader *l, const char *word, size_t max,
+				   const char *what);
 /* Pushes field `key`, and returns the length of that list. */
 size_t topology_push_list(struct loader *l, const char *key);
 
