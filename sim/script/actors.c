@@ -5,6 +5,7 @@
 
 #include "sim/script/warnings/account.h"
 #include "sim/script/fiber.h"
+#include "sim/script/sandbox.h"
 #include "sim/script/search.h"
 #include "sim/script/wanted.h"
 
@@ -132,6 +133,7 @@ static int going_stop(lua_State *L)
 	if (g->fiber)
 		fiber_stop(L, g->fiber);
 	engine_of(L)->stopping = false;
+	sandbox_rethrow(L);
 	return 0;
 }
 
@@ -366,11 +368,24 @@ static int down_done(lua_State *L, int status, lua_KContext ctx)
 	return 0;
 }
 
+/* The option `by` of the table or nil at 2. */
+static const char *read_way(lua_State *L)
+{
+	static const char *const known[] = { "by", NULL };
+	const char *way = NULL;
+
+	if (lua_istable(L, 2)) {
+		engine_check_options(L, 2, known);
+		way = engine_option_text(L, 2, "by");
+	}
+	return way ? way : "kill";
+}
+
 /* with_down("ccm1", function() ... end); with_down("ccm1", { by = "term" }, function() ... end) */
 static int do_with_down(lua_State *L)
 {
 	struct engine *e = engine_of(L);
-	const char *way = "kill";
+	const char *way;
 	const struct sim_fault_def *fault;
 	struct down *d;
 
@@ -383,9 +398,7 @@ static int do_with_down(lua_State *L)
 		engine_raise(L, SIM_USAGE,
 			     "with_down: write with_down(\"ccm1\", function() ... end)");
 	need_cluster(L, "with_down");
-	if (lua_istable(L, 2) && lua_getfield(L, 2, "by") == LUA_TSTRING)
-		way = lua_tostring(L, -1);
-	lua_settop(L, 3);
+	way = read_way(L);
 	fault = sim_fault_def(sim_fault_of_command(way));
 	if (!(fault->properties & FAULT_STOPS) || !fault->end ||
 	    !(sim_verb(SIM_ON_CLUSTER, way)->where & SIM_FAULT))

@@ -32,6 +32,7 @@ struct engine_view {
 	bool acted;	     /* since time last passed */
 	bool expecting;	     /* it waits for something that must happen */
 	bool watching;	     /* it waits in never or always */
+	bool raised;	     /* its condition has raised an error, which the wait will pass on */
 	size_t judged;	     /* its latest check, in run->judged */
 	bool finishing;	     /* this turn of a handler keeps the scenario from ending */
 	unsigned block;	     /* the running expect_refused call; 0 = none */
@@ -121,6 +122,7 @@ struct engine {
 	/* An error that no pcall may swallow. */
 	bool administered; /* what there is has been changed */
 	bool fatal;
+	bool halted;	    /* by the count hook; Lua calls no further hook in that thread */
 	bool guessed;	    /* in a check: what never ran has been looked at */
 	bool concurrent;    /* in a check: a function that would run concurrently was called */
 	bool queried;	    /* in a check: a branch may have depended on a guess */
@@ -168,6 +170,9 @@ struct engine_line *source_lines(const char *text, size_t n, int *lines_n);
 struct engine_line *engine_line_at(const struct engine *e, int line);
 /* Trims the string at i and turns its no-break spaces into spaces. Returns "" for other types. */
 const char *engine_plain_text(lua_State *L, int i);
+/* The string or number at i as a string that stays valid until the run ends. A plain lua_tostring() does
+ * so only while the value is on the stack, because the scenario can change or compute any table's fields. */
+const char *engine_keep_text(lua_State *L, int i);
 /* Pushes the number at i as a string; 30.0 becomes "30". */
 const char *engine_push_number(lua_State *L, int i);
 

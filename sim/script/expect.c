@@ -10,6 +10,7 @@
 #include "sim/script/group.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"
+#include "sim/script/sandbox.h"
 #include "sim/script/search.h"
 #include "sim/script/wanted.h"
 #include "sim/verb/expectation.h"
@@ -386,6 +387,7 @@ static bool holds(void *arg)
 	c->engine->looking = true;
 	c->raised = lua_pcall(c->L, 0, 1, 0) != LUA_OK;
 	c->engine->looking = false;
+	c->engine->view.raised = c->raised;
 	c->may_change = c->may_change || c->engine->queries != queries || fibers_run(c->engine);
 	/* Lua treats 0 as true, but a condition such as seen(...) means "at least once". */
 	value = lua_type(c->L, -1) == LUA_TNUMBER ? lua_tonumber(c->L, -1) != 0
@@ -415,6 +417,7 @@ static int condition_done(lua_State *L, int status, lua_KContext ctx)
 	if (later)
 		return engine_wait_again(L, holds, c, later, condition_done);
 	if (c->raised) {
+		e->view.raised = e->view.expecting = e->view.watching = false;
 		lua_xmove(c->L, L, 1);
 		lua_error(L);
 	}
@@ -487,7 +490,7 @@ static int condition(lua_State *L, bool always)
 	}
 	c = lua_newuserdatauv(L, sizeof(*c), 1);
 	*c = (struct condition){ .engine = e, .always = always, .judged = e->run->judged_n - 1 };
-	c->L = lua_newthread(L);
+	c->L = sandbox_thread(L);
 	lua_setiuservalue(L, -2, 1);
 	lua_pushvalue(L, 1);
 	lua_xmove(L, c->L, 1);

@@ -7,6 +7,7 @@
 
 #include "sim/script/warnings/account.h"
 #include "sim/script/refusal.h"
+#include "sim/script/sandbox.h"
 
 #define AGAIN	   (-1) /* in place of the number of results: call the continuation again */
 #define FIBERS_MAX 1000
@@ -78,8 +79,8 @@ struct fiber *fiber_new(lua_State *L, int args_n, const char *title)
 	for (; *at; at = &(*at)->next)
 		n += !(*at)->ended;
 	*at = f;
-	f->ended = n >= FIBERS_MAX;
-	if (f->ended)
+	f->ended = true; /* until it is complete, because errors can come first */
+	if (n >= FIBERS_MAX)
 		engine_raise(L, SIM_USAGE, "more than %d concurrent actors and handlers",
 			     FIBERS_MAX);
 	f->parent = e->current;
@@ -89,9 +90,10 @@ struct fiber *fiber_new(lua_State *L, int args_n, const char *title)
 	f->args_n = args_n;
 	f->ready = true;
 	snprintf(f->title, sizeof(f->title), "%s", title);
-	f->L = lua_newthread(L);
+	f->L = sandbox_thread(L);
 	f->ref = luaL_ref(L, LUA_REGISTRYINDEX);
 	lua_xmove(L, f->L, args_n + 1);
+	f->ended = false;
 	return f;
 }
 
@@ -106,6 +108,24 @@ static void end(lua_State *L, struct fiber *f)
 	luaL_unref(L, LUA_REGISTRYINDEX, f->ref);
 }
 
+static void failed(struct engine *e, const struct fiber *f, const char *text)
+{
+	char line[2400];
+
+	snprintf(line, sizeof(line), "%s", text);
+	engine_lua_error(e, line, f->title);
+}
+
+/* Its wait is over, and the check will fail as soon as the fiber runs. */
+static bool is_about_to_fail(const struct fiber *f)
+{
+	if (!f->waits || !f->ready || f->until != SIM_DONE)
+		return false;
+	return f->view.watching || f->view.raised;
+}
+
+static void resume(lua_State *L, struct fiber *f);
+
 void fiber_stop(lua_State *L, struct fiber *f)
 {
 	struct engine *e = engine_of(L);
@@ -116,11 +136,17 @@ void fiber_stop(lua_State *L, struct fiber *f)
 		f->stopped = true;
 		return;
 	}
+	if (is_about_to_fail(f) && !e->fatal) {
+		f->stopped = true;
+		resume(L, f);
+		return;
+	}
 	if (f->waits && (f->view.expecting || f->view.watching))
 		account_cut(e, f->view.judged, e->stopping || f->stopped);
-	/* What is to be closed in it is closed. */
 	f->ended = true;
-	lua_resetthread(f->L);
+	/* This closes its <close> variables, whose code would have no limit after a halt. */
+	if (!e->halted && lua_resetthread(f->L) != LUA_OK)
+		failed(e, f, engine_error_text(e, f->L));
 	end(L, f);
 }
 
@@ -138,14 +164,6 @@ void fibers_end(struct engine *e)
 }
 
 /* ---- running ------------------------------------------------------------------------- */
-
-static void failed(struct engine *e, const struct fiber *f, const char *text)
-{
-	char line[2400];
-
-	snprintf(line, sizeof(line), "%s", text);
-	engine_lua_error(e, line, f->title);
-}
 
 static void resume(lua_State *L, struct fiber *f)
 {
@@ -178,10 +196,7 @@ static void run_ready(lua_State *L)
 	for (struct fiber *f = e->fibers; f; f = f->next) {
 		if (!f->ended && f->ready)
 			resume(L, f);
-		if (e->fatal) {
-			lua_pushnil(L);
-			lua_error(L);
-		}
+		sandbox_rethrow(L);
 	}
 }
 

@@ -33,7 +33,8 @@ int engine_continue(lua_State *L, void *arg, lua_KFunction then);
  * was. */
 struct fiber *fiber_new(lua_State *L, int args_n, const char *title);
 bool fiber_ended(const struct fiber *fiber);
-/* Ends it and what it has begun; one that runs ends when it waits next. */
+/* Ends it and what it has begun; one that runs ends when it waits next. An error in its <close>
+ * variables, or a failure that it has not reported yet, sets the engine's `fatal`. */
 void fiber_stop(lua_State *L, struct fiber *fiber);
 /* "actor a": who runs now; "" = the scenario itself. */
 const char *fiber_title(const struct engine *e);

@@ -16,10 +16,12 @@
 #include <string.h>
 
 #define INSTRUCTIONS_MAX  50000000u
-#define INSTRUCTIONS_HOOK 10000
+#define INSTRUCTIONS_HOOK 100
 #define MEMORY_MAX	  (256u << 20)
 #define ERROR_STEPS	  200	       /* what an error costs that pcall catches */
 #define ALLOCATED_MAX	  (4ull << 30) /* bytes in all, given back or not */
+
+#define COROUTINES "coroutines" /* in the registry: the set of those that the scenario has made */
 
 /* ---- limits -------------------------------------------------------------------------- */
 
@@ -53,29 +55,43 @@ static void *allocate(void *arg, void *ptr, size_t old, size_t size)
 	return p;
 }
 
-static void count(lua_State *L, lua_Debug *ar)
-{
-	struct engine *e = engine_of(L);
-
-	(void)ar;
-	e->instructions += INSTRUCTIONS_HOOK;
-	if (e->fatal)
-		lua_error(L);
-	engine_interrupted(L);
-	if (e->instructions > INSTRUCTIONS_MAX)
-		engine_raise(L, SIM_USAGE, "possible infinite loop: more than %u instructions",
-			     INSTRUCTIONS_MAX);
-}
-
 /* Work that C did for the scenario. */
 void sandbox_charge(lua_State *L, double steps)
 {
 	struct engine *e = engine_of(L);
 
 	e->instructions += (uint64_t)steps;
+	engine_interrupted(L);
 	if (e->instructions > INSTRUCTIONS_MAX)
 		engine_raise(L, SIM_USAGE, "possible infinite loop: more than %u instructions",
 			     INSTRUCTIONS_MAX);
+}
+
+void sandbox_rethrow(lua_State *L)
+{
+	if (engine_of(L)->fatal) {
+		lua_pushnil(L);
+		lua_error(L);
+	}
+}
+
+static void count(lua_State *L, lua_Debug *ar)
+{
+	struct engine *e = engine_of(L);
+	const bool halted = e->halted;
+
+	(void)ar;
+	e->halted = true; /* it stays set if an error leaves the hook */
+	sandbox_rethrow(L);
+	sandbox_charge(L, INSTRUCTIONS_HOOK);
+	e->halted = halted;
+}
+
+/* Lua counts from zero in each thread, so the instructions after its last hook are paid in advance. */
+lua_State *sandbox_thread(lua_State *L)
+{
+	sandbox_charge(L, INSTRUCTIONS_HOOK);
+	return lua_newthread(L);
 }
 
 lua_State *sandbox_state(struct engine *e)
@@ -89,24 +105,29 @@ lua_State *sandbox_state(struct engine *e)
 	return L;
 }
 
-/* What pcall and resume caught, passed on if it may not be caught. */
-static void rethrow(lua_State *L)
+/* A function has caught the error on top of the stack. It is passed on if it may not be caught. */
+static void caught(lua_State *L, int status, enum account_catcher catcher)
 {
-	if (engine_of(L)->fatal) {
-		lua_pushnil(L);
-		lua_error(L);
-	}
+	if (status == LUA_ERRMEM)
+		engine_raise(L, SIM_USAGE, "not enough memory: a scenario may use %u MiB",
+			     MEMORY_MAX >> 20);
+	sandbox_charge(L, ERROR_STEPS);
+	account_caught(L, catcher);
+}
+
+static bool is_error(int status)
+{
+	return status != LUA_OK && status != LUA_YIELD;
 }
 
 static int pcall_done(lua_State *L, int status, lua_KContext ctx)
 {
 	(void)ctx;
-	rethrow(L);
-	if (status == LUA_YIELD)
-		status = LUA_OK;
-	if (status != LUA_OK)
-		sandbox_charge(L, ERROR_STEPS);
-	lua_pushboolean(L, status == LUA_OK);
+	luaL_checkstack(L, 2, "too many results");
+	sandbox_rethrow(L);
+	if (is_error(status))
+		caught(L, status, ACCOUNT_PCALL);
+	lua_pushboolean(L, !is_error(status));
 	lua_insert(L, 1);
 	return lua_gettop(L);
 }
@@ -118,14 +139,65 @@ static int safe_pcall(lua_State *L)
 	return pcall_done(L, lua_pcallk(L, lua_gettop(L) - 1, LUA_MULTRET, 0, 0, pcall_done), 0);
 }
 
+static int safe_create(lua_State *L)
+{
+	lua_State *thread;
+
+	luaL_checktype(L, 1, LUA_TFUNCTION);
+	lua_settop(L, 1);
+	lua_getfield(L, LUA_REGISTRYINDEX, COROUTINES);
+	thread = sandbox_thread(L);
+	lua_pushvalue(L, 1);
+	lua_xmove(L, thread, 1);
+	lua_pushvalue(L, -1);
+	lua_pushboolean(L, true);
+	lua_rawset(L, 2);
+	return 1;
+}
+
+/* coroutine.running() also returns the engine's threads. Resuming one would end its wait without a
+ * result, and free what the engine still points to. */
+static lua_State *check_coroutine(lua_State *L)
+{
+	luaL_checktype(L, 1, LUA_TTHREAD);
+	lua_getfield(L, LUA_REGISTRYINDEX, COROUTINES);
+	lua_pushvalue(L, 1);
+	if (lua_rawget(L, -2) == LUA_TNIL)
+		engine_blame(
+			L, "resume",
+			"only a coroutine from coroutine.create can be resumed, not a handler, "
+			"a condition or the scenario");
+	lua_pop(L, 2);
+	return lua_tothread(L, 1);
+}
+
 /* The original is the upvalue. */
 static int safe_resume(lua_State *L)
 {
+	lua_State *thread = check_coroutine(L);
+	const bool had_failed = is_error(lua_status(thread));
+
 	lua_pushvalue(L, lua_upvalueindex(1));
-	lua_insert(L, 1);
-	lua_call(L, lua_gettop(L) - 1, LUA_MULTRET);
-	rethrow(L);
-	return lua_gettop(L);
+	lua_pushvalue(L, 1);
+	lua_rotate(L, 2, 2);
+	lua_call(L, lua_gettop(L) - 2, LUA_MULTRET);
+	luaL_checkstack(L, 2, "too many results");
+	sandbox_rethrow(L);
+	if (!had_failed && is_error(lua_status(thread)))
+		caught(L, lua_status(thread), ACCOUNT_RESUME);
+	return lua_gettop(L) - 1;
+}
+
+static void guard_coroutines(lua_State *L)
+{
+	lua_newtable(L);
+	lua_newtable(L);
+	lua_pushliteral(L, "k");
+	lua_setfield(L, -2, "__mode");
+	lua_setmetatable(L, -2);
+	lua_setfield(L, LUA_REGISTRYINDEX, COROUTINES);
+	sim_lua_wrap(L, "coroutine", "create", safe_create);
+	sim_lua_wrap(L, "coroutine", "resume", safe_resume);
 }
 
 /* ---- the rest ------------------------------------------------------------------------ */
@@ -343,7 +415,7 @@ void sandbox_open(struct engine *e)
 	lua_register(L, "assert", safe_assert);
 	sim_lua_wrap(L, NULL, "setmetatable", safe_setmetatable);
 	sim_lua_wrap(L, "math", "random", random_number);
-	sim_lua_wrap(L, "coroutine", "resume", safe_resume);
+	guard_coroutines(L);
 	lua_register(L, "rawset", guarded_set);
 	/* Texts have their functions as methods: those too are the bounded ones. */
 	lua_pushglobaltable(L);

@@ -141,6 +141,8 @@ static int execute(struct engine *e)
 	fibers_end(e);
 	if (e->history)
 		judge_run(e);
+	else if (e->account)
+		warnings_judge(e);
 	if (code && !e->fatal && e->mode == ENGINE_RUN && e->run->options.rewrite)
 		e->fatal = transcript_rewrite(e) < 0;
 	end_source(e);

@@ -130,6 +130,42 @@ START_TEST(instructions_end_and_no_pcall_swallows_it)
 }
 END_TEST
 
+#define NEARLY_ALL "for _ = 1, 49e6 do end "
+
+/* Lua counts the instructions of each thread from zero. */
+START_TEST(short_coroutines_count_toward_the_instructions)
+{
+	scenario_refused(NEARLY_ALL "local function f(n) if n > 0 then "
+				    "coroutine.resume(coroutine.create(f), n - 1) "
+				    "coroutine.resume(coroutine.create(f), n - 1) end end f(60)",
+			 1, "instructions");
+	scenario_refused(
+		NEARLY_ALL
+		"for _ = 1, 1000 do "
+		"coroutine.resume(coroutine.create(function() for _ = 1, 9000 do end end)) end",
+		1, "instructions");
+	scenario_refused("coroutine.wrap(error)", 1, "field 'wrap'");
+}
+END_TEST
+
+/* The check pass has no node, so only the run enters these loops. */
+#define SPIN "if c:node '1001' == 'ccm1' then done = true while true do end end "
+
+START_TEST(close_variables_of_a_handler_have_the_same_limit)
+{
+	scenario_ends(CLUSTER "every('1s', function() local done "
+			      "local x <close> = setmetatable({}, { __close = function() " SPIN
+			      "end }) "
+			      "advance '5s' end) advance '2s'",
+		      SIM_USAGE, 2, "instructions");
+	/* Lua has switched off the hook of a thread that the hook has ended. */
+	scenario_ends(CLUSTER "parallel { function() local done "
+			      "local x <close> = setmetatable({}, { __close = function() while "
+			      "done do end end }) " SPIN "end }",
+		      SIM_USAGE, 2, "instructions");
+}
+END_TEST
+
 START_TEST(patterns_are_bounded)
 {
 	/* One call of find could go on for a hundred years. */
@@ -173,10 +209,13 @@ START_TEST(memory_ends_and_no_pcall_swallows_it_for_good)
 {
 	scenario_refused("local t = {}\nfor i = 1, 1e9 do t[i] = (\"x\"):rep(1000) .. i end", 1,
 			 "not enough memory");
-	scenario_passes(
-		"local ok, why = pcall(function()\n"
-		"local t, s = {}, ('x'):rep(1000000)\nfor i = 1, 1e9 do t[i] = s .. i end end)\n"
-		"assert(not ok and why == 'not enough memory')");
+	scenario_refused("local t, s = {}, ('x'):rep(1000000)\n"
+			 "assert(not pcall(function() for i = 1, 1e9 do t[i] = s .. i end end))",
+			 2, "not enough memory");
+	scenario_refused("local t, s = {}, ('x'):rep(1000000)\n"
+			 "coroutine.resume(coroutine.create(function()\n"
+			 "for i = 1, 1e9 do t[i] = s .. i end end))",
+			 2, "not enough memory");
 	/* What is given back and asked for again for ever. */
 	scenario_refused("local s = ('x'):rep(1000000)\n"
 			 "while true do pcall(string.rep, s, 10) end",
@@ -198,6 +237,8 @@ int main(int argc, char **argv)
 		CASE(chance_is_the_scenarios_own_and_follows_from_the_seed),
 		CASE(nothing_reaches_the_machine),
 		CASE(instructions_end_and_no_pcall_swallows_it),
+		CASE(short_coroutines_count_toward_the_instructions),
+		CASE(close_variables_of_a_handler_have_the_same_limit),
 		CASE(patterns_are_bounded),
 		CASE(what_c_does_in_one_call_is_bounded),
 		SUITE_STRESS(memory_ends_and_no_pcall_swallows_it_for_good, scenario_set_up,

@@ -89,7 +89,7 @@ static const struct mistake {
 	{ "constant-condition", "\neventually(function() return seen end, within '1s')" },
 	{ "constant-condition", "\nassert('no call', " CALLS " > 0)" },
 	{ "unused-result", "\n" CALLS },
-	{ "unused-result", "pcall(function()\nassert(" CALLS " > 0) end)" },
+	{ "unused-result", "\npcall(function() assert(" CALLS " > 0) end)" },
 	{ "nil-value", "local t = {} " KILL "\n" BACK("{ node = t.backup }") },
 	{ "nil-value", "local t = {} local m = { node = t.backup } " KILL "\n" BACK("m") },
 	{ "nil-value", "local t = {} " KILL

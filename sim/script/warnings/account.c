@@ -122,8 +122,6 @@ bool account_asserted(lua_State *L)
 
 	if (!site || site->guard)
 		return false;
-	if (!lua_toboolean(L, 1) && engine_of(L)->account->ignores_errors)
-		account_fact(engine_of(L)->account, FACT_FAILED, true, "%d", site->line);
 	if (zero && site->of_count)
 		return true;
 	if (zero)

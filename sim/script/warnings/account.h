@@ -14,6 +14,8 @@
 void account_begin(struct engine *e);
 /* In strict mode, the first warning fails the run. */
 void account_judge(struct engine *e);
+/* Only that last part, for a run without a cluster. */
+void warnings_judge(struct engine *e);
 void account_free(struct engine *e);
 
 /* The scenario has called that function. w is its matcher, or NULL. */
@@ -27,6 +29,9 @@ void account_moved(struct engine *e, const struct actor *actor);
 /* The first argument of assert is at the bottom of the stack. Returns whether
  * it is a count of seen that is 0. */
 bool account_asserted(lua_State *L);
+/* The running function is about to return the error on top of the stack to its caller. */
+enum account_catcher { ACCOUNT_PCALL, ACCOUNT_RESUME };
+void account_caught(lua_State *L, enum account_catcher catcher);
 /* seen returns that count; last is the last event of it. */
 void account_counted(lua_State *L, const struct wanted *w, unsigned count, size_t last);
 /* expect has found that event of the history. */

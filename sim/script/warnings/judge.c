@@ -59,9 +59,6 @@ static void judge_reached(struct engine *e, const struct site *site)
 	const struct function *f = &e->account->functions[site->function];
 	const struct account_handler *h;
 
-	if (account_fact(e->account, FACT_FAILED, false, "%d", site->line))
-		warning_add(e, WARNING, site->line, "unused-result",
-			    "assert failed, but the error was caught and ignored");
 	if (!site->is_check || site->called || site->guard || has_alternative(e->account, site))
 		return;
 	h = idle_handler(e->account, site->line);

@@ -22,7 +22,8 @@ struct site_key {
 /* A field of the event that expect returns or a handler receives, as a condition uses it. */
 struct site_field {
 	int line;
-	enum { FIELD_TRUTH, FIELD_TEXT, FIELD_NOT_TEXT } use; /* or what it is compared with */
+	/* It is a condition, or is compared with such a value. */
+	enum { FIELD_TRUTH, FIELD_TEXT, FIELD_NOT_TEXT, FIELD_NIL } use;
 	char name[SITE_KEY_SIZE], text[SIM_NAME_SIZE];
 };
 
@@ -99,7 +100,7 @@ enum fact_kind {
 	FACT_FIELD,    /* a line has read a field that the event cannot have */
 	FACT_OWN,      /* the scenario stores a field of its own in events */
 	FACT_NODE,     /* a line compares the node of an event with a name */
-	FACT_FAILED,   /* an assert has failed, by line */
+	FACT_CAUGHT,   /* a call has caught an error, by file, line and name */
 	FACT_CALL,     /* a call to a number that does not exist */
 	FACT_EXPECTED, /* an event that a check has found, by actor and name */
 };
@@ -155,7 +156,6 @@ struct account {
 	int unchecked_repair; /* its line */
 	int64_t blocked_ns;   /* when the last command that waits began */
 	int skipped_rest;     /* the line of a c:rest() on the real host */
-	bool ignores_errors;  /* the result of a pcall is discarded */
 	bool own_methods;     /* the scenario defines methods, which may have the names of checks */
 	unsigned calls_open;  /* FACT_CALL that are not settled */
 };
@@ -198,7 +198,6 @@ enum severity { NOTE, WARNING };
 __attribute__((format(printf, 5, 6))) void warning_add(struct engine *e, enum severity severity,
 						       int line, const char *code,
 						       const char *format, ...);
-void warnings_judge(struct engine *e);
 
 /* fields.c: a field `node` is compared with that text. */
 void fields_judge_node(struct engine *e, enum severity severity, int line, const char *name);

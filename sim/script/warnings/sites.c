@@ -236,6 +236,14 @@ static uint8_t method_flags(const char *name)
 	return 0;
 }
 
+static void follow_event_variable(struct survey *s, struct variable *v, const struct lexer *after)
+{
+	if (assigns(&s->l))
+		v->event = 0;
+	else
+		survey_field(s, v->event - 1, *after);
+}
+
 static void follow_name(struct survey *s)
 {
 	const struct token *t = &s->l.now;
@@ -243,10 +251,8 @@ static void follow_name(struct survey *s)
 	struct lexer after = s->l;
 
 	lexer_step(&after);
-	if (v && v->event && !is_sign(&s->before, ".:") && assigns(&s->l))
-		v->event = 0;
-	else if (v && v->event && !is_sign(&s->before, ".:"))
-		survey_field(s, v->event - 1, after);
+	if (v && v->event && !is_sign(&s->before, ".:"))
+		follow_event_variable(s, v, &after);
 	if (token_is(&s->before, ":")) {
 		if (s->blocks[s->depth].in_function)
 			s->a->lines[t->line] |= method_flags(t->text);
@@ -271,9 +277,6 @@ static void follow_name(struct survey *s)
 		v->kind = PLAIN;
 	} else if (v && v->kind == COUNT) {
 		survey_count(s, v->index, &after);
-	} else if (is_one_of(t, "pcall, xpcall") ||
-		   (token_is(t, "coroutine") && token_is(&s->l.third, "resume"))) {
-		s->a->ignores_errors = s->a->ignores_errors || ends_statement(&s->before);
 	} else if (!v && is_sign(&s->l.next, "({") && is_one_of(t, CHECKS ", " MATCHING)) {
 		add_site(s);
 	}
