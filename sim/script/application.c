@@ -37,7 +37,7 @@ static size_t read_managers(lua_State *L, int options, const char *names[10])
 		engine_raise(L, SIM_USAGE, "ctimanagers: expected 1 to 10 nodes, not %d", (int)n);
 	for (size_t i = 0; i < n; i++) {
 		lua_rawgeti(L, -1, (lua_Integer)i + 1);
-		names[i] = lua_type(L, -1) == LUA_TSTRING ? lua_tostring(L, -1) : "?";
+		names[i] = lua_type(L, -1) == LUA_TSTRING ? engine_keep_text(L, -1) : "?";
 		if (!sim_topology_node(engine_topology(e), names[i]))
 			engine_blame(L, names[i], "ctimanagers: there is no node '%s' in %s%s",
 				     names[i], engine_topology(e)->name,
@@ -53,7 +53,7 @@ const char *engine_option_text(lua_State *L, int options, const char *key)
 	const char *text = NULL;
 
 	if (lua_getfield(L, options, key) == LUA_TSTRING)
-		text = lua_tostring(L, -1);
+		text = engine_keep_text(L, -1);
 	else if (!lua_isnil(L, -1))
 		engine_raise(L, SIM_USAGE, "%s is a %s, not a string", key, luaL_typename(L, -1));
 	lua_pop(L, 1);
@@ -261,8 +261,7 @@ static const char *read_config(lua_State *L, int options)
 		return lua_isnil(L, -1) ? NULL : engine_option_text(L, options, "config");
 	text = sim_data_print(L, lua_gettop(L));
 	if (!text)
-		engine_blame(L, "config",
-			     "config may contain only strings, numbers, booleans and tables");
+		engine_blame(L, "config", "config may contain only " SIM_DATA_PRINTABLE);
 	lua_pushstring(L, text);
 	free(text);
 	return lua_tostring(L, -1);
@@ -383,7 +382,7 @@ int engine_new_app(lua_State *L)
 #define WORDS_MAX     64
 #define VARIABLES_MAX 32
 
-/* Texts belong to the tables, and those made here to the stack: both stay until it is started. */
+/* The texts are kept, or stay on the stack until it is started. */
 struct spawning {
 	const char *command[WORDS_MAX + 1];
 	const char *environment[VARIABLES_MAX + 1];
@@ -438,7 +437,7 @@ static void read_command(lua_State *L, struct spawning *s)
 		if (lua_rawgeti(L, -1, i + 1) != LUA_TSTRING)
 			engine_raise(L, SIM_USAGE, "spawn: element %d of cmd is a %s, not a string",
 				     (int)i + 1, luaL_typename(L, -1));
-		s->command[i] = find_word(L, lua_tostring(L, -1));
+		s->command[i] = find_word(L, engine_keep_text(L, -1));
 		lua_pop(L, 1);
 		if (used < sizeof(s->line))
 			used += (size_t)snprintf(s->line + used, sizeof(s->line) - used, "%s%s",

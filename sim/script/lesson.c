@@ -192,17 +192,20 @@ static int do_board(lua_State *L)
 	return 0;
 }
 
-/* The texts of the list at i, which stays on the stack while they are used. */
+/* The texts of the list at i, which stay valid until the run ends. */
 static size_t read_list(lua_State *L, int i, const char *list[SIM_CHOICES_MAX])
 {
 	size_t n = (size_t)luaL_len(L, i);
 
 	if (n < 2 || n > SIM_CHOICES_MAX)
 		engine_raise(L, SIM_USAGE, "a question must have 2 to %d answers", SIM_CHOICES_MAX);
-	luaL_checkstack(L, (int)n, "a question");
 	for (size_t k = 0; k < n; k++) {
 		lua_geti(L, i, (lua_Integer)k + 1);
-		list[k] = luaL_checkstring(L, -1);
+		if (!lua_isstring(L, -1))
+			engine_raise(L, SIM_USAGE, "answer %zu is a %s; write a string or a number",
+				     k + 1, luaL_typename(L, -1));
+		list[k] = engine_keep_text(L, -1);
+		lua_pop(L, 1);
 		for (size_t j = 0; j < k; j++)
 			if (!strcmp(list[j], list[k]))
 				engine_blame(L, list[k], "'%s' appears twice among the answers",
@@ -295,23 +298,17 @@ static void disclose(struct engine *e, size_t number, const char *const *answer,
 
 static int ask(lua_State *L, bool order)
 {
-	const char *text = luaL_checkstring(L, 1);
 	struct question *q;
 
+	luaL_checkstring(L, 1);
 	luaL_checktype(L, 2, LUA_TTABLE);
-	q = lua_newuserdatauv(L, sizeof(*q), 2);
+	q = lua_newuserdatauv(L, sizeof(*q), 0);
 	luaL_setmetatable(L, QUESTION);
 	memset(q, 0, sizeof(*q));
-	/* Its texts live as long as it does. */
-	lua_pushvalue(L, 1);
-	lua_setiuservalue(L, 3, 1);
-	lua_pushvalue(L, 2);
-	lua_setiuservalue(L, 3, 2);
-	q->is.text = text;
+	q->is.text = engine_keep_text(L, 1);
 	q->is.order = order;
 	q->is.choices_n = read_list(L, 2, q->is.choices);
 	q->number = pose(engine_of(L), &q->is, &(size_t){ 0 });
-	lua_settop(L, 3);
 	return 1;
 }
 

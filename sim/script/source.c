@@ -82,6 +82,29 @@ const char *engine_plain_text(lua_State *L, int i)
 	return lua_tostring(L, i);
 }
 
+const char *engine_keep_text(lua_State *L, int i)
+{
+	const int top = lua_gettop(L);
+	const char *kept;
+
+	i = lua_absindex(L, i);
+	luaL_checkstack(L, 5, NULL);
+	luaL_getsubtable(L, LUA_REGISTRYINDEX, "kept texts");
+	lua_pushvalue(L, i);
+	luaL_checkstring(L, -1);
+	lua_pushvalue(L, -1);
+	/* Two long strings can be equal without sharing their memory, so the first one is used. */
+	if (lua_rawget(L, top + 1) == LUA_TNIL) {
+		lua_copy(L, -2, -1);
+		lua_pushvalue(L, -1);
+		lua_pushvalue(L, -1);
+		lua_rawset(L, top + 1);
+	}
+	kept = lua_tostring(L, -1);
+	lua_settop(L, top);
+	return kept;
+}
+
 const char *engine_push_number(lua_State *L, int i)
 {
 	int whole;
