@@ -386,6 +386,51 @@ bool sdl_field_is(const ProtobufCMessage *message, const char *field, const char
 	return false;
 }
 
+/* Where the path leads to, if that field is absent and therefore false, 0 or empty. */
+static bool find_zero(const ProtobufCMessage *message, const char *path, struct place *p)
+{
+	if (!message || !resolve(message, message->descriptor, path, p))
+		return false;
+	if (p->element != ALL || count_of(p) > 0)
+		return false;
+	if (p->field->label == PROTOBUF_C_LABEL_REPEATED)
+		return true;
+	if (p->field->type == PROTOBUF_C_TYPE_ENUM)
+		return protobuf_c_enum_descriptor_get_value(p->field->descriptor, 0) != NULL;
+	return p->field->type != PROTOBUF_C_TYPE_MESSAGE;
+}
+
+static bool is_number(const ProtobufCFieldDescriptor *field)
+{
+	return field->label != PROTOBUF_C_LABEL_REPEATED && field->type != PROTOBUF_C_TYPE_STRING &&
+	       field->type != PROTOBUF_C_TYPE_BYTES;
+}
+
+bool sdl_field_is_absent_flag(const ProtobufCMessage *message, const char *field)
+{
+	struct place p;
+
+	return find_zero(message, field, &p) && is_number(p.field) &&
+	       p.field->type == PROTOBUF_C_TYPE_BOOL;
+}
+
+bool sdl_field_matches(const ProtobufCMessage *message, const char *field, const char *wanted)
+{
+	char zero[SDL_FIELD_TEXT_MAX];
+	struct sdl_text t = sdl_text_in(zero, sizeof(zero));
+	struct place p;
+	int64_t number;
+
+	if (sdl_field_is(message, field, wanted))
+		return true;
+	if (!find_zero(message, field, &p) || !is_number(p.field))
+		return false;
+	if (parse_number(wanted, &number))
+		return number == 0;
+	put_number(&t, &p, 0);
+	return !strcmp(zero, wanted);
+}
+
 void sdl_fields_each(const ProtobufCMessage *message,
 		     void (*visit)(void *arg, const char *field, const char *text), void *arg)
 {

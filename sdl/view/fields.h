@@ -39,6 +39,10 @@ bool sdl_field_present(const ProtobufCMessage *message, const char *field);
 /* Does the value equal what a person wrote: its text, or its number (0x.. too),
  * or for a list one of its elements? "" equals an absent field. */
 bool sdl_field_is(const ProtobufCMessage *message, const char *field, const char *wanted);
+/* Like sdl_field_is, but an absent field also equals false or 0, because senders omit those values. */
+bool sdl_field_matches(const ProtobufCMessage *message, const char *field, const char *wanted);
+/* Is it a boolean that is absent, and therefore false? */
+bool sdl_field_is_absent_flag(const ProtobufCMessage *message, const char *field);
 /* The string field "device" of a message; NULL if it has none, or it is empty. */
 char *sdl_field_device(const ProtobufCMessage *m);
 

@@ -8,12 +8,43 @@
 #include "sim/script/matcher.h"
 #include "sim/script/option.h"
 
-static void set_field(void *arg, const char *field, const char *text)
+static void set_field(lua_State *L, const char *field, const char *text)
 {
-	lua_State *L = arg;
-
 	lua_pushstring(L, text);
 	lua_setfield(L, -2, field);
+}
+
+/* A value can be longer than SDL_FIELD_TEXT_MAX. */
+static void set_whole_field(lua_State *L, const ProtobufCMessage *m, const char *field)
+{
+	char text[SDL_FIELD_TEXT_MAX], *whole;
+	const int n = sdl_field_text(m, field, text, sizeof(text));
+
+	if (n < 0)
+		return;
+	if ((size_t)n < sizeof(text)) {
+		set_field(L, field, text);
+		return;
+	}
+	whole = lua_newuserdatauv(L, (size_t)n + 1, 0);
+	sdl_field_text(m, field, whole, (size_t)n + 1);
+	lua_pushstring(L, whole);
+	lua_setfield(L, -3, field);
+	lua_pop(L, 1);
+}
+
+static void set_fields(lua_State *L, const struct sim_event *event)
+{
+	ProtobufCMessage *m = sdl_fields_unpack(event->number, event->bytes, event->len);
+	const char *field;
+
+	for (unsigned i = 0; m && (field = sdl_field_at(event->number, i)); i++)
+		if (sdl_field_present(m, field))
+			set_whole_field(L, m, field);
+		else if (sdl_field_is_absent_flag(m, field) &&
+			 matcher_event_sets(event->number, field))
+			set_field(L, field, "false");
+	sdl_fields_free(&m);
 }
 
 /* What is not known before the run is any value. */
@@ -85,13 +116,8 @@ void engine_push_event(lua_State *L, size_t i, int64_t from_ns)
 	const struct signal_def *def = event ? signal_def(event->number) : NULL;
 
 	lua_newtable(L);
-	if (event && event->kind != SIM_EVENT_ALARM) {
-		ProtobufCMessage *m = sdl_fields_unpack(event->number, event->bytes, event->len);
-
-		if (m)
-			sdl_fields_each(m, set_field, L);
-		sdl_fields_free(&m);
-	}
+	if (event && event->kind != SIM_EVENT_ALARM)
+		set_fields(L, event);
 	if (!event) {
 		e->guessed = true;
 		lua_newtable(L);

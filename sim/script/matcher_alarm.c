@@ -284,7 +284,7 @@ void matcher_check_parameter(lua_State *L, const char *alarm, const char *name, 
 	if (!matcher_in_list(text, name, &near))
 		engine_blame(L, name, "alarm %s has no parameter '%s'%s", alarm, name,
 			     sim_nearest_says(&near));
-	if (strstr(value, SIM_VALUE_ANY))
+	if (strstr(value, SIM_VALUE_ANY) || (!*value && !strcmp(name, "ExactReason")))
 		return;
 	while (p->name && (strcmp(p->name, name) != 0 || !strstr(alarm, p->alarm)))
 		p++;

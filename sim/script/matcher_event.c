@@ -353,6 +353,13 @@ static const char *valid_fields(uint16_t signal, const char *field, struct sim_n
 	return sim_nearest_listed_by(near, MATCHER_LIST_EVENTS);
 }
 
+/* An absent node or status reads as 0, although there is none of that number. */
+static bool is_absent_number(const ProtobufCFieldDescriptor *f, const char *value)
+{
+	return f->label == PROTOBUF_C_LABEL_OPTIONAL && f->type == PROTOBUF_C_TYPE_UINT32 &&
+	       !strcmp(value, "0");
+}
+
 void matcher_check_field(lua_State *L, const struct wanted *w, const struct wanted_step *step,
 			 const char *field, const char *value)
 {
@@ -371,6 +378,8 @@ void matcher_check_field(lua_State *L, const struct wanted *w, const struct want
 		engine_blame(L, field, "%s of %s is never absent; omit it to match any value",
 			     field, step->name);
 	if (!*value || strstr(value, SIM_VALUE_ANY))
+		return;
+	if (is_absent_number(f, value) && matcher_event_sets(step->signal, field))
 		return;
 	if (!strcmp(field, "node"))
 		matcher_check_node(L, value);

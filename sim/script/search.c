@@ -52,7 +52,7 @@ static bool alarm_is(const struct wanted_step *step, const struct sim_event *eve
 	for (unsigned i = 0; is && i < step->fields_n; i++) {
 		const char *value = alarm_value(alarm, step->fields[i]);
 
-		is = value && !strcmp(value, step->values[i]);
+		is = !strcmp(value ? value : "", step->values[i]);
 	}
 	free(alarm);
 	return is;
@@ -80,7 +80,7 @@ static bool step_is(const struct sim_topology *t, const struct wanted_step *step
 	m = sdl_fields_unpack(event->number, event->bytes, event->len);
 	is = m != NULL;
 	for (unsigned i = 0; is && i < step->fields_n; i++)
-		is = sdl_field_is(m, step->fields[i], step->values[i]) ||
+		is = sdl_field_matches(m, step->fields[i], step->values[i]) ||
 		     (!strcmp(step->fields[i], "device") && device_is(t, m, step->values[i]));
 	sdl_fields_free(&m);
 	return is;

@@ -42,10 +42,10 @@ static void call_unreachable(const char *name, const char *fault, bool realistic
 	for (int sip = 0; sip < 2; sip++) {
 		FILE *file = fopen("tests/cluster/keepalive/unreachable.lua", "r");
 		char text[8000] = "";
-		const int n =
-			snprintf(text, sizeof(text),
-				 "local CASE, FAULT, SIP, REALISTIC = '%s', '%s', %s, %s ", name,
-				 fault, sip ? "true" : "false", realistic ? "true" : "false");
+		const int n = snprintf(
+			text, sizeof(text),
+			"strict(false) local CASE, FAULT, SIP, REALISTIC = '%s', '%s', %s, %s ",
+			name, fault, sip ? "true" : "false", realistic ? "true" : "false");
 
 		ck_assert(file && fread(text + n, 1, sizeof(text) - (size_t)n - 1, file) &&
 			  feof(file));

@@ -2,6 +2,7 @@
 #include <ctype.h>
 
 #include "sdl/view/fields.h"
+#include "sim/script/matcher.h"
 #include "sim/script/warnings/survey.h"
 #include "sim/topology/site.h"
 
@@ -24,6 +25,8 @@ void survey_field(struct survey *s, size_t site_index, struct lexer l)
 			lexer_step(&l);
 		if (isdigit((unsigned char)*value.at) || is_one_of(&value, "true, false"))
 			f.use = FIELD_NOT_TEXT;
+		else if (token_is(&value, "nil"))
+			f.use = FIELD_NIL;
 		else if (value.kind == TEXT && value.whole && *value.text && !is_sign(&l.now, "."))
 			f.use = FIELD_TEXT;
 		else
@@ -60,16 +63,21 @@ void fields_judge(struct engine *e, const struct site *site, size_t index)
 	     f++) {
 		char text[SDL_FIELD_TEXT_MAX];
 
-		if (sdl_field_text(m, f->name, text, sizeof(text)) < 0 || !strcmp(f->name, "name"))
+		if (sdl_field_is_absent_flag(m, f->name) &&
+		    matcher_event_sets(event->number, f->name))
+			strcpy(text, "false");
+		else if (sdl_field_text(m, f->name, text, sizeof(text)) < 0 ||
+			 !strcmp(f->name, "name"))
 			continue;
 		if (f->use == FIELD_NOT_TEXT)
 			warning_add(e, WARNING, f->line, CODE,
 				    "%s is the string \"%.40s\", so it never equals a number or a "
 				    "boolean",
 				    f->name, text);
-		else if (f->use == FIELD_TRUTH && !strcmp(text, "false"))
+		else if ((f->use == FIELD_TRUTH || f->use == FIELD_NIL) && !strcmp(text, "false"))
 			warning_add(e, WARNING, f->line, CODE,
-				    "%s is the string \"false\", which is true in Lua; compare it "
+				    "%s is the string \"false\", which is true in Lua and not nil; "
+				    "compare it "
 				    "with \"true\"",
 				    f->name);
 		else if (f->use == FIELD_TEXT && !strcmp(f->name, "node"))
