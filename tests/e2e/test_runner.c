@@ -291,6 +291,19 @@ START_TEST(when_the_time_of_all_is_over_what_runs_is_unknown_and_says_what_it_wa
 }
 END_TEST
 
+/* Comparing long strings takes few instructions, and the check before the run executes it. */
+START_TEST(a_timeout_also_ends_the_check_of_a_scenario)
+{
+	rehome_write(
+		"slow.lua",
+		"local s = ('x'):rep(1e7) local a, b = s .. 'a', s .. 'b'\n"
+		"while true do coroutine.resume(coroutine.create(function() return a == b end)) "
+		"end\n");
+	ck_assert_int_eq(rehome_run("run %s/slow.lua --timeout 1ms --no-report", rehome_place), 3);
+	rehome_says("slow.lua:2: the run timed out");
+}
+END_TEST
+
 START_TEST(a_run_that_only_lets_time_pass_is_unknown_too_when_its_time_is_over)
 {
 	rehome_write("long.lua", HEAD "for i = 1, 5000 do advance '100000m' end\n");
@@ -561,6 +574,7 @@ int main(int argc, char **argv)
 		CASE(when_the_time_of_all_is_over_what_runs_is_unknown_and_says_what_it_waited_for),
 		SUITE_STRESS(a_run_that_only_lets_time_pass_is_unknown_too_when_its_time_is_over,
 			     set_up, rehome_tear_down),
+		SUITE_STRESS(a_timeout_also_ends_the_check_of_a_scenario, set_up, rehome_tear_down),
 		CASE(what_takes_longer_than_its_budget_fails),
 		CASE(a_budget_is_only_reported_when_exploring_or_with_simulated_load),
 		CASE(scenarios_of_one_name_leave_bundles_of_their_own),

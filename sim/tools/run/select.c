@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "common/base/checked.h"
 #include "sim/base/output.h"
@@ -199,6 +200,30 @@ static bool selected(const struct sim_run *run, const struct series_choice *choi
 	return any(run, choice->clauses, true, t->clauses) && named;
 }
 
+static volatile sig_atomic_t expired;
+
+static void expire(int number)
+{
+	expired = number;
+}
+
+/* The check executes the scenario's code before the clock of --timeout starts. A short timeout is
+ * rounded up, so that it does not make a correct file invalid. */
+static int check_in_time(const struct series *s, struct sim_run *run, const char *path)
+{
+	struct sigaction before;
+	int result;
+
+	expired = 0;
+	run->options.interrupted = &expired;
+	sigaction(SIGALRM, &(struct sigaction){ .sa_handler = expire }, &before);
+	alarm(s->limit_ns ? (unsigned)(s->limit_ns / 1000000000) + 3 : 0);
+	result = sim_scenario_check(run, path, &run->err);
+	alarm(0);
+	sigaction(SIGALRM, &before, NULL);
+	return result;
+}
+
 /* *err gets the first input error or, if there is none, the first reason to skip. */
 static void look(struct series *s, const char *path, const struct series_choice *choice,
 		 struct tally *t, struct sim_error *err)
@@ -209,7 +234,7 @@ static void look(struct series *s, const char *path, const struct series_choice 
 	run->options.allow_spawn = s->options.allow_spawn || s->parity; /* it is left out */
 	run->options.relay.on = s->options.relay.on || s->parity;
 	sim_output_protect(path);
-	if (sim_scenario_check(run, path, &run->err) < 0)
+	if (check_in_time(s, run, path) < 0)
 		add_invalid(s, path, &run->err, t, err);
 	else if (selected(run, choice, t))
 		choose(s, path, run, choice, t, err);
