@@ -303,7 +303,8 @@ START_TEST(a_report_that_has_a_film_opens_without_its_bundle)
 }
 END_TEST
 
-/* A later audit may have additional findings, but must recognize each one of the baseline. */
+/* A later audit may have additional findings, but must recognize each one of the baseline. It fails
+ * only for a failure that the release did not simulate. */
 START_TEST(an_audit_baseline_keeps_its_findings)
 {
 	released_enter(released_commits[_i]);
@@ -311,7 +312,11 @@ START_TEST(an_audit_baseline_keeps_its_findings)
 		     "import json\n"
 		     "old, new = (json.load(open(f)) for f in ('baseline.json', 'now.json'))\n"
 		     "unchanged = new['baseline']['unchanged']\n"
-		     "assert len(unchanged) == len(old['findings']) > 0, new['baseline']\n");
+		     "assert len(unchanged) == len(old['findings']) > 0, new['baseline']\n"
+		     "simulated = [f['name'] for f in old['failures']] + [None]\n"
+		     "known = [k for k in new['losses'] if k['failure'] in simulated]\n"
+		     "assert known and not any(k['new'] for k in known), known\n"
+		     "assert new['exit_status'] == (known != new['losses']), new['summary']\n");
 	released_sh("xz -d baseline.json.xz; rehome audit --database cluster.db --no-report --json "
 		    "--baseline baseline.json >now.json || [ $? = 1 ]; python3 -S compare.py");
 }

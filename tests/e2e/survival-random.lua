@@ -1,4 +1,4 @@
--- A random company for test_audit_survival.c, which sets SEED.
+-- A random company for test_audit_survival.c and test_audit_score.c, which set SEED.
 local state = SEED * 7919 + 1
 local function below(n)
 	state = state * 6364136223846793005 + 1442695040888963407

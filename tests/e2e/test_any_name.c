@@ -142,8 +142,16 @@ START_TEST(the_audit_its_scenarios_and_its_commands_work)
 				      "%.2000s", rehome_output);
 	}
 	AUDIT_EACH (finding, result, "findings")
-		AUDIT_EACH (command, finding, "commands")
-			shell(json_string_value(command));
+		AUDIT_EACH (command, finding, "commands") {
+			const char *text = json_string_value(command);
+			/* An audit that runs before the last fix fails. */
+			const bool audits =
+				!strncmp(text, "rehome audit ", strlen("rehome audit "));
+			json_t *line = json_sprintf("%s%s", text, audits ? " || test $? = 1" : "");
+
+			shell(json_string_value(line));
+			json_decref(line);
+		}
 	AUDIT_EACH (finding, result, "findings")
 		if (audit_is(finding, "kind", "group-of-one") ||
 		    audit_is(finding, "kind", "no-failure-forward"))

@@ -74,9 +74,9 @@ START_TEST(each_failure_shows_devices_load_applications_and_calls)
 }
 END_TEST
 
-START_TEST(pairs_and_sites_are_reported_but_do_not_change_the_exit_status)
+START_TEST(a_site_outage_fails_the_audit_but_a_pair_does_not)
 {
-	const json_t *result = audit_json(0, "three-nodes --pairs --site 'Main Hall=ccm1, ccm2' "
+	const json_t *result = audit_json(1, "three-nodes --pairs --site 'Main Hall=ccm1, ccm2' "
 					     "--site CM_ccm3,CCM2 --no-report");
 
 	ck_assert_uint_eq(audit_size(result, "failures"), 9 + 2 + 27);
@@ -277,7 +277,7 @@ START_TEST(names_stay_text_in_the_page_the_commands_and_the_scenarios)
 	audit_lab("nodes = { 'a', 'b' }, groups = { ['<i>$(touch x) \\'\"]]'] = { 'a' } }, "
 		  "pools = { ['<img src=x>&'] = '<i>$(touch x) \\'\"]]' }, "
 		  "phones = { { 'SEP1', count = 2, dn = '1' } }");
-	runs(1, "audit lab.db", "failed: 2 of 6 single failures");
+	runs(1, "audit lab.db", "failed: Survives 0 of 2 single failures");
 	runs(1, "run --no-report rehome-report/audit/finding-1.lua", "registered nowhere");
 
 	snprintf(page, sizeof(page), "%s/rehome-report/audit/index.html", rehome_place);
@@ -332,10 +332,10 @@ START_TEST(the_sites_of_a_topology_fail_without_an_option)
 		     "return { nodes = { 'a', 'b', 'c' }, groups = { g = { 'b', 'c' } }, "
 		     "pools = { p = 'g' }, phones = { { 'SEP000000000001', dn = '1001' } }, "
 		     "sites = { dc = { nodes = { 'b', 'c' } } } }");
-	runs(0, "audit sites.lua --no-report", "all its CallManagers at one site");
+	runs(1, "audit sites.lua --no-report", "all its CallManagers at one site");
 	audit_assert(
 		json_array_get(
-			json_object_get(audit_json(0, "sites.lua --site dc=a,b"), "findings"), 0),
+			json_object_get(audit_json(1, "sites.lua --site dc=a,b"), "findings"), 0),
 		"failures", "['WAN of dc']");
 }
 END_TEST
@@ -351,7 +351,7 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		CASE(each_failure_shows_devices_load_applications_and_calls),
-		CASE(pairs_and_sites_are_reported_but_do_not_change_the_exit_status),
+		CASE(a_site_outage_fails_the_audit_but_a_pair_does_not),
 		CASE(a_user_with_the_cti_role_of_a_custom_group_is_an_application),
 		CASE(ctimanagers_are_assumed_unless_they_are_given),
 		CASE(the_failover_of_outside_phones_is_stated_as_an_assumption),

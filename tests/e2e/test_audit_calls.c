@@ -238,8 +238,8 @@ START_TEST(a_finding_appears_if_and_only_if_the_call_fails)
 	rehome_write("call.lua", scenario);
 	for (int weak = 1; weak >= !r->sound; weak--) {
 		write_lab(r->topology, weak ? r->weak : r->sound);
-		ck_assert_msg(has_finding(audit_json(0, "lab.lua --no-report"), r->kind,
-					  weak ? r->says : "") == weak,
+		ck_assert_msg(has_finding(audit_json(AUDIT_ANY_VERDICT, "lab.lua --no-report"),
+					  r->kind, weak ? r->says : "") == weak,
 			      "row %d, weak %d: %.2000s", _i, weak,
 			      strstr(rehome_output, "\"findings\""));
 		ck_assert_msg(rehome_run("run --no-report call.lua") == weak,

@@ -50,7 +50,7 @@ static const struct flaw {
 	  "", 1, "critical:overloaded-backup:b", "['SEP1']", NULL },
 	{ NODES REDUNDANT PHONES PORTS LIMIT(4), "", 1,
 	  "critical:overloaded-backup:b critical:overloaded-backup:a", NULL, NULL },
-	{ NODES REDUNDANT PHONES, "--site north=a,b", 0, "warning:group-in-one-site:g",
+	{ NODES REDUNDANT PHONES, "--site north=a,b", 1, "critical:group-in-one-site:g",
 	  "['SEP1','SEP2','SEP3']", NULL },
 	{ NODES REDUNDANT PHONES, "--pairs", 0, "note:group-of-two:g", "['SEP1','SEP2','SEP3']",
 	  NULL },

@@ -360,7 +360,7 @@ END_TEST
 
 START_TEST(a_new_gateway_is_hardware_to_buy_and_answers_like_the_old_one)
 {
-	const json_t *k = audit_element(audit_json(0, "call-center"), "findings", "kind",
+	const json_t *k = audit_element(audit_json(1, "call-center"), "findings", "kind",
 					"emergency-call-lost");
 	char *fix = json_dumps(json_object_get(k, "fix"), JSON_COMPACT);
 

@@ -78,7 +78,7 @@ START_TEST(connected_calls_end_as_predicted)
 	const json_t *r;
 
 	lab(kinds[_i].gateway, kinds[_i].parameters);
-	r = audit_json(0, "lab.lua --no-report");
+	r = audit_json(AUDIT_ANY_VERDICT, "lab.lua --no-report");
 	simulate("local call = c:talk(gw, '2001') c:power_off 'a' call:expect_%s(within '3m')",
 		 audit_text(survival(r, "node_failure"), "simulated"));
 	simulate("local call = c:talk(gw, '2001') c:fail_wan 'w' call:expect_%s(within '3m')",
@@ -112,10 +112,10 @@ START_TEST(a_call_waits_for_a_dead_h323_gateway)
 	const json_t *f;
 
 	lab(H323, "['H225 TCP Timer'] = 7");
-	f = audit_element(audit_json(0, "lab.lua --realistic --no-report"), "failures", "name",
+	f = audit_element(audit_json(1, "lab.lua --realistic --no-report"), "failures", "name",
 			  "gateway gw");
 	audit_assert(audit_element(f, "dial", "number", "911"), "wait_s", "7");
-	ck_assert_int_eq(rehome_run("audit lab.lua --realistic --no-report --details"), 0);
+	ck_assert_int_eq(rehome_run("audit lab.lua --realistic --no-report --details"), 1);
 	rehome_says("after waiting 7 s");
 	rehome_says("gw, hq: connected calls drop");
 	simulate("c:unplug 'gw' advance '5m' phone:call '911'\n"
@@ -140,7 +140,7 @@ START_TEST(a_call_that_fails_in_srst_has_a_finding_and_a_scenario)
 
 	lab(gaps[_i].gateway, "");
 	snprintf(options, sizeof(options), "--database lab.db --dial %s", gaps[_i].number);
-	r = audit_json(0, options);
+	r = audit_json(!strcmp(gaps[_i].number, "911"), options);
 	audit_assert(audit_element(wan(r), "dial", "number", gaps[_i].number), "result", "'lost'");
 	snprintf(scenario, sizeof(scenario), "%s",
 		 audit_text(audit_element(r, "findings", "kind", gaps[_i].kind), "scenario"));
@@ -181,7 +181,7 @@ START_TEST(a_scenario_unplugs_the_only_gateway_of_a_route)
 	lab(MGCP, "");
 	ck_assert_int_eq(rehome_run("admin --database lab.db change routegroup rg --members gw"),
 			 0);
-	r = audit_json(0, "--database lab.db");
+	r = audit_json(1, "--database lab.db");
 	r = audit_element(r, "findings", "kind",
 			  _i ? "route-needs-gateway" : "emergency-call-lost");
 	run(audit_text(r, "scenario"), 1);

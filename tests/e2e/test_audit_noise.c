@@ -220,13 +220,29 @@ static void assert_agreement(const json_t *result)
 	}
 }
 
+static bool is_critical(const struct weakness *w)
+{
+	static const char *const checks[] = { "emergency-dialing", "emergency-failover", "site-",
+					      "group-redundancy" };
+
+	for (size_t i = 0; w->check && i < COUNT(checks); i++)
+		if (!strcmp(w->check, checks[i]))
+			return true;
+	return false;
+}
+
+/* The phones that noise adds at the main site call 911 through the trunk. */
+static bool can_be_critical(const struct weakness *w)
+{
+	return is_critical(w) || (w->check && !strcmp(w->check, "trunk-nodes"));
+}
+
 static void try_seed(const struct weakness *w, uint64_t number)
 {
 	const char *const *sites;
 	const json_t *result;
 	const char *subject;
 	bool excused = false;
-	const bool critical = w->check && !strcmp(w->check, "group-redundancy");
 
 	seed = number;
 	sites = names[choose(COUNT(names))];
@@ -243,9 +259,14 @@ static void try_seed(const struct weakness *w, uint64_t number)
 	write_files(sites);
 	unlink("x.db");
 	ck_assert_msg(rehome_here("import . --database x.db") == 0, "%s", rehome_output);
-	result = audit_json(critical, "x.db --no-report --jobs 1");
+	result = audit_json(AUDIT_ANY_VERDICT, "x.db --no-report --jobs 1");
 	assert_agreement(result);
-	ck_assert((audit_member(result, "findings", "severity", "critical") != NULL) == critical);
+	ck_assert(!is_critical(w) || excused || audit_is(result, "verdict", "failed"));
+	/* Noise can mislead a guess. The finding must then say so. */
+	AUDIT_EACH (k, result, "findings")
+		if (!can_be_critical(w) && audit_is(k, "severity", "critical"))
+			ck_assert_msg(*audit_text(k, "settle") || audit_flag(k, "placeholder"),
+				      "%s", audit_text(k, "summary"));
 	if (!w->check)
 		return;
 	subject = renamed(w->subject, sites);
@@ -255,7 +276,7 @@ static void try_seed(const struct weakness *w, uint64_t number)
 		      subject);
 }
 
-START_TEST(noise_neither_hides_a_weakness_nor_adds_a_critical_finding)
+START_TEST(noise_neither_hides_a_weakness_nor_adds_a_certain_loss)
 {
 	const char *given = getenv("REHOME_TEST_AUDITS");
 	const uint64_t seeds = given ? strtoull(given, NULL, 10) : 2;
@@ -280,7 +301,7 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		SUITE_LOOP(noise_neither_hides_a_weakness_nor_adds_a_critical_finding, 0,
+		SUITE_LOOP(noise_neither_hides_a_weakness_nor_adds_a_certain_loss, 0,
 			   COUNT(weaknesses)),
 		SUITE_CASE_WITH(the_sound_export_has_no_finding, audit_set_up, rehome_tear_down),
 	};

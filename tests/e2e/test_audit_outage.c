@@ -97,7 +97,7 @@ START_TEST(sites_come_from_locations_and_routers)
 	admin("add srst R1 127.0.0.91");
 	admin("change devicepool west --srst R1");
 	admin("change devicepool shop --srst R1");
-	r = audit_json(0, "lab.db");
+	r = audit_json(1, "lab.db");
 	ck_assert_uint_eq(audit_size(r, "sites"), 3);
 	audit_assert(site(r, "L.A. <west>, 2"), "pools", "['shop','west']");
 	audit_assert(site(r, "NYC"), "nodes_assumed", "['cm-nyc1']");
@@ -106,11 +106,11 @@ START_TEST(sites_come_from_locations_and_routers)
 	audit_assert(state(r, "WAN of L.A. <west>, 2"), "in_srst", "['SHOP1','WEST1','WEST2']");
 	audit_assert(state(r, "WAN of L.A. <west>, 2"), "out_of_service", "[]");
 	audit_assert(state(r, "WAN of NYC"), "out_of_service", "['EAST1']");
-	assert_findings(r, "warning:site-server-unused:NYC");
+	assert_findings(r, "critical:site-server-unused:NYC");
 	assert_has(finding(r, "site-server-unused"), "summary",
 		   "cm-nyc1 is at site NYC, as assumed");
 
-	r = audit_json(0, "lab.db --site main=pub,sub,cm-nyc1");
+	r = audit_json(1, "lab.db --site main=pub,sub,cm-nyc1");
 	audit_assert(site(r, "main"), "nodes_assumed", "[]");
 	assert_has(finding(r, "site-without-srst"), "summary", "Site NYC has no CallManager");
 	ck_assert_int_eq(rehome_run("audit lab.db --site nyc=pub --site main=pub"), 2);
@@ -136,13 +136,13 @@ START_TEST(a_guess_about_the_headquarters_does_not_remove_its_finding)
 	assert_has(finding(r, "site-without-srst"), "summary", "If site Paris has no server");
 	assert_has(finding(r, "site-without-srst"), "settle", "--site Paris=NODE,NODE");
 
-	audit_assert(site(audit_json(0, "lab.db --site main=pub,sub,cm-nyc1"), "main"),
+	audit_assert(site(audit_json(1, "lab.db --site main=pub,sub,cm-nyc1"), "main"),
 		     "stands_for", "'Paris'");
-	assert_findings(audit_json(0, "lab.db --site hub_none=pub,sub,cm-nyc1"),
-			"warning:group-in-one-site:central warning:site-without-srst:Paris");
+	assert_findings(audit_json(1, "lab.db --site hub_none=pub,sub,cm-nyc1"),
+			"critical:group-in-one-site:central critical:site-without-srst:Paris");
 
 	/* With all nodes elsewhere, it is a branch like any other. */
-	r = audit_json(0, "lab.db --no-report --site lyon=pub,sub,cm-nyc1");
+	r = audit_json(1, "lab.db --no-report --site lyon=pub,sub,cm-nyc1");
 	audit_assert(state(r, "WAN of Paris"), "out_of_service", "['EAST1','HQ1']");
 	audit_assert(finding(r, "group-in-one-site"), "failures", "['site lyon','WAN of Lyon']");
 }
@@ -152,9 +152,9 @@ START_TEST(stored_answers_give_the_same_findings_as_the_options)
 {
 	static const char *const answers[][2] = {
 		{ "--site hub_none=pub,sub --site paris=cm-nyc1",
-		  "warning:group-in-one-site:central warning:site-server-unused:Paris" },
+		  "critical:group-in-one-site:central critical:site-server-unused:Paris" },
 		{ "--site 'Data center=pub,sub,cm-nyc1'",
-		  "warning:group-in-one-site:central warning:site-without-srst:Paris" },
+		  "critical:group-in-one-site:central critical:site-without-srst:Paris" },
 	};
 	const json_t *r;
 	char options[200];
@@ -166,11 +166,11 @@ START_TEST(stored_answers_give_the_same_findings_as_the_options)
 	admin("change devicepool shop --location Paris");
 	admin("change devicepool west --location Paris");
 	snprintf(options, sizeof(options), "lab.db --no-report %s", answers[_i][0]);
-	assert_findings(r = audit_json(0, options), answers[_i][1]);
+	assert_findings(r = audit_json(1, options), answers[_i][1]);
 	AUDIT_EACH (command, r, "site_commands")
 		ck_assert_msg(rehome_run("%s", json_string_value(command) + strlen("rehome ")) == 0,
 			      "%s", rehome_output);
-	assert_findings(r = audit_json(0, "lab.db --no-report"), answers[_i][1]);
+	assert_findings(r = audit_json(1, "lab.db --no-report"), answers[_i][1]);
 	ck_assert_ptr_null(audit_member(r, "not_checked", "what", "site outages"));
 	rehome_tear_down();
 }
@@ -183,8 +183,8 @@ START_TEST(the_fixes_of_wan_findings_work)
 	audit_lab(COMPANY);
 	locate("east", "NYC");
 	locate("west", "West");
-	r = audit_json(0, "lab.db");
-	assert_findings(r, "warning:site-without-srst:West warning:site-server-unused:NYC");
+	r = audit_json(1, "lab.db");
+	assert_findings(r, "critical:site-without-srst:West critical:site-server-unused:NYC");
 	assert_scenario(finding(r, "site-without-srst"), 1);
 	apply(finding(r, "site-without-srst"));
 	k = finding(r, "site-server-unused");
@@ -232,7 +232,7 @@ START_TEST(a_wan_failure_has_two_sides)
 	admin("change node a --description 'Oslo, rack 1'");
 	admin("change node b --description 'Oslo, rack 2'");
 	locate("q", "Oslo");
-	r = audit_json(0, "lab.db --ctimanagers c,a");
+	r = audit_json(1, "lab.db --ctimanagers c,a");
 	audit_assert(state(r, "WAN of Oslo"), "out_of_service", "['P1','PORT']");
 	audit_assert(finding(r, "group-in-one-site"), "devices", "['P1','PORT']");
 	assert_has(finding(r, "group-in-one-site"), "summary",
@@ -248,8 +248,8 @@ START_TEST(a_full_server_at_the_site_is_an_overload)
 		  "phones = { { 'P1', dn = '1001', pool = 'p', count = 3 } }");
 	locate("p", "Far");
 	admin("add parameter callmanager 'Maximum Number of Registered Devices' c --paramvalue 2");
-	assert_findings(audit_json(0, "lab.db --site far=c --site hub_none=a,b"),
-			"warning:overloaded-backup:c note:primary-across-wan:Far");
+	assert_findings(audit_json(1, "lab.db --site far=c --site hub_none=a,b"),
+			"critical:overloaded-backup:c note:primary-across-wan:Far");
 }
 END_TEST
 
@@ -258,11 +258,11 @@ START_TEST(an_application_is_cut_off_with_its_site)
 	const json_t *r;
 
 	audit_lab(PAIR "sites = { far = { apps = { 'ivr' } } }");
-	r = audit_json(0, "lab.lua --no-report");
+	r = audit_json(1, "lab.lua --no-report");
 	audit_assert(state(r, "WAN of far"), "out_of_service", "['PORT']");
 	audit_assert(json_array_get(json_object_get(state(r, "WAN of far"), "load"), 0),
 		     "registered_devices", "{'value':2,'limit':5000}");
-	assert_findings(r, "warning:application-behind-wan:ivr");
+	assert_findings(r, "critical:application-behind-wan:ivr");
 }
 END_TEST
 
@@ -285,7 +285,7 @@ START_TEST(the_failure_of_one_branch_does_not_show_in_that_of_the_next)
 	if (_i)
 		admin("add parameter callmanager 'Maximum Number of Registered Devices' a "
 		      "--paramvalue 3");
-	r = audit_json(_i, "lab.db --no-report");
+	r = audit_json(1, "lab.db --no-report");
 	audit_assert(audit_element(state(r, "WAN of east"), "route_points", "number", "1"), "rings",
 		     "['Q1']");
 	audit_assert(audit_element(state(r, "WAN of west"), "route_points", "number", "2"), "rings",
@@ -475,7 +475,7 @@ START_TEST(emergency_calls_are_followed_through_steps_and_assumed_places)
 	locate("q", "Far");
 	r = audit_json(1, "lab.db --maintenance a+b,far1");
 	audit_assert(finding(r, "maintenance-blocks-emergency"), "devices", "['P1','Q1']");
-	assert_has(r, "summary", "restart of a + b");
+	assert_has(r, "summary", "The restart order blocks emergency calls");
 	AUDIT_EACH (k, r, "findings")
 		if (audit_lists(json_object_get(k, "failures"), "WAN of Far"))
 			wan = k;

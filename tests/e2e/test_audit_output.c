@@ -33,15 +33,15 @@ static const char functions[] =
 	"[len(s.findall(k)) for k in (\"testcase\", \"*/failure\", \"*/skipped\")]; "
 	"print(*(c.get(\"name\").split(\":\")[0] for c in s.findall(\"*[failure]\")))'; }\n";
 
-START_TEST(a_pass_says_that_emergency_calls_fail_and_junit_agrees_with_the_status)
+START_TEST(lost_emergency_calls_fail_the_audit_and_its_junit_file)
 {
 	audit_lab(EMERGENCY);
 	rehome_script(
 		functions,
-		"exits 0 audit lab.lua --junit j.xml\n"
-		"tail -n 1 said | grep '^passed for registration, but emergency calls fail: '\n"
-		"sed -n 4p said | grep '^Survives 9 of 12 single failures$'\n"
-		"has said '^1. warning, emergency calls: Use all nodes for trunk t$'\n"
+		"exits 1 audit lab.lua --junit j.xml\n"
+		"tail -n 1 said | grep '^failed, and emergency calls fail: '\n"
+		"sed -n 4p said | grep '^Survives 2 of 5 single failures; 1 not checked$'\n"
+		"has said '^1. critical, emergency calls: Use all nodes for trunk t$'\n"
 		"has said 'also fixes  21 phones at west, main cannot call 112, 911'\n"
 		"has said '^   c  *\u2713  *\u2717 All  *\u2717 All'\n"
 		"has j.xml 'name=\"check group-redundancy\"'\n"
@@ -49,10 +49,11 @@ START_TEST(a_pass_says_that_emergency_calls_fail_and_junit_agrees_with_the_statu
 		"for f in said rehome-report/audit/index.html; do\n"
 		"  once $f 'does not replace test calls'; once $f \"SRST router's dial plan\"; "
 		"done\n"
-		"test \"$(failing)\" = ''; has j.xml '<skipped message=\"not checked: west'\n"
+		"test \"$(failing)\" = 'verdict failure failure emergency-call-lost'\n"
+		"has j.xml '<skipped message=\"not checked: west'\n"
 		"exits 1 audit lab.lua --brief --junit j.xml --fail-on warning\n"
 		"has said '^failed, and emergency calls fail'; has said 'calls in SRST (west)'\n"
-		"failing | grep '^verdict emergency-call-lost '\n"
+		"failing | grep ' emergency-call-lost trunk-on-one-node'\n"
 		"exits 2 audit lab.lua --junit j.xml --fail-on error; has j.xml '<error '\n"
 		"exits 2 audit lab.lua --junit lab.db; exits 2 audit lab.db --junit lab.lua\n");
 }
@@ -63,25 +64,25 @@ START_TEST(the_page_starts_with_the_survival_table_and_the_decisions)
 	char page[PATH_MAX];
 
 	audit_lab(EMERGENCY);
-	audit_json(0, "lab.lua");
+	audit_json(1, "lab.lua");
 	snprintf(page, sizeof(page), "%s/rehome-report/audit/index.html", rehome_place);
 	browser_begin();
 	browser_open(page);
 	ck_assert_str_eq(browser_ask("document.title"),
-			 "Redundancy audit: passed for registration, but emergency calls fail");
+			 "Redundancy audit: failed, and emergency calls fail");
 	ck_assert_str_eq(browser_ask("[...document.querySelectorAll('h1.passed, i')].filter(e => "
 				     "e.textContent).length"),
 			 "0");
 	ck_assert_str_eq(
 		browser_ask("[...document.querySelectorAll('h2')].map(h => h.innerText).join()"),
-		"Survives 9 of 12 single failures,Main findings,Decisions to "
+		"Survives 2 of 5 single failures; 1 not checked,Main findings,Decisions to "
 		"make,Failures,Limits of this audit");
 	ck_assert_str_eq(browser_ask("document.querySelector('.decision h3').innerText"),
-			 "1. Use all nodes for trunk t warning, emergency calls");
+			 "1. Use all nodes for trunk t critical, emergency calls");
 	ck_assert_str_eq(
 		browser_ask("[...document.querySelector('#survival tbody').rows[1].cells].map(c => "
 			    "c.textContent.trim()).join('|')"),
-		"c|\u2713|\u2717 All|\u2717 All");
+		"c|\u2713|\u2717 All|\u2717 All|\u2717 Emergency");
 	browser_end();
 }
 END_TEST
@@ -140,7 +141,7 @@ START_TEST(many_sites_that_are_alike_need_few_decisions_and_lines)
 		     "return t");
 	rehome_script(
 		functions,
-		"exits 0 audit lab.lua; test $(wc -l <said) -lt 70; has said ': 2 decisions'\n"
+		"exits 1 audit lab.lua; test $(wc -l <said) -lt 70; has said ': 2 decisions'\n"
 		"has said 'Set up SRST at 150 sites'; has said 'second way out at 150 sites'\n"
 		"has said '300 findings'; has said 'WAN of 150 sites .*That site'\n"
 		"rehome audit lab.lua --json --no-report | python3 -c 'import json, sys; "
@@ -162,12 +163,13 @@ START_TEST(an_old_baseline_shows_what_changed)
 	rehome_script(
 		functions,
 		"iconv -t UTF-16 <\"$RELEASED\" >old.json\n"
-		"exits 1 audit lab.lua --baseline old.json\n"
+		"exits 0 audit lab.lua --baseline old.json\n"
 		"has said '1 new finding, 1 resolved, 1 unchanged'; test $(grep -c 'Group h' said) "
 		"= 0\n"
 		"has rehome-report/audit/index.html '<dt>resolved.*5000'\n"
 		"exits 0 audit lab.lua --baseline old.json --fail-on critical --junit j.xml\n"
-		"has said '^passed against the baseline: 2 of 6'; test \"$(failing)\" = ''\n"
+		"has said '^passed against the baseline: Survives 1 of 6'; test \"$(failing)\" = "
+		"''\n"
 		"exits 1 audit lab.lua --baseline old.json --fail-on note --junit j.xml --json\n"
 		"test \"$(failing)\" = 'verdict no-failure-forward'; mv said new.json\n"
 		"exits 0 audit lab.lua --baseline new.json --fail-on note; has said '2 unchanged'\n"
@@ -200,7 +202,7 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		CASE(a_pass_says_that_emergency_calls_fail_and_junit_agrees_with_the_status),
+		CASE(lost_emergency_calls_fail_the_audit_and_its_junit_file),
 		CASE(the_page_starts_with_the_survival_table_and_the_decisions),
 		CASE(a_fix_resolves_a_finding_although_far_ends_and_srst_are_not_checked),
 		CASE(the_page_shows_the_main_findings_on_the_map),

@@ -194,7 +194,7 @@ START_TEST(wan_failures_and_a_restart_order_go_as_predicted)
 	size_t compared = 0;
 
 	rehome_set_up();
-	result = audit_json(0, SITES " --no-report --maintenance hq1,hq2");
+	result = audit_json(1, SITES " --no-report --maintenance hq1,hq2");
 	healthy = json_object_get(result, "healthy");
 	must("up " SITES);
 	must("app ivr open PORT");

@@ -84,7 +84,7 @@ START_TEST(emergency_calls_leave_as_the_audit_predicts)
 	audit_set_up();
 	audit_lab(lab);
 	failure =
-		audit_element(audit_json(0, "lab.lua --no-report"), "failures", "name", o->failure);
+		audit_element(audit_json(1, "lab.lua --no-report"), "failures", "name", o->failure);
 	ck_assert_msg(rehome_run("up lab.lua --speed 5") == 0, "%s", rehome_output);
 	await(is_idle_at, "HQ1", "a");
 	await(is_idle_at, "WEST1", "c");

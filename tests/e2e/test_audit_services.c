@@ -50,14 +50,14 @@ static const struct row {
 } rows[] = {
 	/* emergency calls */
 	{ PHONES SOUND_TRUNK ROUTES(EMERGENCY), "--details", 0, "", "yes, via t" },
-	{ PHONES TRUNK("pool = 'q', css = 'Local'") ROUTES(EMERGENCY), "", 0,
+	{ PHONES TRUNK("pool = 'q', css = 'Local'") ROUTES(EMERGENCY), "", 1,
 	  "!emergency-call-lost:911 trunk-on-one-node:t", "2 phones cannot call 911 when c fails" },
-	{ PHONE("pool = 'p', css = 'Local'") SOUND_TRUNK ROUTES(EMERGENCY), "", 0,
+	{ PHONE("pool = 'p', css = 'Local'") SOUND_TRUNK ROUTES(EMERGENCY), "", 1,
 	  "!emergency-call-fails:911", "1 phone cannot call 911 even without a failure" },
 	{ PHONE("pool = 'q', css = 'Local'") SOUND_TRUNK ROUTES(EMERGENCY), "", 1,
-	  "group-of-one:h !emergency-call-fails:911",
-	  "1. warning, emergency calls: Make emergency" },
-	{ PHONES ROUTES("{ '911' }"), "", 0, "!emergency-call-fails:911", "has no destination" },
+	  "!emergency-call-fails:911 group-of-one:h",
+	  "1. critical, emergency calls: Make emergency" },
+	{ PHONES ROUTES("{ '911' }"), "", 1, "!emergency-call-fails:911", "has no destination" },
 	{ PHONES SOUND_TRUNK ROUTES(EMERGENCY "{ '91XXX', trunk = 't' }"), "", 0,
 	  "emergency-call-waits:911", "T302" },
 	{ PHONES SOUND_TRUNK ROUTES(
@@ -71,25 +71,25 @@ static const struct row {
 	  "", 0, "", NULL },
 	{ PHONE("pool = 'p', css = 'Empty'")
 		  SOUND_TRUNK ROUTES(EMERGENCY "{ '112', partition = 'None', trunk = 't' }"),
-	  "--dial 911", 0, "!emergency-call-fails:911", NULL },
+	  "--dial 911", 1, "!emergency-call-fails:911", NULL },
 	{ PHONES SOUND_TRUNK ROUTES("{ '9.!', trunk = 't' }"), "--dial '9 (555) 0100' --dial 8123",
 	  0, "call-fails:8123", "matches nothing" },
-	{ PHONES SOUND_TRUNK ROUTES("{ '911', block = true }, { '9.911', trunk = 't' }"), "", 0,
+	{ PHONES SOUND_TRUNK ROUTES("{ '911', block = true }, { '9.911', trunk = 't' }"), "", 1,
 	  "!emergency-call-fails:911", "is blocked by pattern 911" },
-	{ PHONES TRUNK("pool = 'q', css = 'Local'") ROUTES(EMERGENCY), "--dial 1001", 0,
-	  "!emergency-call-lost:911 trunk-on-one-node:t", "but emergency calls fail" },
+	{ PHONES TRUNK("pool = 'q', css = 'Local'") ROUTES(EMERGENCY), "--dial 1001", 1,
+	  "!emergency-call-lost:911 trunk-on-one-node:t", "and emergency calls fail" },
 	{ PHONES SOUND_TRUNK ROUTES(
 		  EMERGENCY) "translations = { { '9', mask = '1001', urgent = true } }",
-	  "", 0, "!emergency-call-captured:911", "an urgent pattern matches 9." },
+	  "", 1, "!emergency-call-captured:911", "an urgent pattern matches 9." },
 	{ PHONES SOUND_TRUNK ROUTES("{ '999', trunk = 't', urgent = true }, "
 				    "{ '9.999', trunk = 't', urgent = true, discard = 'predot' }"),
 	  "", 0, "", NULL },
 	/* A word or a wildcard does not stand in for 911, and its own failure is only a note. */
 	{ PHONE("pool = 'p', css = 'Local'") SOUND_TRUNK ROUTES(EMERGENCY "{ '11X', trunk = 't' }"),
-	  "", 0, "!emergency-call-fails:911", NULL },
+	  "", 1, "!emergency-call-fails:911", NULL },
 	{ PHONE("pool = 'p', css = 'Local'")
 		  SOUND_TRUNK ROUTES(EMERGENCY "{ '9.!', discard = 'predot', trunk = 't' }"),
-	  "", 0, "!emergency-call-fails:911 emergency-call-waits:911", "9.! sends it to t as 11" },
+	  "", 1, "!emergency-call-fails:911 emergency-call-waits:911", "9.! sends it to t as 11" },
 	{ PHONES SOUND_TRUNK ROUTES(EMERGENCY "{ '11X', route_list = 'L' }") GATEWAYS("p")
 		  LIST("'S0@gw'"),
 	  "", 0,
@@ -100,16 +100,18 @@ static const struct row {
 	  "only a wildcard or a description suggests that 112" },
 	{ PHONES SOUND_TRUNK ROUTES("{ '9.911', trunk = 't' }"), "", 0,
 	  "emergency-call-needs-access-code:9911", NULL },
-	{ PHONES "route_points = { { 'RP', pool = 'p', dn = '911' } }, " IVR, "", 0,
-	  "!no-failure-forward:RP", "1 failure blocks emergency calls (the application of RP)" },
+	{ PHONES "route_points = { { 'RP', pool = 'p', dn = '911' } }, " IVR, "", 1,
+	  "!no-failure-forward:RP", "1 failure blocks emergency calls (application ivr)" },
+	{ PHONES "route_points = { { 'RP', pool = 'p', dn = '911' } }", "", 1,
+	  "!no-failure-forward:RP", "(application (no user))" },
 	{ PHONES SOUND_TRUNK ROUTES("{ '911', mask = '411', trunk = 't' }"), "", 0, "",
 	  "Emergency calls were not checked" },
 	/* A failure is not blamed for a call that never works. */
 	{ PHONE("pool = 'p', css = 'Local'") GATEWAYS("p") SOUND_TRUNK LIST("'S0@gw', 't'")
 		  ROUTES("{ '911', partition = 'Out', route_list = 'L' }"),
-	  "", 0, "!emergency-call-fails:911", "gw \u2713 \u2713" },
+	  "", 1, "!emergency-call-fails:911", "gw \u2713 \u2717 1 phone" },
 	/* gateways and far ends that fail */
-	{ PHONES GATEWAYS("p") LIST("'S0@gw', 'S1@gw'") VIA_LIST, "", 0, "!emergency-call-lost:911",
+	{ PHONES GATEWAYS("p") LIST("'S0@gw', 'S1@gw'") VIA_LIST, "", 1, "!emergency-call-lost:911",
 	  "when gateway gw fails" },
 	{ PHONES GATEWAYS("p") LIST("'S0@gw'") ROUTES("{ '9.!', route_list = 'L' }"), "", 0,
 	  "route-needs-gateway:L", NULL },
@@ -117,12 +119,12 @@ static const struct row {
 	{ PHONES "sip_trunks = { { 't', destinations = { '192.0.2.1' }, ping = true, pool = 'p' }, "
 		 "{ 'u', destinations = { '192.0.2.1:5070' }, ping = true, pool = 'p' } }, " LIST(
 			 "'t', 'u'") VIA_LIST,
-	  "", 0, "!emergency-call-lost:911 trunk-single-destination:t trunk-single-destination:u",
+	  "", 1, "!emergency-call-lost:911 trunk-single-destination:t trunk-single-destination:u",
 	  "when far end 192.0.2.1 fails" },
 	/* A circular group sends every second call to the other site. */
-	{ BRANCH("true") GATEWAYS("r") SOUND_TRUNK LIST("'S0@gw', 't'") VIA_LIST, "", 0,
-	  "!emergency-call-leaves-elsewhere:main !emergency-call-leaves-elsewhere:far "
-	  "!srst-emergency-call-fails:far",
+	{ BRANCH("true") GATEWAYS("r") SOUND_TRUNK LIST("'S0@gw', 't'") VIA_LIST, "", 1,
+	  "!srst-emergency-call-fails:far !emergency-call-leaves-elsewhere:main "
+	  "!emergency-call-leaves-elsewhere:far",
 	  "from site far in turn also leave at site main" },
 	/* design rules */
 	{ "phones = { { 'SEP1', count = 100, dn = '1001', pool = 'p' } }", "", 0,
@@ -159,17 +161,17 @@ static const struct row {
 	{ PHONES
 	  "gateways = { { 'S0/DS1-0@gw', protocol = 'MGCP', pool = 'p', group = 'h' } }, " LIST(
 		  "'S0/DS1-0@gw'") VIA_LIST,
-	  "--details", 0,
+	  "--details", 1,
 	  "!emergency-call-lost:911 !emergency-call-lost:911 gateway-on-one-node:S0/DS1-0@gw",
 	  "via S0/DS1-0@gw" },
 	{ PHONES SOUND_TRUNK
 	  "gateways = { { 'gw', protocol = 'H.323', pool = 'q' } }, " LIST("'gw', 't'") VIA_LIST,
 	  "", 0, "gateway-on-one-node:gw", NULL },
-	{ BRANCH("true") SOUND_TRUNK ROUTES(EMERGENCY), "", 0, "!srst-emergency-call-fails:far",
+	{ BRANCH("true") SOUND_TRUNK ROUTES(EMERGENCY), "", 1, "!srst-emergency-call-fails:far",
 	  "has no gateway at the site" },
 	{ BRANCH("true") SOUND_TRUNK ROUTES(EMERGENCY) "assumed_sites = true", "", 0, "",
 	  "SRST router" },
-	{ BRANCH("true") TRUNK("pool = 'r', css = 'Local'") ROUTES(EMERGENCY), "", 0,
+	{ BRANCH("true") TRUNK("pool = 'r', css = 'Local'") ROUTES(EMERGENCY), "", 1,
 	  "!emergency-call-lost:911", "when the WAN of far fails" },
 	{ BRANCH("true") TRUNK("pool = 'r', css = 'Local'") ROUTES("{ '9.!', trunk = 't' }"), "", 0,
 	  "route-needs-wan:t", NULL },
@@ -345,7 +347,7 @@ START_TEST(an_export_can_mark_emergency_numbers_and_require_codes)
 	lab(PHONES SOUND_TRUNK);
 	ck_assert_msg(rehome_run("import routepattern.csv --database lab.db") == 0, "%s",
 		      rehome_output);
-	ck_assert_str_eq(findings_of(audit_json(0, "--database lab.db --no-report")),
+	ck_assert_str_eq(findings_of(audit_json(1, "--database lab.db --no-report")),
 			 "!emergency-call-needs-code:5555");
 	rehome_write("routepattern.csv", "ROUTE PATTERN,IS AN EMERGENCY SERVICES NUMBER\n5555,f\n");
 	ck_assert_int_eq(rehome_run("import routepattern.csv --database lab.db"), 0);
@@ -456,7 +458,7 @@ START_TEST(an_invalid_phone_does_not_hide_a_missing_emergency_pattern)
 				  "SEP3,p,All,Cisco 7960,1003\nSEP4,p,All,Cisco 7960,<none?>\n");
 	ck_assert_msg(rehome_run("import desks.csv --database lab.db --skip-invalid") == 0, "%s",
 		      rehome_output);
-	ck_assert_str_eq(findings_of(audit_json(0, "--database lab.db --no-report")),
+	ck_assert_str_eq(findings_of(audit_json(1, "--database lab.db --no-report")),
 			 "!emergency-call-fails:911");
 }
 END_TEST

@@ -156,6 +156,7 @@ static size_t compare_table(const char *source)
 				json_array_get(json_object_get(table, "abilities"), cell_index);
 
 			if (audit_is(cell, "result", "not_checked") ||
+			    audit_is(cell, "besides", "not_checked") ||
 			    (!apps && audit_is(ability, "kind", "application")))
 				continue;
 			compare(result, ability, cell, i ? healthy : NULL, after,
@@ -189,7 +190,7 @@ START_TEST(the_table_of_the_example_export_agrees_with_placed_calls)
 		      "rehome import \"$TREE\"/docs/examples/three-sites --database lab.db\n"
 		      "rehome admin --database lab.db change siptrunk TRK-PSTN --destinations "
 		      "127.c.0.90\n");
-	agrees("lab.db", 55);
+	agrees("lab.db", 53);
 }
 END_TEST
 
@@ -292,14 +293,14 @@ START_TEST(branches_fold_into_one_row_and_few_cells_have_tests)
 		     "for i = 1, 200 do t.pools['s' .. i], t.sites['s' .. i] = 'g', { pools = { "
 		     "'s' .. i } }\n"
 		     "t.phones[i] = { 'SEP' .. i, dn = 1000 + i, pool = 's' .. i } end return t");
-	table = json_object_get(audit_json(0, "lab.lua --no-report"), "survival");
+	table = json_object_get(audit_json(1, "lab.lua --no-report"), "survival");
 	audit_assert(table, "absent", "['out','emergency']");
-	audit_assert(table, "title", "'Survives 6 of 206 single failures'");
-	ck_assert_uint_eq(audit_size(table, "rows"), 2);
+	audit_assert(table, "title", "'Survives 2 of 202 single failures'");
+	ck_assert_uint_eq(audit_size(table, "rows"), 3);
 	audit_assert(audit_element(table, "rows", "label", "WAN of 200 sites"), "cells",
 		     "[{'result':'lost','word':'That site'}]");
-	audit_assert(audit_element(table, "rows", "label", "a, b"), "failures", "[0,1,2,3,4,5]");
-	ck_assert_ptr_nonnull(strstr(audit_text(table, "note"), "rows include 4 failures of only"));
+	audit_assert(audit_element(table, "rows", "label", "a"), "failures", "[0,1]");
+	ck_assert_ptr_nonnull(strstr(audit_text(table, "note"), "rows include 3 failures of only"));
 	AUDIT_EACH (f, table, "failures")
 		tests +=
 			*audit_text(json_array_get(json_object_get(f, "cells"), 0), "test") != '\0';
@@ -307,7 +308,7 @@ START_TEST(branches_fold_into_one_row_and_few_cells_have_tests)
 }
 END_TEST
 
-START_TEST(what_no_phone_can_do_is_lost_once_and_never_passes)
+START_TEST(what_no_phone_can_do_is_lost_in_every_row)
 {
 	const json_t *table;
 
@@ -321,7 +322,9 @@ START_TEST(what_no_phone_can_do_is_lost_once_and_never_passes)
 	table = json_object_get(audit_json(0, "lab.lua --no-report"), "survival");
 	audit_assert(audit_element(json_object_get(table, "healthy"), "cells", "result", "lost"),
 		     "word", "'All'");
-	audit_assert(table, "title", "'Survives 0 of 7 single failures; 7 not checked'");
+	AUDIT_EACH (row, table, "rows")
+		audit_assert(audit_element(row, "cells", "result", "lost"), "word", "'All'");
+	audit_assert(table, "title", "'Survives 3 of 3 single failures, 3 with other calls lost'");
 }
 END_TEST
 
@@ -335,9 +338,10 @@ START_TEST(names_that_are_not_utf8_keep_their_rows_and_columns)
 		       "= { { 'RP', dn = '5000', pool = 'p' } }, "
 		       "users = { ['u\\xff'] = { application = true, password = 'p', devices = { "
 		       "'RP' }, groups = { 'Standard CTI Enabled' } } }");
-	table = json_object_get(audit_json(0, "lab.lua"), "survival");
+	table = json_object_get(audit_json(1, "lab.lua"), "survival");
 	ck_assert_uint_eq(audit_size(table, "abilities"), 2);
-	audit_assert(table, "title", "'Survives 6 of 8 single failures'");
+	audit_assert(table, "title",
+		     "'Survives 2 of 7 single failures, 1 with other calls lost; 4 not checked'");
 }
 END_TEST
 
@@ -379,7 +383,7 @@ int main(int argc, char **argv)
 		  .teardown = rehome_tear_down,
 		  .loop_to = sizeof(losses) / sizeof(losses[0]) },
 		CASE(branches_fold_into_one_row_and_few_cells_have_tests),
-		CASE(what_no_phone_can_do_is_lost_once_and_never_passes),
+		CASE(what_no_phone_can_do_is_lost_in_every_row),
 		CASE(names_that_are_not_utf8_keep_their_rows_and_columns),
 		CASE(a_cell_of_the_page_explains_itself_and_plays_its_failure),
 		SEEDED(the_table_of_a_random_company_agrees_with_placed_calls, seeds),

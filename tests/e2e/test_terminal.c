@@ -159,18 +159,18 @@ START_TEST(an_audit_and_its_scenario_say_what_to_do_next)
 	fits_here("import \"$top\"/docs/examples/three-sites --database a.db", 0);
 	ck_assert(rehome_said("Warnings:") && !rehome_said("UNCHANGED"));
 	fits_here("audit a.db", 1);
-	rehome_tells((const char *[]){ "Survives 14 of 23", "East WAN, West WAN",
-				       "then by severity", "change group CMG-West \\\n", NULL });
-	fits_here("run rehome-report/audit/finding-1.lua", 1);
+	rehome_tells((const char *[]){ "Survives 4 of 21", "East WAN, West WAN", "then by severity",
+				       "change group CMG-West \\\n", NULL });
+	fits_here("run rehome-report/audit/finding-3.lua", 1);
 	rehome_tells((const char *[]){ "is fixed: Group CMG-West", "DEVICE_OUT_OF_SERVICE", NULL });
 	ck_assert(!rehome_said("SEP00005E005327"));
 	fits_here("admin --database a.db change group CMG-West --members "
 		  "west-sub.example.com,hq-sub1.example.com",
 		  0);
-	fits_here("run rehome-report/audit/finding-1.lua", 0);
+	fits_here("run rehome-report/audit/finding-3.lua", 0);
 	rehome_tells((const char *[]){ "when the scenario ended:\n", "verdict: passed\n", NULL });
-	fits_here("audit a.db --brief", 0);
-	rehome_tells((const char *[]){ "not checked", "--fail-on warning", NULL });
+	fits_here("audit a.db --brief", 1);
+	rehome_tells((const char *[]){ "not checked", "block emergency calls", NULL });
 	ck_assert(!rehome_said("Each application"));
 }
 END_TEST

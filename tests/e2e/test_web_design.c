@@ -75,7 +75,7 @@ static void has_the_native_table(const char *name)
 
 	/* A cell's test names the file where it is. */
 	snprintf(script, sizeof(script),
-		 "\"$program\" audit %s --json --no-report >audit.json\n"
+		 "\"$program\" audit %s --json --no-report >audit.json || test $? = 1\n"
 		 "sed -i \"s|$PWD/|/files/|g\" audit.json\n",
 		 name);
 	rehome_script("", script);
@@ -110,7 +110,7 @@ START_TEST(three_sites_are_built_from_nothing_and_keep_their_emergency_calls)
 		add("gateway", sites[i], "-gw2");
 	}
 	browser_shows("!" LOSES_EMERGENCY_CALLS " && survival.audit.sites.length === 3");
-	says(TABLE, "rows include 4 failures of only a CallManager or CTIManager");
+	says(TABLE, "rows include 3 failures of only a CallManager or CTIManager");
 	download("#download-design", "my-design.lua");
 	has_the_native_table("my-design.lua");
 }

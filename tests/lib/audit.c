@@ -29,15 +29,30 @@ void audit_lab(const char *fields)
 		      rehome_output);
 }
 
+static void assert_verdict(const json_t *result, int status)
+{
+	const bool critical = audit_member(result, "findings", "severity", "critical");
+
+	ck_assert_int_eq(audit_number(result, "exit_status"), status);
+	ck_assert_str_eq(audit_text(result, "verdict"), status ? "failed" : "passed");
+	if (json_object_get(result, "baseline") || *audit_text(result, "fail_on"))
+		return;
+	ck_assert_int_eq(audit_size(result, "losses") > 0, status);
+	ck_assert_msg(critical == status, "the severities contradict this: %.500s",
+		      audit_text(result, "summary"));
+}
+
 const json_t *audit_json(int status, const char *options)
 {
 	static json_t *result;
+	const int actual = rehome_run("audit --json %s", options);
 
-	ck_assert_msg(rehome_run("audit --json %s", options) == status, "audit %s: %.3000s",
-		      options, rehome_output);
+	ck_assert_msg(actual == status || (status == AUDIT_ANY_VERDICT && actual <= 1),
+		      "audit %s: %.3000s", options, rehome_output);
 	json_decref(result);
 	result = json_loads(rehome_output, 0, NULL);
 	ck_assert_msg(result != NULL, "not JSON: %.2000s", rehome_output);
+	assert_verdict(result, actual);
 	AUDIT_EACH (finding, result, "findings") {
 		ck_assert_msg(audit_size(finding, "cucm"), "%s names no menu",
 			      audit_text(finding, "kind"));

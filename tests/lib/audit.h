@@ -13,8 +13,9 @@ void audit_set_up(void);
 void audit_lab(const char *fields);
 /* Like audit_lab, but writes only lab.lua. */
 void audit_topology(const char *fields);
-/* Requires that exit status, and a CUCM menu in every finding.
- * The result is valid until the next call. */
+#define AUDIT_ANY_VERDICT (-1)
+/* Requires that exit status, a verdict that agrees with it and with the findings, and a CUCM menu in
+ * every finding. The result is valid until the next call. */
 const json_t *audit_json(int status, const char *options);
 /* The element of an array member whose `key` is `text`; the test fails if there is none. */
 const json_t *audit_element(const json_t *object, const char *array, const char *key,

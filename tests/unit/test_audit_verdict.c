@@ -1,6 +1,7 @@
 /* --baseline, --fail-on and the verdict of `rehome audit`, on results that are written by hand. */
 #include "sim/tools/audit/output/verdict.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "common/base/hash.h"
@@ -27,7 +28,7 @@ static json_t *result_of(const char *findings, const char *more)
 	json_t *result;
 
 	snprintf(text, sizeof(text),
-		 "{'verdict':'passed','summary':'S.','failures':[],'findings':[%s]%s%s}", findings,
+		 "{'verdict':'passed','summary':'','failures':[],'findings':[%s]%s%s}", findings,
 		 *more ? "," : "", more);
 	for (char *c = text; (c = strchr(c, '\''));)
 		*c = '"';
@@ -141,45 +142,79 @@ START_TEST(order_and_counts_do_not_matter_and_a_truncated_baseline_is_refused)
 }
 END_TEST
 
-#define FAILED	       "'verdict':'failed'"
-#define KNOWN(finding) "'baseline':{'unchanged':[" finding "]}"
+#define KNOWN "'baseline':{}"
 
+/* One letter for the healthy cluster, and one for each failure: . survived, = without effect, ? not
+ * checked, o with other calls lost, s without service, e without emergency calls. A capital letter is
+ * a loss that the baseline lacks. */
 static const struct verdict {
-	const char *findings, *more, *fail_on;
+	const char *trials, *findings, *more, *fail_on;
 	const char *expected; /* status, color, outcome and summary */
 } verdicts[] = {
-	{ GROUP("warning", ""), "", NULL, "0 passed passed: S." },
-	{ GROUP("note", ""), "", "warning", "0 passed passed: S." },
-	{ GROUP("warning", ""), "", "note",
-	  "1 failed failed: 1 finding reaches --fail-on note. S." },
-	{ CALL, "", NULL,
-	  "0 failed passed for registration, but emergency calls fail: 1 failure blocks emergency "
-	  "calls (a). S." },
-	{ CALL, FAILED, NULL,
-	  "1 failed failed, and emergency calls fail: 1 failure blocks emergency calls (a). S." },
-	{ "", KNOWN(FINDING("warning", "k", "911", "'emergency':true")), "note",
-	  "0 failed passed for registration, but emergency calls fail: Some emergency calls fail "
-	  "even without a failure. S." },
-	{ "", "'not_checked':[{'what':'emergency calls'}]", NULL,
-	  "0 warning passed: S. Emergency calls were not checked." },
-	{ "", FAILED "," KNOWN(GROUP("critical", "")), NULL, "1 failed failed: S." },
-	{ "", FAILED "," KNOWN(GROUP("critical", "")), "note",
-	  "0 warning passed against the baseline: S." },
-	{ GROUP("warning", ""), KNOWN(""), "warning",
-	  "1 failed failed: 1 new finding reaches --fail-on warning. S." },
+	{ "..=", GROUP("warning", ""), "", NULL,
+	  "0 passed passed: Survives 1 of 1 single failure." },
+	{ "..=", GROUP("note", ""), "", "warning",
+	  "0 passed passed: Survives 1 of 1 single failure." },
+	{ "..", GROUP("warning", ""), "", "note",
+	  "1 failed failed: 1 finding reaches --fail-on note. Survives 1 of 1 single failure." },
+	{ ".o?", "", "", NULL,
+	  "0 warning passed: Survives 1 of 2 single failures, 1 with other calls lost; 1 not "
+	  "checked." },
+	{ "..e", "", "", NULL,
+	  "1 failed failed, and emergency calls fail: Survives 1 of 2 single failures. 1 failure "
+	  "blocks emergency calls (f)." },
+	{ ".ss", "", "", "critical",
+	  "1 failed failed: Survives 0 of 2 single failures. 2 failures leave devices without "
+	  "service (f, f)." },
+	{ "e.=", "", "", NULL,
+	  "1 failed failed, and emergency calls fail: Survives 0 of 2 single failures. Lost." },
+	{ "..", "", "'not_checked':[{'what':'emergency calls'}]", NULL,
+	  "0 warning passed: Survives 1 of 1 single failure. Emergency calls were not checked." },
+	{ "s.", "", KNOWN, NULL,
+	  "0 warning passed against the baseline: Survives 0 of 1 single failure. Lost." },
+	{ "e.", "", KNOWN, "note",
+	  "0 failed passed against the baseline, but emergency calls fail: Survives 0 of 1 single "
+	  "failure. Lost." },
+	{ "sS", "", KNOWN, "critical",
+	  "1 failed failed: New since the baseline: New. Survives 0 of 1 single failure. Lost." },
+	{ "..", GROUP("warning", ""), KNOWN, "warning",
+	  "1 failed failed: 1 new finding reaches --fail-on warning. Survives 1 of 1 single "
+	  "failure." },
 };
+
+static struct audit_trial trial_of(char letter)
+{
+	return (struct audit_trial){
+		.name = "f",
+		.service_lost = tolower(letter) == 's',
+		.emergency_lost = tolower(letter) == 'e',
+		.loss = strchr("sSeE", letter) ? "Lost." : NULL,
+		.new_loss = isupper(letter) ? "New." : NULL,
+		.doubt = letter == '?' ? "Unknown." : NULL,
+		.has_effect = letter != '=',
+		.other_calls_lost = letter == 'o',
+	};
+}
 
 START_TEST(the_words_of_the_verdict_agree_with_the_exit_status)
 {
-	json_t *result = result_of(verdicts[_i].findings, verdicts[_i].more);
+	const struct verdict *v = &verdicts[_i];
+	json_t *result = result_of(v->findings, v->more), *table = json_object();
+	struct audit_trial failures[2];
+	struct audit_score score = { .healthy = trial_of(*v->trials),
+				     .failures = failures,
+				     .has_baseline = json_object_get(result, "baseline") };
 	char text[300];
 
-	audit_conclude(result, verdicts[_i].fail_on);
+	for (const char *letter = v->trials + 1; *letter; letter++)
+		failures[score.failures_n++] = trial_of(*letter);
+	audit_describe_score(&score, table);
+	json_object_set_new(result, "survival", table);
+	audit_conclude(result, &score, v->fail_on);
 	snprintf(text, sizeof(text), "%lld %s %s: %s", audit_number(result, "exit_status"),
 		 audit_tone(result), audit_text(result, "outcome"), audit_text(result, "summary"));
-	ck_assert_str_eq(text, verdicts[_i].expected);
-	ck_assert(audit_is(result, "verdict",
-			   strstr(verdicts[_i].more, FAILED) ? "failed" : "passed"));
+	ck_assert_str_eq(text, v->expected);
+	ck_assert(audit_is(result, "verdict", *text == '1' ? "failed" : "passed"));
 	json_decref(result);
 }
 END_TEST

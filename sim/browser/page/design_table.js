@@ -6,8 +6,9 @@ const AUTOMATIC_MAX = { devices: 500, failures: 100 }, CHOICES_MAX = 200, ROW_LA
 const RESULT_RANKS = { ok: 0, reduced: 1, not_checked: 2, lost: 3 }, RESULT_SYMBOLS = { ok: 'check', not_checked: 'dash', lost: 'cross' };
 const RESULT_WORDS = { ok: 'works', reduced: 'works in a reduced way', not_checked: 'not checked', lost: 'lost' };
 const FAILURE_SYMBOLS = { wan: 'cut', gateway: 'gateway', far_end: 'trunk', application: 'application', media_resource: 'media', healthy: 'clock' };
-const SYMBOL_LEGEND = '\u2713 works, \u25d0 reduced, \u2715 lost, \u2013 not checked. How failures are counted';
-const ROW_LEGEND = 'A server has three failures: all of it, its CallManager, and its CTIManager. What never works is only in the row \u201cNothing\u201d.';
+const SYMBOL_LEGEND = '\u2713 works, \u25d0 reduced, \u2715 lost, \u2013 not checked, = not counted. How failures are counted';
+const ROW_LEGEND = 'A failure is survived if no device loses service and no emergency call fails. One that changes nothing is not counted. ' +
+	'A server has three failures: all of it, its CallManager, and its CTIManager.';
 const ABSENT_WORDS = { out: 'outside calls', emergency: 'emergency calls' };
 // `audit` is the last result, for that `text`. `before` is the one before it, and `since` says what has happened between
 // the two. `selected` is { name, key, site, fault, call } for a failure and an ability.
@@ -85,7 +86,7 @@ const shortLabel = label => film.of.node.reduce((text, node) => text.replaceAll(
 function arrangeRows(audit, before, shown) {
 	const table = audit.survival, trends = trendsOf(audit, before), [healthy] = failuresOf(table), rows = [], better = [];
 	const folded = table.rows.map(row => ({ ...row, failures: row.failures.map(i => table.failures[i]) }));
-	if (healthy.cells.some(cell => cell.result !== 'ok') || trends(healthy).some(trend => trend))
+	if ([...healthy.cells, healthy.verdict].some(cell => cell.result !== 'ok') || trends(healthy).some(trend => trend))
 		folded.unshift({ ...healthy, failures: [healthy] });
 	for (const row of folded) {
 		const groups = new Map();
@@ -119,11 +120,19 @@ function drawResult(row, column) {
 			'aria-label': spoken, 'aria-pressed': String(chosen), 'data-focus': row.failures[0].name + ' ' + key }));
 }
 
+// The last column, which the heading counts.
+function drawVerdict({ failures: [{ verdict: { result, title, text } }] }) {
+	const spoken = `${title}. ${text}`;
+	return el('td', {}, el('div', { class: classes('verdict-cell', result), role: 'img', title: spoken, 'aria-label': spoken },
+		RESULT_SYMBOLS[result] ? symbol(RESULT_SYMBOLS[result]) : '='));
+}
+
 function drawTable({ abilities }) {
 	const line = row => el('tr', {}, el('th', { scope: 'row', title: row.label }, el('div', {},
-		symbol(FAILURE_SYMBOLS[row.failures[0].kind] ?? 'server'), el('span', {}, shortLabel(row.label)))), abilities.map((_, i) => drawResult(row, i)));
+		symbol(FAILURE_SYMBOLS[row.failures[0].kind] ?? 'server'), el('span', {}, shortLabel(row.label)))), abilities.map((_, i) => drawResult(row, i)),
+	drawVerdict(row));
 	const table = el('table', {}, el('thead', {}, el('tr', {}, el('th', { scope: 'col' }, 'If this fails'), abilities.map(({ label }) =>
-		el('th', { scope: 'col' }, label)))), el('tbody', {}, survival.rows.map(line)));
+		el('th', { scope: 'col' }, label)), el('th', { scope: 'col', title: 'Survives' }, 'OK'))), el('tbody', {}, survival.rows.map(line)));
 	table.style.setProperty('--columns', abilities.length);
 	return table;
 }
@@ -155,8 +164,9 @@ function drawHeading(table) {
 			button('Check now', () => checkDesign(true), { id: 'check-design', class: 'button primary' }))];
 	if (!table.abilities.length)
 		return [heading('Nothing to check yet'), line('The table is about phones, and the design has none.')];
-	return [heading([`Survives ${table.survived} of ${plural(table.failures.length, 'single failure')}`,
-		table.not_checked > 0 && el('small', {}, ` ${table.not_checked} not checked`)]), line(changeWords())];
+	const remarks = [table.other_calls_lost && `${table.other_calls_lost} with other calls lost`, table.not_checked && `${table.not_checked} not checked`].filter(part => part);
+	return [heading([`Survives ${table.survived} of ${plural(table.counted, 'single failure')}`,
+		remarks.length > 0 && el('small', {}, ' ' + remarks.join(', '))]), line(changeWords())];
 }
 
 // Returns { label, edit, places } for the findings that have a fix. With `together`, several become one.

@@ -58,7 +58,7 @@ async function openExercise(exercise) {
 	return $('exercise')?.scrollIntoView({ block: 'nearest' }); // in a narrow window, it is under the map
 }
 
-// A goal that has no cell is not met. What never works is only in the row of the healthy cluster, so that must be perfect.
+// A goal that has no cell is not met. No goal is met unless the healthy cluster is perfect.
 function meetsGoal({ failures, ability, reduced, devices }, { survival: table, failures: effects }) {
 	const cells = failuresOf(table).filter(({ kind }) => failures.includes(kind)).flatMap(row => row.cells.filter((_, i) => !ability || table.abilities[i].key === ability));
 	return cells.length > 0 && cells.every(({ result }) => result === 'ok' || reduced && result === 'reduced') &&

@@ -6,7 +6,7 @@
  *	run.c					simulates it; see simulation.h
  *	checks.c and finding_*.c		judge the results; see check.h
  *	result.c				puts everything into one JSON object,
- *	survival.c				adds the survival table to it,
+ *	survival.c				adds the survival table and its count (score.h) to it,
  *	terminal.c, page.c			which these show
  *	moment.h				films the main findings for the page
  *
@@ -439,10 +439,6 @@ int audit_write_scenarios(struct audit *a, const char *directory, struct sim_err
 int audit_write_scenario(const char *path, const char *text, struct sim_error *err);
 /* The result. Its failures have only the calls that change; audit_print_json adds the others. */
 json_t *audit_result(struct audit *a);
-/* Adds `survival` to a result whose findings are final, and fills in a->rows. With a directory, it also
- * writes the tests of the rows there. */
-int audit_add_survival(struct audit *a, json_t *result, const char *directory,
-		       struct sim_error *err);
 void audit_print_json(const json_t *result);
 /* Where a call ends up, in words. n is NULL unless the call is to a route point or hunt pilot. */
 const char *audit_call_text(struct audit *a, const struct audit_number *n,

@@ -14,6 +14,7 @@
 #include "sim/tools/audit/simulate/maintenance.h"
 #include "sim/tools/audit/simulate/media.h"
 #include "sim/tools/audit/simulate/moment.h"
+#include "sim/tools/audit/output/loss.h"
 #include "sim/tools/audit/output/verdict.h"
 #include "sim/tools/audit/simulate/service.h"
 #include "sim/tools/run/series.h"
@@ -111,16 +112,27 @@ static int read_options(struct audit *a, const struct sim_command *c, struct sim
 	return value ? audit_plan_maintenance(a, value, err) : 0;
 }
 
+static enum audit_length length_of(const struct sim_command *c)
+{
+	if (sim_command_value(c, "details"))
+		return AUDIT_DETAILS;
+	if (sim_command_value(c, "baseline") || sim_command_value(c, "brief"))
+		return AUDIT_BRIEF;
+	return AUDIT_NORMAL;
+}
+
 /* directory is "" with --no-report; baseline may be NULL. */
 static int run(struct audit *a, const struct sim_command *c, const char *directory,
 	       const json_t *baseline, struct sim_error *err)
 {
 	const char *page = *directory ? audit_format(a, "%s/index.html", directory) : NULL, *junit;
 	int64_t began_ns = series_now();
+	struct audit_score score;
 	bool unwritten;
 	json_t *result;
 	int status;
 
+	audit_add_baseline_numbers(a, baseline);
 	audit_list_abilities(a);
 	if (series_read_output(c, "junit", &junit, err) < 0 ||
 	    (junit && sim_job_expect(junit, SIM_JOB_JUNIT, err) < 0) ||
@@ -135,8 +147,9 @@ static int run(struct audit *a, const struct sim_command *c, const char *directo
 		audit_baseline_apply(result, baseline, sim_command_value(c, "baseline"));
 	audit_drop_repeated_additions(result);
 	audit_decide(result);
-	unwritten |= audit_add_survival(a, result, page && !unwritten ? directory : NULL, err) < 0;
-	audit_conclude(result, sim_command_value(c, "fail-on"));
+	unwritten |= audit_add_survival(a, result, baseline, &score,
+					page && !unwritten ? directory : NULL, err) < 0;
+	audit_conclude(result, &score, sim_command_value(c, "fail-on"));
 	json_object_set_new(result, "report", sim_json_text(page));
 	if (page &&
 	    (unwritten || audit_write_page(result, audit_json_scratch(a, audit_moments(a, result)),
@@ -145,16 +158,15 @@ static int run(struct audit *a, const struct sim_command *c, const char *directo
 		json_object_set_new(result, "report", sim_json_text(NULL));
 	}
 	/* After an error, the JUnit file reports that error. */
-	unwritten = unwritten || (junit && audit_write_junit(result, junit, began_ns, err) < 0);
+	unwritten =
+		unwritten || (junit && audit_write_junit(result, &score, junit, began_ns, err) < 0);
 	if (unwritten)
 		json_object_set_new(result, "exit_status", json_integer(SIM_UNKNOWN));
 	sim_progress_clear(&a->progress);
 	if (sim_command_value(c, "json"))
 		audit_print_json(result);
 	else
-		audit_show(result, sim_command_value(c, "details")	       ? AUDIT_DETAILS
-				   : baseline || sim_command_value(c, "brief") ? AUDIT_BRIEF
-									       : AUDIT_NORMAL);
+		audit_show(result, length_of(c));
 	status = (int)audit_number(result, "exit_status");
 	json_decref(result);
 	return status;

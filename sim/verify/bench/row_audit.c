@@ -71,6 +71,12 @@ static pid_t follow(pid_t pid, int *status, struct rusage *used, double *peak)
 	return ended;
 }
 
+/* Only the cost is measured, so the verdict can be "failed". */
+static bool has_verdict(int status)
+{
+	return WIFEXITED(status) && WEXITSTATUS(status) <= SIM_FAILED;
+}
+
 /* The audit is a process of its own, so that its memory does not include that of other rows. */
 static int sample(const struct shape *shape, struct costs *c, char *database, char *report,
 		  struct sim_error *err)
@@ -91,9 +97,9 @@ static int sample(const struct shape *shape, struct costs *c, char *database, ch
 	posix_spawn_file_actions_addopen(&actions, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
 	error = posix_spawn(&pid, program, &actions, NULL, argv, environ);
 	posix_spawn_file_actions_destroy(&actions);
-	if (error || follow(pid, &status, &used, &peak) < 0 || status != 0)
-		return sim_fail(err, SIM_FAILED, "bench: the audit of %zu %s did not pass", c->size,
-				shape->counted);
+	if (error || follow(pid, &status, &used, &peak) < 0 || !has_verdict(status))
+		return sim_fail(err, SIM_FAILED, "bench: the audit of %zu %s did not finish",
+				c->size, shape->counted);
 	bench_sample(&c->of[SECONDS], (double)(bench_now_ns() - start) / 1e9);
 	bench_sample(&c->of[EACH_US],
 		     (microseconds(used.ru_utime) + microseconds(used.ru_stime)) / (double)c->size);

@@ -11,6 +11,8 @@
 #include "sim/tools/audit/audit.h"
 
 #define FILE_MAX_MIB 256 /* with --pairs, a result names each device hundreds of times */
+/* Set in a baseline of 0.5.0 or earlier, in which many findings that are now critical are warnings. */
+#define MILD "mild severities"
 
 /* ---- reading ------------------------------------------------------------------------- */
 
@@ -25,6 +27,8 @@ static bool is_result(const json_t *old)
 			json_is_string(json_object_get(k, "subject")) &&
 			json_is_array(json_object_get(k, "failures"));
 		AUDIT_EACH (name, k, "about")
+			valid = valid && json_is_string(name);
+		AUDIT_EACH (name, k, "failures")
 			valid = valid && json_is_string(name);
 	}
 	return valid;
@@ -42,6 +46,7 @@ static void drop_states(json_t *old)
 						json_object_get(f, "programs")));
 	json_object_set_new(old, "failures", failures);
 	json_object_del(old, "healthy");
+	json_object_del(old, "losses");
 }
 
 json_t *audit_baseline_parse(const char *path, const char *text, size_t n, struct sim_error *err)
@@ -53,6 +58,8 @@ json_t *audit_baseline_parse(const char *path, const char *text, size_t n, struc
 	json_array_extend(json_object_get(old, "findings"),
 			  json_object_get(json_object_get(old, "baseline"), "unchanged"));
 	if (is_result(old)) {
+		json_object_set_new(old, MILD, json_boolean(!json_object_get(old, "losses")));
+		audit_baseline_index_losses(old);
 		drop_states(old);
 		return old;
 	}
@@ -108,7 +115,7 @@ static bool has_words(const char *sentence, const char *words, size_t n)
 }
 
 /* A summary can name a number without its partition. */
-static bool mentions(const json_t *finding, const char *name)
+bool audit_finding_mentions(const json_t *finding, const char *name)
 {
 	const char *slash = strrchr(name, '/');
 
@@ -128,18 +135,25 @@ static bool covers(const json_t *old, const json_t *k, const char *object)
 		return audit_is(old, "subject", object);
 	/* Earlier releases name the objects only in the subject and the summary. */
 	if (!strncmp(object, subject, strlen(subject)) && *rest == ' ')
-		return audit_is(old, "subject", subject) && mentions(old, rest + 1);
+		return audit_is(old, "subject", subject) && audit_finding_mentions(old, rest + 1);
 	return audit_is(old, "subject", subject) ||
 	       has_words(audit_text(old, "subject"), object, strlen(object));
 }
 
-static bool is_worse(const json_t *k, const json_t *old)
+static bool is_more_severe(const json_t *k, const json_t *old, const json_t *baseline)
+{
+	if (audit_flag(baseline, MILD) && audit_is(old, "severity", "warning"))
+		return false;
+	return audit_rank(audit_text(k, "severity")) < audit_rank(audit_text(old, "severity"));
+}
+
+static bool is_worse(const json_t *k, const json_t *old, const json_t *baseline)
 {
 	AUDIT_EACH (f, k, "failures") /* an empty list means "even without a failure" */
 		if (audit_size(old, "failures") &&
 		    !audit_lists(json_object_get(old, "failures"), json_string_value(f)))
 			return true;
-	return audit_rank(audit_text(k, "severity")) < audit_rank(audit_text(old, "severity")) ||
+	return is_more_severe(k, old, baseline) ||
 	       (audit_size(old, "failures") && !audit_size(k, "failures")) ||
 	       (audit_flag(k, "emergency") && json_is_false(json_object_get(old, "emergency")));
 }
@@ -180,7 +194,7 @@ static bool is_new(const json_t *k, const json_t *baseline, bool *remains)
 		AUDIT_EACH (old, baseline, "findings")
 			if (audit_is(old, "kind", kind) && covers(old, k, object)) {
 				remains[old_index] = true;
-				known = known || !is_worse(k, old);
+				known = known || !is_worse(k, old, baseline);
 			}
 		AUDIT_EACH (old, baseline, "findings")
 			if (!known && replaces(k, old) &&
@@ -235,12 +249,12 @@ static bool is_rechecked(const json_t *k, const json_t *old, const json_t *resul
 		    !is_simulated(f, result))
 			return false;
 	AUDIT_EACH (d, old, "dial")
-		if (mentions(k, audit_text(d, "number")) &&
+		if (audit_finding_mentions(k, audit_text(d, "number")) &&
 		    !audit_member(result, "dial", "number", audit_text(d, "number")))
 			return false;
 	AUDIT_EACH (app, old, "applications")
 		if (audit_is(app, "ctimanagers_from", "option") &&
-		    mentions(k, audit_text(app, "name")) &&
+		    audit_finding_mentions(k, audit_text(app, "name")) &&
 		    audit_is(audit_member(result, "applications", "name", audit_text(app, "name")),
 			     "ctimanagers_from", "assumed"))
 			return false;
@@ -257,7 +271,7 @@ static bool is_rechecked(const json_t *k, const json_t *old, const json_t *resul
 		if (audit_flag(k, "emergency") && audit_is(entry, "what", AUDIT_EMERGENCY_CALLS))
 			return false;
 		AUDIT_EACH (name, entry, "names")
-			if (mentions(k, json_string_value(name)) &&
+			if (audit_finding_mentions(k, json_string_value(name)) &&
 			    !audit_lists(json_object_get(before, "names"), json_string_value(name)))
 				return false;
 	}

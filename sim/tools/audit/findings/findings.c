@@ -10,6 +10,7 @@
 #include "common/base/shell_text.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
+#include "sim/tools/audit/simulate/guess.h"
 #include "sim/tools/audit/simulate/service.h"
 #include "sim/tools/audit/output/verdict.h"
 #include "sim/topology/trunk_place.h"
@@ -294,6 +295,29 @@ static void offer_fix(struct audit *a, struct audit_finding *k)
 
 /* ---- the list ------------------------------------------------------------------------ */
 
+static bool shows_lost_service(const struct audit *a, const struct audit_finding *k)
+{
+	if (!k->check->registration && k->check->run != audit_check_ctimanagers)
+		return false;
+	for (size_t i = 0; i < json_array_size(k->devices); i++) {
+		const size_t device = (size_t)(audit_nth_device(a, k, i) - a->devices);
+
+		AUDIT_EACH_FAILURE (f, k->failures)
+			if (f->scope != AUDIT_PAIR && audit_surely_lost(a, f, device))
+				return true;
+	}
+	return false;
+}
+
+/* Whatever fails the audit is critical. A call that leaves at another site does not fail. */
+static void raise_severity(const struct audit *a, struct audit_finding *k)
+{
+	const bool blocks_emergency = k->emergency && k->check->run != audit_check_emergency_site;
+
+	if (k->severity == AUDIT_WARNING && (blocks_emergency || shows_lost_service(a, k)))
+		k->severity = AUDIT_CRITICAL;
+}
+
 static int worst_first(const struct audit_finding *l, const struct audit_finding *r)
 {
 	size_t l_devices = json_array_size(l->devices), r_devices = json_array_size(r->devices);
@@ -334,8 +358,10 @@ void audit_complete_findings(struct audit *a)
 			audit_fix_limit(a, k, PARAM_MAX_REGISTERED_DEVICES, k->raise.node,
 					k->raise.needed);
 	audit_add_reservations(a);
-	for (struct audit_finding *k = a->findings; k; k = k->next)
+	for (struct audit_finding *k = a->findings; k; k = k->next) {
+		raise_severity(a, k);
 		offer_fix(a, k);
+	}
 	DL_SORT(a->findings, worst_first); /* keeps the order of equal ones */
 	for (struct audit_finding *k = a->findings; k; k = k->next)
 		k->number = ++number;

@@ -128,10 +128,12 @@ static void put_decision(FILE *f, const json_t *result, const json_t *decision, 
 /* A cell links to its explanation, which is shown as the target. `shown` is the row's first failure. */
 static void put_row(FILE *f, FILE *notes, size_t number, const json_t *row, const json_t *shown)
 {
+	json_t *cells = audit_table_cells(row), *explained = audit_table_cells(shown);
+
 	xml_put(f, "<tr><th scope=\"row\">", number ? audit_text(row, "label") : "Nothing",
 		"</th>");
-	AUDIT_EACH (cell, row, "cells") {
-		const json_t *own = json_array_get(json_object_get(shown, "cells"), cell_index);
+	AUDIT_EACH_OF (cell, cells) {
+		const json_t *own = json_array_get(explained, cell_index);
 		const char *test = basename(audit_text(own, "scenario"));
 		const char *title =
 			*audit_text(own, "title") ? audit_text(own, "title") : "This works";
@@ -151,20 +153,24 @@ static void put_row(FILE *f, FILE *notes, size_t number, const json_t *row, cons
 		fputs("</div>\n", notes);
 	}
 	fputs("</tr>\n", f);
+	json_decref(cells);
+	json_decref(explained);
 }
 
 static void put_survival(FILE *f, const json_t *table)
 {
 	const json_t *healthy = json_object_get(table, "healthy"),
 		     *failures = json_object_get(table, "failures");
+	json_t *heads = audit_table_heads(table);
 	char *text;
 	size_t size;
 	FILE *notes = audit_text_open(&text, &size);
 
 	xml_put(f, "<section id=\"survival\"><h2>", audit_text(table, "title"),
 		"</h2>\n<div><table><thead><tr><th>If this fails</th>");
-	AUDIT_EACH (ability, table, "abilities")
-		xml_put(f, "<th>", audit_text(ability, "label"), "</th>");
+	AUDIT_EACH_OF (head, heads)
+		xml_put(f, "<th>", audit_text(head, "label"), "</th>");
+	json_decref(heads);
 	fputs("</tr></thead>\n<tbody>\n", f);
 	put_row(f, notes, 0, healthy, healthy);
 	AUDIT_EACH (row, table, "rows") {
@@ -346,6 +352,11 @@ static void put_body(FILE *f, const json_t *result)
 	const struct audit_view view = { put_line, f, NAMES_IN_VIEW, LINES_MAX };
 	const json_t *old = json_object_get(result, "baseline");
 
+	if (audit_size(old, "new_losses")) {
+		fputs("<h2>Losses that the baseline lacks</h2>\n<dl>", f);
+		audit_view_new_losses(&view, result);
+		fputs("</dl>\n", f);
+	}
 	put_decisions(f, result);
 	if (audit_size(old, "resolved") || audit_size(old, "not_rechecked")) {
 		fputs("<h2>Findings that are gone</h2>\n<dl>", f);

@@ -338,24 +338,11 @@ static json_t *findings_json(const struct audit *a)
 	return list;
 }
 
-static const char *summary(struct audit *a, const json_t *healthy, const json_t *failures)
+static const char *source_kind(const struct audit *a)
 {
-	size_t dead = json_array_size(json_object_get(healthy, "out_of_service"));
-	size_t singles = 0, bad = 0;
-
-	for (; singles + 1 < a->failures_n && a->failures[singles + 1].scope == AUDIT_SINGLE;
-	     singles++)
-		bad += json_array_size(json_object_get(json_array_get(failures, singles),
-						       "out_of_service")) > 0;
-	if (dead)
-		return audit_format(a, "%s %s no service even without a failure.",
-				    audit_count(a, dead, "device"), dead == 1 ? "has" : "have");
-	if (bad)
-		return audit_format(a,
-				    "%zu of %zu single failures leave%s devices without service.",
-				    bad, singles, bad == 1 ? "s" : "");
-	return audit_format(a, "None of the %zu single failures leaves a device without service.",
-			    singles);
+	if (a->cluster)
+		return "cluster";
+	return a->on_database ? "database" : "topology";
 }
 
 json_t *audit_result(struct audit *a)
@@ -368,17 +355,11 @@ json_t *audit_result(struct audit *a)
 		json_array_append_new(failures, failure_json(a, &a->failures[i], healthy));
 	for (size_t i = 0; i < a->steps_n; i++)
 		json_array_append_new(failures, failure_json(a, &a->steps[i].down, healthy));
-	result = json_pack("{s:o, s:s, s:s, s:s, s:o, s:o}", "configuration",
+	/* audit_conclude sets the verdict, and begins the summary. */
+	result = json_pack("{s:o, s:s, s:n, s:s, s:o, s:o}", "configuration",
 			   sim_json_text(a->cluster ? a->cluster : a->source), "source",
-			   a->cluster	    ? "cluster"
-			   : a->on_database ? "database"
-					    : "topology",
-			   "verdict",
-			   a->findings && a->findings->severity == AUDIT_CRITICAL ? "failed"
-										  : "passed",
-			   "summary",
-			   audit_format(a, "%s%s%s", audit_maintenance_summary(a),
-					summary(a, healthy, failures), caveat),
+			   source_kind(a), "verdict", "summary",
+			   audit_format(a, "%s%s", audit_maintenance_summary(a), caveat),
 			   "findings", findings_json(a), "assumptions", assumptions_json(a));
 	json_object_set(result, "checks", a->checks);
 	json_object_set(result, "not_checked", a->not_checked);

@@ -206,8 +206,8 @@ const char *audit_maintenance_summary(struct audit *a)
 	const size_t bad = audit_bad_steps(a);
 
 	if (!bad)
-		return a->steps_n ? "The restart order keeps all devices in service. " : "";
-	return audit_format(a, "The restart order leaves devices without service in %zu of %s. ",
+		return a->steps_n ? " The restart order keeps all devices in service." : "";
+	return audit_format(a, " The restart order leaves devices without service in %zu of %s.",
 			    bad, audit_count(a, a->steps_n, "step"));
 }
 
@@ -217,8 +217,8 @@ static json_t *maintenance_json(struct audit *a)
 
 	for (size_t i = 0; i < a->steps_n; i++)
 		json_array_append_new(steps, sim_json_text(a->steps[i].down.name));
-	return json_pack("{s:o, s:o, s:b}", "steps", steps, "omitted",
-			 nodes_json(a, audit_omitted_nodes(a)), "passed", !audit_bad_steps(a));
+	return json_pack("{s:o, s:o}", "steps", steps, "omitted",
+			 nodes_json(a, audit_omitted_nodes(a)));
 }
 
 void audit_describe_sites(struct audit *a, json_t *result)

@@ -4,8 +4,10 @@
 
 #include "sim/base/json_text.h"
 #include "sim/tools/audit/findings/finding.h"
+#include "sim/tools/audit/output/loss.h"
 #include "sim/tools/audit/output/view.h"
 #include "sim/tools/audit/simulate/ability.h"
+#include "sim/tools/audit/simulate/maintenance.h"
 #include "sim/tools/audit/simulate/sites.h"
 
 #define FINDINGS_MAX 5 /* of a cell */
@@ -26,6 +28,7 @@ static const struct fate {
 	[AUDIT_ONLY_SRST] = { REDUCED, "In SRST", "can", " only in SRST", SERVERS },
 	[AUDIT_LOCAL] = { REDUCED, "Local", "can", " only within the site", SERVERS },
 	[AUDIT_FORWARDED] = { REDUCED, "Forwarded", "cannot", ", but the call is forwarded", CTI },
+	[AUDIT_GUESSED] = { NOT_CHECKED, "?", "may be unable to", "", "" },
 	[AUDIT_UNTRIED] = { NOT_CHECKED, "?", "may be unable to", "", "" },
 	[AUDIT_CALL_FAILS] = { LOST, NULL, "cannot", "", " media-failover site-media " },
 	[AUDIT_SRST_FAILS] = { LOST, NULL, "cannot", "", SERVERS "srst-calls srst-phones " },
@@ -47,6 +50,7 @@ static const struct kind {
 	{ "node", "servers", "" },
 	{ "callmanager", "servers", " CallManager" },
 	{ "ctimanager", "servers", " CTIManager" },
+	{ "site", "site outages", "" },
 	{ "wan", "sites", " WAN" },
 	{ "gateway", "gateways", "" },
 	{ "far_end", "far ends", " (far end)" },
@@ -70,6 +74,7 @@ struct column {
 struct row {
 	const struct audit_failure *first;
 	json_t *cells, *failures, *labels; /* the cells are those of the first failure */
+	json_t *verdict;		   /* its cell in the last column */
 	uint32_t nodes; /* that fail as a whole, and so stand for their programs */
 	bool several_sites;
 	long long weight;
@@ -83,7 +88,10 @@ struct table {
 	const char *directory; /* for the tests, or NULL */
 	struct column *columns;
 	struct row *rows;
-	int tests, survived, not_checked;
+	int tests;
+	struct audit_judge *judge;
+	struct audit_score *score;
+	const json_t *healthy;	/* its cells */
 	json_t *by_failure;	/* the indexes of findings, by the name of a failure or "" */
 	size_t *visited, visit; /* by site */
 	size_t unnamed;		/* failures of programs that their node's label stands for */
@@ -99,6 +107,8 @@ static const char *reason(struct audit *a, const struct audit_attempt *e)
 	const char *number = audit_sample(a, e->failure, e->caller, e->ability);
 	const char *from = a->devices[e->phone].first.dn, *when = audit_when(a, e->failure);
 
+	if (e->fate == AUDIT_GUESSED)
+		return e->text;
 	if (e->fate == AUDIT_UNREGISTERED)
 		return audit_format(a, "Phones of pool %s have no CallManager and no SRST %s.",
 				    e->caller->pool, when);
@@ -291,6 +301,74 @@ static json_t *cells_of(struct table *t, const struct audit_failure *f)
 	return cells;
 }
 
+/* What fails on the healthy cluster also fails after each failure, which adds no phones. If only some
+ * phones lack an ordinary call, that is usually their class of service, and must not hide real losses. */
+static json_t *inherited_cell(const struct column *c, json_t *healthy, const json_t *own)
+{
+	const bool restricted = c->able && c->ability->kind != AUDIT_EMERGENCY;
+	json_t *cell;
+
+	if (restricted && !audit_is(own, "result", "ok"))
+		return nullptr;
+	cell = json_copy(healthy);
+	json_object_del(cell, "scenario");
+	json_object_set_new(cell, "test", json_null());
+	json_object_set_new(cell, "sites", json_array());
+	json_object_set_new(cell, "phones", json_integer(0));
+	if (restricted)
+		json_object_update_new(
+			cell, json_pack("{s:s, s:s}", "result", "reduced", "word", "Not all"));
+	return cell;
+}
+
+/* A column follows one number from each phone's first line, and leaves out the phones that never have
+ * the ability. Its cell must not say "works" if other calls of its kind fail. */
+static void add_hidden_losses(const struct table *t, json_t *cells, json_t *emergency)
+{
+	AUDIT_EACH_OF (cell, cells) {
+		const struct column *c = &t->columns[cell_index];
+		json_t *healthy = json_array_get(t->healthy, cell_index), *worse = nullptr;
+
+		if (audit_is(cell, "result", "lost"))
+			continue;
+		if (emergency && c->ability->kind == AUDIT_EMERGENCY)
+			worse = json_incref(emergency);
+		else if (audit_is(healthy, "result", "lost"))
+			worse = inherited_cell(c, healthy, cell);
+		if (!worse)
+			continue;
+		json_object_set(worse, "besides", json_object_get(cell, "result"));
+		json_array_set_new(cells, cell_index, worse);
+	}
+}
+
+static void add_to_trial(struct audit_trial *trial, const struct audit_ability *ability,
+			 const json_t *cell)
+{
+	if (audit_is(cell, "result", "not_checked") && !trial->doubt)
+		trial->doubt = audit_text(cell, "text");
+	if (!audit_is(cell, "result", "lost"))
+		return;
+	if (ability->kind != AUDIT_EMERGENCY) {
+		trial->other_calls_lost = true;
+	} else if (!trial->loss) {
+		trial->emergency_lost = true;
+		trial->loss = audit_text(cell, "text");
+	}
+}
+
+/* Returns the cells of the state. The trial refers to their texts. */
+static json_t *judge(struct table *t, const struct audit_failure *f, struct audit_trial *trial)
+{
+	json_t *cells = cells_of(t, f), *emergency;
+
+	*trial = audit_judge_state(t->judge, f, &emergency);
+	add_hidden_losses(t, cells, emergency);
+	AUDIT_EACH_OF (cell, cells)
+		add_to_trial(trial, t->columns[cell_index].ability, cell);
+	return cells;
+}
+
 /* For the latest cells. Those of the first failure of a row also become files. */
 static int add_tests(struct table *t, const json_t *cells, bool first, struct sim_error *err)
 {
@@ -300,7 +378,9 @@ static int add_tests(struct table *t, const json_t *cells, bool first, struct si
 	for (size_t i = 0; (cell = json_array_get(cells, i)); i++) {
 		const char *path;
 
-		if (!audit_is(cell, "result", "lost") || t->tests >= TESTS_MAX * (1 + first))
+		if (!audit_is(cell, "result", "lost") || json_object_get(cell, "besides"))
+			continue;
+		if (t->tests >= TESTS_MAX * (1 + first))
 			continue;
 		json_object_set_new(cell, "test",
 				    audit_scenario_attempt(a, &t->columns[i].worst, cell));
@@ -344,12 +424,22 @@ static const char *common_word(const struct audit_failure *f, const json_t *cell
 	return own && audit_is(cell, "result", "lost") ? "That site" : audit_text(cell, "word");
 }
 
+static const struct kind *kind_of(const struct audit_failure *f)
+{
+	for (size_t i = 0; f && i < sizeof(kinds) / sizeof(kinds[0]); i++)
+		if (!strcmp(kinds[i].name, f->kind))
+			return &kinds[i];
+	return NULL;
+}
+
 /* The row with these results. A lost emergency call weighs most, and a reduced ability least. */
-static struct row *fold(struct table *t, const struct audit_failure *f, const char *key,
-			json_t *cells)
+static struct row *fold(struct table *t, const struct audit_failure *f, json_t *cells,
+			json_t *verdict)
 {
 	struct audit *a = t->audit;
-	long long weight = 0;
+	const char *key =
+		audit_format(a, "%s\n%s", kind_of(f)->family, audit_text(verdict, "word"));
+	long long weight = (long long)audit_is(verdict, "result", "lost") << 39;
 	struct row *row;
 
 	AUDIT_EACH_OF (cell, cells) {
@@ -362,45 +452,51 @@ static struct row *fold(struct table *t, const struct audit_failure *f, const ch
 		weight += 256 * audit_is(cell, "result", "not_checked") +
 			  audit_is(cell, "result", "reduced");
 	}
+	weight = audit_is(verdict, "result", "no_effect") ? -1 : weight;
 	HASH_FIND_STR(t->rows, key, row);
 	if (!row) {
 		row = audit_alloc(a, 1, sizeof(*row));
-		*row = (struct row){ f, cells, json_array(), json_array(), .weight = weight };
+		*row =
+			(struct row){ f,       cells,		json_array(), json_array(),
+				      verdict, .weight = weight };
 		HASH_ADD_KEYPTR(hh, t->rows, key, strlen(key), row);
 	}
 	row->several_sites |= site_of(f) != site_of(row->first);
 	return row;
 }
 
-static const struct kind *kind_of(const struct audit_failure *f)
+static const char *label_of(struct audit *a, const struct audit_failure *f, unsigned node)
 {
-	for (size_t i = 0; f && i < sizeof(kinds) / sizeof(kinds[0]); i++)
-		if (!strcmp(kinds[i].name, f->kind))
-			return &kinds[i];
-	return NULL;
+	const char *name = f->name;
+
+	if (node)
+		name = audit_node(a, node);
+	else if (f->wan)
+		name = f->wan->name;
+	else if (f->app)
+		name = f->app->name;
+	else if (f->host)
+		name = f->host;
+	return audit_format(a, "%s%s", name, kind_of(f)->suffix);
 }
 
 static int add_failure(struct table *t, const struct audit_failure *f, struct sim_error *err)
 {
 	struct audit *a = t->audit;
 	const uint32_t nodes = f->nodes | f->callmanagers | f->ctimanagers;
-	const unsigned node = nodes ? (unsigned)__builtin_ctz(nodes) : 0;
+	const unsigned node = f->scope == AUDIT_SINGLE ? (unsigned)__builtin_ctz(nodes) : 0;
 	const struct audit_site *site = node ? audit_node_site(a, node) : site_of(f);
-	const char *name = node ? audit_node(a, node) : f->app ? f->app->name : f->host;
-	json_t *label = sim_json_text(
-		audit_format(a, "%s%s", f->wan ? site->name : name, kind_of(f)->suffix));
-	json_t *cells = cells_of(t, f);
-	json_t *json =
-		json_pack("{s:o, s:s, s:o, s:o, s:o?, s:o}", "name", sim_json_text(f->name), "kind",
-			  f->kind, "label", label, "site", sim_json_text(site ? site->name : NULL),
-			  "fault", fault_of(a, f), "cells", cells);
-	const bool lost = audit_member(json, "cells", "result", "lost");
-	const bool doubt = audit_member(json, "cells", "result", "not_checked");
-	struct row *row = fold(t, f, kind_of(f)->family, cells);
+	struct audit_trial *trial = &t->score->failures[t->score->failures_n++];
+	json_t *label = sim_json_text(label_of(a, f, node));
+	json_t *cells = judge(t, f, trial);
+	json_t *verdict = audit_trial_cell(t->score, trial);
+	json_t *json = json_pack("{s:o, s:s, s:o, s:o, s:o?, s:o, s:o, s:b}", "name",
+				 sim_json_text(f->name), "kind", f->kind, "label", label, "site",
+				 sim_json_text(site ? site->name : NULL), "fault", fault_of(a, f),
+				 "cells", cells, "verdict", verdict, "survived",
+				 audit_standing(t->score, trial) == AUDIT_SURVIVED);
+	struct row *row = fold(t, f, cells, verdict);
 
-	json_object_set_new(json, "survived", json_boolean(!lost && !doubt));
-	t->survived += !lost && !doubt;
-	t->not_checked += !lost && doubt;
 	if (!audit_has(row->nodes, node))
 		json_array_append(row->labels, label);
 	else
@@ -437,14 +533,16 @@ static json_t *row_json(struct audit *a, struct row *row)
 		json_array_append_new(cells, json_pack("{s:s, s:s}", "result",
 						       audit_text(cell, "result"), "word", text));
 	}
-	return json_pack("{s:s, s:o, s:o}", "label", label, "failures", row->failures, "cells",
-			 cells);
+	return json_pack("{s:s, s:o, s:o, s:O}", "label", label, "failures", row->failures, "cells",
+			 cells, "verdict", row->verdict);
 }
 
 /* Explains the symbols, and says what the table does not show. */
 static json_t *note(struct audit *a, const json_t *table, size_t unnamed)
 {
-	const char *text = "\u2713 works, \u25d0 reduced, \u2717 lost, \u2013 not checked.";
+	const char *text =
+		"\u2713 works, \u25d0 reduced, \u2717 lost, \u2013 not checked, = not counted. "
+		"A failure is survived if no device loses service and no emergency call fails.";
 
 	if (unnamed)
 		text = audit_format(
@@ -454,17 +552,48 @@ static json_t *note(struct audit *a, const json_t *table, size_t unnamed)
 		text = audit_format(a, "%s No %s number was found.", text,
 				    strcmp(json_string_value(kind), "out") ? "emergency"
 									   : "outside");
-	if (a->apps_n || a->ways_n || a->sites_n > 1)
-		text = audit_format(a, "%s The verdict counts only servers and their services.",
-				    text);
 	if (audit_size(table, "omitted"))
 		text = audit_format(a, "%s Left out: %s.", text,
 				    audit_some_names(a, json_object_get(table, "omitted")));
 	return json_string(text);
 }
 
-int audit_add_survival(struct audit *a, json_t *result, const char *directory,
-		       struct sim_error *err)
+/* The outage of a site with one server repeats that server's row. An application without a user or a
+ * column has a row only if test calls reach it. */
+static bool has_row(const struct table *t, const struct audit_failure *f)
+{
+	if (f->scope == AUDIT_SITE && __builtin_popcount(f->nodes) == 1)
+		return false;
+	if (!f->app || f->calls.n)
+		return kind_of(f) != nullptr;
+	return f->app->user && !audit_lists(json_object_get(t->json, "omitted"), f->app->name);
+}
+
+static int add_states(struct table *t, struct sim_error *err)
+{
+	struct audit *a = t->audit;
+	struct audit_score *score = t->score;
+	json_t *healthy = judge(t, a->failures, &score->healthy), *unused;
+	int rc = add_tests(t, healthy, true, err);
+
+	t->healthy = healthy;
+	json_object_set_new(t->json, "healthy",
+			    json_pack("{s:o, s:o}", "cells", healthy, "verdict",
+				      audit_trial_cell(score, &score->healthy)));
+	for (size_t i = 0; i < a->failures_n + a->apps_n; i++) {
+		const struct audit_failure *f =
+			i < a->failures_n ? &a->failures[i] : a->apps[i - a->failures_n].death;
+
+		if (has_row(t, f) && add_failure(t, f, err) < 0)
+			rc = -1;
+	}
+	for (size_t i = 0; i < a->steps_n; i++)
+		score->steps[i] = audit_judge_state(t->judge, &a->steps[i].down, &unused);
+	return rc;
+}
+
+int audit_add_survival(struct audit *a, json_t *result, const json_t *baseline,
+		       struct audit_score *score, const char *directory, struct sim_error *err)
 {
 	struct table t = {
 		.audit = a,
@@ -474,10 +603,17 @@ int audit_add_survival(struct audit *a, json_t *result, const char *directory,
 		.json = json_incref(a->plan->table),
 		.by_failure = audit_json_scratch(a, json_object()),
 		.visited = audit_alloc(a, a->sites_n, sizeof(*t.visited)),
+		.judge = audit_judge_new(a, result, baseline),
+		.score = score,
 	};
-	json_t *healthy;
 	int rc;
 
+	*score = (struct audit_score){
+		.failures = audit_alloc(a, a->failures_n + a->apps_n, sizeof(*score->failures)),
+		.steps = audit_alloc(a, a->steps_n, sizeof(*score->steps)),
+		.steps_n = a->steps_n,
+		.has_baseline = baseline != nullptr,
+	};
 	for (size_t i = 0; i < a->plan->abilities_n; i++)
 		t.columns[i] = (struct column){ &a->plan->abilities[i],
 						.never = audit_alloc(a, a->devices_n, 1) };
@@ -488,15 +624,7 @@ int audit_add_survival(struct audit *a, json_t *result, const char *directory,
 			sim_json_append(t.by_failure, name ? json_string_value(name) : "",
 					json_integer((json_int_t)k_index));
 		}
-	healthy = cells_of(&t, a->failures);
-	rc = add_tests(&t, healthy, true, err);
-	for (size_t i = 0; i < a->failures_n + a->apps_n; i++) {
-		const struct audit_failure *f =
-			i < a->failures_n ? &a->failures[i] : a->apps[i - a->failures_n].death;
-
-		if (kind_of(f) && add_failure(&t, f, err) < 0)
-			rc = -1;
-	}
+	rc = add_states(&t, err);
 	audit_add_failure(a, &a->rows, a->failures);
 	HASH_SORT(t.rows, worst_first);
 	for (struct row *row = t.rows; row; row = row->hh.next) {
@@ -504,15 +632,7 @@ int audit_add_survival(struct audit *a, json_t *result, const char *directory,
 		audit_add_failure(a, &a->rows, row->first);
 	}
 	HASH_CLEAR(hh, t.rows);
-	json_object_update_new(t.json,
-			       json_pack("{s:{s:o}, s:i, s:i}", "healthy", "cells", healthy,
-					 "survived", t.survived, "not_checked", t.not_checked));
-	json_object_set_new(
-		t.json, "title",
-		json_sprintf("Survives %d of %zu single failures%s", t.survived,
-			     audit_size(t.json, "failures"),
-			     t.not_checked ? audit_format(a, "; %d not checked", t.not_checked)
-					   : ""));
+	audit_describe_score(score, t.json);
 	json_object_set_new(t.json, "note", note(a, t.json, t.unnamed));
 	json_object_set_new(result, "survival", t.json);
 	return rc;

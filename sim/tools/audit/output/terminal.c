@@ -114,7 +114,18 @@ static void put_column(const char *text, int width)
 	printf("%s%*s", plain(), width, "");
 }
 
-static void show_row(const char *label, const json_t *cells, size_t first, size_t n)
+static const char *cell_color(const json_t *cell)
+{
+	if (*audit_text(cell, "label"))
+		return BOLD;
+	if (audit_is(cell, "result", "lost"))
+		return RED;
+	return audit_is(cell, "result", "ok") || audit_is(cell, "result", "no_effect") ? ""
+										       : YELLOW;
+}
+
+/* Consumes the cells. */
+static void show_row(const char *label, json_t *cells, size_t first, size_t n)
 {
 	fputs("   ", stdout);
 	put_column(label, LABEL_WIDTH);
@@ -122,15 +133,12 @@ static void show_row(const char *label, const json_t *cells, size_t first, size_
 		const json_t *cell = json_array_get(cells, i);
 		const bool head = *audit_text(cell, "label");
 
-		printf(" %s%s%s",
-		       color(head				? BOLD
-			     : audit_is(cell, "result", "lost") ? RED
-			     : *audit_text(cell, "word")	? YELLOW
-								: ""),
-		       head ? "" : audit_cell_symbol(cell), head ? "" : " ");
+		printf(" %s%s%s", color(cell_color(cell)), head ? "" : audit_cell_symbol(cell),
+		       head ? "" : " ");
 		put_column(audit_text(cell, head ? "label" : "word"), CELL_WIDTH - (head ? 1 : 3));
 	}
 	putchar('\n');
+	json_decref(cells);
 }
 
 /* The columns that do not fit continue in a further block. */
@@ -140,14 +148,14 @@ static void show_survival(const json_t *table, size_t max)
 	const size_t n = 1 + spare / CELL_WIDTH;
 
 	show_heading("", audit_text(table, "title"), "");
-	for (size_t first = 0; first < audit_size(table, "abilities"); first += n) {
-		show_row("If this fails", json_object_get(table, "abilities"), first, n);
-		show_row("(nothing)", json_object_get(json_object_get(table, "healthy"), "cells"),
-			 first, n);
+	for (size_t first = 0; first <= audit_size(table, "abilities"); first += n) {
+		show_row("If this fails", audit_table_heads(table), first, n);
+		show_row("(nothing)", audit_table_cells(json_object_get(table, "healthy")), first,
+			 n);
 		AUDIT_EACH (row, table, "rows")
 			if (row_index < max)
-				show_row(audit_text(row, "label"), json_object_get(row, "cells"),
-					 first, n);
+				show_row(audit_text(row, "label"), audit_table_cells(row), first,
+					 n);
 	}
 	show_rest(audit_size(table, "rows"), max, "rows");
 	fputs("   ", stdout);
@@ -347,15 +355,10 @@ static void show_outcome(const json_t *result)
 /* In a file or a pipe, the verdict is one line, and the last. */
 static void show_verdict(const json_t *result)
 {
-	const json_t *first = json_array_get(json_object_get(result, "decisions"), 0);
 	char tally[AUDIT_TALLY_SIZE];
 	json_t *text =
 		json_sprintf("%s %s", audit_text(result, "summary"), audit_tally(result, tally));
 
-	if (!audit_number(result, "exit_status") && audit_flag(first, "emergency"))
-		printf("The exit status is 0. To fail on these emergency calls, use --fail-on "
-		       "%s.\n",
-		       audit_text(first, "severity"));
 	show_outcome(result);
 	fputs(": ", stdout);
 	if (series_on_terminal()) {
@@ -382,6 +385,9 @@ void audit_show(const json_t *result, enum audit_length length)
 	printf(". %s\n", audit_check_tally(result, tally));
 	if (length != AUDIT_BRIEF)
 		show_survival(json_object_get(result, "survival"), max);
+	if (audit_size(json_object_get(result, "baseline"), "new_losses"))
+		show_heading("Losses that the baseline lacks", "", "");
+	audit_view_new_losses(&view, result);
 	show_decisions(result, length == AUDIT_DETAILS);
 	if (length != AUDIT_BRIEF) {
 		if (audit_size(result, "gateways"))

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "sim/base/json_text.h"
 #include "sim/tools/audit/audit.h"
 #include "sim/tools/run/series.h"
 
@@ -18,96 +19,149 @@ int audit_rank(const char *severity)
 					      : -1;
 }
 
-static bool fails(const json_t *result, const json_t *finding)
+static bool reaches(const json_t *finding, const char *severity)
 {
-	return audit_rank(audit_text(finding, "severity")) <=
-	       (*audit_text(result, "fail_on") ? audit_rank(audit_text(result, "fail_on")) : 0);
+	return audit_rank(audit_text(finding, "severity")) <= audit_rank(severity);
 }
 
-/* Writes a sentence if emergency calls fail, whether or not the baseline had that finding. */
-static bool say_emergency(FILE *out, const json_t *result)
+/* ---- the summary --------------------------------------------------------------------- */
+
+static void say_new_losses(FILE *out, json_t *result, const struct audit_score *score)
 {
-	const json_t *lists[] = { json_object_get(result, "findings"),
-				  json_object_get(json_object_get(result, "baseline"),
-						  "unchanged") };
-	json_t *names = json_array(), *listed = json_object();
-	bool always = false, elsewhere = false;
+	json_t *sentences = json_array();
 	size_t n;
+
+	AUDIT_EACH_TRIAL (t, score)
+		if (t->new_loss)
+			json_array_append_new(sentences, sim_json_text(t->new_loss));
+	n = json_array_size(sentences);
+	if (n)
+		fprintf(out, "New since the baseline%s: %s ", n > 1 ? ", among others" : "",
+			json_string_value(json_array_get(sentences, 0)));
+	json_object_set_new(json_object_get(result, "baseline"), "new_losses", sentences);
+}
+
+/* Says why the failures that the headline lacks are not survived. */
+static void say_failures(FILE *out, const struct audit_score *score)
+{
+	json_t *names = json_array();
+	bool service = false, emergency = false;
+	const char *ending;
 	char *text;
 
-	for (size_t i = 0; i < 2; i++)
-		AUDIT_EACH_OF (k, lists[i]) {
-			if (!audit_flag(k, "emergency"))
-				continue;
-			if (audit_is(k, "kind", "no-failure-forward"))
-				json_array_append_new(names,
-						      json_sprintf("the application of %s",
-								   audit_text(k, "subject")));
-			else if (audit_is(k, "kind", "emergency-call-leaves-elsewhere"))
-				elsewhere = true;
-			else
-				always = always || !audit_size(k, "failures");
-			AUDIT_EACH (f, k, "failures")
-				if (!json_object_get(listed, json_string_value(f))) {
-					json_object_set_new(listed, json_string_value(f),
-							    json_true());
-					json_array_append_new(names,
-							      json_string(json_string_value(f)));
-				}
-		}
-	json_decref(listed);
-	n = json_array_size(names);
+	for (size_t i = 0; i < score->failures_n; i++) {
+		const struct audit_trial *t = &score->failures[i];
+
+		if (audit_trial_has_loss(t))
+			json_array_append_new(names, sim_json_text(t->name));
+		service |= t->service_lost;
+		emergency |= t->emergency_lost && !t->service_lost;
+	}
 	text = audit_join(names, NAMES_MAX);
-	if (elsewhere)
-		fputs("Some emergency calls leave at another site. ", out);
-	if (always)
-		fputs("Some emergency calls fail even without a failure. ", out);
-	else if (n)
-		fprintf(out, "%zu failure%s emergency calls (%s). ", n,
-			n == 1 ? " blocks" : "s block", text);
+	ending = json_array_size(names) == 1 ? "s" : "";
+	if (service || emergency)
+		fprintf(out, " %zu failure%s", json_array_size(names), *ending ? "" : "s");
+	if (service)
+		fprintf(out, " leave%s devices without service%s", ending, emergency ? " or" : "");
+	if (emergency)
+		fprintf(out, " block%s emergency calls", ending);
+	if (service || emergency)
+		fprintf(out, " (%s).", text);
 	free(text);
 	json_decref(names);
-	return always || elsewhere || n;
 }
 
-void audit_conclude(json_t *result, const char *fail_on)
+static void say_steps(FILE *out, json_t *result, const struct audit_score *score)
 {
-	bool compared = json_object_get(result, "baseline"), emergency, failed;
-	bool lost = audit_is(result, "verdict", "failed"), dialed = false;
-	size_t size, failing = 0;
+	bool lost = false, emergency = false;
+
+	for (size_t i = 0; i < score->steps_n; i++) {
+		lost |= audit_trial_has_loss(&score->steps[i]);
+		emergency |= score->steps[i].emergency_lost;
+	}
+	if (emergency)
+		fputs(" The restart order blocks emergency calls.", out);
+	json_object_set_new(json_object_get(result, "maintenance"), "passed", json_boolean(!lost));
+}
+
+static bool has_finding(const json_t *result, const char *kind)
+{
+	return audit_member(result, "findings", "kind", kind) ||
+	       audit_member(json_object_get(result, "baseline"), "unchanged", "kind", kind);
+}
+
+static bool has_checked_emergency_call(const json_t *result)
+{
+	AUDIT_EACH (call, json_object_get(result, "healthy"), "dial") {
+		const json_t *dial =
+			audit_member(result, "dial", "number", audit_text(call, "number"));
+
+		if (!audit_is(call, "result", "not_checked") && audit_flag(dial, "emergency"))
+			return true;
+	}
+	return false;
+}
+
+static void summarize(json_t *result, const struct audit_score *score, size_t reaching)
+{
+	size_t size;
 	char *text;
 	FILE *out = audit_text_open(&text, &size);
 
-	json_object_set_new(result, "fail_on", fail_on ? json_string(fail_on) : json_null());
-	AUDIT_EACH (k, result, "findings")
-		failing += fail_on && fails(result, k);
-	AUDIT_EACH (call, json_object_get(result, "healthy"), "dial")
-		dialed = dialed || (!audit_is(call, "result", "not_checked") &&
-				    audit_flag(audit_member(result, "dial", "number",
-							    audit_text(call, "number")),
-					       "emergency"));
-	failed = failing || (lost && !(fail_on && compared));
-	if (failing)
-		fprintf(out, "%zu %sfinding%s --fail-on %s. ", failing, compared ? "new " : "",
-			failing == 1 ? " reaches" : "s reach", fail_on);
-	emergency = say_emergency(out, result);
+	if (reaching)
+		fprintf(out, "%zu %sfinding%s --fail-on %s. ", reaching,
+			score->has_baseline ? "new " : "", reaching == 1 ? " reaches" : "s reach",
+			audit_text(result, "fail_on"));
+	if (score->has_baseline)
+		say_new_losses(out, result, score);
+	fprintf(out, "%s.", audit_text(json_object_get(result, "survival"), "title"));
+	if (audit_trial_has_loss(&score->healthy))
+		fprintf(out, " %s", score->healthy.loss);
+	else
+		say_failures(out, score);
+	if (score->steps_n)
+		say_steps(out, result, score);
 	fputs(audit_text(result, "summary"), out);
+	if (has_finding(result, "emergency-call-leaves-elsewhere"))
+		fputs(" Some emergency calls leave at another site.", out);
 	if (audit_member(result, "not_checked", "what", AUDIT_EMERGENCY_CALLS))
 		fprintf(out, " %s calls were not checked.",
-			emergency || dialed ? "Some emergency" : "Emergency");
+			has_checked_emergency_call(result) ? "Some emergency" : "Emergency");
 	fclose(out);
-	json_object_set_new(result, "summary", json_string(text));
-	json_object_set_new(result, "outcome",
-			    json_sprintf("%s%s",
-					 failed	     ? "failed"
-					 : lost	     ? "passed against the baseline"
-					 : emergency ? "passed for registration"
-						     : "passed",
-					 !emergency ? ""
-					 : failed   ? ", and emergency calls fail"
-						    : ", but emergency calls fail"));
-	json_object_set_new(result, "exit_status", json_integer(failed ? SIM_FAILED : SIM_PASSED));
+	json_object_set_new(result, "summary", sim_json_text(text));
 	free(text);
+}
+
+/* ---- the verdict --------------------------------------------------------------------- */
+
+static const char *outcome_of(const struct audit_score *score, bool failed)
+{
+	bool lost = false, emergency = false;
+
+	AUDIT_EACH_TRIAL (t, score) {
+		lost |= audit_trial_has_loss(t);
+		emergency |= t->emergency_lost;
+	}
+	if (failed)
+		return emergency ? "failed, and emergency calls fail" : "failed";
+	if (emergency)
+		return "passed against the baseline, but emergency calls fail";
+	return lost ? "passed against the baseline" : "passed";
+}
+
+void audit_conclude(json_t *result, const struct audit_score *score, const char *fail_on)
+{
+	size_t reaching = 0;
+	bool failed;
+
+	AUDIT_EACH (k, result, "findings")
+		reaching += fail_on && reaches(k, fail_on);
+	failed = audit_score_fails(score) || reaching;
+	json_object_set_new(result, "fail_on", sim_json_text(fail_on));
+	json_object_set_new(result, "verdict", json_string(failed ? "failed" : "passed"));
+	json_object_set_new(result, "outcome", json_string(outcome_of(score, failed)));
+	json_object_set_new(result, "exit_status", json_integer(failed ? SIM_FAILED : SIM_PASSED));
+	summarize(result, score, reaching);
 }
 
 /* ---- JUnit --------------------------------------------------------------------------- */
@@ -145,7 +199,49 @@ static void add_finding(json_t *cases, const json_t *k, const char *verdict, con
 	free(text);
 }
 
-static json_t *list_cases(const json_t *result)
+/* A loss that the baseline has accepted neither fails nor passes. A failure without effect has no case. */
+static void add_trial(json_t *cases, const struct audit_score *score, const struct audit_trial *t,
+		      const char *kind)
+{
+	const enum audit_standing standing = audit_standing(score, t);
+	json_t *subject = sim_json_text(t->name), *cell = audit_trial_cell(score, t);
+	json_t *name = json_sprintf("%s: %s", kind, json_string_value(subject));
+	const char *text = audit_text(cell, "text");
+
+	if (audit_trial_fails(score, t))
+		add_case(cases, name, "failed", kind,
+			 sim_json_text(t->new_loss ? t->new_loss : text));
+	else if (standing == AUDIT_NOT_SURVIVED)
+		add_case(cases, name, "skipped", "", json_sprintf("not new: %s", text));
+	else if (standing == AUDIT_UNCERTAIN)
+		add_case(cases, name, "skipped", "", json_sprintf("not checked: %s", text));
+	else if (standing == AUDIT_SURVIVED)
+		add_case(cases, name, "passed", "", json_string(text));
+	else
+		json_decref(name);
+	json_decref(subject);
+	json_decref(cell);
+}
+
+static void add_trials(json_t *cases, const struct audit_score *score)
+{
+	add_trial(cases, score, &score->healthy, "cluster");
+	for (size_t i = 0; i < score->failures_n; i++)
+		add_trial(cases, score, &score->failures[i], "failure");
+	for (size_t i = 0; i < score->steps_n; i++)
+		add_trial(cases, score, &score->steps[i], "step");
+}
+
+/* Findings explain the verdict, so none fails in an audit that passes. */
+static bool finding_fails(const json_t *result, const json_t *finding)
+{
+	const char *fail_on = audit_text(result, "fail_on");
+
+	return audit_number(result, "exit_status") &&
+	       reaches(finding, *fail_on ? fail_on : "critical");
+}
+
+static json_t *list_cases(const json_t *result, const struct audit_score *score)
 {
 	const json_t *baseline = json_object_get(result, "baseline");
 	json_t *cases = json_array();
@@ -157,8 +253,9 @@ static json_t *list_cases(const json_t *result)
 		add_case(cases, json_string("verdict"), "passed", "",
 			 json_sprintf("%s: %s", audit_text(result, "outcome"),
 				      audit_text(result, "summary")));
+	add_trials(cases, score);
 	AUDIT_EACH (k, result, "findings")
-		add_finding(cases, k, fails(result, k) ? "failed" : "passed", NULL);
+		add_finding(cases, k, finding_fails(result, k) ? "failed" : "passed", NULL);
 	AUDIT_EACH (k, baseline, "resolved")
 		add_finding(cases, k, "passed", "resolved");
 	AUDIT_EACH (k, baseline, "not_rechecked")
@@ -179,10 +276,10 @@ static json_t *list_cases(const json_t *result)
 	return cases;
 }
 
-int audit_write_junit(const json_t *result, const char *path, int64_t began_ns,
-		      struct sim_error *err)
+int audit_write_junit(const json_t *result, const struct audit_score *score, const char *path,
+		      int64_t began_ns, struct sim_error *err)
 {
-	json_t *cases = list_cases(result), *c;
+	json_t *cases = list_cases(result, score), *c;
 	size_t n = json_array_size(cases), i;
 	struct series s = { .junit = path,
 			    .junit_class = "audit",

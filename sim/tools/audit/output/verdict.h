@@ -3,6 +3,7 @@
 #define SIM_AUDIT_VERDICT_H
 
 #include "sim/base/error.h"
+#include "sim/tools/audit/output/score.h"
 #include "sim/tools/audit/output/view.h"
 
 /* 0 for "critical", 1 for "warning", 2 for "note"; otherwise -1. */
@@ -17,6 +18,19 @@ void audit_baseline_apply(json_t *result, const json_t *old, const char *path);
 void audit_baseline_note_additions(json_t *result, const json_t *old);
 /* Call it on the findings that are shown. */
 void audit_drop_repeated_additions(const json_t *result);
+/* Whether the finding's subject or summary names that object. */
+bool audit_finding_mentions(const json_t *finding, const char *name);
+
+/* baseline_loss.c. audit_baseline_parse makes the index that the other two use. */
+struct audit_known_loss {
+	const char *failure; /* "" for the healthy cluster */
+	const char *number;  /* an emergency number; "" if the device has no service */
+	const char *device, *site;
+};
+void audit_baseline_index_losses(json_t *old);
+bool audit_baseline_has_loss(const json_t *old, const struct audit_known_loss *loss);
+/* Whether the device has been added since. */
+bool audit_baseline_lacks_device(const json_t *old, const char *device);
 
 /* changes.c: who loses what in which failure, by site; and the difference of two such results. */
 struct audit;
@@ -26,9 +40,10 @@ void audit_view_losses(const struct audit_view *v, const json_t *before, const j
 /* Adds `decisions`, which refer to the findings that are shown. */
 void audit_decide(json_t *result);
 
-/* Adds `outcome` and `exit_status`, and completes `summary`. fail_on may be NULL. */
-void audit_conclude(json_t *result, const char *fail_on);
-int audit_write_junit(const json_t *result, const char *path, int64_t began_ns,
-		      struct sim_error *err);
+/* Sets `verdict`, `outcome` and `exit_status`, and completes `summary`. fail_on, which may be NULL,
+ * can only make the verdict stricter. */
+void audit_conclude(json_t *result, const struct audit_score *score, const char *fail_on);
+int audit_write_junit(const json_t *result, const struct audit_score *score, const char *path,
+		      int64_t began_ns, struct sim_error *err);
 
 #endif

@@ -90,10 +90,33 @@ static bool is_lost(const json_t *call)
 
 const char *audit_cell_symbol(const json_t *cell)
 {
-	return audit_is(cell, "result", "ok")	     ? "\u2713"
-	       : audit_is(cell, "result", "lost")    ? "\u2717"
-	       : audit_is(cell, "result", "reduced") ? "\u25d0"
-						     : "\u2013";
+	static const char *const symbols[][2] = {
+		{ "ok", "\u2713" },
+		{ "lost", "\u2717" },
+		{ "reduced", "\u25d0" },
+		{ "no_effect", "=" },
+	};
+
+	for (size_t i = 0; i < sizeof(symbols) / sizeof(symbols[0]); i++)
+		if (audit_is(cell, "result", symbols[i][0]))
+			return symbols[i][1];
+	return "\u2013";
+}
+
+json_t *audit_table_heads(const json_t *table)
+{
+	json_t *heads = json_copy(json_object_get(table, "abilities"));
+
+	json_array_append_new(heads, json_pack("{s:s}", "label", "Survives"));
+	return heads;
+}
+
+json_t *audit_table_cells(const json_t *row)
+{
+	json_t *cells = json_copy(json_object_get(row, "cells"));
+
+	json_array_append(cells, json_object_get(row, "verdict"));
+	return cells;
 }
 
 static bool dial_fails(const json_t *call)
@@ -135,10 +158,13 @@ const char *audit_tone(const json_t *result)
 	if (audit_number(result, "exit_status") ||
 	    strstr(audit_text(result, "outcome"), "emergency"))
 		return "failed";
-	return audit_is(result, "outcome", "passed") &&
-			       !audit_member(result, "not_checked", "what", AUDIT_EMERGENCY_CALLS)
-		       ? "passed"
-		       : "warning";
+	if (!audit_is(result, "outcome", "passed") ||
+	    audit_member(result, "not_checked", "what", AUDIT_EMERGENCY_CALLS))
+		return "warning";
+	if (audit_number(json_object_get(result, "survival"), "not_checked") ||
+	    audit_flag(json_array_get(json_object_get(result, "decisions"), 0), "emergency"))
+		return "warning";
+	return "passed";
 }
 
 const char *audit_tally(const json_t *result, char *text)
@@ -432,6 +458,15 @@ void audit_view_limits(const struct audit_view *v, const json_t *result)
 			free(names);
 		}
 	audit_say(&limits, false, "This audit does not replace test calls on the real cluster.");
+}
+
+void audit_view_new_losses(const struct audit_view *v, const json_t *result)
+{
+	struct audit_topic t = { v, "new", v->lines_max, 0 };
+
+	AUDIT_EACH (sentence, json_object_get(result, "baseline"), "new_losses")
+		audit_say(&t, true, "%s", json_string_value(sentence));
+	audit_topic_end(&t);
 }
 
 void audit_view_baseline(const struct audit_view *v, const json_t *result)

@@ -51,6 +51,9 @@ const json_t *audit_finding_at(const json_t *result, const json_t *index);
 
 /* The symbol for the result of a cell of the survival table. */
 const char *audit_cell_symbol(const json_t *cell);
+/* The table's headings and a row's cells, with the verdict as the last. The caller releases them. */
+json_t *audit_table_heads(const json_t *table);
+json_t *audit_table_cells(const json_t *row);
 
 struct audit_view {
 	/* Receives one sentence. label is its topic, or "" if that is the same as before. */
@@ -84,6 +87,8 @@ void audit_view_failure(const struct audit_view *v, const json_t *failure);
 void audit_view_assumptions(const struct audit_view *v, const json_t *result);
 /* What was not checked, and what no simulation can check. */
 void audit_view_limits(const struct audit_view *v, const json_t *result);
+/* What fails an audit with a baseline. */
+void audit_view_new_losses(const struct audit_view *v, const json_t *result);
 /* The findings of the baseline that are gone. */
 void audit_view_baseline(const struct audit_view *v, const json_t *result);
 void audit_view_application_failures(const struct audit_view *v, const json_t *result);

@@ -5,6 +5,7 @@
 #include "sim/base/json_text.h"
 #include "sim/tools/audit/output/view.h"
 #include "sim/tools/audit/simulate/gateway.h"
+#include "sim/tools/audit/simulate/guess.h"
 #include "sim/tools/audit/simulate/sites.h"
 
 #define COLUMNS_MAX    15 /* each costs a call from every caller */
@@ -98,15 +99,14 @@ void audit_list_abilities(struct audit *a)
 			add_ability(a, kind, keys[kind], json_object_get(all, keys[kind]), NULL);
 		else
 			sim_json_append(plan->table, "absent", json_string(keys[kind]));
-	for (struct audit_app *app = a->apps; app < a->apps + a->apps_n && app->user; app++) {
+	for (struct audit_app *app = a->apps; app < a->apps + a->apps_n; app++) {
 		json_t *own = audit_json_scratch(a, json_object());
 
-		sim_abilities_add(own, a->db, "numbers", app->user);
-		if (json_object_size(own) && plan->abilities_n == COLUMNS_MAX) {
+		if (app->user)
+			sim_abilities_add(own, a->db, "numbers", app->user);
+		if (json_object_size(own) && plan->abilities_n == COLUMNS_MAX)
 			sim_json_append(plan->table, "omitted", sim_json_text(app->name));
-			continue;
-		}
-		if (json_object_size(own))
+		else if (json_object_size(own))
 			add_ability(a, AUDIT_APP, app->name, json_object_get(own, "numbers"), app);
 		app->death = audit_alloc(a, 1, sizeof(*app->death));
 		*app->death = (struct audit_failure){
@@ -130,7 +130,8 @@ static const struct audit_call *call_in(const struct audit *a, const struct audi
 				     audit_first_ability(a) + caller * plan->abilities_n +
 					     (size_t)(t->ability - plan->abilities));
 	for (size_t i = 0; i < plan->dials_n; i++)
-		if (!strcmp(plan->dials[i].number, t->ability->samples[caller]))
+		if (!strcmp(plan->dials[i].number, t->ability->samples[caller]) &&
+		    plan->needs[caller * plan->dials_n + i] == AUDIT_NEEDED)
 			return audit_dial_call(a, s, t->caller, i);
 	return &dropped;
 }
@@ -185,9 +186,27 @@ static enum audit_fate arrival(const struct audit *a, const struct audit_attempt
 	return usual && usual->location == way->location ? AUDIT_ABLE : AUDIT_VIA;
 }
 
+/* What the result of the attempt depends on, or NULL. */
+static const char *guess_behind(struct audit *a, const struct audit_attempt *t)
+{
+	const struct audit_failure *f = t->failure;
+	const struct audit_app *app = t->ability->app;
+	const char *guess;
+
+	if (t->fate == AUDIT_CALL_FAILS && audit_app_loss_is_guessed(a, f, app))
+		return audit_guess_about_app(a, f, app);
+	if (t->fate >= AUDIT_UNTRIED)
+		return nullptr;
+	if (!app && t->call->ringing_n && !a->devices[*t->call->ringing].phone_site)
+		app = a->devices[*t->call->ringing].owner;
+	guess = audit_guess_about_pool(a, f, a->devices[t->phone].pool);
+	return guess ? guess : audit_guess_about_app(a, f, app);
+}
+
 void audit_try(struct audit *a, struct audit_attempt *t)
 {
 	const struct audit_state *s = t->failure->state;
+	const char *guess;
 
 	t->call = call_in(a, s, t);
 	t->healthy = call_in(a, audit_healthy(a), t);
@@ -202,4 +221,9 @@ void audit_try(struct audit *a, struct audit_attempt *t)
 		t->fate = AUDIT_CALL_FAILS;
 	else
 		t->fate = t->ability->app ? arrival_at_application(a, t) : arrival(a, t);
+	guess = guess_behind(a, t);
+	if (guess) {
+		t->fate = AUDIT_GUESSED;
+		t->text = guess;
+	}
 }

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "sim/tools/audit/output/view.h"
+
 #define GUESSES_MAX (AUDIT_DIALS_MAX * 3 / 4) /* with the numbers before them */
 
 static bool ends_with(const char *text, const char *end)
@@ -66,6 +68,27 @@ void audit_share_emergency_numbers(struct audit *a, const struct audit *other)
 	for (size_t i = 0; i < other->plan->dials_n; i++)
 		if (other->plan->dials[i].standing != SIM_GUESSED)
 			add(a, other->plan->dials[i].number, other->plan->dials[i].standing);
+}
+
+static bool is_dialed(const struct audit_plan *plan, const char *number)
+{
+	for (size_t i = 0; i < plan->dials_n; i++)
+		if (!strcmp(plan->dials[i].number, number))
+			return true;
+	return false;
+}
+
+void audit_add_baseline_numbers(struct audit *a, const json_t *baseline)
+{
+	AUDIT_EACH (dial, baseline, "dial") {
+		const char *number = audit_text(dial, "number");
+
+		if (!audit_flag(dial, "emergency") || is_dialed(a->plan, number))
+			continue;
+		if (!*number || strlen(number) >= DB_DN || number[strspn(number, "0123456789*#+")])
+			continue;
+		add(a, number, audit_is_unambiguous(number) ? SIM_CERTAIN : SIM_GUESSED);
+	}
 }
 
 bool audit_is_emergency_number(const struct audit *a, const char *number)

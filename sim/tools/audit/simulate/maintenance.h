@@ -27,7 +27,7 @@ int audit_maintain(struct audit_cluster *c, struct sim_error *err);
 bool audit_step_loses(const struct audit *a, const struct audit_step *step, size_t device);
 /* The number of steps that leave any device without service. */
 size_t audit_bad_steps(const struct audit *a);
-/* A sentence and a space, or "" without --maintenance. */
+/* A space and a sentence, or "" without --maintenance. */
 const char *audit_maintenance_summary(struct audit *a);
 /* The publisher and the nodes with a service, if they are in no step. */
 uint32_t audit_omitted_nodes(const struct audit *a);

@@ -155,6 +155,8 @@ const char *audit_login_text(struct audit *a, const struct audit_caller *c);
 void audit_add_emergency_numbers(struct audit *a);
 /* Adds those of another audit that are more than a guess. */
 void audit_share_emergency_numbers(struct audit *a, const struct audit *other);
+/* Adds those that an earlier audit dialed, so that the loss of their pattern shows. */
+void audit_add_baseline_numbers(struct audit *a, const json_t *baseline);
 /* Whether that is one of the emergency numbers, and more than a guess. */
 bool audit_is_emergency_number(const struct audit *a, const char *number);
 /* Whether it is 911 or 112, with or without an access code. */
