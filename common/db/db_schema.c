@@ -65,13 +65,17 @@ static const char version_12[] = ""
 #include "version_12.sql.inc"
 	;
 
+static const char version_13[] = ""
+#include "version_13_import.sql.inc"
+	;
+
 static const struct db_version versions[] = {
 	{ 2, 0x06afd5e6a69fe52f, version_2 },	{ 3, 0xe7547c099960a717, version_3 },
 	{ 4, 0x0deef526136b82b5, version_4 },	{ 5, 0xf2848e64d1a6b149, version_5 },
 	{ 6, 0x9c60bc93737e1954, version_6 },	{ 7, 0x207fa7dd12d5cfd6, version_7 },
 	{ 8, 0xef57864e5c8fbda6, version_8 },	{ 9, 0xec47a65bdf0d822b, version_9 },
 	{ 10, 0x73678556b4d228cd, version_10 }, { 11, 0x9e05ff3888a9f2c1, version_11 },
-	{ 12, 0x2cf441f05a816036, version_12 },
+	{ 12, 0x2cf441f05a816036, version_12 }, { 13, 0x42676527036390ad, version_13 },
 };
 
 const struct db_schema db_current_schema = { versions, sizeof(versions) / sizeof(versions[0]) };

@@ -61,11 +61,12 @@ START_TEST(failed_and_dry_runs_touch_no_file)
 		"for old in '' \"$SOURCE\"/tests/compat/68d249a/cluster.db; do\n"
 		"  [ -z \"$old\" ] || cat \"$old\" >x.db\n"
 		"  cp x.db before\n"
-		"  import export --dry-run | grep 'would be updated'\n"
-		"  refused 'Nothing was imported' import bad\n"
+		"  refused 'may have been added in Rehome' import export\n"
+		"  import export --dry-run --merge | grep 'would be updated'\n"
+		"  refused 'Nothing was imported' import bad --merge\n"
 		"  cmp x.db before; test \"$(ls x.db*)\" = x.db\n"
 		"done\n"
-		"import export | grep 'x.db: updated'\n");
+		"import export --replace | grep 'x.db: updated.* removed'\n");
 }
 END_TEST
 

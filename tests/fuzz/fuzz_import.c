@@ -38,7 +38,9 @@ static int write_twice(struct bat *bat, struct db *db, struct db_error *e)
 	rc = bat_write(bat, &admin, BAT_UPDATE | BAT_ASSUME, e);
 	if (!rc) {
 		bat_print(bat_report(bat), false, out);
-		if (bat_write(bat, &admin, BAT_UPDATE | BAT_ASSUME, e) || bat_modified(bat))
+		/* A row without a partition can come to mean one of several objects. */
+		if (bat_write(bat, &admin, BAT_UPDATE | BAT_ASSUME, e) ? !bat_is_ambiguous(e)
+								       : bat_modified(bat))
 			abort();
 	}
 	admin_close(&admin);

@@ -15,10 +15,12 @@ struct db *bat_db;
 json_t *bat_summary;
 struct db_error bat_error;
 bool bat_skips;
+unsigned bat_mode;
 
 void bat_set_up(void)
 {
 	bat_skips = false;
+	bat_mode = BAT_MERGE;
 	ck_assert_int_eq(db_memory(&bat_db, &bat_error), 0);
 }
 
@@ -48,7 +50,7 @@ int bat_try(const char *export)
 	ck_assert_int_eq(db_begin(bat_db, NULL), 0);
 	admin_open(&admin, bat_db);
 	if (!rc)
-		rc = bat_write(bat, &admin, BAT_UPDATE | BAT_ASSUME, &bat_error);
+		rc = bat_write(bat, &admin, BAT_UPDATE | BAT_ASSUME | bat_mode, &bat_error);
 	admin_close(&admin);
 	if (rc) {
 		db_rollback(bat_db);

@@ -9,7 +9,8 @@
 extern struct db *bat_db;
 extern json_t *bat_summary; /* of the last import that succeeded */
 extern struct db_error bat_error;
-extern bool bat_skips; /* whether imports leave out invalid rows; false after bat_set_up */
+extern bool bat_skips;	  /* whether imports leave out invalid rows; false after bat_set_up */
+extern unsigned bat_mode; /* BAT_MERGE after bat_set_up, BAT_REPLACE, or 0 as by default */
 
 void bat_set_up(void);
 void bat_tear_down(void);

@@ -128,11 +128,9 @@ START_TEST(every_row_of_version_11_keeps_its_values)
 }
 END_TEST
 
-/* A file of the current version gets no backup, so the test supplies one. */
 START_TEST(every_row_of_version_12_keeps_its_values)
 {
 	unpack("fdede43e", "");
-	unpack("fdede43e", ".v12.bak");
 	keeps_every_row(12);
 }
 END_TEST

@@ -1,5 +1,5 @@
 /* The lifecycle of a BAT import, and the order in which it writes. */
-#include "sim/admin/bat/bat_route.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -22,10 +22,11 @@ struct bat *bat_new(void)
 /* Empties the tables of a bat_write, or with `again` false, frees them. */
 static void reset(struct bat *bat, bool again)
 {
-	json_t **tables[] = {
-		&bat->report, &bat->notes,	 &bat->counts,	    &bat->names,
-		&bat->seen,   &bat->assumed_css, &bat->controllers, &bat->not_imported
-	};
+	json_t **tables[] = { &bat->report,	 &bat->notes,	     &bat->counts,
+			      &bat->names,	 &bat->seen,	     &bat->assumed_css,
+			      &bat->controllers, &bat->not_imported, &bat->listed,
+			      &bat->stock,	 &bat->references,   &bat->removed,
+			      &bat->kept };
 
 	for (size_t i = 0; i < sizeof(tables) / sizeof(tables[0]); i++) {
 		json_decref(*tables[i]);
@@ -33,6 +34,7 @@ static void reset(struct bat *bat, bool again)
 	}
 	bat_forget_numbers(bat);
 	bat->settings = NULL;
+	bat->lacking = NULL;
 	bat->comparisons = 0;
 	bat->modified = false;
 }
@@ -45,6 +47,11 @@ void bat_free(struct bat *bat)
 	free(bat);
 }
 
+void bat_expect_single_file(struct bat *bat)
+{
+	bat->is_single_file = true;
+}
+
 size_t bat_files(const struct bat *bat)
 {
 	return bat->files_n;
@@ -53,6 +60,11 @@ size_t bat_files(const struct bat *bat)
 const json_t *bat_ignored(const struct bat *bat)
 {
 	return json_object_get(bat->input, "ignored_files");
+}
+
+const json_t *bat_ignored_columns(const struct bat *bat)
+{
+	return json_object_get(bat->input, "ignored_columns");
 }
 
 const struct db_error *bat_unrecognized(const struct bat *bat)
@@ -114,6 +126,24 @@ static int survey(struct bat *bat, struct db_error *e)
 			   &bat->was_configured, e);
 }
 
+static int decide_scope(struct bat *bat, struct db_error *e)
+{
+	if (exists(bat,
+		   "SELECT 1 FROM numplan UNION ALL SELECT 1 FROM device UNION ALL SELECT 1 FROM"
+		   " voicemessagingpilot UNION ALL SELECT 1 FROM processnode WHERE nodeid > 1"
+		   " UNION ALL SELECT 1 FROM routepartition UNION ALL SELECT 1 FROM enduser"
+		   " UNION ALL SELECT 1 FROM applicationuser UNION ALL SELECT 1 FROM "
+		   "rehomeimported",
+		   &bat->had_objects, e) ||
+	    exists(bat, "SELECT 1 FROM rehomeimported WHERE complete = 't'", &bat->knows_origins,
+		   e))
+		return e->code;
+	bat->complete = (bat->flags & BAT_ASSUME) && bat_is_complete(bat);
+	bat->removes = (bat->flags & (BAT_ASSUME | BAT_MERGE)) == BAT_ASSUME;
+	bat->compares = bat->complete || (bat->had_objects && bat->removes);
+	return 0;
+}
+
 /* Sets a key to the result of a query, as an array of objects. */
 static int list(struct bat *bat, json_t *to, const char *key, const char *sql, struct db_error *e)
 {
@@ -145,22 +175,13 @@ static int list_gaps(struct bat *bat, json_t *to, struct db_error *e)
 static int write_pass(struct bat *bat, struct db_error *e)
 {
 	static int (*const steps[])(struct bat *, struct db_error *) = {
-		survey,
-		bat_write_cluster,
-		bat_write_classes,
-		bat_write_users,
-		bat_write_devices,
-		bat_write_trunks,
-		bat_write_patterns,
-		bat_write_hunting,
-		bat_write_media,
-		bat_write_rights,
-		bat_finish_classes,
-		bat_finish_cluster,
-		bat_finish_unchecked,
-		bat_check_plus,
-		bat_report_settings,
-		bat_report_invalid,
+		decide_scope,	       bat_begin_removal,    survey,
+		bat_write_cluster,     bat_write_classes,    bat_write_users,
+		bat_write_devices,     bat_write_trunks,     bat_write_patterns,
+		bat_write_hunting,     bat_write_media,	     bat_write_rights,
+		bat_mark_new_database, bat_finish_removal,   bat_finish_classes,
+		bat_finish_cluster,    bat_finish_unchecked, bat_check_plus,
+		bat_report_settings,   bat_report_invalid,
 	};
 	int rc = 0;
 
@@ -230,7 +251,7 @@ int bat_write(struct bat *bat, struct admin *admin, unsigned flags, struct db_er
 	used = bat_used_elsewhere(bat, json_object_get(before, "placeholders"));
 	if (!rc)
 		rc = bat->skips_invalid ? write_valid(bat, e) : write_pass(bat, e);
-	if (!rc && (flags & BAT_ASSUME))
+	if (!rc && (flags & BAT_ASSUME) && !(bat->complete && bat->removes))
 		rc = bat_remove_unused(bat, used, e);
 	if (!rc)
 		rc = list_gaps(bat, after, e);

@@ -28,9 +28,14 @@
 enum {		       /* bat_write */
        BAT_UPDATE = 1, /* change existing objects instead of rejecting them */
        BAT_ASSUME = 2, /* use placeholders and defaults for what the export and database lack */
+       /* With BAT_ASSUME, a complete export removes the imported objects that it lacks, and
+		* input that may or may not be complete is refused. These two decide instead. */
+       BAT_MERGE = 4,	/* remove no object */
+       BAT_REPLACE = 8, /* remove all that the files lack, even if it was added in Rehome */
 };
 
 struct bat;
+struct sim_nearest;
 
 struct bat *bat_new(void);
 void bat_free(struct bat *bat);
@@ -40,10 +45,17 @@ void bat_skip_invalid(struct bat *bat);
 /* Whether bat_skip_invalid would have avoided the last error. */
 bool bat_could_skip(const struct bat *bat);
 
+/* Whether the error of bat_write is that the input can mean several things. */
+bool bat_is_ambiguous(const struct db_error *e);
+
 /* Whether a row is the heading of a BAT file with objects of that type. If so, and `known` is not
  * NULL, known[i] says whether BAT has a column with the name of cell i. */
 bool bat_is_heading(const struct admin_kind *kind, char *const *cells, size_t n, bool *known);
+/* Offers the headings of that type's file as corrections of an unknown one. */
+void bat_try_headings(const struct admin_kind *kind, struct sim_nearest *near);
 
+/* Says that the user has named the next file, so that it is not one of CUCM's many others. */
+void bat_expect_single_file(struct bat *bat);
 /* Reads one file. Without `kind`, the type follows from the name, or else from the heading. */
 int bat_read(struct bat *bat, FILE *in, const char *name, const struct admin_kind *kind,
 	     struct db_error *e);
@@ -51,6 +63,8 @@ int bat_read(struct bat *bat, FILE *in, const char *name, const struct admin_kin
 void bat_ignore(struct bat *bat, const char *name, const char *reason, bool expected);
 /* The files that were not imported, as in the summary's ignored_files. Borrowed. */
 const json_t *bat_ignored(const struct bat *bat);
+/* The same for ignored_columns. */
+const json_t *bat_ignored_columns(const struct bat *bat);
 /* The number of files that were read and have a type that Rehome imports. */
 size_t bat_files(const struct bat *bat);
 /* Why the first optional file with an unknown heading was ignored, or NULL. */

@@ -100,6 +100,19 @@ int bat_fail(struct bat_place at, struct db_error *e, const char *format, ...)
 	return bat_locate(at, e);
 }
 
+static const char ambiguous[] = "RH_AMBIGUOUS_IMPORT";
+
+int bat_ambiguous(struct db_error *e)
+{
+	snprintf(e->key, sizeof(e->key), "%s", ambiguous);
+	return e->code;
+}
+
+bool bat_is_ambiguous(const struct db_error *e)
+{
+	return strcmp(e->key, ambiguous) == 0;
+}
+
 /* ---- values -------------------------------------------------------------------------- */
 
 static bool is_one_of(const char *text, const char *const *words)
@@ -165,14 +178,27 @@ static bool shorten(char *text)
 	return true;
 }
 
-const char *bat_clean(enum bat_type type, char *text, const char **value, bool *cut)
+/* CUCM counts characters, so a text that it allows can still be too long in bytes. */
+static bool is_too_long_for_cucm(const char *text)
 {
+	size_t letters = 0;
+
+	for (; *text; text++)
+		letters += ((unsigned char)*text & 0xc0) != 0x80;
+	return letters > TEXT_MAX;
+}
+
+const char *bat_clean(const struct bat_column *column, char *text, const char **value, bool *cut)
+{
+	const enum bat_type type = column->type;
 	const char *why = NULL;
 
 	bat_flatten(text);
 	if (is_null(text, type))
 		*text = '\0';
-	if (type == BAT_TYPE_TEXT)
+	if (type == BAT_TYPE_TEXT && column->target && is_too_long_for_cucm(text))
+		why = "is longer than 128 characters";
+	else if (type == BAT_TYPE_TEXT)
 		*cut = shorten(text) || *cut;
 	else if (strlen(text) > BAT_VALUE_MAX)
 		why = "is longer than 255 bytes";

@@ -1,8 +1,10 @@
 /* Imports nodes, CallManager groups, device pools and service parameters. */
-#include "sim/admin/bat/bat_route.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <string.h>
 #include <strings.h>
+
+#include <sqlite3.h>
 
 #include "common/base/param_name.h"
 #include "sim/admin/node.h"
@@ -42,6 +44,7 @@ static int activate(struct bat *bat, const char *node, struct db_error *e)
 			   3, (const char *[]){ node, services[0].number, services[1].number },
 			   known, sizeof(known), e);
 
+	bat_list_name(bat, BAT_SERVER, node);
 	if (rc || *known)
 		return rc;
 	for (size_t i = 0; !rc && i < sizeof(services) / sizeof(services[0]); i++)
@@ -52,6 +55,16 @@ static int activate(struct bat *bat, const char *node, struct db_error *e)
 		"activated on",
 		node);
 	return rc;
+}
+
+static int mark_node(struct bat *bat, const char *name, struct db_error *e)
+{
+	char pkid[DB_PKID];
+
+	return admin_look(bat->admin, "SELECT pkid FROM processnode WHERE name = ?1", 1, &name,
+			  pkid, sizeof(pkid), e)
+		       ? e->code
+		       : bat_mark_imported(bat, pkid, e);
 }
 
 /* Unlike `rehome admin add node`, this activates no service. */
@@ -66,6 +79,7 @@ static int add_node(struct bat *bat, const char *name, const char *description, 
 	if (n < 0)
 		return n;
 	bat_count(bat, bat_kind(BAT_SERVER), BAT_ADDED);
+	bat_list_name(bat, BAT_SERVER, name);
 	if (bat_replace_placeholder(bat, name, description, at, &replaced, e))
 		return e->code;
 	if (replaced)
@@ -76,7 +90,7 @@ static int add_node(struct bat *bat, const char *name, const char *description, 
 				DB_NODES_MAX);
 	while (spec.node_id <= n && nodes[spec.node_id - 1].node_id == spec.node_id)
 		spec.node_id++;
-	return db_add_node(bat->admin->db, &spec, e) ? bat_locate(at, e) : 0;
+	return db_add_node(bat->admin->db, &spec, e) ? bat_locate(at, e) : mark_node(bat, name, e);
 }
 
 static int save_node(struct bat *bat, const struct bat_row *row, const char *name,
@@ -184,14 +198,31 @@ static int write_callmanager(struct bat *bat, struct bat_row *row, struct db_err
 	return activate(bat, node, e);
 }
 
+/* Passes over the nodes that are about to be removed. */
+static int find_first_node(struct bat *bat, char node[DB_NAME], struct db_error *e)
+{
+	sqlite3_stmt *row =
+		admin_sql(bat->admin,
+			  "SELECT n.name FROM processnode AS n LEFT JOIN processnodeservice AS s ON"
+			  " s.fkprocessnode = n.pkid AND s.tkservice = 0 WHERE n.nodeid > 1"
+			  " ORDER BY s.isactive IS NOT 't', n.nodeid",
+			  0, NULL, e);
+	struct admin_object o = { .kind = bat_kind(BAT_SERVER) };
+
+	*node = '\0';
+	if (!row)
+		return e->code;
+	while (!*node && sqlite3_step(row) == SQLITE_ROW) {
+		o.text[0] = (const char *)sqlite3_column_text(row, 0);
+		if (!bat->complete || !bat->removes || bat_lists(bat, &o))
+			snprintf(node, DB_NAME, "%s", o.text[0]);
+	}
+	return sqlite3_reset(row) ? db_last_error(bat->admin->db, "Reading the nodes", e) : 0;
+}
+
 int bat_first_node(struct bat *bat, char node[DB_NAME], struct db_error *e)
 {
-	int rc = admin_look(
-		bat->admin,
-		"SELECT n.name FROM processnode AS n LEFT JOIN processnodeservice AS s ON"
-		" s.fkprocessnode = n.pkid AND s.tkservice = 0 WHERE n.nodeid > 1"
-		" ORDER BY s.isactive IS NOT 't', n.nodeid",
-		0, NULL, node, DB_NAME, e);
+	int rc = find_first_node(bat, node, e);
 
 	if (!rc && !*node) {
 		snprintf(node, DB_NAME, BAT_ASSUMED_NODE);
@@ -213,6 +244,7 @@ int bat_need_node(struct bat *bat, struct bat_place at, char node[DB_NAME], stru
 	const char *name = bat_get(at.row, at.field, at.index);
 	int rc = bat_node_of(bat, name, node, e);
 
+	bat_list_name(bat, BAT_SERVER, node);
 	if (rc || *node)
 		return rc;
 	if (!(bat->flags & BAT_ASSUME))
@@ -265,8 +297,8 @@ static int write_group(struct bat *bat, struct bat_row *row, struct db_error *e)
 			rc = add_member(bat,
 					(struct bat_place){ row, c->slot->field, c->slot->index },
 					members, e);
-	bat_set(&d, "members", bat_get(row, BAT_F_GROUP_MEMBER, 1) ? bat_join(bat, members) : NULL,
-		(struct bat_place){ row, BAT_F_GROUP_MEMBER, 1 });
+	bat_set_list(&d, "members", bat_join(bat, members),
+		     (struct bat_place){ row, BAT_F_GROUP_MEMBER, 1 });
 	/* The stock group is the only one that can be empty. */
 	if (!rc && !json_array_size(members) && strcmp(d.object.text[0], "Default") == 0) {
 		bat_count(bat, d.object.kind, BAT_UNCHANGED);

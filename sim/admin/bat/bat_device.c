@@ -1,5 +1,5 @@
 /* Imports phones, CTI ports and CTI route points. */
-#include "sim/admin/bat/bat_route.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <ctype.h>
 #include <sqlite3.h>
@@ -57,6 +57,19 @@ static int name_of(const struct bat_row *row, char name[BAT_NAME_SIZE], struct d
 	return 0;
 }
 
+void bat_device_name(const struct bat_row *row, char name[BAT_NAME_SIZE])
+{
+	struct bat *bat = row->table->bat;
+	const struct bat_place fault = bat->fault;
+	struct db_error ignored; /* writing the device reports it */
+
+	if (bat_has(row, BAT_F_DEVICE_PROFILE, 0))
+		snprintf(name, BAT_NAME_SIZE, "%s", bat_get(row, BAT_F_DEVICE_PROFILE, 0));
+	else if (name_of(row, name, &ignored))
+		*name = '\0';
+	bat->fault = fault;
+}
+
 static void check_mac(struct bat *bat, const struct bat_row *row, const char *name)
 {
 	char other[BAT_NAME_SIZE];
@@ -73,10 +86,24 @@ static void check_mac(struct bat *bat, const struct bat_row *row, const char *na
 	bat->fault.row = NULL;
 }
 
-static enum bat_file type_of(const struct bat_row *row)
+/* The files of devices can have the same headings, so a row without a type may mean any device. */
+static enum bat_file stored_type(const struct bat_row *row, const char *name)
+{
+	static const enum bat_file types[] = { BAT_PHONE, BAT_PORT, BAT_ROUTE_POINT,
+					       BAT_VOICE_MAIL_PORT };
+
+	for (size_t i = 0; i < sizeof(types) / sizeof(types[0]); i++)
+		if (bat_is_stored(row->table->bat, types[i], name))
+			return types[i];
+	return row->table->file;
+}
+
+static enum bat_file type_of(const struct bat_row *row, const char *name)
 {
 	const char *model = bat_get(row, BAT_F_MODEL, 0);
 
+	if (!model && row->table->file == BAT_PHONE && !bat_replaces(row))
+		return stored_type(row, name);
 	if (model && strcasecmp(model, "CTI Port") == 0)
 		return BAT_PORT;
 	if (model && strcasecmp(model, "CTI Route Point") == 0)
@@ -165,6 +192,24 @@ static bool is_phone(const char *name, const char *type, const char *protocol)
 	return (!protocol || protocol_named(protocol)) && strlen(name) <= PHONE_NAME_MAX;
 }
 
+static bool is_simulated(const struct bat_row *row, const char *name)
+{
+	const char *type = bat_has(row, BAT_F_MODEL, 0) ? bat_get(row, BAT_F_MODEL, 0) : NULL;
+	const char *protocol =
+		bat_has(row, BAT_F_PROTOCOL, 0) ? bat_get(row, BAT_F_PROTOCOL, 0) : NULL;
+
+	if (!type)
+		return !protocol || protocol_named(protocol);
+	return is_phone(name, type, protocol) || model_named(type);
+}
+
+enum bat_file bat_device_type(const struct bat_row *row, const char *name)
+{
+	const enum bat_file type = type_of(row, name);
+
+	return type != BAT_PHONE || is_simulated(row, name) ? type : BAT_FILES;
+}
+
 /* A phone that is left out would be missing from the audit of its group. */
 static const struct phone_model *stand_in(struct bat *bat, const char *name, const char *type,
 					  bool sip)
@@ -178,6 +223,15 @@ static const struct phone_model *stand_in(struct bat *bat, const char *name, con
 	return model;
 }
 
+static const struct phone_model *assume_model(struct bat *bat, const char *name, bool sip)
+{
+	bat_warn(bat,
+		 sip ? "these SIP phones have no device type, so they are Cisco 8845"
+		     : "these phones have no device type, so they are Cisco 7960",
+		 name);
+	return phone_model_named(sip ? "8845" : "7960");
+}
+
 /* Sets the model and protocol, or marks the row as skipped. */
 static int set_model(struct bat *bat, struct bat_row *row, struct bat_draft *d, struct db_error *e)
 {
@@ -189,19 +243,13 @@ static int set_model(struct bat *bat, struct bat_row *row, struct bat_draft *d, 
 	const bool adding = d->outcome == BAT_ADDED;
 	unsigned protocol = given ? protocol_named(given) : 0;
 
-	if (!model && (type ? !is_phone(name, type, given) : given && !protocol))
+	if (!model && !is_simulated(row, name))
 		return skip(bat, row, name, type ? type : "unknown", given);
 	if (given && !protocol)
 		bat_warn(bat, "the protocol of these phones is not SCCP or SIP and is ignored",
 			 name);
-	if (!type && adding) {
-		model = phone_model_named(protocol == PHONE_SIP ? "8845" : "7960");
-		bat_warn(bat,
-			 protocol == PHONE_SIP
-				 ? "these SIP phones have no device type, so they are Cisco 8845"
-				 : "these phones have no device type, so they are Cisco 7960",
-			 name);
-	}
+	if (!type && adding)
+		model = assume_model(bat, name, protocol == PHONE_SIP);
 	if (!protocol && (model ? phone_model_sip_only(model) : type != NULL))
 		protocol = PHONE_SIP;
 	else if (!protocol && model && (adding || !(model->protocols & PHONE_SIP)))
@@ -288,7 +336,7 @@ static int write_rollover(struct bat *bat, struct bat_row *row, const struct bat
 static int write_device(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
 	const struct bat_place at = name_place(row);
-	const enum bat_file type = type_of(row);
+	enum bat_file type;
 	char name[BAT_NAME_SIZE];
 	const char *stored;
 	struct bat_draft d;
@@ -296,6 +344,7 @@ static int write_device(struct bat *bat, struct bat_row *row, struct db_error *e
 	if (name_of(row, name, e) || bat_unique(bat, "device", name, at, e))
 		return e->code;
 	check_mac(bat, row, name);
+	type = type_of(row, name);
 	stored = bat_find(bat, ADMIN_REF_DEVICE, name);
 	bat_draft(&d, bat_kind(type));
 	bat_set(&d, "name", stored ? stored : name, at);
@@ -311,8 +360,9 @@ static int write_device(struct bat *bat, struct bat_row *row, struct db_error *e
 		bat_set(&d, "fkdevicepool", "Default", at);
 		bat_warn(bat, "these devices have no device pool, so they are in Default", name);
 	}
-	set_user(bat, &d, "fkenduser", (struct bat_place){ row, BAT_F_OWNER, 0 },
-		 "device owners that are not imported end users");
+	if (type != BAT_VOICE_MAIL_PORT)
+		set_user(bat, &d, "fkenduser", (struct bat_place){ row, BAT_F_OWNER, 0 },
+			 "device owners that are not imported end users");
 	if (type == BAT_PHONE)
 		set_user(bat, &d, "digestuser", (struct bat_place){ row, BAT_F_DIGEST_USER, 0 },
 			 "digest users that are not imported end users");

@@ -2,7 +2,7 @@
  *
  * gateway.csv has sections for routers, slots, endpoints and H.323 gateways. Since their headings
  * vary, a row is classified by its values, and one that does not fit is skipped. */
-#include "sim/admin/bat/bat_route.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <string.h>
 #include <strings.h>
@@ -93,6 +93,25 @@ static int skip(struct bat *bat, const char *reason, const char *name, bool unch
 	return 0;
 }
 
+/* A row without a pool or protocol can still change a stored gateway. */
+static bool is_update(struct bat *bat, const struct bat_row *row, const char *name)
+{
+	return (!bat_get(row, BAT_F_ITS_POOL, 0) ||
+		!protocol_of(row, router_of(bat, row, name), name)) &&
+	       bat_is_stored(bat, BAT_GATEWAY, name);
+}
+
+static int update(struct bat *bat, const struct bat_row *row, const char *name, struct db_error *e)
+{
+	const struct bat_place at = { row, BAT_F_TRUNK, 0 };
+	struct bat_draft d;
+
+	bat_draft(&d, bat_kind(BAT_GATEWAY));
+	bat_set(&d, "name", name, at);
+	return bat_unique(bat, "gateway", name, at, e) ? e->code
+						       : save(bat, &d, row, NULL, false, e);
+}
+
 int bat_write_gateway(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
 	const bool named = bat_has(row, BAT_F_TRUNK, 0);
@@ -108,6 +127,8 @@ int bat_write_gateway(struct bat *bat, struct bat_row *row, struct db_error *e)
 	snprintf(name, sizeof(name), "%s", value_of(row, at.field));
 	if (bat_has(row, BAT_F_DN, 1))
 		return skip(bat, "analog phones on gateways (their numbers are kept)", name, false);
+	if (named && !row->table->section && is_update(bat, row, name))
+		return update(bat, row, name, e);
 	if (!bat_has(row, BAT_F_ITS_POOL, 0))
 		return skip(bat, "gateways without a device pool", name,
 			    row->table->file == BAT_GATEWAY);

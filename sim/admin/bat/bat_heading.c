@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/nearest.h"
+
 #define IN(file) (1ull << BAT_##file)
 struct bat_column bat_columns[BAT_FIELDS] = {
 #define BAT_COLUMN(id, files, part, type, target, headings)                                        \
@@ -245,6 +247,21 @@ bool bat_is_heading(const struct admin_kind *kind, char *const *cells, size_t n,
 	return true;
 }
 
+void bat_try_headings(const struct admin_kind *kind, struct sim_nearest *near)
+{
+	const enum bat_file file = bat_file_of_kind(kind);
+
+	pthread_once(&heading_keys_once, make_heading_keys);
+	for (const struct bat_column *c = bat_columns; c->files; c++)
+		for (const char *h = c->headings; (c->files & 1ull << file) && *h; h += *h == '|') {
+			char heading[BAT_KEY_SIZE];
+
+			snprintf(heading, sizeof(heading), "%.*s", (int)strcspn(h, "|"), h);
+			sim_nearest_try(near, heading);
+			h += strcspn(h, "|");
+		}
+}
+
 /* ---- files --------------------------------------------------------------------------- */
 
 const struct admin_kind *bat_kind(enum bat_file file)
@@ -298,6 +315,50 @@ enum bat_file bat_file_named(const char *path, const char **why)
 		if (any(unsupported[i].names, '|', starts, stem))
 			*why = unsupported[i].why;
 	return BAT_FILES;
+}
+
+/* A user's own file tends to be called Book1.csv or site_2.csv. */
+bool bat_is_cucm_name(const char *name)
+{
+	static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
+
+	return strcmp(name + strspn(name, letters), ".csv") == 0;
+}
+
+static bool is_same_key(const char *key, const void *other)
+{
+	return strcmp(key, other) == 0;
+}
+
+enum bat_file bat_file_updated(char *const *cells, size_t n)
+{
+	static const char *const keys[BAT_FILES] = {
+		[BAT_GROUP] = "CALLMANAGER GROUP NAME",
+		[BAT_POOL] = "DEVICE POOL NAME",
+		[BAT_SIP_PROFILE] = "SIP PROFILE NAME",
+		[BAT_TRUNK] = "TRUNK NAME",
+		[BAT_GATEWAY] = "ENDPOINT NAME",
+		[BAT_VOICE_MAIL_PILOT] = "VOICE MAIL PILOT NUMBER",
+		[BAT_PHONE] = "MAC ADDRESS|DEVICE NAME|MAC ADDRESS/DEVICE NAME",
+		[BAT_NUMBER] = "DIRECTORY NUMBER",
+		[BAT_DEVICE_PROFILE] = "DEVICE PROFILE NAME",
+		[BAT_PICKUP] = "CPG NAME|CALL PICKUP GROUP NAME|PICKUP GROUP NAME",
+		[BAT_ROUTE_GROUP] = "ROUTE GROUP NAME",
+		[BAT_HUNT_PILOT] = "HUNT PILOT",
+		[BAT_END_USER] = "USER ID",
+	};
+	char first[BAT_KEY_SIZE];
+	enum bat_file file = 0;
+	size_t known = 0;
+	uint32_t index;
+
+	bat_key(cells[0], strlen(cells[0]), first);
+	while (file < BAT_FILES && !(keys[file] && any(keys[file], '|', is_same_key, first)))
+		file++;
+	for (size_t i = 1; file < BAT_FILES && i < n; i++)
+		known += bat_field_of(file, cells[i], &index) != BAT_FIELDS;
+	/* A table that only mentions such objects has mostly other columns. */
+	return known && 2 * known >= n - 1 ? file : BAT_FILES;
 }
 
 static bool is_missing(const char *key, const void *present)

@@ -1,5 +1,5 @@
 /* Imports line groups, hunt lists and hunt pilots. */
-#include "sim/admin/bat/bat_route.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -22,7 +22,7 @@ static int compare_members(const void *left, const void *right)
 int bat_save_list(struct bat *bat, struct bat_draft *d, const char *column, struct bat_place first,
 		  bat_find_member *find, const char *unchecked, struct db_error *e)
 {
-	const bool listed = bat_get(first.row, first.field, first.index);
+	const bool listed = bat_has_list(first.row, first.field);
 	const struct bat_row *row = first.row;
 	struct member *members = calloc(row->n + 1, sizeof(*members));
 	json_t *names = json_array();
@@ -55,8 +55,7 @@ int bat_save_list(struct bat *bat, struct bat_draft *d, const char *column, stru
 			m.unchecked = bat_reason(bat, "its member", m.given, "was not imported");
 		unchecked = unchecked ? unchecked : m.unchecked;
 	}
-	if (listed)
-		bat_set(d, column, bat_join(bat, names), first);
+	bat_set_list(d, column, bat_join(bat, names), first);
 	json_decref(names);
 	free(members);
 	if (rc || bat_save_row(bat, d, row, e))
@@ -69,7 +68,15 @@ static int find_number(struct bat *bat, struct bat_member *m, struct db_error *e
 	const char *partition = bat_get(m->at.row, BAT_F_MEMBER_PARTITION, m->at.index);
 	char number[BAT_NAME_SIZE];
 
-	(void)e;
+	if (!partition) {
+		struct bat_draft d;
+
+		bat_draft(&d, bat_kind(BAT_NUMBER));
+		bat_set(&d, "dnorpattern", m->given, m->at);
+		if (bat_complete_key(bat, &d, e))
+			return e->code;
+		partition = d.object.text[1];
+	}
 	bat_number_name(bat_spelling(bat, m->given, partition), partition, number);
 	m->name = bat_find(bat, ADMIN_REF_NUMBER, number);
 	if (!m->name)
@@ -106,14 +113,29 @@ static int write_hunt_list(struct bat *bat, struct bat_row *row, struct db_error
 			     find_line_group, NULL, e);
 }
 
+/* CUCM writes a release cause, such as "No Error", under BLOCKTHIS PATTERN, and the flag that blocks
+ * under ROUTETHIS PATTERN. Returns NULL if the row does not say. */
+static const char *blocks(const struct bat_row *row)
+{
+	const char *block = bat_get(row, BAT_F_PILOT_BLOCK, 0);
+	enum bat_field flag;
+
+	if (!block)
+		return NULL;
+	flag = strlen(block) > 1 ? BAT_F_PILOT_OPTION : BAT_F_PILOT_BLOCK;
+	if (!bat_get(row, flag, 0))
+		return NULL;
+	return bat_is_set(row, flag, 0) ? "t" : "f";
+}
+
 static int write_pilot(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
 	const struct bat_place at = { row, BAT_F_PILOT_LIST, 1 };
-	const char *list, *why, *block;
+	const char *list, *why;
 	struct bat_draft d;
 
 	bat_draft(&d, bat_kind(BAT_HUNT_PILOT));
-	if (bat_copy(bat, &d, row, BAT_PART_ONE, 0, e))
+	if (bat_copy(bat, &d, row, BAT_PART_ONE, 0, e) || bat_complete_key(bat, &d, e))
 		return e->code;
 	d.object.text[0] = bat_spelling(bat, d.object.text[0], d.object.text[1]);
 	admin_key_text(&d.object, d.name, sizeof(d.name));
@@ -126,16 +148,7 @@ static int write_pilot(struct bat *bat, struct bat_row *row, struct db_error *e)
 	if (bat_need(bat, ADMIN_REF_HUNTLIST, at, &list, e))
 		return e->code;
 	bat_set(&d, "huntlist", list, at);
-	/* CUCM writes a release cause, such as "No Error", under BLOCKTHIS PATTERN, and the flag that
-	 * blocks under ROUTETHIS PATTERN. */
-	block = bat_get(row, BAT_F_PILOT_BLOCK, 0);
-	if (block)
-		bat_set(&d, "blockenable",
-			bat_is_set(row, strlen(block) > 1 ? BAT_F_PILOT_OPTION : BAT_F_PILOT_BLOCK,
-				   0)
-				? "t"
-				: "f",
-			at);
+	bat_set(&d, "blockenable", blocks(row), at);
 	bat_marks(bat, row, 1, d.name);
 	why = bat_has(row, BAT_F_PILOT_QUEUE, 1) ? "it queues calls" : bat_lost_forward(&d);
 	return bat_save_row(bat, &d, row, e) ? e->code : bat_unchecked(bat, &d, why, e);

@@ -24,6 +24,8 @@ int bat_reject(struct bat *bat, const struct bat_row *row, int rc, struct db_err
 	if (!row ||
 	    (rc != DB_EINPUT && rc != DB_ECONSTRAINT && rc != DB_ENOTFOUND && rc != DB_EINUSE))
 		return rc;
+	if (bat_is_ambiguous(e))
+		return rc;
 	if (!bat->fault.row)
 		bat_locate((struct bat_place){ row, BAT_FIELDS, 0 }, e);
 	bat->could_skip = !bat->skips_invalid;
@@ -51,7 +53,9 @@ void bat_drop_invalid(struct bat *bat)
 static int record(struct bat *bat, struct db_error *e)
 {
 	char text[2 * BAT_NAME_SIZE];
-	int rc = 0;
+	int rc = bat->complete && bat->removes
+			 ? admin_unchecked_drop(bat->admin, "row", NULL, NULL, e)
+			 : 0;
 
 	for (const struct bat_row *row = bat->first_read; row && !rc; row = row->next_read) {
 		if (!row->next_read || row->next_read->table != row->table)

@@ -1,5 +1,5 @@
 /* Imports device profiles, their users, and the IP phone services whose URLs log users in. */
-#include "sim/admin/bat/bat_route.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <sqlite3.h>
 #include <stdlib.h>
@@ -59,12 +59,28 @@ static int change(struct bat *bat, struct bat_row *row, const char *sql, const c
 	return rc;
 }
 
+/* "t" or "f", or NULL if the file does not say. */
+static const char *is_default(const struct bat_row *row, uint32_t index)
+{
+	if (!bat_get(row, BAT_F_DEFAULT_PROFILE, index))
+		return NULL;
+	return bat_is_set(row, BAT_F_DEFAULT_PROFILE, index) ? "t" : "f";
+}
+
+/* Whether the row lists all of the user's profiles. */
+static bool lists_profiles(const struct bat_row *row)
+{
+	return bat_replaces(row) ||
+	       (bat_get(row, BAT_F_ASSOCIATION, 1) && bat_ends_list(row, BAT_F_USER_DEVICE));
+}
+
 int bat_write_user_profiles(struct bat *bat, struct bat_row *row, const char *user,
 			    struct db_error *e)
 {
 	static const char add[] =
 		"INSERT INTO enduserdevicemap (fkenduser, fkdevice, defaultprofile, "
-		"tkuserassociation) SELECT u.pkid, d.pkid, ?3, 2 FROM enduser u, device d WHERE "
+		"tkuserassociation) SELECT u.pkid, d.pkid, coalesce(?3, 'f'), 2 FROM enduser u, "
+		"device d WHERE "
 		"u.userid = ?1 AND d.name = ?2 AND d.tkclass = 254 ON CONFLICT DO UPDATE SET "
 		"defaultprofile = ?3 WHERE defaultprofile <> ?3";
 	static const char drop[] =
@@ -90,12 +106,9 @@ int bat_write_user_profiles(struct bat *bat, struct bat_row *row, const char *us
 				    bat_get(row, BAT_F_USER_DEVICE, i));
 		else if (!json_array_append_new(names, json_string_nocheck(name)))
 			rc = change(bat, row, add,
-				    (const char *[]){
-					    user, name,
-					    bat_is_set(row, BAT_F_DEFAULT_PROFILE, i) ? "t" : "f" },
-				    e);
+				    (const char *[]){ user, name, is_default(row, i) }, e);
 	}
-	if (!rc && row->outcome != BAT_ADDED && bat_get(row, BAT_F_ASSOCIATION, 1))
+	if (!rc && row->outcome != BAT_ADDED && lists_profiles(row))
 		rc = change(bat, row, drop, (const char *[3]){ user, bat_join(bat, names) }, e);
 	json_decref(names);
 	return rc;

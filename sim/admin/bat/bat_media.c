@@ -1,6 +1,6 @@
 /* Imports media resources, their groups and lists. Once a cluster has a resource of a type, calls
  * depend on the declared ones, so an incomplete configuration is left out as a whole. */
-#include "sim/admin/bat/bat_route.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <string.h>
 
@@ -8,6 +8,7 @@
 
 static int write_resource(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
+	static const char *const types[] = { "bridge", "mtp", "transcoder" };
 	const enum bat_file file = row->table->file;
 	const struct bat_place at = { row, BAT_F_MEDIA_SERVER, 0 };
 	const char *name = bat_get(row, BAT_F_MEDIA, 0), *server = bat_get(row, at.field, 0);
@@ -27,12 +28,8 @@ static int write_resource(struct bat *bat, struct bat_row *row, struct db_error 
 		return e->code;
 	if (server && *server && !*node)
 		return bat_fail(at, e, "the server '%.100s' was not imported.", server);
-	bat_set(&d, "mediatype",
-		file == BAT_BRIDGE ? "bridge"
-		: file == BAT_MTP  ? "mtp"
-				   : "transcoder",
-		at);
-	bat_set(&d, "fkprocessnode", node, at);
+	bat_set(&d, "mediatype", types[file - BAT_BRIDGE], at);
+	bat_set(&d, "fkprocessnode", server || *node ? node : NULL, at);
 	/* The capacity of hardware is in its router's configuration. */
 	bat_set(&d, "mediacapacity", *node || bat_find(bat, ADMIN_REF_MEDIA, name) ? NULL : "10000",
 		at);
@@ -151,7 +148,8 @@ int bat_write_media(struct bat *bat, struct db_error *e)
 	if (admin_look(bat->admin, "SAVEPOINT media", 0, NULL, none, 1, e))
 		return e->code;
 	if ((failed = write_all(bat, &why))) {
-		if (admin_look(bat->admin, "ROLLBACK TO media", 0, NULL, none, 1, e))
+		if (bat_is_ambiguous(&why) ||
+		    admin_look(bat->admin, "ROLLBACK TO media", 0, NULL, none, 1, e))
 			return (*e = why).code;
 		for (enum bat_file file = BAT_BRIDGE; file <= BAT_MEDIA_LIST; file++)
 			json_object_del(bat->counts, bat_kind(file)->name);

@@ -1,6 +1,6 @@
 /* Imports directory numbers and lines. A number's settings are repeated in the row of each device
  * that has it, and in directorynumber.csv; the first value of each column is used. */
-#include "sim/admin/bat/bat_route.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -49,12 +49,52 @@ static struct bat_place place(const struct source *s, enum bat_field field)
 static int key_of(struct bat *bat, const struct source *s, const char **dn, const char **partition,
 		  struct db_error *e)
 {
-	int rc = bat_need(bat, ADMIN_REF_PARTITION, place(s, BAT_F_DN_PARTITION), partition, e);
-
+	*dn = bat_get(s->row, BAT_F_DN, s->index);
+	if (bat_need(bat, ADMIN_REF_PARTITION, place(s, BAT_F_DN_PARTITION), partition, e))
+		return e->code;
+	if ((!*dn || !*partition) && bat->had_objects && !bat_replaces(s->row) &&
+	    bat_complete_line(bat, place(s, BAT_F_DN), dn, partition, e))
+		return e->code;
 	if (!*partition)
 		*partition = "";
-	*dn = bat_spelling(bat, bat_get(s->row, BAT_F_DN, s->index), *partition);
-	return rc;
+	*dn = *dn ? bat_spelling(bat, *dn, *partition) : "";
+	return 0;
+}
+
+/* The next line that the row describes, or 0. Without a column for its number, that is the stored
+ * line, if there is one. */
+static uint32_t next_line(const struct bat_row *row, uint32_t after)
+{
+	const struct bat_table *table = row->table;
+
+	for (size_t i = bat_slot_from(table, 0, after + 1); i < table->n;) {
+		const struct bat_slot *s = &table->slots[i];
+		const char *dn = bat_get(row, BAT_F_DN, s->index);
+
+		if (dn ? *dn : bat_columns[s->field].part >= BAT_PART_LINE)
+			return s->index;
+		i = dn ? bat_slot_from(table, 0, s->index + 1) : i + 1;
+	}
+	return 0;
+}
+
+/* A setting of a line that does not exist would be lost. */
+static int check_unnumbered(const struct source *s, struct db_error *e)
+{
+	const enum bat_file file = s->row->table->file;
+
+	if (file == BAT_GATEWAY || file == BAT_PROFILE || bat_replaces(s->row))
+		return 0;
+	for (const struct bat_cell *c = s->row->cells; c < s->row->cells + s->row->n; c++) {
+		uint32_t index; /* a heading without one may be about the device */
+
+		bat_heading_split(c->slot->heading, &index);
+		if (index == s->index && bat_columns[c->slot->field].part >= BAT_PART_LINE)
+			return bat_fail(place(s, c->slot->field), e,
+					"there is no line %u; add the column DIRECTORY NUMBER %u.",
+					s->index, s->index);
+	}
+	return 0;
 }
 
 static int collect(struct bat *bat, const struct source *s, struct db_error *e)
@@ -66,6 +106,8 @@ static int collect(struct bat *bat, const struct source *s, struct db_error *e)
 
 	if (key_of(bat, s, &dn, &partition, e))
 		return e->code;
+	if (!*dn)
+		return check_unnumbered(s, e);
 	bat_number_name(dn, partition, name);
 	n = strlen(name);
 	HASH_FIND(hh, bat->numbers, name, n, number);
@@ -97,9 +139,8 @@ int bat_collect_numbers(struct bat *bat, struct bat_row *row, struct db_error *e
 	if (row->table->file == BAT_GATEWAY && bat_has(row, BAT_F_DN, 1) &&
 	    !is_plain(bat_get(row, BAT_F_DN, 1)))
 		return 0; /* gateway.csv never fails an import */
-	for (const struct bat_cell *c = row->cells; !rc && c < row->cells + row->n; c++)
-		if (c->slot->field == BAT_F_DN)
-			rc = collect(bat, &(struct source){ NULL, row, c->slot->index }, e);
+	for (uint32_t i = next_line(row, 0); i && !rc; i = next_line(row, i))
+		rc = collect(bat, &(struct source){ NULL, row, i }, e);
 	return rc;
 }
 
@@ -345,6 +386,7 @@ int bat_check_numbers(struct bat *bat, struct db_error *e)
 		if (!why && !*recorded)
 			continue;
 		bat_draft(&d, bat_kind(BAT_NUMBER));
+		d.at[0] = place(&n->first, BAT_F_DN);
 		rc = key_of(bat, &n->first, &d.object.text[0], &d.object.text[1], e);
 		if (!rc && n->saved)
 			rc = bat_unchecked(bat, &d, why, e);
@@ -361,7 +403,9 @@ static int is_stale(struct bat *bat, const struct bat_row *row, sqlite3_stmt *li
 	const struct source s = { NULL, row, (uint32_t)sqlite3_column_int(line, 0) };
 	const char *dn, *partition;
 
-	if (!bat_get(row, BAT_F_DN, s.index))
+	if (!bat_get(row, BAT_F_DN, s.index) && bat_replaces(row))
+		return 1;
+	if (!bat_get(row, BAT_F_DN, s.index) && !bat_get(row, BAT_F_DN_PARTITION, s.index))
 		return 0;
 	if (key_of(bat, &s, &dn, &partition, e))
 		return e->code;
@@ -369,9 +413,42 @@ static int is_stale(struct bat *bat, const struct bat_row *row, sqlite3_stmt *li
 	       strcmp(partition, (const char *)sqlite3_column_text(line, 2)) != 0;
 }
 
+static int take_line(void *settings, const struct admin_kind *kind, const char *const *values)
+{
+	for (size_t i = 0; kind->columns[i].name; i++)
+		if (kind->columns[i].place == 't' && !(kind->columns[i].how & ADMIN_KEY) &&
+		    values[i])
+			json_object_set_new(settings, kind->columns[i].name,
+					    json_string_nocheck(values[i]));
+	return 0;
+}
+
+/* If the line only gets another number, `kept` gets its settings under its index. */
+static int remove_line(struct bat *bat, struct bat_row *row, const char *device, uint32_t index,
+		       json_t *kept, struct db_error *e)
+{
+	char position[16];
+	struct admin_object line = { .kind = admin_kind("line"), .text = { device, position } };
+	const char *dn = bat_get(row, BAT_F_DN, index);
+
+	snprintf(position, sizeof(position), "%u", index);
+	row->outcome = BAT_CHANGED;
+	if (dn ? !*dn : bat_replaces(row)) {
+		if (bat_may_empty((struct bat_place){ row, BAT_F_DN, index }, device, "lines", e))
+			return e->code;
+		bat_removed(bat, "line", bat_reason(bat, device, "line", position));
+	} else {
+		json_object_set_new(kept, position, json_object());
+		if (admin_bind_object(bat->admin, &line, e) ||
+		    admin_read(bat->admin, &line, take_line, json_object_get(kept, position), e))
+			return e->code;
+	}
+	return db_remove_line(bat->admin->db, device, (int)index, e);
+}
+
 /* These go first, so that two lines can swap their numbers. */
 static int remove_stale_lines(struct bat *bat, struct bat_row *row, const char *device,
-			      struct db_error *e)
+			      json_t *kept, struct db_error *e)
 {
 	sqlite3_stmt *line = admin_sql(
 		bat->admin,
@@ -389,17 +466,26 @@ static int remove_stale_lines(struct bat *bat, struct bat_row *row, const char *
 			json_array_append_new(stale, json_integer(sqlite3_column_int(line, 0)));
 	}
 	sqlite3_reset(line);
-	for (size_t i = 0; rc >= 0 && i < json_array_size(stale); i++) {
-		rc = db_remove_line(bat->admin->db, device,
-				    (int)json_integer_value(json_array_get(stale, i)), e);
-		row->outcome = BAT_CHANGED;
-	}
+	for (size_t i = 0; rc >= 0 && i < json_array_size(stale); i++)
+		rc = remove_line(bat, row, device,
+				 (uint32_t)json_integer_value(json_array_get(stale, i)), kept, e);
 	json_decref(stale);
 	return rc < 0 ? rc : 0;
 }
 
+/* Fills in the settings that the file has no column for. */
+static void keep_settings(struct bat_draft *d, const json_t *settings)
+{
+	const struct admin_column *columns = d->object.kind->columns;
+
+	for (size_t i = 0; settings && columns[i].name; i++)
+		if (!d->at[i].row)
+			d->object.text[i] =
+				json_string_value(json_object_get(settings, columns[i].name));
+}
+
 static int write_line(struct bat *bat, struct bat_row *row, uint32_t index, const char *device,
-		      struct db_error *e)
+		      const json_t *kept, struct db_error *e)
 {
 	const struct source s = { NULL, row, index };
 	const struct bat_place at = place(&s, BAT_F_DN);
@@ -411,6 +497,9 @@ static int write_line(struct bat *bat, struct bat_row *row, uint32_t index, cons
 	bat_draft(&d, admin_kind("line"));
 	if (key_of(bat, &s, &dn, &partition, e) || bat_copy(bat, &d, row, BAT_PART_LINE, index, e))
 		return e->code;
+	if (!*dn)
+		return 0;
+	keep_settings(&d, json_object_get(kept, position));
 	bat_set(&d, "fkdevice", device, at);
 	bat_set(&d, "numplanindex", position, at);
 	bat_set(&d, "dnorpattern", dn, at);
@@ -426,10 +515,11 @@ static int write_line(struct bat *bat, struct bat_row *row, uint32_t index, cons
 
 int bat_write_lines(struct bat *bat, struct bat_row *row, const char *device, struct db_error *e)
 {
-	int rc = row->outcome == BAT_ADDED ? 0 : remove_stale_lines(bat, row, device, e);
+	json_t *kept = row->outcome == BAT_ADDED ? NULL : json_object();
+	int rc = kept ? remove_stale_lines(bat, row, device, kept, e) : 0;
 
-	for (const struct bat_cell *c = row->cells; !rc && c < row->cells + row->n; c++)
-		if (c->slot->field == BAT_F_DN)
-			rc = write_line(bat, row, c->slot->index, device, e);
+	for (uint32_t i = next_line(row, 0); i && !rc; i = next_line(row, i))
+		rc = write_line(bat, row, i, device, kept, e);
+	json_decref(kept);
 	return rc;
 }

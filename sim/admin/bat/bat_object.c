@@ -1,5 +1,5 @@
 /* Turns the cells of BAT rows into an object, writes it, and traces errors back to a cell. */
-#include "sim/admin/bat/bat_private.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -238,6 +238,49 @@ static int set_first_lists(struct bat *bat, const struct admin_object *o, struct
 	return admin_change(bat->admin, &key, &to, e) ? e->code : ADMIN_CHANGED;
 }
 
+static int compare_with_stored(struct bat *bat, struct bat_draft *d, struct db_error *e)
+{
+	if (!d->lists || !bat->had_objects || d->first_lists)
+		return 0;
+	return bat_complete_lists(bat, d, e);
+}
+
+static bool has_only_lists(const struct bat_draft *d)
+{
+	for (size_t i = 1; d->object.kind->columns[i].name; i++)
+		if (d->object.text[i] && !(d->lists & 1ull << i))
+			return false;
+	return true;
+}
+
+static int update(struct bat *bat, struct bat_draft *d, struct db_error *e)
+{
+	const struct admin_kind *kind = d->object.kind;
+
+	if (d->outcome == BAT_ADDED)
+		return ADMIN_ABSENT;
+	if (d->first_lists)
+		return set_first_lists(bat, &d->object, e);
+	/* This saves reading each user again. Other types can stop being placeholders. */
+	if (d->same_lists && kind == bat_kind(BAT_END_USER) && has_only_lists(d))
+		return ADMIN_SAME;
+	return admin_update(bat->admin, &d->object, e);
+}
+
+/* A line belongs to its device, and a choice of route group to its pool. */
+static int note_origin(struct bat *bat, const struct bat_draft *d, struct db_error *e)
+{
+	const struct admin_kind *kind = d->object.kind;
+
+	if (kind->columns[0].type == ADMIN_REFERS && kind != bat_kind(BAT_PARAMETER))
+		return 0;
+	if (bat_is_late(kind))
+		bat_list_object(bat, &d->object);
+	if (d->outcome != BAT_ADDED || bat_is_marked_at_end(bat, kind))
+		return 0;
+	return bat_mark_imported(bat, d->object.pkid, e);
+}
+
 int bat_save(struct bat *bat, struct bat_draft *d, struct db_error *e)
 {
 	struct admin_object *o = &d->object;
@@ -246,15 +289,12 @@ int bat_save(struct bat *bat, struct bat_draft *d, struct db_error *e)
 
 	admin_key_text(o, d->name, sizeof(d->name));
 	assume_default(bat, d, false);
-	if (check_needed(d, false, e))
+	if (check_needed(d, false, e) || compare_with_stored(bat, d, e))
 		return e->code;
-	rc = d->outcome == BAT_ADDED ? ADMIN_ABSENT
-	     : d->first_lists	     ? set_first_lists(bat, o, e)
-				     : admin_update(bat->admin, o, e);
-	d->outcome = rc == ADMIN_ABSENT ? BAT_ADDED
-		     : rc == ADMIN_SAME ? BAT_UNCHANGED
-					: BAT_CHANGED;
+	rc = update(bat, d, e);
+	d->outcome = rc == ADMIN_SAME ? BAT_UNCHANGED : BAT_CHANGED;
 	if (rc == ADMIN_ABSENT) {
+		d->outcome = BAT_ADDED;
 		assumed = assume_default(bat, d, true);
 		if (check_needed(d, true, e))
 			return e->code;
@@ -266,6 +306,8 @@ int bat_save(struct bat *bat, struct bat_draft *d, struct db_error *e)
 	take_warnings(bat, d->name);
 	if (rc < 0)
 		return bat_locate(d->at[culprit(bat, d, e)], e);
+	if (note_origin(bat, d, e))
+		return e->code;
 	if (d->invented || !d->at[0].row)
 		return 0;
 	if (assumed)

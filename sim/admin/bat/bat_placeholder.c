@@ -1,5 +1,5 @@
 /* Creates placeholders for the objects that rows refer to, but that the export does not include. */
-#include "sim/admin/bat/bat_private.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <string.h>
 
@@ -90,11 +90,15 @@ int bat_mark_placeholder(struct bat *bat, enum admin_reference reference, const 
 	return admin_placeholder_add(bat->admin, kind->name, name, e);
 }
 
-/* CUCM has these partitions from the start, and an export can omit them. */
+bool bat_is_built_in(const char *partition)
+{
+	return strcmp(partition, "Directory URI") == 0 ||
+	       strncmp(partition, "Global Learned ", 15) == 0;
+}
+
 static bool is_built_in(enum admin_reference reference, const char *name)
 {
-	return reference == ADMIN_REF_PARTITION &&
-	       (strcmp(name, "Directory URI") == 0 || strncmp(name, "Global Learned ", 15) == 0);
+	return reference == ADMIN_REF_PARTITION && bat_is_built_in(name);
 }
 
 bool bat_can_invent(const struct bat *bat, enum admin_reference reference, const char *name)
@@ -224,7 +228,8 @@ int bat_remove_unused(struct bat *bat, const json_t *placeholders, struct db_err
 	for (size_t i = 0; i < json_array_size(placeholders); i++) {
 		struct admin_object o = object_of(json_array_get(placeholders, i));
 
-		if (bat_is_listed(bat, bat_file_of_kind(o.kind), o.text[0]) || is_used(bat, &o))
+		if (bat_is_listed(bat, bat_file_of_kind(o.kind), o.text[0]) || is_used(bat, &o) ||
+		    !bat_is_stored(bat, bat_file_of_kind(o.kind), o.text[0]))
 			continue;
 		bat_warn(bat, "these placeholders are no longer used and were removed", o.text[0]);
 		if (admin_remove(bat->admin, &o, e))

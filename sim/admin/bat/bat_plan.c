@@ -1,5 +1,5 @@
 /* Imports partitions, calling search spaces, pickup groups, park numbers and patterns. */
-#include "sim/admin/bat/bat_route.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <string.h>
 #include <strings.h>
@@ -43,9 +43,8 @@ static int write_css(struct bat *bat, struct bat_row *row, struct db_error *e)
 			json_array_append_new(members, json_string_nocheck(name));
 		json_object_set_new_nocheck(listed, name, json_true());
 	}
-	if (bat_get(row, BAT_F_CSS_MEMBER, 1))
-		bat_set(&d, "members", bat_join(bat, members),
-			(struct bat_place){ row, BAT_F_CSS_MEMBER, 1 });
+	bat_set_list(&d, "members", bat_join(bat, members),
+		     (struct bat_place){ row, BAT_F_CSS_MEMBER, 1 });
 	json_decref(members);
 	json_decref(listed);
 	return rc ? rc : bat_save_row(bat, &d, row, e);
@@ -93,8 +92,10 @@ static int write_park(struct bat *bat, struct bat_row *row, struct db_error *e)
 	int rc;
 
 	bat_draft(&d, bat_kind(BAT_PARK));
-	if (bat_copy(bat, &d, row, BAT_PART_ONE, 0, e))
+	if (bat_copy(bat, &d, row, BAT_PART_ONE, 0, e) || bat_complete_key(bat, &d, e))
 		return e->code;
+	if (!bat_get(row, at.field, 0) && bat_has_object(bat, &d.object))
+		return bat_save_row(bat, &d, row, e);
 	if (bat_has(row, at.field, 0)) {
 		rc = bat_need_node(bat, at, node, e);
 	} else {
@@ -144,6 +145,21 @@ static bool has_target(struct bat *bat, const struct bat_draft *d)
 	return *found;
 }
 
+/* Whether the pattern is blocked by the row, or else by its stored flag. */
+static bool is_blocked(struct bat *bat, const struct bat_draft *d, const struct bat_row *row)
+{
+	struct db_error ignored; /* the next statement reports a failing database */
+	char found[2] = "";
+
+	if (admin_text(&d->object, "blockenable") || !bat->had_objects)
+		return bat_is_set(row, BAT_F_BLOCK, 0);
+	admin_look(bat->admin,
+		   "SELECT 1 FROM numplan WHERE dnorpattern = ?1 AND blockenable = 't' AND"
+		   " fkroutepartition IS (SELECT pkid FROM routepartition WHERE name = ?2)",
+		   2, d->object.text, found, sizeof(found), &ignored);
+	return *found;
+}
+
 /* Sets the target of a route pattern. Returns why Rehome cannot follow the pattern, or NULL. Such a
  * pattern still wins its matches, so no call reaches a destination that it would not reach in CUCM. */
 static const char *set_route(struct bat *bat, struct bat_draft *d, const struct bat_row *row,
@@ -156,7 +172,7 @@ static const char *set_route(struct bat *bat, struct bat_draft *d, const struct 
 	if (given)
 		bat_set(d, "destination", target ? target : "",
 			(struct bat_place){ row, BAT_F_GATEWAY, 0 });
-	if (bat_is_set(row, BAT_F_BLOCK, 0))
+	if (is_blocked(bat, d, row))
 		return NULL;
 	if (route && !given && !has_target(bat, d))
 		return "the export does not say where it leads";
@@ -237,6 +253,8 @@ static int write_pattern(struct bat *bat, struct bat_row *row, struct db_error *
 		snprintf(whole, sizeof(whole), "%.*s", (int)strlen(*pattern) - 2, *pattern);
 		*pattern = whole;
 	}
+	if (bat_complete_key(bat, &d, e))
+		return e->code;
 	*pattern = bat_spelling(bat, *pattern, d.object.text[1]);
 	admin_key_text(&d.object, d.name, sizeof(d.name));
 	if (strchr(*pattern, '@')) {
@@ -246,14 +264,14 @@ static int write_pattern(struct bat *bat, struct bat_row *row, struct db_error *
 	}
 	if (given)
 		bat_set(&d, "fkdigitdiscardinstruction", discard ? discard : "", at);
+	if (bat_is_older(bat, &older, e))
+		return e->code;
+	if (older && row->table->coverage == BAT_DEFINES && !bat_has(row, BAT_F_BLOCK, 0))
+		bat_set(&d, "blockenable", "f", at);
 	why = set_route(bat, &d, row, given && !discard);
 	if (why)
 		bat_warn(bat, "Rehome cannot follow these patterns, and does not check their calls",
 			 d.name);
-	if (bat_is_older(bat, &older, e))
-		return e->code;
-	if (older && !bat_has(row, BAT_F_BLOCK, 0))
-		bat_set(&d, "blockenable", "f", at);
 	if (remove_other_type(bat, &d, e))
 		return bat_locate(d.at[0], e);
 	if (bat_save_row(bat, &d, row, e) || write_audit_flags(bat, &d, row, e))

@@ -73,6 +73,10 @@ enum bat_file bat_file_of_kind(const struct admin_kind *kind);
 /* If no file has that name, *why is the reason for not importing it, or NULL if it is unknown. */
 enum bat_file bat_file_named(const char *path, const char **why);
 enum bat_file bat_file_guessed(const char *path, char *const *cells, size_t n);
+/* The type of an update file, whose first column is a key that only one type has; or BAT_FILES. */
+enum bat_file bat_file_updated(char *const *cells, size_t n);
+/* Whether CUCM may have given a file that name, which then consists of letters. */
+bool bat_is_cucm_name(const char *name);
 
 /* ---- bat_cell.c: the rows that were read --------------------------------------------- */
 
@@ -102,6 +106,14 @@ struct bat_row {
 	struct bat_cell cells[]; /* in the order of their slots */
 };
 
+/* What the input says about the objects of a type. */
+enum bat_coverage {
+	BAT_ABSENT,
+	BAT_UPDATES, /* it has only some of their columns */
+	BAT_DEFINES,
+	BAT_DAMAGED, /* some of its keys may not have been read */
+};
+
 struct bat_table {
 	enum bat_file file;
 	const char *name;
@@ -109,6 +121,8 @@ struct bat_table {
 	size_t n;
 	struct bat *bat;
 	const char *section; /* of gateway.csv, or NULL */
+	enum bat_coverage coverage;
+	bool has_empty_lists; /* its lists without columns have no members */
 };
 
 /* "" if the cell is empty, NULL if the table has no such column. */
@@ -123,7 +137,7 @@ size_t bat_slot_from(const struct bat_table *table, enum bat_field field, uint32
 void bat_flatten(char *text);
 /* Converts a cell in place; *value is the result, "" for no value. Sets *cut if text was shortened.
  * Returns NULL, or the end of a message about *value. */
-const char *bat_clean(enum bat_type type, char *text, const char **value, bool *cut);
+const char *bat_clean(const struct bat_column *column, char *text, const char **value, bool *cut);
 /* Whether a cell of a column that is not read looks like CUCM's default. */
 bool bat_is_default(const char *text);
 
@@ -138,9 +152,12 @@ struct bat_place {
 int bat_locate(struct bat_place at, struct db_error *e);
 __attribute__((format(printf, 3, 4))) int bat_fail(struct bat_place at, struct db_error *e,
 						   const char *format, ...);
+/* Marks the error as one that no single row causes; see bat_is_ambiguous. Returns the code. */
+int bat_ambiguous(struct db_error *e);
 
 /* ---- bat.c --------------------------------------------------------------------------- */
 
+struct bat_lacking;
 struct bat_number;
 struct bat_settings;
 
@@ -149,6 +166,9 @@ struct bat {
 	struct bat_row *rows[BAT_FILES], *last[BAT_FILES];
 	struct bat_row *first_read, *last_read;
 	size_t files_n, rows_n, invalid_n, bytes;
+	enum bat_coverage coverage[BAT_FILES];
+	uint64_t selected; /* a bit for each file that header.txt names */
+	bool is_single_file;
 	bool skips_invalid, could_skip;
 	struct bat_place fault; /* these three are from the last bat_locate */
 	const struct bat_slot *fault_slot;
@@ -162,13 +182,24 @@ struct bat {
 	unsigned flags;
 	bool modified;
 	json_t *report;
-	json_t *notes;	      /* reason -> { section, names } */
-	json_t *counts;	      /* object type -> a number for each enum bat_outcome */
-	json_t *names;	      /* what a reference is called -> spelling -> stored name */
-	json_t *seen;	      /* key of a row -> its place */
-	json_t *assumed_css;  /* names of placeholders */
-	json_t *controllers;  /* user -> devices whose rows name the user */
-	json_t *not_imported; /* devices */
+	json_t *notes;		/* reason -> { section, names } */
+	json_t *counts;		/* object type -> a number for each enum bat_outcome */
+	json_t *names;		/* what a reference is called -> spelling -> stored name */
+	json_t *seen;		/* key of a row -> its place */
+	json_t *assumed_css;	/* names of placeholders */
+	json_t *controllers;	/* user -> devices whose rows name the user */
+	json_t *not_imported;	/* devices */
+	json_t *listed;		/* the full keys of the objects that the export has */
+	json_t *stock;		/* and of those that a new database has */
+	json_t *references;	/* the names that cells refer to */
+	json_t *removed, *kept; /* object type -> keys */
+	struct bat_lacking *lacking;
+	bool complete;	       /* see bat_is_complete */
+	bool removes;	       /* the flags allow removing objects */
+	bool compares;	       /* stored objects are looked up in `listed` */
+	bool had_objects;      /* the database was not new */
+	bool knows_origins;    /* it has had a complete export, so other objects are the user's */
+	bool is_other_cluster; /* the export has none of its groups, pools and phones */
 	struct bat_number *numbers;
 	struct bat_settings *settings;
 	size_t comparisons;  /* of names, by bat_suggest */
@@ -202,6 +233,9 @@ void bat_warn(struct bat *bat, const char *reason, const char *name);
 void bat_warn_as(struct bat *bat, const char *topic, const char *reason, const char *name);
 void bat_skipped_minor(struct bat *bat, const char *reason, const char *name);
 void bat_count(struct bat *bat, const struct admin_kind *kind, enum bat_outcome outcome);
+/* Reports what the export lacks. `kind` is the name of an object type, or "member". */
+void bat_removed(struct bat *bat, const char *kind, const char *key);
+void bat_kept(struct bat *bat, const struct admin_kind *kind, const char *key);
 /* Text from a file as a JSON string that is safe to print. */
 json_t *bat_string(const char *text, size_t n);
 
@@ -211,6 +245,8 @@ struct bat_draft {
 	struct admin_object object;
 	struct bat_place at[ADMIN_COLUMNS_MAX];
 	enum bat_outcome outcome;
+	uint64_t lists;	  /* a bit for each column from bat_set_list */
+	bool same_lists;  /* those are as stored */
 	bool invented;	  /* no row describes it */
 	bool first_lists; /* it has only the lists of an object that this import has added */
 	char name[BAT_NAME_SIZE]; /* the key, once it is saved */
@@ -249,6 +285,8 @@ int bat_report_settings(struct bat *bat, struct db_error *e);
 
 /* The file that defines the objects, if they can have placeholders, else BAT_FILES. */
 enum bat_file bat_file_of(enum admin_reference reference);
+/* CUCM has these partitions from the start, and an export can omit them. */
+bool bat_is_built_in(const char *partition);
 bool bat_can_invent(const struct bat *bat, enum admin_reference reference, const char *name);
 int bat_invent(struct bat *bat, enum admin_reference reference, const char *name,
 	       struct bat_place at, struct db_error *e);

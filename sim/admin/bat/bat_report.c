@@ -83,6 +83,24 @@ void bat_count(struct bat *bat, const struct admin_kind *kind, enum bat_outcome 
 	json_integer_set(count, json_integer_value(count) + 1);
 }
 
+static void add_key(json_t *kinds, const char *kind, const char *key)
+{
+	if (!json_object_get(kinds, kind))
+		json_object_set_new(kinds, kind, json_array());
+	json_array_append_new(json_object_get(kinds, kind), bat_string(key, SIZE_MAX));
+}
+
+void bat_removed(struct bat *bat, const char *kind, const char *key)
+{
+	bat->modified = true;
+	add_key(bat->removed, kind, key);
+}
+
+void bat_kept(struct bat *bat, const struct admin_kind *kind, const char *key)
+{
+	add_key(bat->kept, kind->name, key);
+}
+
 /* ---- JSON ---------------------------------------------------------------------------- */
 
 static json_t *note_json(const char *reason, const json_t *entry)
@@ -106,11 +124,19 @@ static json_t *objects_json(const struct bat *bat)
 	return objects;
 }
 
-/* A full export has a table of contents, and over 100 files that Rehome does not know. CUCM names
- * them with letters only, whereas a user's own file tends to be called Book1.csv or site_2.csv. */
+static json_t *keys_json(json_t *kinds)
+{
+	json_t *list = json_array(), *names;
+	const char *kind;
+
+	json_object_foreach(kinds, kind, names)
+		json_array_append_new(list, json_pack("{s:s, s:O}", "kind", kind, "names", names));
+	return list;
+}
+
+/* A full export has a table of contents, and over 100 files that Rehome does not know. */
 static void expect_files_of_cucm(const json_t *files)
 {
-	static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 	bool has_contents = false;
 
 	for (size_t i = 0; i < json_array_size(files); i++)
@@ -119,8 +145,7 @@ static void expect_files_of_cucm(const json_t *files)
 		json_t *file = json_array_get(files, i);
 		const char *name = sim_json_string(file, "file");
 
-		if (is(file, "reason", BAT_UNKNOWN_FILE) &&
-		    strcmp(name + strspn(name, letters), ".csv") == 0)
+		if (is(file, "reason", BAT_UNKNOWN_FILE) && bat_is_cucm_name(name))
 			json_object_update_new(file, json_pack("{s:s, s:b}", "reason",
 							       "not modeled", "expected", true));
 	}
@@ -139,6 +164,8 @@ json_t *bat_report(struct bat *bat)
 	}
 	json_object_set_new(report, "modified", json_boolean(bat->modified));
 	json_object_set_new(report, "objects", objects_json(bat));
+	json_object_set_new(report, "removed", keys_json(bat->removed));
+	json_object_set_new(report, "kept", keys_json(bat->kept));
 	json_object_set_new(report, "skipped", json_array());
 	json_object_set_new(report, "warnings", json_array());
 	for (void *i = json_object_iter(bat->notes); i; i = json_object_iter_next(bat->notes, i)) {
@@ -333,12 +360,29 @@ static void print_ignored(FILE *out, const json_t *report, bool verbose)
 	print_groups(out, "Ignored columns", columns, SIZE_MAX);
 }
 
+static void print_keys(FILE *out, const char *title, const json_t *kinds, size_t shown)
+{
+	json_t *groups = json_object();
+
+	for (size_t i = 0; i < json_array_size(kinds); i++) {
+		const json_t *entry = json_array_get(kinds, i);
+		const struct admin_kind *kind = admin_kind(sim_json_string(entry, "kind"));
+
+		json_array_extend(group(groups, kind ? kind->plural : "members"),
+				  json_object_get(entry, "names"));
+	}
+	print_groups(out, title, groups, shown);
+}
+
 static void print_notes(FILE *out, const json_t *report, bool verbose)
 {
 	static const char *const sections[][2] = { { "Skipped", "skipped" },
 						   { "Warnings", "warnings" } };
 	const size_t shown = verbose ? SIZE_MAX : NAMES_SHOWN;
 
+	print_keys(out, "Removed", json_object_get(report, "removed"), shown);
+	print_keys(out, "Kept, because they were added in Rehome or are still in use",
+		   json_object_get(report, "kept"), shown);
 	print_invalid(out, json_object_get(report, "invalid_rows"), verbose);
 	print_groups(out, "Placeholders for what the export does not include",
 		     notes_on(json_object(), report, "warnings", "placeholder"), shown);

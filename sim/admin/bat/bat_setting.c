@@ -2,9 +2,11 @@
 #include "sim/admin/bat/bat_private.h"
 
 #include <fnmatch.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "common/base/quick_text.h"
+#include "sim/admin/sentence.h"
 #include "sim/admin/unchecked.h"
 
 /* The settings that decide what an audit finds, as patterns for TYPE.column. */
@@ -209,10 +211,33 @@ static int report(struct bat *bat, const char *file, const char *setting, const 
 				   "the export has no value for it, so the default is assumed", e);
 }
 
+/* Whether the input has as many objects of a type as imports have added. If their origin is
+ * unknown, all stored objects count. */
+static bool has_all(struct bat *bat, const struct admin_kind *kind)
+{
+	const json_t *counts = json_object_get(bat->counts, kind->name);
+	struct db_error ignored; /* the next statement reports a failing database */
+	char stored[24] = "";
+	struct sentence s;
+
+	if (bat->complete || !bat->had_objects || kind == bat_kind(BAT_PARAMETER))
+		return true;
+	sentence_begin(
+		&s,
+		"SELECT coalesce(nullif(sum(t.pkid IN (SELECT pkid FROM rehomeimported)), 0),"
+		" count(*)) FROM %s WHERE %s",
+		kind->from, kind->where ? kind->where : "1");
+	admin_look(bat->admin, s.text, 0, NULL, stored, sizeof(stored), &ignored);
+	return json_integer_value(json_object_get(counts, "added")) +
+		       json_integer_value(json_object_get(counts, "changed")) +
+		       json_integer_value(json_object_get(counts, "unchanged")) >=
+	       strtoll(stored, NULL, 10);
+}
+
 static int report_column(struct bat *bat, const struct bat_settings *s, size_t i,
 			 struct db_error *e)
 {
-	char setting[BAT_KEY_SIZE];
+	char setting[BAT_KEY_SIZE], recorded[2];
 	uint64_t absent = 0;
 
 	snprintf(setting, sizeof(setting), "%s.%s", s->kind->name, s->kind->columns[i].name);
@@ -220,9 +245,15 @@ static int report_column(struct bat *bat, const struct bat_settings *s, size_t i
 		return report(bat, s->table->name, setting, s->headings[i], s->values[i], e);
 	for (const struct bat_settings *other = bat->settings; other; other = other->next)
 		absent |= other->kind == s->kind ? other->absent : 0;
-	return s->given & ~absent & 1ull << i
-		       ? admin_unchecked_drop(bat->admin, "setting", setting, NULL, e)
-		       : 0;
+	if (!(s->given & ~absent & 1ull << i))
+		return 0;
+	if (admin_look(bat->admin,
+		       "SELECT 1 FROM rehomeunchecked WHERE kind = 'setting' AND name = ?1", 1,
+		       (const char *[]){ setting }, recorded, sizeof(recorded), e))
+		return e->code;
+	if (!*recorded || !has_all(bat, s->kind))
+		return 0;
+	return admin_unchecked_drop(bat->admin, "setting", setting, NULL, e);
 }
 
 int bat_report_settings(struct bat *bat, struct db_error *e)

@@ -1,8 +1,10 @@
 /* Imports locations, SRST references, directory servers, local route groups and voice mail pilots. */
-#include "sim/admin/bat/bat_route.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <string.h>
 #include <strings.h>
+
+#include "sim/admin/partial_key.h"
 
 #define STANDARD_GROUP "Standard Local Route Group"
 
@@ -16,6 +18,8 @@ static int write_row(struct bat *bat, struct bat_row *row, struct db_error *e)
 	bat_draft(&d, bat_kind(row->table->file));
 	if (bat_copy(bat, &d, row, BAT_PART_ONE, 0, e) ||
 	    bat_copy(bat, &d, row, BAT_PART_LIST, 1, e))
+		return e->code;
+	if (admin_has_second_key(d.object.kind) && bat_complete_key(bat, &d, e))
 		return e->code;
 	return bat_save_row(bat, &d, row, e);
 }
@@ -50,6 +54,7 @@ static int add_references(struct bat *bat, struct bat_row *row, struct db_error 
 		const char *name = bat_get(row, types[i].field, 0);
 		struct bat_draft d;
 
+		bat_list_name(bat, types[i].file, name);
 		if (!name || !*name || bat_find(bat, types[i].reference, name))
 			continue;
 		if (bat->rows[types[i].file])
@@ -105,6 +110,7 @@ static int need_group(struct bat *bat, enum bat_file file, const char **name, st
 		bat_find(bat, local ? ADMIN_REF_LOCALGROUP : ADMIN_REF_FIXEDGROUP, *name);
 	struct bat_draft d;
 
+	bat_list_name(bat, file, stored);
 	if (stored) {
 		*name = sim_memory_text(bat->memory, stored);
 		return 0;
@@ -138,6 +144,28 @@ static int write_choice(struct bat *bat, const char *pool, const char *local, st
 	return 0;
 }
 
+/* Removes the choices that a row leaves empty, if it does not list all local route groups. */
+static int clear_choices(struct bat *bat, const struct bat_row *row, const char *pool,
+			 struct db_error *e)
+{
+	char none[1];
+
+	for (const struct bat_cell *c = row->cells; c < row->cells + row->n; c++) {
+		const char *choice = bat_get(row, BAT_F_CHOICE, c->slot->index);
+
+		if (c->slot->field != BAT_F_ITS_LOCAL_GROUP || !choice || *choice)
+			continue;
+		if (admin_look(
+			    bat->admin,
+			    "DELETE FROM devicepoolroutegroupmap WHERE fkdevicepool = (SELECT pkid"
+			    " FROM devicepool WHERE name = ?1) AND fkroutegroup_local IN (SELECT"
+			    " pkid FROM routegroup WHERE name = ?2 COLLATE NOCASE)",
+			    2, (const char *[]){ pool, c->text }, none, sizeof(none), e))
+			return e->code;
+	}
+	return 0;
+}
+
 /* Replaces the choices of a pool. Since CUCM 10, pairs of columns name a local route group and its
  * route group. Before, one column named the route group for the standard local route group. */
 static int write_choices(struct bat *bat, struct bat_row *row, struct db_error *e)
@@ -146,8 +174,10 @@ static int write_choices(struct bat *bat, struct bat_row *row, struct db_error *
 	const bool paired = bat_get(row, BAT_F_CHOICE, 1);
 	json_t *kept;
 	int rc = 0;
+	const char *first = bat_get(row, BAT_F_ITS_LOCAL_GROUP, 1);
 
-	if (!bat_get(row, BAT_F_ITS_LOCAL_GROUP, 1))
+	/* The second case is half of a pair. */
+	if (!first || (!paired && bat_find(bat, ADMIN_REF_LOCALGROUP, first)))
 		return 0;
 	pool = sim_memory_text(bat->memory, pool);
 	kept = json_array();
@@ -162,7 +192,9 @@ static int write_choices(struct bat *bat, struct bat_row *row, struct db_error *
 		rc = write_choice(bat, pool, local, at, e);
 		json_array_append_new(kept, json_string_nocheck(local));
 	}
-	if (!rc)
+	if (!rc && paired && !bat_ends_list(row, BAT_F_ITS_LOCAL_GROUP))
+		rc = clear_choices(bat, row, pool, e);
+	else if (!rc)
 		rc = admin_run(
 			bat->admin,
 			&(struct admin_object){ .kind = bat_kind(BAT_POOL), .text = { pool } },
@@ -183,6 +215,8 @@ static int add_standard_group(struct bat *bat, struct bat_row *row, struct db_er
 	for (const struct bat_cell *c = row->cells; c < row->cells + row->n; c++) {
 		struct bat_draft d;
 
+		if (c->slot->field == BAT_F_ROUTE_MEMBER)
+			bat_list_name(bat, BAT_LOCAL_GROUP, c->text);
 		if (c->slot->field == BAT_F_ROUTE_MEMBER && !strcasecmp(c->text, STANDARD_GROUP) &&
 		    !bat_find(bat, ADMIN_REF_ROUTEGROUP, c->text))
 			return add_named(bat, &d, BAT_LOCAL_GROUP, STANDARD_GROUP,

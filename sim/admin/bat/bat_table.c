@@ -1,5 +1,5 @@
 /* Reads a BAT file, and keeps the cells that the import uses. */
-#include "sim/admin/bat/bat_route.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -21,6 +21,8 @@ struct reader {
 	size_t number; /* of the current row */
 	int got;       /* the result of csv_read for it */
 	const char *why;
+	bool typed;	/* the caller has given the type */
+	bool resembles; /* its name is that of a file that is not imported */
 	bool short_rows, cut, no_heading;
 };
 
@@ -113,6 +115,7 @@ static int check_shape(struct reader *r, const struct bat_row *row, struct db_er
 	r->short_rows = r->short_rows || (is_short && !csv->unterminated);
 	if (!is_short || !csv->unterminated)
 		return 0;
+	bat_cover(r->bat, r->table->file, BAT_DAMAGED);
 	snprintf(place, sizeof(place), "%.100s row %zu (%.60s)", r->name, r->number,
 		 r->headings[csv->n - 1]);
 	remark(r,
@@ -143,7 +146,7 @@ static int fill_row(struct reader *r, struct bat_row *row, char *text, struct db
 
 		if (s->column >= r->csv.n || !*r->csv.cells[s->column])
 			continue;
-		why = bat_clean(type, r->csv.cells[s->column], &value, &r->cut);
+		why = bat_clean(&bat_columns[s->field], r->csv.cells[s->column], &value, &r->cut);
 		if (why)
 			return bat_fail((struct bat_place){ row, s->field, s->index }, e,
 					"'%.40s' %s.", value, why);
@@ -186,6 +189,8 @@ static int keep_row(struct reader *r, struct db_error *e)
 	rc = check_shape(r, row, e);
 	if (!rc)
 		rc = fill_row(r, row, (char *)(row->cells + n), e);
+	if (rc)
+		bat_cover(r->bat, table->file, BAT_DAMAGED);
 	return bat_reject(r->bat, row, rc, e);
 }
 
@@ -254,6 +259,14 @@ static int drop_duplicates(struct reader *r, struct db_error *e)
 	return 0;
 }
 
+/* CUCM numbers the columns of a list 0 if no row has a value in them. */
+static void note_empty_list(struct bat_table *table, const char *heading)
+{
+	const size_t n = strlen(heading);
+
+	table->has_empty_lists |= n > 2 && strcmp(heading + n - 2, " 0") == 0;
+}
+
 static int take_heading(struct reader *r, enum bat_file file, struct db_error *e)
 {
 	struct sim_memory *memory = r->bat->memory;
@@ -263,9 +276,10 @@ static int take_heading(struct reader *r, enum bat_file file, struct db_error *e
 	r->bat->bytes += r->csv.row_bytes + n * 2 * sizeof(*table->slots);
 	if (r->bat->bytes > BAT_MEMORY_MAX)
 		return bad_row(r, "the export has more than 512 MiB of values to import", e);
-	*table = (struct bat_table){
-		file, r->name, sim_memory_alloc(memory, n * sizeof(*table->slots)), 0, r->bat, NULL
-	};
+	*table = (struct bat_table){ .file = file,
+				     .name = r->name,
+				     .slots = sim_memory_alloc(memory, n * sizeof(*table->slots)),
+				     .bat = r->bat };
 	r->table = table;
 	r->headings = sim_memory_alloc(memory, n * sizeof(*r->headings));
 	r->used = sim_memory_alloc(memory, n);
@@ -281,15 +295,48 @@ static int take_heading(struct reader *r, enum bat_file file, struct db_error *e
 			table->slots[table->n++] = slot;
 		else if (strcasecmp(slot.heading, "XML") == 0)
 			r->xml = i;
+		else
+			note_empty_list(table, slot.heading);
 	}
 	qsort(table->slots, table->n, sizeof(*table->slots), compare_slots);
+	table->coverage = bat_coverage_of(table);
+	bat_cover(r->bat, file, table->coverage);
 	return drop_duplicates(r, e);
+}
+
+/* An export has many other files that start with the name of a device or user. */
+static bool may_be_update(const struct reader *r)
+{
+	return r->bat->is_single_file || !bat_is_cucm_name(r->name);
+}
+
+static enum bat_file guess(const struct reader *r)
+{
+	enum bat_file file;
+
+	if (r->resembles) {
+		file = bat_file_updated(r->csv.cells, r->csv.n);
+		return file == BAT_PHONE || file == BAT_END_USER ? file : BAT_FILES;
+	}
+	file = bat_file_guessed(r->name, r->csv.cells, r->csv.n);
+	return file == BAT_FILES && may_be_update(r) ? bat_file_updated(r->csv.cells, r->csv.n)
+						     : file;
+}
+
+/* The name of an update file, such as users.csv, can be that of a type that lacks its key. */
+static bool is_misnamed(const struct reader *r, enum bat_file file)
+{
+	uint32_t index;
+
+	return !r->typed && may_be_update(r) &&
+	       bat_field_of(file, r->csv.cells[0], &index) == BAT_FIELDS &&
+	       bat_file_updated(r->csv.cells, r->csv.n) != BAT_FILES;
 }
 
 static enum bat_file heading_of(const struct reader *r, enum bat_file file)
 {
-	if (file == BAT_FILES)
-		return bat_file_guessed(r->name, r->csv.cells, r->csv.n);
+	if (file == BAT_FILES || is_misnamed(r, file))
+		return guess(r);
 	return bat_has_key(file, r->csv.cells, r->csv.n) ? file : BAT_FILES;
 }
 
@@ -414,13 +461,13 @@ static void ignore_rows(struct reader *r, const char *reason)
 
 /* Each section of gateway.csv starts with a row "Entity:NAME" and has its own heading. Rows that
  * cannot be read are counted, and are no error. */
-static int read_gateways(struct reader *r, struct db_error *e)
+static int read_sections(struct reader *r, struct db_error *e)
 {
 	const char *section = NULL;
 	size_t lost = 0, titles = 0;
 	bool headed = false;
 
-	while ((r->got = csv_read(&r->csv, &r->why)) > 0) {
+	for (; r->got > 0; r->got = csv_read(&r->csv, &r->why)) {
 		const size_t kept = r->bat->rows_n;
 
 		if (strncasecmp(r->csv.cells[0], "Entity:", strlen("Entity:")) == 0) {
@@ -447,6 +494,7 @@ static int read_gateways(struct reader *r, struct db_error *e)
 			csv_skip_title(&r->csv);
 	}
 	lost += titles > 1 || r->got < 0;
+	bat_cover(r->bat, BAT_GATEWAY, lost ? BAT_DAMAGED : BAT_ABSENT);
 	if (lost)
 		remark(r,
 		       "some rows could not be read, so routes through their gateways are not "
@@ -454,6 +502,14 @@ static int read_gateways(struct reader *r, struct db_error *e)
 		       r->name);
 	bat_feature_rows(r->bat, r->name, lost);
 	return 0;
+}
+
+static int read_gateways(struct reader *r, struct db_error *e)
+{
+	r->got = csv_read(&r->csv, &r->why);
+	if (r->got > 0 && is_misnamed(r, BAT_GATEWAY))
+		return start_table(r, guess(r), e) ? e->code : read_rows(r, e);
+	return read_sections(r, e);
 }
 
 void bat_ignore(struct bat *bat, const char *name, const char *reason, bool expected)
@@ -472,14 +528,23 @@ int bat_read(struct bat *bat, FILE *in, const char *name, const struct admin_kin
 			    .name = sim_memory_text(bat->memory, json_string_value(safe)) };
 	const char *reason = NULL;
 	enum bat_file file = kind ? bat_file_of_kind(kind) : bat_file_named(name, &reason);
+	bool has_sections;
 	int rc = 0;
 
 	json_decref(safe);
+	if (!kind && strcasecmp(name, "header.txt") == 0) {
+		bat_read_contents(bat, in);
+		bat_ignore(bat, name, "table of contents", true);
+		return 0;
+	}
+	r.typed = kind;
+	r.resembles = reason;
 	csv_open(&r.csv, in);
 	csv_widen(&r.csv);
-	if (file == BAT_GATEWAY)
+	has_sections = file == BAT_GATEWAY;
+	if (has_sections)
 		rc = read_gateways(&r, e);
-	else if (!reason)
+	else if (!reason || bat->is_single_file)
 		rc = find_heading(&r, &file, e);
 	if (r.no_heading && !kind && bat_is_optional(file)) {
 		if (!bat->unrecognized.code)
@@ -487,7 +552,9 @@ int bat_read(struct bat *bat, FILE *in, const char *name, const struct admin_kin
 		reason = "the heading is not recognized (see 'rehome import --headings')";
 		rc = 0;
 	}
-	if (!rc && r.table && file != BAT_GATEWAY)
+	if (!r.table) /* it is empty, or cannot be read */
+		bat_cover(bat, file, r.no_heading ? BAT_DAMAGED : BAT_DEFINES);
+	if (!rc && r.table && !has_sections)
 		rc = read_rows(&r, e);
 	if (!rc && r.table)
 		report_file(&r);

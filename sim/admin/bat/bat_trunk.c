@@ -1,5 +1,5 @@
 /* Imports SIP profiles, SIP trunks, route groups and route lists. */
-#include "sim/admin/bat/bat_route.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <string.h>
 #include <strings.h>
@@ -37,10 +37,50 @@ static int is_taken(struct bat *bat, const char *trunk, const char *destination,
 	return rc;
 }
 
+/* Frees a destination that another imported trunk has, unless the export has given it to that one. */
+static int release(struct bat *bat, const char *trunk, const char *destination, struct db_error *e)
+{
+	char key[BAT_NAME_SIZE], lower[BAT_NAME_SIZE], none[1];
+
+	snprintf(key, sizeof(key), "destination:%s", destination);
+	bat_lower(key, lower);
+	if (!bat->had_objects || json_object_get(bat->seen, lower))
+		return 0;
+	return admin_look(
+		bat->admin,
+		"DELETE FROM siptrunkdestination WHERE address || ':' || coalesce(port,"
+		" 5060) = ?2 COLLATE NOCASE AND (SELECT d.name <> ?1 COLLATE NOCASE AND"
+		" (?3 = 't' OR d.pkid IN (SELECT pkid FROM rehomeimported)) FROM sipdevice"
+		" AS s JOIN device AS d ON d.pkid = s.fkdevice WHERE s.pkid = fksipdevice)",
+		3, (const char *[]){ trunk, destination, bat->flags & BAT_REPLACE ? "t" : "f" },
+		none, sizeof(none), e);
+}
+
+/* Without a column, a destination keeps the port of that address, or else of that position. */
+static const char *port_of(struct bat *bat, const struct bat_member *m)
+{
+	const char *given = bat_get(m->at.row, BAT_F_TRUNK_PORT, m->at.index);
+	struct db_error ignored; /* the next statement reports a failing database */
+	char port[16] = "", index[16];
+
+	if (given || !bat->had_objects)
+		return given;
+	snprintf(index, sizeof(index), "%u", m->at.index);
+	admin_look(bat->admin,
+		   "SELECT port FROM (SELECT t.port, t.address = ?2 COLLATE NOCASE AS same,"
+		   " row_number() OVER (ORDER BY t.sortorder) = 0 + ?3 AS here FROM"
+		   " siptrunkdestination AS t JOIN sipdevice AS s ON s.pkid = t.fksipdevice JOIN"
+		   " device AS d ON d.pkid = s.fkdevice WHERE d.name = ?1 COLLATE NOCASE)"
+		   " WHERE same OR here ORDER BY same DESC, here DESC",
+		   3, (const char *[]){ bat_get(m->at.row, BAT_F_TRUNK, 0), m->given, index }, port,
+		   sizeof(port), &ignored);
+	return sim_memory_text(bat->memory, port);
+}
+
 static int find_destination(struct bat *bat, struct bat_member *m, struct db_error *e)
 {
 	const char *trunk = bat_get(m->at.row, BAT_F_TRUNK, 0);
-	const char *port = bat_get(m->at.row, BAT_F_TRUNK_PORT, m->at.index);
+	const char *port = port_of(bat, m);
 	const bool srv = port && strcmp(port, "0") == 0; /* how CUCM stores a DNS SRV name */
 	char *text = sim_memory_alloc(bat->memory, BAT_NAME_SIZE), address[DB_ADDRESS_SIZE];
 	struct db_destination d;
@@ -56,7 +96,8 @@ static int find_destination(struct bat *bat, struct bat_member *m, struct db_err
 		return 0;
 	}
 	snprintf(text, BAT_NAME_SIZE, "%s:%d", d.address, d.port);
-	if (is_taken(bat, trunk, text, &taken, e))
+	if ((bat_replaces(m->at.row) && release(bat, trunk, text, e)) ||
+	    is_taken(bat, trunk, text, &taken, e))
 		return e->code;
 	if (taken)
 		bat_skipped(bat, "trunk destinations that an earlier trunk has too", text);
@@ -109,9 +150,20 @@ static bool is_other(const struct bat_row *row, enum bat_field field)
 	return bat_has(row, field, 0) && !strcasestr(bat_get(row, field, 0), "SIP");
 }
 
+bool bat_is_other_trunk(const struct bat_row *row)
+{
+	if (!bat_get(row, BAT_F_TRUNK_TYPE, 0) && !bat_get(row, BAT_F_TRUNK_PROTOCOL, 0))
+		return !bat_replaces(row) &&
+		       bat_is_stored(row->table->bat, BAT_GATEWAY, bat_get(row, BAT_F_TRUNK, 0));
+	return is_other(row, BAT_F_TRUNK_TYPE) || is_other(row, BAT_F_TRUNK_PROTOCOL);
+}
+
 /* Why the audit cannot judge a trunk whose IPv4 destinations were all stored, or NULL. */
 static const char *why_unchecked(struct bat *bat, const struct bat_row *row)
 {
+	if (!bat_has_list(row, BAT_F_TRUNK_ADDRESS) &&
+	    bat_is_stored(bat, BAT_TRUNK, bat_get(row, BAT_F_TRUNK, 0)))
+		return NULL;
 	for (const struct bat_cell *c = row->cells; c < row->cells + row->n; c++)
 		if (c->slot->field == BAT_F_TRUNK_IPV6 &&
 		    !bat_has(row, BAT_F_TRUNK_ADDRESS, c->slot->index))
@@ -123,7 +175,7 @@ static int write_trunk(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
 	struct bat_draft d;
 
-	if (is_other(row, BAT_F_TRUNK_TYPE) || is_other(row, BAT_F_TRUNK_PROTOCOL))
+	if (bat_is_other_trunk(row))
 		return bat_write_gateway(bat, row, e);
 	bat_draft(&d, bat_kind(BAT_TRUNK));
 	bat_set_digits(&d, "sigdigits", row);

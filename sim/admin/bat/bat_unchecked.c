@@ -1,5 +1,5 @@
 /* Records what an import leaves out, so that the audit reports it as not checked. */
-#include "sim/admin/bat/bat_route.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <string.h>
 
@@ -28,6 +28,8 @@ static const struct {
 	{ "|directedcallpark|", "directed call park", "its numbers cannot be called" },
 };
 
+static const char lost_forward[] = "it has a forward to a URI or a mask";
+
 /* Writes only a difference, so that a second import changes nothing. */
 static int record(struct bat *bat, const char *kind, const char *name, const char *partition,
 		  const char *reason, struct db_error *e)
@@ -46,13 +48,59 @@ static int record(struct bat *bat, const char *kind, const char *name, const cha
 		      : admin_unchecked_drop(bat->admin, kind, name, partition, e);
 }
 
+/* Whether a row has the columns that can show that a recorded reason no longer holds. */
+static bool can_refute(const struct bat_row *row, const char *reason)
+{
+	static const struct {
+		const char *start;
+		enum bat_field field;
+	} causes[] = {
+		{ "it has a route filter", BAT_F_FILTER },
+		{ "it routes by calling number", BAT_F_BY_CALLER },
+		{ "it has an unknown discard instruction", BAT_F_DISCARD },
+		{ "it queues calls", BAT_F_PILOT_QUEUE },
+		{ "its device or profile", BAT_F_ITS_POOL },
+	};
+
+	for (size_t i = 0; i < sizeof(causes) / sizeof(causes[0]); i++)
+		if (strncmp(reason, causes[i].start, strlen(causes[i].start)) == 0)
+			return bat_get(row, causes[i].field, 0) || bat_get(row, causes[i].field, 1);
+	if (strcmp(reason, lost_forward) != 0)
+		return true;
+	for (size_t i = 0; i < row->table->n; i++)
+		if (bat_columns[row->table->slots[i].field].type == BAT_TYPE_DESTINATION)
+			return true;
+	return false;
+}
+
+/* The reason that a partial row leaves in place, or "". */
+static int lasting_reason(struct bat *bat, const struct bat_row *row, const char *const key[3],
+			  char reason[BAT_NAME_SIZE], struct db_error *e)
+{
+	*reason = '\0';
+	if (!row || !bat->had_objects || bat_replaces(row))
+		return 0;
+	if (admin_look(bat->admin,
+		       "SELECT reason FROM rehomeunchecked WHERE kind = ?1 AND name = ?2 AND"
+		       " partition = coalesce(?3, '')",
+		       3, key, reason, BAT_NAME_SIZE, e))
+		return e->code;
+	if (can_refute(row, reason))
+		*reason = '\0';
+	return 0;
+}
+
 int bat_unchecked(struct bat *bat, const struct bat_draft *d, const char *reason,
 		  struct db_error *e)
 {
 	const struct admin_object *o = &d->object;
 	const bool has_partition = strcmp(o->kind->table, "numplan") == 0;
+	const char *const key[] = { o->kind->name, o->text[0], has_partition ? o->text[1] : NULL };
+	char lasting[BAT_NAME_SIZE] = "";
 
-	return record(bat, o->kind->name, o->text[0], has_partition ? o->text[1] : NULL, reason, e);
+	if (lasting_reason(bat, d->at[0].row, key, lasting, e))
+		return e->code;
+	return *lasting ? 0 : record(bat, key[0], key[1], key[2], reason, e);
 }
 
 const char *bat_reason(struct bat *bat, const char *before, const char *name, const char *after)
@@ -70,7 +118,7 @@ const char *bat_lost_forward(const struct bat_draft *d)
 
 		if (at.row && bat_columns[at.field].type == BAT_TYPE_DESTINATION &&
 		    strpbrk(bat_get(at.row, at.field, at.index), "@X"))
-			return "it has a forward to a URI or a mask";
+			return lost_forward;
 	}
 	return NULL;
 }
@@ -132,6 +180,14 @@ static int correct_older(struct bat *bat, struct db_error *e)
 	return rc || *lacking ? rc : record(bat, "database", "earlier import", NULL, NULL, e);
 }
 
+/* Whether a feature for which the export has no file is unused. bat_write_media records its own. */
+static bool is_absent(const struct bat *bat, const char *feature)
+{
+	if (!bat->complete || !bat->removes)
+		return false;
+	return strcmp(feature, "media resources") != 0 || !bat_has_media(bat);
+}
+
 int bat_finish_unchecked(struct bat *bat, struct db_error *e)
 {
 	char none[1];
@@ -148,7 +204,7 @@ int bat_finish_unchecked(struct bat *bat, struct db_error *e)
 	for (size_t i = 0; !rc && i < sizeof(features) / sizeof(features[0]); i++) {
 		const json_t *used = json_object_get(bat->input, features[i].name);
 
-		if (used)
+		if (used || is_absent(bat, features[i].name))
 			rc = record(bat, "feature", features[i].name, NULL,
 				    json_is_true(used) ? features[i].reason : NULL, e);
 	}

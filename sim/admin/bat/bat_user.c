@@ -1,6 +1,6 @@
 /* Imports end users and application users. Devices refer to their owners, so users are written
  * before devices, and their groups and controlled devices afterwards. */
-#include "sim/admin/bat/bat_private.h"
+#include "sim/admin/bat/bat_update.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -177,10 +177,12 @@ static int write_rights(struct bat *bat, struct bat_row *row, struct db_error *e
 
 	draft_user(bat, &d, row);
 	if (row->outcome != BAT_SKIPPED) {
-		if (bat_get(row, BAT_F_USER_GROUP, 1))
-			bat_set(&d, "usergroups", groups_of(bat, row), d.at[0]);
-		if (bat_get(row, BAT_F_USER_DEVICE, 1))
-			bat_set(&d, "devices", devices_of(bat, row, d.object.text[0]), d.at[0]);
+		if (bat_has_list(row, BAT_F_USER_GROUP))
+			bat_set_list(&d, "usergroups", groups_of(bat, row),
+				     (struct bat_place){ row, BAT_F_USER_GROUP, 1 });
+		if (bat_has_list(row, BAT_F_USER_DEVICE))
+			bat_set_list(&d, "devices", devices_of(bat, row, d.object.text[0]),
+				     (struct bat_place){ row, BAT_F_USER_DEVICE, 1 });
 		d.first_lists = row->outcome == BAT_ADDED;
 		if (bat_save(bat, &d, e) || (row->table->file == BAT_END_USER &&
 					     bat_write_user_profiles(bat, row, d.name, e)))

@@ -38,6 +38,16 @@ static uint64_t count_imported(const json_t *report)
 	return n;
 }
 
+static size_t count_removed(const json_t *report)
+{
+	const json_t *kinds = json_object_get(report, "removed");
+	size_t n = 0;
+
+	for (size_t i = 0; i < json_array_size(kinds); i++)
+		n += json_array_size(json_object_get(json_array_get(kinds, i), "names"));
+	return n;
+}
+
 static int check_imported(struct bat *bat, struct db_error *e)
 {
 	const json_t *report = bat_report(bat);
@@ -45,7 +55,7 @@ static int check_imported(struct bat *bat, struct db_error *e)
 	const json_t *invalid = json_array_get(json_object_get(report, "invalid_rows"), 0);
 	const char *reason = sim_json_string(skipped, "reason");
 
-	if (count_imported(report))
+	if (count_imported(report) || count_removed(report))
 		return 0;
 	if (invalid)
 		return db_error_set(
@@ -61,15 +71,17 @@ static int check_imported(struct bat *bat, struct db_error *e)
 }
 
 /* An import without changes leaves the file as it is, byte for byte. */
-static int write_to(struct bat *bat, struct db *db, bool is_new, struct db_error *e)
+static int write_to(struct bat *bat, struct db *db, unsigned flags, bool is_new, struct db_error *e)
 {
+	const unsigned mode = (flags & IMPORT_MERGE ? BAT_MERGE : 0u) |
+			      (flags & IMPORT_REPLACE ? BAT_REPLACE : 0u);
 	struct admin admin;
 	int rc = db_begin(db, e);
 
 	if (rc)
 		return rc;
 	admin_open(&admin, db);
-	rc = bat_write(bat, &admin, BAT_UPDATE | BAT_ASSUME, e);
+	rc = bat_write(bat, &admin, BAT_UPDATE | BAT_ASSUME | mode, e);
 	admin_close(&admin);
 	if (!rc)
 		rc = check_imported(bat, e);
@@ -80,7 +92,7 @@ static int write_to(struct bat *bat, struct db *db, bool is_new, struct db_error
 }
 
 /* Imports into a copy in memory. */
-static int rehearse(struct bat *bat, const char *path, struct db_error *e)
+static int rehearse(struct bat *bat, const char *path, unsigned flags, struct db_error *e)
 {
 	struct db_template *image;
 	struct db *db;
@@ -93,7 +105,7 @@ static int rehearse(struct bat *bat, const char *path, struct db_error *e)
 	rc = db_clone(&db, image, e);
 	db_template_destroy(&image);
 	if (!rc)
-		rc = write_to(bat, db, false, e);
+		rc = write_to(bat, db, flags, false, e);
 	db_close(&db);
 	return rc;
 }
@@ -110,17 +122,18 @@ static bool is_current_version(const char *path)
 			       db_current_schema.versions[db_current_schema.n - 1].number;
 }
 
-static int update(struct bat *bat, const char *path, bool dry_run, struct db_error *e)
+static int update(struct bat *bat, const char *path, unsigned flags, struct db_error *e)
 {
+	const bool dry_run = flags & IMPORT_DRY_RUN;
 	struct db *db;
 	/* Opening an old database upgrades it, which an import that fails must not do. */
-	int rc = dry_run || !is_current_version(path) ? rehearse(bat, path, e) : 0;
+	int rc = dry_run || !is_current_version(path) ? rehearse(bat, path, flags, e) : 0;
 
 	if (rc || dry_run)
 		return rc;
 	rc = db_open(&db, path, DB_READ_WRITE, e);
 	if (!rc)
-		rc = write_to(bat, db, false, e);
+		rc = write_to(bat, db, flags, false, e);
 	db_close(&db);
 	return rc;
 }
@@ -207,7 +220,7 @@ static int fill(struct bat *bat, struct db *db, unsigned flags, struct db_error 
 	int rc = db_load_begin(db, (flags & IMPORT_SKIP_INVALID) || bat_has_media(bat), e);
 
 	if (!rc)
-		rc = write_to(bat, db, true, e);
+		rc = write_to(bat, db, flags, true, e);
 	return rc ? rc : db_load_end(db, e);
 }
 
@@ -245,7 +258,7 @@ int import_export(const char *export, const char *database, unsigned flags, json
 		bat_skip_invalid(bat);
 	rc = import_read(bat, export, &e);
 	if (!rc)
-		rc = exists ? update(bat, database, dry_run, &e) : create(bat, database, flags, &e);
+		rc = exists ? update(bat, database, flags, &e) : create(bat, database, flags, &e);
 	if (!rc && report) {
 		*report = json_pack("{s:o, s:b, s:b}", "database", sim_json_text(database),
 				    "created", !exists, "dry_run", dry_run);
@@ -286,6 +299,8 @@ static void print_summary(const char *database, const json_t *report, bool verbo
 	};
 	char counts[200] = "";
 
+	if (count_removed(report))
+		snprintf(counts, sizeof(counts), ", %zu removed", count_removed(report));
 	for (size_t i = 0; i < sizeof(gaps) / sizeof(gaps[0]); i++) {
 		const size_t n = json_array_size(json_object_get(report, gaps[i].key));
 
@@ -307,7 +322,9 @@ int import_command(struct sim_command *command, struct sim_error *err)
 	const char *database = sim_command_value(command, "database");
 	const unsigned flags =
 		(sim_command_value(command, "dry-run") ? IMPORT_DRY_RUN : 0u) |
-		(sim_command_value(command, "skip-invalid") ? IMPORT_SKIP_INVALID : 0u);
+		(sim_command_value(command, "skip-invalid") ? IMPORT_SKIP_INVALID : 0u) |
+		(sim_command_value(command, "merge") ? IMPORT_MERGE : 0u) |
+		(sim_command_value(command, "replace") ? IMPORT_REPLACE : 0u);
 	json_t *report;
 
 	if (sim_command_value(command, "headings")) {
@@ -320,6 +337,8 @@ int import_command(struct sim_command *command, struct sim_error *err)
 	if (!database || !*database)
 		return sim_fail(err, SIM_USAGE,
 				"import needs --database FILE, the database to create or update");
+	if ((flags & IMPORT_MERGE) && (flags & IMPORT_REPLACE))
+		return sim_fail(err, SIM_USAGE, "import takes --merge or --replace, but not both");
 	if (import_export(sim_command_value(command, "export"), database, flags, &report, err) < 0)
 		return -1;
 	sim_job_checked(count_imported(report));

@@ -6,7 +6,7 @@
 
 #include "sim/verb/command.h"
 
-enum { IMPORT_DRY_RUN = 1, IMPORT_SKIP_INVALID = 2 };
+enum { IMPORT_DRY_RUN = 1, IMPORT_SKIP_INVALID = 2, IMPORT_MERGE = 4, IMPORT_REPLACE = 8 };
 
 /* Imports in one transaction. After an error or a dry run, no file has been created or changed.
  * Returns 0, and the summary in *report unless that is NULL (json_decref); or -1 with *err. */

@@ -61,12 +61,10 @@ bool source_accept_file(struct source *s, const char *name, const char *special)
 	for (size_t i = 0; !reason && i < sizeof(archives) / sizeof(archives[0]); i++)
 		if (has_extension(name, archives[i]))
 			reason = nested;
-	if (!reason && !has_extension(name, ".csv"))
-		reason = strcasecmp(name, "header.txt") == 0 ? "table of contents" : "not CSV";
+	if (!reason && !has_extension(name, ".csv") && strcasecmp(name, "header.txt") != 0)
+		reason = "not CSV";
 	if (reason)
-		bat_ignore(s->bat, name, reason,
-			   is_clutter(name) || strcasecmp(name, "header.txt") == 0 ||
-				   has_extension(name, ".lua"));
+		bat_ignore(s->bat, name, reason, is_clutter(name) || has_extension(name, ".lua"));
 	return !reason;
 }
 

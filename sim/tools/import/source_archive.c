@@ -135,8 +135,10 @@ static int read_member(struct source *s, struct archive_entry *entry)
 
 	if (source_count_file(s) || source_check_size(s, size > 0 ? (uint64_t)size : 0))
 		return s->e->code;
-	if (!is_packed(s))
+	if (!is_packed(s)) {
+		bat_expect_single_file(s->bat);
 		return take_entry(s, source_base_name(s->path));
+	}
 	if (archive_entry_is_encrypted(entry))
 		return source_fail(s, "the archive is encrypted; unpack it and import the folder");
 	if (!path) {

@@ -28,6 +28,8 @@ static const struct {
 	/* an import's notes about an object, which end when a change completes it */
 	{ "rehomeplaceholder", NULL },
 	{ "rehomeunchecked", NULL },
+	/* where an object came from */
+	{ "rehomeimported", NULL },
 	/* identities and times */
 	{ NULL, "pkid" },
 	{ NULL, "ctiid" },

@@ -1,0 +1,94 @@
+/* Decides how much of a cluster the input describes. */
+#include "sim/admin/bat/bat_update.h"
+
+#include <string.h>
+
+#define CONTENTS_LINES_MAX 2000
+
+/* The columns that any export of a type has. A file without one can only be an update. A file
+ * that names its phones by their MAC addresses is an insert or update file. */
+static const struct {
+	enum bat_file file;
+	enum bat_field field;
+} defining[] = {
+	{ BAT_GROUP, BAT_F_GROUP_MEMBER },
+	{ BAT_POOL, BAT_F_ITS_GROUP },
+	{ BAT_PHONE, BAT_F_DEVICE },
+	{ BAT_PHONE, BAT_F_ITS_POOL },
+	{ BAT_PORT, BAT_F_ITS_POOL },
+	{ BAT_ROUTE_POINT, BAT_F_ITS_POOL },
+	{ BAT_VOICE_MAIL_PORT, BAT_F_ITS_POOL },
+	{ BAT_TRUNK, BAT_F_ITS_POOL },
+	{ BAT_GATEWAY, BAT_F_ITS_POOL },
+	{ BAT_PICKUP, BAT_F_PICKUP_NUMBER },
+	{ BAT_ROUTE, BAT_F_GATEWAY },
+	{ BAT_TRANSLATION, BAT_F_CALLED_MASK },
+	{ BAT_ROUTE_LIST, BAT_F_ITS_GROUP },
+	{ BAT_HUNT_LIST, BAT_F_ITS_GROUP },
+	{ BAT_HUNT_PILOT, BAT_F_PILOT_LIST },
+	{ BAT_END_USER, BAT_F_LAST_NAME },
+};
+
+static bool has_field(const struct bat_table *table, enum bat_field field)
+{
+	for (size_t i = 0; i < table->n; i++)
+		if (table->slots[i].field == field)
+			return true;
+	return false;
+}
+
+enum bat_coverage bat_coverage_of(const struct bat_table *table)
+{
+	for (size_t i = 0; i < sizeof(defining) / sizeof(defining[0]); i++)
+		if (defining[i].file == table->file && !has_field(table, defining[i].field))
+			return BAT_UPDATES;
+	return BAT_DEFINES;
+}
+
+void bat_cover(struct bat *bat, enum bat_file file, enum bat_coverage coverage)
+{
+	if (file != BAT_FILES && coverage > bat->coverage[file])
+		bat->coverage[file] = coverage;
+}
+
+void bat_read_contents(struct bat *bat, FILE *in)
+{
+	char line[BAT_NAME_SIZE], name[BAT_KEY_SIZE];
+
+	for (int n = 0; n < CONTENTS_LINES_MAX && fgets(line, sizeof(line), in); n++) {
+		const char *why;
+
+		if (sscanf(line, "File : %127s", name) == 1)
+			bat->selected |= 1ull << bat_file_named(name, &why);
+	}
+}
+
+bool bat_was_deselected(const struct bat *bat, enum bat_file file)
+{
+	return bat->selected && !(bat->selected & 1ull << file);
+}
+
+static bool defines(const struct bat *bat, enum bat_file file)
+{
+	return bat->coverage[file] >= BAT_DEFINES;
+}
+
+bool bat_is_complete(const struct bat *bat)
+{
+	const bool has_nodes = bat->last[BAT_CALLMANAGER] || bat->last[BAT_SERVER];
+
+	if (!has_nodes && !(bat->flags & BAT_REPLACE))
+		return false;
+	if (!bat->last[BAT_GROUP] || !bat->last[BAT_POOL])
+		return false;
+	return defines(bat, BAT_GROUP) && defines(bat, BAT_POOL) && defines(bat, BAT_PHONE);
+}
+
+bool bat_replaces(const struct bat_row *row)
+{
+	const struct bat *bat = row->table->bat;
+
+	if (!bat->removes || row->table->coverage != BAT_DEFINES)
+		return false;
+	return bat->complete || (bat->flags & BAT_REPLACE);
+}
