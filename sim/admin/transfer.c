@@ -1,12 +1,15 @@
 #include "sim/admin/transfer.h"
 
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <sqlite3.h>
 
+#include "common/base/checked.h"
+#include "sim/admin/transfer_row.h"
 #include "sim/admin/update.h"
 #include "sim/base/csv.h"
 #include "sim/base/blank.h"
@@ -20,26 +23,16 @@ static int file_failed(struct db_error *e, const char *path)
 	return db_error_set(e, DB_EINPUT, "%s: %s.", path, strerror(errno));
 }
 
-static size_t cells_of(const struct admin_kind *kind, const char *const *values, const char **cells)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; kind->columns[i].name; i++)
-		if (kind->columns[i].type != ADMIN_SHOWN && kind->columns[i].type != ADMIN_SECRET)
-			cells[n++] = values ? values[i] : kind->columns[i].name;
-	return n;
-}
-
 /* ---- import -------------------------------------------------------------------------- */
 
 struct import {
 	struct work *w;
 	struct csv csv;
-	int columns[CSV_CELLS_MAX]; /* of the kind; -1: passed over */
+	struct transfer_column *columns; /* only one without a heading can be unknown */
 	size_t n;
-	char times[ADMIN_COLUMNS_MAX][SHEET_TIME_SIZE]; /* these can outgrow their cells */
-	size_t titles;					/* rows before the heading */
-	size_t row;					/* data rows so far */
+	char (*times)[SHEET_TIME_SIZE]; /* these can outgrow their cells */
+	size_t titles;			/* rows before the heading */
+	size_t row;			/* data rows so far */
 	size_t added, changed;
 	struct sim_progress progress;
 };
@@ -53,77 +46,37 @@ static int bad_row(const struct import *im, struct db_error *e, const char *why)
 			    im->csv.line, why ? why : refused.text, why ? "." : "");
 }
 
-static bool is_export_heading(const struct csv *csv, const struct admin_kind *kind)
+static bool is_same_column(const struct transfer_column *a, const struct transfer_column *b)
 {
-	size_t n = 0;
-
-	for (const struct admin_column *c = kind->columns; c->name; c++) {
-		if (c->type == ADMIN_SHOWN || c->type == ADMIN_SECRET)
-			continue;
-		if (n < csv->n && !strcmp(c->name, csv->cells[n]))
-			n++;
-		else if (!(c->how & ADMIN_LATER))
-			return false;
-	}
-	return n == csv->n;
+	if (a->role == TRANSFER_UNKNOWN || b->role == TRANSFER_UNKNOWN)
+		return false;
+	return strcmp(a->how.name, b->how.name) == 0 && a->how.place == b->how.place;
 }
 
-static bool has_column(const struct import *im, int column)
-{
-	for (size_t i = 0; i < im->n; i++)
-		if (admin_column(im->w->kind, im->csv.cells[i], strlen(im->csv.cells[i])) == column)
-			return true;
-	return false;
-}
-
-/* An unknown column is ignored, unless it looks like a misspelling of one that the file lacks, or
- * the row is not a heading at all. */
-static int check_extra(const struct import *im, size_t i, struct db_error *e)
+static int check_column(const struct import *im, size_t i, struct db_error *e)
 {
 	const struct admin_kind *kind = im->w->kind;
+	const char *name = im->csv.cells[i];
 	struct sim_nearest near;
-	bool any = false;
 
-	sim_nearest_begin(&near, im->csv.cells[i]);
-	for (int k = 0; kind->columns[k].name; k++) {
-		const char *name = kind->columns[k].name;
-
-		if (has_column(im, k)) {
-			any = true;
-		} else if (kind->columns[k].type != ADMIN_SHOWN) {
-			sim_nearest_try(&near, name);
-			if (!strncmp(name, "fk", 2) || !strncmp(name, "tk", 2))
-				sim_nearest_try(&near, name + 2);
-		}
-	}
-	if (any && (!*sim_nearest_hint(&near) || near.distance > 2))
+	for (size_t k = 0; k < i; k++)
+		if (is_same_column(&im->columns[k], &im->columns[i]))
+			return db_error_set(e, DB_EINPUT, "Column %zu: '%.100s' appears twice.",
+					    i + 1, name);
+	if (im->columns[i].how.type == ADMIN_SHOWN)
+		return db_error_set(e, DB_EINPUT,
+				    "Column %zu: '%.100s' is only shown, and cannot be imported; "
+				    "delete the column.",
+				    i + 1, name);
+	if (im->columns[i].role != TRANSFER_UNKNOWN || !*name)
 		return 0;
-	return db_error_set(e, DB_EINPUT,
-			    "Column %zu: there is no %s column '%.100s'; 'rehome admin export %s' "
-			    "shows the valid columns%s",
-			    i + 1, kind->title, im->csv.cells[i], kind->name,
-			    *sim_nearest_hint(&near) ? near.says : ".");
-}
-
-static void warn_of_extra(struct import *im)
-{
-	char list[CSV_CELLS_MAX * 60] = "";
-	size_t n = 0;
-
-	for (size_t i = 0; i < im->n; i++) {
-		char *name = im->csv.cells[i];
-
-		if (admin_column(im->w->kind, name, strlen(name)) >= 0)
-			continue;
-		for (char *c = name; *c; c++)
-			if ((unsigned char)*c < ' ')
-				*c = ' ';
-		n += (size_t)snprintf(list + n, sizeof(list) - n, "%s%zu ('%.40s')", n ? ", " : "",
-				      i + 1, name);
-	}
-	if (n)
-		admin_warn(&im->w->admin, "ignored the columns that %s do not have: %s.",
-			   im->w->kind->plural, list);
+	sim_nearest_begin(&near, name);
+	transfer_try_headings(kind, &near);
+	return db_error_set(
+		e, DB_EINPUT,
+		"Column %zu: there is no %s column '%.100s'; rename or delete it. 'rehome "
+		"admin export %s' shows the valid columns%s",
+		i + 1, kind->title, name, kind->name, *sim_nearest_hint(&near) ? near.says : ".");
 }
 
 static int read_heading(struct import *im, struct db_error *e)
@@ -140,39 +93,19 @@ static int read_heading(struct import *im, struct db_error *e)
 		return db_error_set(e, DB_EINPUT, "The first row must name the columns: %s.",
 				    got ? why : "the file is empty");
 	im->n = im->csv.n;
-	im->w->admin.restoring = im->csv.exact = is_export_heading(&im->csv, kind);
+	im->w->admin.restoring = im->csv.exact =
+		transfer_is_export_heading(kind, im->csv.cells, im->n);
+	im->columns = checked_calloc(im->n, sizeof(*im->columns));
+	im->times = checked_calloc(im->n, sizeof(*im->times));
 	for (size_t i = 0; i < im->n; i++) {
-		const char *name = im->csv.cells[i];
-		int column = admin_column(kind, name, strlen(name));
-
-		if (column < 0) {
-			im->columns[i] = -1;
-			if (check_extra(im, i, e))
-				return e->code;
-			continue;
-		}
-		for (size_t k = 0; k < i; k++)
-			if (im->columns[k] == column)
-				return db_error_set(e, DB_EINPUT,
-						    "Column %zu: '%.100s' appears twice.", i + 1,
-						    name);
-		im->columns[i] = kind->columns[column].type == ADMIN_SHOWN ? -1 : column;
+		for (char *c = im->csv.cells[i]; *c; c++)
+			if ((unsigned char)*c < ' ')
+				*c = ' ';
+		im->columns[i] = transfer_column(kind, im->csv.cells[i]);
+		if (check_column(im, i, e))
+			return e->code;
 	}
-	warn_of_extra(im);
 	return 0;
-}
-
-static int update(struct import *im, const struct admin_object *o, struct db_error *e)
-{
-	struct admin_object wanted = *o;
-	int rc;
-
-	for (size_t i = 0; i < im->n; i++)
-		if (im->columns[i] >= 0 && !(o->kind->columns[im->columns[i]].how & ADMIN_KEY))
-			wanted.text[im->columns[i]] = im->csv.cells[i];
-	rc = admin_update(&im->w->admin, &wanted, e);
-	im->changed += rc == ADMIN_CHANGED;
-	return rc;
 }
 
 /* Whether the schema allows neither blanks nor apostrophes in a column. */
@@ -189,9 +122,9 @@ static void decode_plain_row(struct import *im)
 		const struct admin_column *c;
 		char **cell = &im->csv.cells[i];
 
-		if (im->columns[i] < 0 || !**cell)
+		if (im->columns[i].role == TRANSFER_UNKNOWN || !**cell)
 			continue;
-		c = &im->w->kind->columns[im->columns[i]];
+		c = &im->columns[i].how;
 		if (is_token(c)) {
 			sim_blank_trim(*cell);
 			*cell += csv_is_escaped(*cell);
@@ -214,8 +147,7 @@ static bool is_pattern(const struct admin_kind *kind, const struct admin_column 
 static bool discards(const struct import *im)
 {
 	for (size_t i = 0; i < im->n; i++)
-		if (im->columns[i] >= 0 && *im->csv.cells[i] &&
-		    im->w->kind->columns[im->columns[i]].reference == ADMIN_REF_DISCARD)
+		if (*im->csv.cells[i] && im->columns[i].how.reference == ADMIN_REF_DISCARD)
 			return true;
 	return false;
 }
@@ -260,12 +192,12 @@ static int restore_cells(struct import *im, struct db_error *e)
 		const struct admin_column *c;
 		const char *why;
 
-		if (im->columns[i] < 0 || !*im->csv.cells[i])
+		if (im->columns[i].role == TRANSFER_UNKNOWN || !*im->csv.cells[i])
 			continue;
-		c = &im->w->kind->columns[im->columns[i]];
+		c = &im->columns[i].how;
 		why = restore_cell(im, c, &im->csv.cells[i]);
-		if (c->time && sheet_time(im->csv.cells[i], im->times[im->columns[i]]))
-			im->csv.cells[i] = im->times[im->columns[i]];
+		if (c->time && sheet_time(im->csv.cells[i], im->times[i]))
+			im->csv.cells[i] = im->times[i];
 		if (why)
 			return db_error_set(e, DB_EINPUT, "column %zu (%s): '%.40s' %s.", i + 1,
 					    c->name, im->csv.cells[i], why);
@@ -292,30 +224,23 @@ static int take_row(struct import *im, struct db_error *e)
 {
 	struct work *w = im->w;
 	struct admin_object *o = &w->object;
+	const struct transfer_row row = { w->kind, im->columns, im->csv.cells, im->n };
 	bool adds = w->kind->can & ADMIN_CAN_ADD; /* what nodes bring with them is changed only */
 	int rc;
 
-	*o = (struct admin_object){ .kind = w->kind };
-	for (size_t i = 0; i < im->n; i++)
-		if (im->columns[i] >= 0 && *im->csv.cells[i])
-			o->text[im->columns[i]] = im->csv.cells[i];
-	rc = admin_key(o, NULL, 0, true, e);
+	rc = transfer_take_row(&row, o, e);
 	if (!rc && w->admin.restoring && w->kind == admin_kind("node"))
 		rc = add_location_of_node(&w->admin, o, e);
 	if (rc)
 		return rc;
-	rc = w->update || !adds ? update(im, o, e) : ADMIN_ABSENT;
+	rc = w->update || !adds ? transfer_update(&w->admin, &row, o, e) : ADMIN_ABSENT;
+	im->changed += rc == ADMIN_CHANGED;
 	if (rc != ADMIN_ABSENT)
 		return rc < 0 ? rc : 0;
 	if (!adds)
 		return e->code;
-	for (size_t i = 0; i < im->n; i++) /* such as a parameter that is an empty list */
-		if (im->columns[i] >= 0 && !o->text[im->columns[i]] &&
-		    (w->kind->columns[im->columns[i]].how & (ADMIN_MAY_BE_EMPTY | ADMIN_KEY)) ==
-			    ADMIN_MAY_BE_EMPTY)
-			o->text[im->columns[i]] = "";
 	im->added++;
-	return admin_add(&w->admin, o, e);
+	return transfer_add(&w->admin, &row, o, e);
 }
 
 static int take_rows(struct import *im, struct db_error *e)
@@ -407,9 +332,12 @@ int work_import_open(struct work *w, struct db_error *e)
 int work_import(struct work *w, struct db_error *e)
 {
 	struct import im = { .w = w };
+	bool is_bat;
 	int rc;
 
-	if (work_import_is_bat(w, &im.titles))
+	if (work_import_format(w, &im.titles, &is_bat, e))
+		return e->code;
+	if (is_bat)
 		return work_import_bat(w, import_path(w), e);
 	/* Of this connection, which is about to touch much of the file. */
 	sqlite3_exec(db_sqlite(w->db), "PRAGMA cache_size = -131072", NULL, NULL, NULL);
@@ -420,6 +348,8 @@ int work_import(struct work *w, struct db_error *e)
 	if (ferror(w->in))
 		rc = file_failed(e, import_path(w));
 	csv_close(&im.csv);
+	free(im.columns);
+	free(im.times);
 	w->added = im.added;
 	w->changed = im.changed;
 	return rc;
@@ -427,21 +357,16 @@ int work_import(struct work *w, struct db_error *e)
 
 /* ---- export -------------------------------------------------------------------------- */
 
-static int write_row(void *arg, const struct admin_kind *kind, const char *const *values)
+static int write_row(void *out, const char *const *cells, size_t n)
 {
-	FILE *out = arg;
-	const char *cells[ADMIN_COLUMNS_MAX];
-
-	csv_write(out, cells, cells_of(kind, values, cells));
+	csv_write(out, cells, n);
 	return ferror(out) ? DB_EIO : 0;
 }
 
 static int write_table(struct work *w, FILE *out, const char *path, struct db_error *e)
 {
-	int rc = write_row(out, w->kind, NULL);
+	int rc = transfer_each_row(&w->admin, w->kind, write_row, out, e);
 
-	if (!rc)
-		rc = admin_list_objects(&w->admin, w->kind, NULL, write_row, out, e);
 	if ((fflush(out) || ferror(out)) && (!rc || rc == DB_EIO)) {
 		file_failed(e, path);
 		e->code = rc = DB_EIO;

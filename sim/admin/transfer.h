@@ -2,7 +2,7 @@
  *
  * The first row names columns. An import is one transaction: all rows or none; a row that is refused is
  * named by its number. What an export wrote an import takes. Passwords are not exported. A file with
- * the headings of Bulk Administration goes to bat.h. */
+ * the headings of Bulk Administration goes to bat.h. Either way, an unknown column is an error. */
 #ifndef SIM_ADMIN_TRANSFER_H
 #define SIM_ADMIN_TRANSFER_H
 
@@ -14,8 +14,8 @@ int work_import(struct work *w, struct db_error *e);
 int work_export(struct work *w, struct db_error *e);
 
 /* transfer_format.c. Reads w->in up to its heading, adds the rows before that to *titles, and goes
- * back to the start. */
-bool work_import_is_bat(struct work *w, size_t *titles);
+ * back to the start. Fails if a column without a heading has a value. */
+int work_import_format(struct work *w, size_t *titles, bool *is_bat, struct db_error *e);
 int work_import_bat(struct work *w, const char *path, struct db_error *e);
 
 #endif

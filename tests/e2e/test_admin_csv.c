@@ -61,6 +61,13 @@ static const struct {
 	{ "size,colour\nX,red\n", "Column 1: there is no phone column 'size'" },
 	{ "name,model,devicepool,descripton\nSEP90,7960,devices,x\n",
 	  "did you mean 'description'?" },
+	{ "name,model,pool,Notes\nSEP90,7960,devices,x\n", "Column 4: there is no phone column" },
+	{ "name,model,pool,lines\nSEP90,7960,devices,1:2\n", "'lines' is only shown" },
+	{ "name,model,,pool\nSEP90,7960,x,devices\n", "Column 3 has a value on line 2" },
+	{ "name,model,pool,mtprequired,dn,encryptd\nSEP90,7960,devices,t,2,t\n",
+	  "did you mean 'encrypted'?" },
+	{ "Device Name,Device Pool,Directory Number 1,Descripton\nSEP90,devices,2,x\n",
+	  "did you mean 'DESCRIPTION'?" },
 	{ "name,model,model\n", "'model' appears twice" },
 	{ "name,model,devicepool\nSEP90,7960,devices\nSEP91,7960\n",
 	  "Row 2 (line 3): it has 2 cells, but the first row has 3. Nothing was imported" },
@@ -85,11 +92,10 @@ START_TEST(an_import_is_all_or_nothing_and_names_the_row_that_is_bad)
 }
 END_TEST
 
-START_TEST(extra_columns_are_named_and_enumerated_values_can_be_in_either_case)
+START_TEST(enumerated_values_can_be_in_either_case)
 {
-	write_rows("name,Notes,model,protocol,pool,Asset Tag\nSEP90,x,cisco 7970,sip,devices,7\n");
+	write_rows("name,model,protocol,pool\nSEP90,cisco 7970,sip,devices\n");
 	DONE("import phone %s", csv);
-	rehome_says("ignored the columns that phones do not have: 2 ('Notes'), 6 ('Asset Tag')");
 	DONE("import phone %s --update", csv);
 	rehome_says("phones: 0 added, 0 changed");
 	DONE("list phone SEP90");
@@ -122,6 +128,30 @@ START_TEST(with_update_what_exists_is_changed)
 	write_rows("name,protocol\nSEP000000000001,SCCP\nSEP90,SIP\n");
 	ck_assert_int_eq(ADMIN("import phone %s --update", csv), 2);
 	rehome_says("Row 2 (line 3): phone 'SEP90': tkdeviceprotocol cannot be changed");
+}
+END_TEST
+
+START_TEST(a_file_can_have_the_fields_of_a_line_and_need_not_have_the_partition)
+{
+	DONE("add partition A");
+	DONE("add partition B");
+	write_rows(
+		"name,model,pool,mtprequired,dn,partition,cfur\nSEP90,7960,devices,t,2001,A,9\n");
+	DONE("import phone %s", csv);
+	DONE("show phone SEP90 --json");
+	rehome_says("\"mtprequired\": \"t\"");
+	rehome_says("1:2001/A");
+	write_rows("dnorpattern,alertingname\n2001,Desk\n");
+	DONE("import number %s --update", csv);
+	rehome_says("0 added, 1 changed");
+	write_rows("fkdevice,numplanindex,dnorpattern,cfurdestination\nSEP90,1,2002,9\n");
+	DONE("import line %s --update", csv);
+	DONE("show number 2002/A --json");
+	rehome_says("\"cfurdestination\": \"9\"");
+	DONE("add number 2001/B");
+	write_rows("dnorpattern,alertingname\n2001,Hall\n");
+	ck_assert_int_eq(ADMIN("import number %s --update", csv), 2);
+	rehome_says("add a column for the partition");
 }
 END_TEST
 
@@ -225,8 +255,9 @@ int main(int argc, char **argv)
 	struct suite_case cases[] = {
 		CASE(an_import_is_all_or_nothing_and_names_the_row_that_is_bad),
 		CASE(chk_02_chk_03_thousands_of_phones_and_lines_are_imported_at_once),
+		CASE(a_file_can_have_the_fields_of_a_line_and_need_not_have_the_partition),
 		CASE(with_update_what_exists_is_changed),
-		CASE(extra_columns_are_named_and_enumerated_values_can_be_in_either_case),
+		CASE(enumerated_values_can_be_in_either_case),
 		CASE(nobody_is_kept_from_writing_while_rows_come_through_a_pipe),
 		CASE(a_password_is_not_read_from_among_the_rows),
 		CASE(what_is_exported_makes_the_same_cluster_again),
