@@ -14,6 +14,7 @@
 #include "common/base/shell_text.h"
 #include "sim/admin/admin.h"
 #include "sim/tools/text/text.h"
+#include "sim/cli/client_test.h"
 #include "sim/cli/completion.h"
 #include "sim/verify/bench/bench.h"
 #include "sim/tools/bridge/bridge.h"
@@ -108,6 +109,34 @@ static bool is_read_only(const char *file)
 	return access(file, W_OK) != 0 || access(sim_gate_folder(folder, file), W_OK) != 0;
 }
 
+/* A test library always asks for a copy, so that it need not know what its topology is. */
+static int choose_copy(const struct sim_command *command, struct sim_up *up, struct sim_error *err)
+{
+	const bool wanted = sim_command_value(command, "copy") != NULL;
+
+	if (!up->database && wanted && !up->owner)
+		return sim_fail(err, SIM_USAGE, "up: --copy needs a database file");
+	if (!up->database)
+		return 0;
+	up->copy = wanted || is_read_only(up->database);
+	if (up->copy && !wanted)
+		up->notes = "the database or its folder is read-only, so the cluster runs on a "
+			    "copy; 'rehome save FILE' saves it\n";
+	return 0;
+}
+
+static int read_up_topology(const struct sim_command *command, const struct sim_up *up,
+			    const char *name, struct sim_topology **topology, struct sim_error *err)
+{
+	if (up->copy)
+		return sim_topology_read_only(topology, up->database, err);
+	if (up->database)
+		return sim_topology_read(topology, up->database, err);
+	if (name)
+		return sim_topology_load(topology, name, err);
+	return sim_topology_generate(topology, number(command, "nodes", 3), err);
+}
+
 int sim_cmd_up(struct sim_command *command, struct sim_error *err)
 {
 	const char *name = sim_command_value(command, "topology");
@@ -135,22 +164,13 @@ int sim_cmd_up(struct sim_command *command, struct sim_error *err)
 				"up: %s: %s; 'rehome admin create FILE' creates one", database,
 				strerror(errno));
 	up.database = database ? file : NULL;
-	up.copy = sim_command_value(command, "copy") != NULL;
-	if (up.copy && !database)
-		return sim_fail(err, SIM_USAGE, "up: --copy needs a database file");
-	if (database && !up.copy && is_read_only(file)) {
-		up.copy = true;
-		up.notes = "the database or its folder is read-only, so the cluster runs on a "
-			   "copy; 'rehome save FILE' saves it\n";
-	}
+	if (choose_copy(command, &up, err) < 0)
+		return err->status;
 	if (name && sim_command_value(command, "nodes"))
 		return sim_fail(err, SIM_USAGE, "up: a topology cannot be combined with --nodes");
 	if (up.speed < 1 || up.speed > 1000)
 		return sim_fail(err, SIM_USAGE, "up: --speed must be 1 to 1000");
-	if ((up.copy	? sim_topology_read_only(&topology, file, err)
-	     : database ? sim_topology_read(&topology, file, err)
-	     : name	? sim_topology_load(&topology, name, err)
-			: sim_topology_generate(&topology, number(command, "nodes", 3), err)) < 0)
+	if (read_up_topology(command, &up, name, &topology, err) < 0)
 		return err->status;
 	sim_topology_anchor_configs(topology);
 	topology->realistic |= sim_command_value(command, "realistic") != NULL;
@@ -333,6 +353,7 @@ static int dispatch(struct sim_command *command, struct sim_error *err)
 	};
 
 	sim_control_drill = drill_serve;
+	sim_control_observer = &client_test_observer;
 	if (command->verb->where & SIM_HERE)
 		for (size_t i = 0; i < sizeof(here) / sizeof(here[0]); i++)
 			if (!strcmp(here[i].verb, command->verb->name)) {

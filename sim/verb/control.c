@@ -169,6 +169,7 @@ int sim_control_args(json_t *object, const struct sim_verb *verb, const char **a
 }
 
 int (*sim_control_before_down)(struct sim_call *call);
+const struct sim_control_observer *sim_control_observer;
 
 static char *do_request(const json_t *request, struct sim_host *host, bool *down)
 {
@@ -198,7 +199,8 @@ static char *do_request(const json_t *request, struct sim_host *host, bool *down
 			result = sim_control_before_down(&call);
 		*down = result == 0;
 	} else if (result == 0) {
-		result = sim_verb_run(&call);
+		result = sim_control_observer ? sim_control_observer->run(&call)
+					      : sim_verb_run(&call);
 		if (result == 0)
 			sim_review_command(&call);
 	}

@@ -27,6 +27,15 @@ void sim_control_serve(int listening, struct sim_host *host, bool *down);
 #define SIM_CONTROL_DRILL "drill"
 extern void (*sim_control_drill)(int fd, struct sim_host *host);
 
+/* If set, it runs the commands of all clients. The supervisor calls `follow` at least once a second, and
+ * `end` before it destroys the host. */
+struct sim_control_observer {
+	int (*run)(struct sim_call *call);
+	void (*follow)(void);
+	void (*end)(void);
+};
+extern const struct sim_control_observer *sim_control_observer;
+
 /* Does one request line; the answer is allocated. Apart for tests and fuzzing. */
 char *sim_control_answer(const char *line, size_t len, struct sim_host *host, bool *down);
 

@@ -301,12 +301,16 @@ static void serve(struct supervisor *s)
 		reconnect(s);
 		sim_host_until(s->host, NULL, NULL, 0);
 		sim_tasks_run(s->host);
+		if (sim_control_observer)
+			sim_control_observer->follow();
 		if (fds[0].revents)
 			sim_control_serve(s->control, s->host, &down);
 		if (!s->following && db_data_version(s->db) != s->version)
 			sim_task_start(s->host, follow, s);
 	}
 	sim_tasks_end(s->host);
+	if (sim_control_observer)
+		sim_control_observer->end();
 	if (!down && keep_changes(NULL, stdout, &err) < 0)
 		fprintf(stderr, "rehome: the changed database is lost: %s\n", err.text);
 	fflush(stdout);

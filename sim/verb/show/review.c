@@ -37,13 +37,29 @@ void sim_review_check(struct sim_host *host, const struct sim_expectation *x)
 		effects_checked(host, x->other, looks_back ? 0 : x->began_ns, false);
 }
 
-static void print_note(FILE *out, const char *code, const char *message)
+static void print_finding(FILE *out, const char *code, const char *message, bool fails)
 {
-	sim_json_print_line(
-		out, json_pack("{s:s, s:o}", "code", code, "message", sim_json_text(message)));
+	sim_json_print_line(out,
+			    json_pack("{s:s, s:o, s:o*}", "code", code, "message",
+				      sim_json_text(message), "fails", fails ? json_true() : NULL));
 }
 
-/* Each event was waiting in the test's queue when the test asked for it. */
+/* The first fault between that time of the event and the start of the wait, or NULL. */
+static const char *fault_since(const struct effects *all, const json_t *event, const char *key,
+			       int64_t offset_ns)
+{
+	const json_t *time = json_object_get(event, key);
+	const double since = json_number_value(time);
+	const double asked = json_number_value(json_object_get(event, "asked"));
+
+	if (!time || since < 0 || since >= asked || asked >= (double)INT32_MAX)
+		return NULL;
+	return effects_fault_between(all, (int64_t)(since * 1e9) + offset_ns,
+				     (int64_t)(asked * 1e9) + offset_ns);
+}
+
+/* Each event was waiting in the test's queue when the test asked for it. One that came after the last
+ * mark may be the result of an action just before the fault, so it gets only a note. */
 static void print_stale(FILE *out, const struct effects *all, json_t *events, int64_t offset_ns)
 {
 	json_t *event, *printed = json_object();
@@ -52,22 +68,20 @@ static void print_stale(FILE *out, const struct effects *all, json_t *events, in
 	json_array_foreach(events, i, event)
 	{
 		const char *name = sim_json_string(event, "event");
-		const double received = json_number_value(json_object_get(event, "received"));
-		const double asked = json_number_value(json_object_get(event, "asked"));
-		const char *fault = NULL;
+		const char *marked = fault_since(all, event, "mark", offset_ns);
+		const char *fault =
+			marked ? marked : fault_since(all, event, "received", offset_ns);
+		const json_t *failed = json_object_get(printed, name);
 		char text[EFFECT_TEXT_SIZE];
 
-		if (received >= 0 && received < asked && asked < (double)INT32_MAX)
-			fault = effects_fault_between(all, (int64_t)(received * 1e9) + offset_ns,
-						      (int64_t)(asked * 1e9) + offset_ns);
-		if (!fault || json_object_get(printed, name))
+		if (!fault || json_is_true(failed) || (failed && !marked))
 			continue;
-		json_object_set_new(printed, name, json_true());
+		json_object_set_new(printed, name, json_boolean(marked));
 		snprintf(text, sizeof(text),
 			 "the wait for %.100s returned an event from before '%.300s'; discard the "
 			 "unread events before the fault",
 			 name, fault);
-		print_note(out, "repeated-event", text);
+		print_finding(out, "repeated-event", text, marked != NULL);
 	}
 	json_decref(printed);
 }
@@ -108,7 +122,7 @@ int sim_review(struct sim_call *call, const char *request)
 		effects_checked(call->host, "", 0, true);
 	for (size_t i = from > 0 ? (size_t)from : 0; i < effects_count(all); i++)
 		if (effects_unnoticed(all, i, &line, text))
-			print_note(call->out, "unnoticed-fault", text);
+			print_finding(call->out, "unnoticed-fault", text, false);
 	print_stale(call->out, all, events,
 		    now >= 0 && now < (double)INT32_MAX ? now_ns - (int64_t)(now * 1e9) : 0);
 	if (challenge)

@@ -38,7 +38,8 @@ enum {
 	ARG_FILTER,
 	ARG_HEIGHT,
 	ARG_REVIEW,
-	ARG_SCOREBOARD
+	ARG_SCOREBOARD,
+	ARG_TEST
 };
 
 /* How many rows a table has, and how many of those are ready, in service or registered. */
@@ -458,6 +459,9 @@ int sim_do_status(struct sim_call *call)
 			return sim_fail(call->err, SIM_USAGE,
 					"status: a filter cannot be combined with --%s",
 					call->verb->args[i].name);
+	if (call->args[ARG_TEST]) /* sim_control_observer carries it out */
+		return sim_fail(call->err, SIM_USAGE,
+				"status: --test needs a cluster that 'rehome up' has started");
 	if (call->args[ARG_REVIEW])
 		return sim_review(call, call->args[ARG_REVIEW]);
 	if (call->args[ARG_SCOREBOARD]) {
