@@ -90,7 +90,8 @@ class Soak:
         self.spent_ms: Counter[str] = Counter()
         self.doing = "start"
         self.first: dict[str, int] = {}
-        self.cluster = stack.enter_context(rehome.Cluster(HERE / "topology.lua", speed=SPEED))
+        self.cluster = stack.enter_context(
+            rehome.Cluster(HERE / "topology.lua", speed=SPEED, strict=False))
         uri = (self.cluster.directory / "cluster.db").as_uri() + "?mode=ro"
         self.database = stack.enter_context(closing(sqlite3.connect(uri, PATIENCE_S, uri=True)))
         self.database.row_factory = sqlite3.Row

@@ -193,8 +193,10 @@ def test_unknown_argument(cluster): pass
 
 def test_a_challenge_reports_the_faults_that_no_check_needs(pytester):
     pytester.makepyfile("""
+import pytest
 from rehome._command import attempts
 
+@pytest.mark.rehome(strict=False)
 def test_slips(cluster):
     provider = cluster.connect("ivr", "ivr")
     line = provider.open_line("6002", wait=False)

@@ -237,6 +237,16 @@ def test_the_hello_and_any_fragmentation(monkeypatch, seed):
                                     "join": "secret" if seed else ""}
 
 
+def test_a_remote_test_is_strict(remote):
+    with pytest.raises(rehome.ExpectationFailed, match="^app:missed ended unexpectedly.*\nThis is"):
+        with rehome.Cluster() as cluster:
+            with cluster.expect_refused("pickup group"):
+                cluster.phone("1001").press("pickup")
+            cluster.kill(cluster.spawn(["sleep", "60"], name="killed"))
+            cluster.spawn("exit 3", name="missed")
+            assert any(cluster._exit_reason("missed") for _ in attempts(30))
+
+
 def test_a_test_sees_nothing_of_the_one_before(remote):
     with rehome.Cluster() as cluster:
         first = cluster.spawn(LISTENER, user="ivr")

@@ -12,6 +12,8 @@ from typing import Any, Iterator
 from ._command import describe_exit, reap
 from .errors import InvalidRequest
 
+__tracebackhide__ = True  # for pytest, which would show the password of a login
+
 Message = dict[str, Any]
 LINE_MAX = 65536
 
@@ -24,7 +26,10 @@ class Channel:
 
     def send(self, message: Message, timeout: float) -> None:
         """If the other end is gone or does not read, this ends `messages`."""
-        line = json.dumps(message).encode() + b"\n"
+        try:
+            line = json.dumps(message).encode() + b"\n"
+        except TypeError as error:  # without json's frames, whose variables have the password
+            raise TypeError(str(error)) from None
         if len(line) >= LINE_MAX:
             raise InvalidRequest(f"{message.get('request', 'command')}: the request exceeds 64 KiB")
         self._write(line, timeout)

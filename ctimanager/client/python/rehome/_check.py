@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, Callable
 
 from ._command import attempts
 from ._test import current
-from .errors import ExpectationFailed, Timeout
+from .errors import CommandError, ExpectationFailed, Timeout
 
 if TYPE_CHECKING:
     from .cluster import Cluster
@@ -26,7 +26,10 @@ def check(cluster: Cluster, subject: str, request: dict[str, Any], seconds: floa
         if state["verdict"] != "pending":
             break
         if "run" in state:
-            cluster.run(*state["run"])
+            try:
+                cluster.run(*state["run"])
+            except CommandError as error:
+                raise ExpectationFailed(str(error).partition("\n")[0]) from error
             if dialed:
                 dialed()
                 dialed = None

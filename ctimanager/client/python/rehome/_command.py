@@ -5,7 +5,7 @@ import os
 import shutil
 import subprocess
 import time
-from typing import Iterator
+from typing import Iterator, Mapping
 
 from .errors import CommandError
 
@@ -14,15 +14,26 @@ __tracebackhide__ = True  # for pytest
 DEFAULT_TIMEOUT = 30.0
 
 
+class Hidden(str):
+    """Text that may contain a password. pytest shows the variables in the frames of libraries."""
+
+    def __repr__(self) -> str:
+        return "'***'"
+
+
 def variable(name: str) -> str:
     return os.environ.get(name, "").strip("\ufeff \t\r\n")
 
 
 def command_line(*words: object, **options: object) -> list[str]:
-    if not (program := shutil.which("rehome")):
+    return arguments(find_program(os.environ), *words, **options)
+
+
+def find_program(environment: Mapping[str, str]) -> str:
+    if not (program := shutil.which("rehome", path=environment.get("PATH"))):
         raise CommandError("rehome is not in PATH; install it, add its build directory to PATH, "
                            "or set REHOME_RELAY to use a cluster on another computer")
-    return arguments(program, *words, **options)
+    return program
 
 
 def arguments(*words: object, **options: object) -> list[str]:
@@ -36,9 +47,10 @@ def arguments(*words: object, **options: object) -> list[str]:
     return line
 
 
-def run(*words: object, **options: object) -> str:
-    done = subprocess.run(command_line(*words, **options), stdin=subprocess.DEVNULL,
-                          capture_output=True, encoding="utf-8", errors="replace")
+def run(*words: str, environment: Mapping[str, str] | None = None) -> str:
+    line = [find_program(environment or os.environ), *map(Hidden, words)]
+    done = subprocess.run(line, env=environment, stdin=subprocess.DEVNULL, capture_output=True,
+                          encoding="utf-8", errors="replace")
     if done.returncode:
         raise CommandError((done.stderr or done.stdout).strip() or describe_exit(done.returncode))
     return done.stdout

@@ -80,7 +80,8 @@ class Remote(ExitStack):
                "REHOME_RELAY": self.address, "REHOME_APP": name,
                "REHOME_CTIMANAGERS": ",".join(hosts or placeholder.hello["ctimanagers"]),
                **({"REHOME_USER": user, "REHOME_PASSWORD": str(password)} if user else {}), **env}
-        process = Process(command, self.directory / f"app-{name}.log", cwd=cwd, env=env)
+        process = Process(f"app:{name}", command, self.directory / f"app-{name}.log", cwd=cwd,
+                          env=env)
         self.processes[f"app:{name}"] = process
         self.callback(process.kill)
         return events, name, skipped

@@ -36,6 +36,7 @@ class Session:
 
     def __init__(self, channel: Channel, timeout: float, *, read_only: bool = False) -> None:
         self.timeout = timeout
+        self.cluster = ""  # the name of the Cluster that has made it, if any
         self.changed = threading.Condition()
         self.history: deque[Received] = deque(maxlen=1000)  # for error messages
         self.inbox = Inbox()

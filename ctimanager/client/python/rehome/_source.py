@@ -52,7 +52,8 @@ class EventSource:
             raise ValueError(f"{self!r} never receives {pattern}; wait for it on the provider")
         asked = time.monotonic()
         found = self._take(pattern, timeout, after.sequence if after else 0)
-        current.found(type(found.event).__name__, found.time, asked)
+        current.found(self._session.cluster, type(found.event).__name__, found.time, asked,
+                      marked=after is not None)
         return found.event
 
     def events(self) -> Iterator[Event]:

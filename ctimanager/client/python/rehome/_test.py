@@ -3,14 +3,17 @@ from __future__ import annotations
 
 import json
 import math
+import threading
 import time
+from bisect import bisect
 from collections import deque
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Sequence
 
 if TYPE_CHECKING:
     from .cluster import Cluster
 
 EVENTS_MAX = 200
+QUERIES = ("alarms", "cdr", "events", "status", "why")
 
 
 class Test:
@@ -22,29 +25,60 @@ class Test:
         self.begin()
 
     def begin(self) -> None:
-        self._events: deque[dict[str, object]] = deque(maxlen=EVENTS_MAX)
+        self.shortened = False  # limit() has done that to the latest wait
+        self._events: deque[tuple[str, dict[str, object]]] = deque(maxlen=EVENTS_MAX)
         self._commanded = 0.0
         self._alarms = False
+        self._thread = threading.get_ident()
+        # As in a scenario, each action that follows a wait sets a mark.
+        self._marks: deque[float] = deque(maxlen=EVENTS_MAX)
+        self._waited = True
 
     def limit(self, seconds: float) -> float:
-        """A rerun that is meant to fail does not wait for the whole timeout."""
-        return seconds if math.isinf(seconds) else min(seconds, self.longest_wait)
+        """A rerun lacks a fault, so what the test waits for may never happen."""
+        if not self._in_test():
+            return seconds
+        self.shortened = seconds > self.longest_wait
+        return min(seconds, self.longest_wait)
 
-    def ran(self, command: str) -> None:
+    def ran(self, words: Sequence[str], began: float) -> None:
+        command = words[0] if words else ""
         self._commanded = time.monotonic()
         self._alarms |= command == "alarms"
+        if not self._in_test():
+            return
+        is_query = command in QUERIES or "show" in words
+        if self._waited and not is_query:
+            self._marks.append(began)
+        self._waited = is_query
 
-    def found(self, event: str, received: float, asked: float) -> None:
-        if received < self._commanded <= asked:
-            self._events.append({"event": event, "received": received, "asked": asked})
+    def found(self, cluster: str, event: str, received: float, asked: float, marked: bool) -> None:
+        """`cluster` is "" if it is not known. A `marked` wait has chosen its own start."""
+        self._waited |= self._in_test()
+        if not received < self._commanded <= asked:
+            return
+        facts: dict[str, object] = {"event": event, "received": received, "asked": asked}
+        if self._in_test() and not marked:
+            later = bisect(self._marks, received)
+            if later < len(self._marks):
+                facts["mark"] = self._marks[later]
+        self._events.append((cluster, facts))
 
     def review(self, cluster: Cluster, challenge: bool) -> list[dict[str, Any]]:
-        request = {"from": cluster._earlier_faults, "events": list(self._events),
-                   "alarms": self._alarms, "challenge": challenge}
+        events = [facts for name, facts in list(self._events) if name in ("", cluster.name)]
+        request = {"from": cluster._earlier_faults, "events": events, "alarms": self._alarms,
+                   "challenge": challenge}
         if cluster._remote:
             request["now"] = time.monotonic()
-        lines = cluster.run("status", review=json.dumps(request)).split("\n")
-        return [json.loads(line) for line in lines if line]
+        return json_lines(cluster.run("status", review=json.dumps(request)))
+
+    def _in_test(self) -> bool:
+        """Other threads belong to the code under test, which reads events at its own pace."""
+        return threading.get_ident() == self._thread
+
+
+def json_lines(text: str) -> list[dict[str, Any]]:
+    return [json.loads(line) for line in text.split("\n") if line]
 
 
 current = Test()

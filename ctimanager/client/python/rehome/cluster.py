@@ -7,20 +7,23 @@ import re
 import shlex
 import socket
 import subprocess
+import time
+from contextlib import contextmanager
 from pathlib import Path
-from typing import Any, Literal, Mapping, Sequence, Union, cast
+from typing import Any, Iterator, Literal, Mapping, Sequence, Union, cast
 
 from ._channel import Channel, ProcessChannel
 from ._check import check
-from ._command import (DEFAULT_TIMEOUT, arguments, attempts, command_line, describe_exit, reap, run,
-                       variable)
+from ._command import (DEFAULT_TIMEOUT, Hidden, arguments, attempts, command_line, describe_exit,
+                       reap, run, variable)
 from ._relay import open_bridge
 from ._remote import Remote
 from ._source import EventSource
 from ._test import current
+from ._verdict import Verdict
 from .conversation import Conversation
 from .device import Line
-from .errors import BridgeError, CommandError, InvalidRequest
+from .errors import BridgeError, CommandError, ExpectationFailed, InvalidRequest, RequestError
 from .gateway import Gateway
 from .phone import Phone
 from .program import Program
@@ -43,15 +46,18 @@ ANY_SPEED = type("Default", (int,), {})(1)  # unlike an explicit 1, it accepts a
 class Cluster:
     """Starts a cluster, which runs until `close()` or until this process exits.
 
-    `topology` is a built-in name or a file, by default "three-nodes". A `database` is used in
-    place, unless `copy` is set. `speed` divides the long protocol timers. `timeout` is the default
-    for all waiting. `realistic` gives outages their real length. With REHOME_RELAY, this takes a
-    turn on that running cluster instead, which must match the arguments that are given.
+    `topology` is a built-in name or a file, by default "three-nodes". The cluster runs on a copy
+    of a `database`, unless `copy` is False. `speed` divides the long protocol timers. `timeout` is
+    the default for all waiting. `realistic` gives outages their real length. With `strict`, a
+    refused action raises an error, and so does `close()` if the test has proved less than it
+    seems to. With REHOME_RELAY, this takes a turn on that running cluster instead, which must
+    match the arguments that are given.
     """
 
     def __init__(self, topology: File | None = None, *, database: File | None = None,
                  speed: int = ANY_SPEED, timeout: float = DEFAULT_TIMEOUT,
-                 realistic: bool | None = None, copy: bool = False) -> None:
+                 realistic: bool | None = None, copy: bool = True, strict: bool = True) -> None:
+        self._verdict = Verdict(self, strict)
         self.timeout = timeout
         self._earlier_faults = 0
         current.begin()
@@ -59,44 +65,46 @@ class Cluster:
         self._remote = Remote(variable("REHOME_RELAY"), topology, database=database,
                               speed=None if speed is ANY_SPEED else speed,
                               realistic=realistic) if variable("REHOME_RELAY") else None
-        if self._remote:
-            self.name, self.directory = self._remote.name, self._remote.directory
-            try:
-                self._earlier_faults = self._effects()["next"]
-            except BaseException:
-                self.close()
-                raise
-            return
-        self._environment = dict(os.environ)
-        up = command_line("up", topology or (None if database else "three-nodes"),
-                          database=database, speed=speed, realistic=realistic, foreground=True,
-                          owner=os.getpid(), copy=copy, rerun=current.rerun)
-        # In its own session it survives a signal to our process group, and can clean up.
-        self._process = subprocess.Popen(up, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                                         stderr=subprocess.STDOUT, start_new_session=True)
+        if not self._remote:
+            self._environment = {key: Hidden(value) for key, value in os.environ.items()}
+            up = command_line("up", topology or (None if database else "three-nodes"),
+                              database=database, speed=speed, realistic=realistic, foreground=True,
+                              owner=os.getpid(), copy=copy, rerun=current.rerun)
+            # In its own session it survives a signal to our process group, and can clean up.
+            self._process = subprocess.Popen(up, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                                             stderr=subprocess.STDOUT, start_new_session=True)
         try:
-            self.name, directory = self._wait_ready()
+            if self._remote:
+                self.name, self.directory = self._remote.name, self._remote.directory
+                self._earlier_faults = self._effects()["next"]
+            else:
+                self.name, directory = self._wait_ready()
+                self.directory = Path(directory)
+            self._verdict.begin()
         except BaseException:
-            self.close()
+            self._release()
             raise
-        self.directory = Path(directory)
 
     def __enter__(self) -> Cluster:
         return self
 
     def __exit__(self, *exception: object) -> None:
-        self.close()
+        error = exception[1] if exception else None
+        if error is None or (isinstance(error, SystemExit) and not error.code):
+            self.close()
+        else:
+            self._release()
 
     def close(self) -> None:
-        """Stops the applications and the cluster, or clears the faults of a remote cluster."""
-        for application in self._applications:
-            application._session.close()
-        if self._remote:
-            return self._remote.close()
-        self._process.terminate()
-        reap(self._process, SHUTDOWN_TIMEOUT)
-        if self._process.stdout:
-            self._process.stdout.close()
+        """Stops the applications and the cluster, or clears the faults of a remote cluster.
+
+        In strict mode, it then raises `ExpectationFailed` if an action was refused, a fault was
+        never injected, a wait proved nothing or a program ended unexpectedly.
+        """
+        try:
+            self._verdict.judge()
+        finally:
+            self._release()
 
     def run(self, command: str, /, *words: object, **options: object) -> str:
         """Runs a `rehome` command and returns its output: `run("set-line", "6001", ring=5)`.
@@ -104,9 +112,34 @@ class Cluster:
         An application stands for its fault target. `command` may also be a whole command line.
         """
         line = arguments(*shlex.split(command), *map(self._word, words), **options)
-        output = self._remote.run(*line) if self._remote else run("--cluster", self.name, *line)
-        current.ran(line[0] if line else "")
+        if line[:1] == ["down"] and not self._remote:
+            self._verdict.judge()
+        began = time.monotonic()
+        if self._remote:
+            output = self._remote.run(*line)
+        else:
+            # The test is judged through `status`, also if it has changed PATH or TMPDIR.
+            environment = self._environment if line[:1] == ["status"] else None
+            output = run("--cluster", self.name, *line, environment=environment)
+        current.ran(line, began)
         return output
+
+    @contextmanager
+    def expect_refused(self, reason: str = "") -> Iterator[None]:
+        """Requires that the last action of the `with` block is refused.
+
+        `reason` is an error name, such as "ILLEGAL_CALLSTATE", or a part of the message.
+        """
+        try:
+            yield
+        except (CommandError, RequestError) as error:
+            refusal = str(error)
+        else:
+            refusal = self.run("status", test="refused")
+        if not refusal:
+            raise ExpectationFailed("expected a refusal, but the action was not refused")
+        if reason not in refusal:
+            raise ExpectationFailed(f"expected a refusal with {reason!r}, but got: {refusal}")
 
     def status(self) -> Status:
         """Returns the result of `rehome status --json`, which also has typed attributes."""
@@ -205,7 +238,7 @@ class Cluster:
         options.setdefault("instance", name)
         provider = Provider(relayed if self._remote else self._spawn_bridge(name), self.timeout,
                             user, password=password, ctimanagers=hosts, **options)
-        self._applications[provider] = name
+        self._adopt(provider, name)
         return provider
 
     def spawn(self, command: str | Sequence[File], *, name: str | None = None,
@@ -230,7 +263,7 @@ class Cluster:
                         ctimanagers=hosts)
             follower = command_line("events", name, cluster=self.name, follow=True)
             program = Program(self, ProcessChannel(follower), name)
-        self._applications[program] = program.name
+        self._adopt(program, program.name)
         return program
 
     @property
@@ -342,6 +375,21 @@ class Cluster:
 
     def free_disk(self) -> None:
         self.run("free-disk")
+
+    def _adopt(self, application: EventSource, name: str) -> None:
+        self._applications[application] = name
+        application._session.cluster = self.name
+
+    def _release(self) -> None:
+        self._verdict.cancel()
+        for application in self._applications:
+            application._session.close()
+        if self._remote:
+            return self._remote.close()
+        self._process.terminate()
+        reap(self._process, SHUTDOWN_TIMEOUT)
+        if self._process.stdout:
+            self._process.stdout.close()
 
     def _wait_ready(self) -> tuple[str, ...]:
         output = ""

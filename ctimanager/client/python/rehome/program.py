@@ -29,7 +29,9 @@ class Program(EventSource):
 
     @property
     def running(self) -> bool:
-        return not self._cluster._exit_reason(self.name)
+        reason = self._cluster._exit_reason(self.name)
+        self._note_exit(reason)
+        return not reason
 
     @property
     def output(self) -> str:
@@ -57,5 +59,10 @@ class Program(EventSource):
         if self._skipped + self._session.sequence >= recorded:
             raise self._exited(expected, reason)
 
+    def _note_exit(self, reason: str) -> None:
+        """An exit that the test knows of does not fail it."""
+        self._cluster._verdict.seen_exits.add((f"app:{self.name}", reason))
+
     def _exited(self, expected: object, reason: str) -> CommandError:
+        self._note_exit(reason)
         return CommandError(f"{self!r}: expected {expected}, but the program is down ({reason})")

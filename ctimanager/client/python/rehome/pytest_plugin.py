@@ -15,7 +15,7 @@ from ._test import current
 from .cluster import Cluster
 from .errors import Error
 
-SETTINGS = ("topology", "database", "speed", "timeout", "realistic", "nowarn")
+SETTINGS = ("topology", "database", "speed", "timeout", "realistic", "strict", "nowarn")
 OUTPUT_MAX = 10_000
 
 _running: dict[pytest.Item, Cluster] = {}
@@ -35,24 +35,38 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", "rehome(topology, *, database, speed, timeout, realistic, "
-                                       "nowarn): configure the test's Rehome cluster")
+                                       "strict, nowarn): configure the test's Rehome cluster")
     if config.getoption("rehome_challenge", False):
-        config.pluginmanager.register(Challenge(), "rehome-challenge")
+        config.pluginmanager.register(Challenge(_running), "rehome-challenge")
 
 
 @pytest.fixture
 def cluster(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iterator[Cluster]:
     """A Rehome cluster for this test alone. Configure it with @pytest.mark.rehome."""
     settings = _settings(request.node)
-    settings.pop("nowarn", None)
-    topology = settings.get("topology")
-    copy = bool(settings.get("database") or (topology and _is_database(Path(topology))))
+    nowarn = settings.pop("nowarn", False)
     _report_path(request.node).unlink(missing_ok=True)  # of an earlier run
-    with Cluster(**settings, copy=copy) as started:
-        _running[request.node] = started
+    started = _running[request.node] = Cluster(**settings)
+    try:
+        started._verdict.nowarn = nowarn
+        started._verdict.challenge = request.config.getoption("rehome_challenge")
         monkeypatch.setenv("REHOME_CLUSTER", started.name)
         yield started
+        if not current.rerun:
+            _add_properties(started, request.node)
+    finally:
         del _running[request.node]
+        started._release()
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_runtest_call(item: pytest.Item) -> None:
+    """Runs after the test and all its subtests, unless the test has raised an error."""
+    try:
+        if item in _running:
+            _running[item]._verdict.judge()
+    except Error as error:
+        raise pytest.fail.Exception(str(error), pytrace=False) from None
 
 
 @_hook_wrapper
@@ -60,10 +74,6 @@ def pytest_runtest_makereport(item: pytest.Item,
                               call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
     report = (yield).get_result()
     started = None if current.rerun else _running.get(item)
-    if started is not None and report.when == "call":
-        _add_effects(started, report, item)
-        if report.passed and not _settings(item).get("nowarn"):
-            _review(started, report, item)
     if not report.failed or started is None:
         return
     path = _report_path(item)
@@ -77,36 +87,24 @@ def pytest_runtest_makereport(item: pytest.Item,
         return
     # The report carries it to the summary, also with xdist, and the item to --junitxml.
     for holder in (report, item):
-        holder.user_properties.append(("rehome_report", str(path)))
+        if ("rehome_report", str(path)) not in holder.user_properties:  # of an earlier subtest
+            holder.user_properties.append(("rehome_report", str(path)))
 
 
-def _add_effects(started: Cluster, report: pytest.TestReport, item: pytest.Item) -> None:
+def _add_properties(started: Cluster, item: pytest.Item) -> None:
+    """The report of the teardown carries them to the summary and to --junitxml."""
     with suppress(Error, OSError):  # the test may have closed its cluster
-        for line in started.effects():
-            for properties in (report.user_properties, item.user_properties):
-                properties.append(("rehome_fault", line))
-
-
-def _review(started: Cluster, report: pytest.TestReport, item: pytest.Item) -> None:
-    challenge = item.config.pluginmanager.get_plugin("rehome-challenge")
-    try:
-        lines = current.review(started, bool(challenge) and not started._remote)
-    except (Error, OSError) as error:  # the test may have closed its cluster
-        lines = [{"message": f"this test cannot be challenged: {error}"}] if challenge else []
-    if challenge and started._remote:
-        lines.append({"message": "a test on a remote cluster cannot be challenged"})
-    if challenge:
-        challenge.plan([line for line in lines if "without" in line], report.duration)
-    for line in lines:
-        if "without" not in line:
-            for properties in (report.user_properties, item.user_properties):
-                properties.append(("rehome_note", line["message"]))
+        item.user_properties.extend(("rehome_fault", line) for line in started.effects())
+    item.user_properties.extend(("rehome_note", note) for note in started._verdict.notes)
+    if started._verdict.reruns and "cluster" not in getattr(item, "fixturenames", ()):
+        item.user_properties.append(
+            ("rehome_note", "this test cannot be challenged; make cluster one of its arguments"))
 
 
 def pytest_terminal_summary(terminalreporter: Any) -> None:
     prefixes = {"rehome_fault": "", "rehome_note": "note: ", "rehome_challenge": "challenge: "}
     # The report of a teardown that has passed has no outcome, and has all properties.
-    faults = {report.nodeid: lines for outcome in ("passed", "failed", "")
+    faults = {report.nodeid: lines for outcome in ("error", "")
               for report in terminalreporter.stats.get(outcome, ())
               if (lines := [prefixes[key] + value
                             for key, value in getattr(report, "user_properties", ())
@@ -142,12 +140,6 @@ def _settings(item: pytest.Item) -> dict[str, Any]:
         if key in ("topology", "database") and value and (item.path.parent / value).is_file():
             settings[key] = item.path.parent / value
     return settings
-
-
-def _is_database(path: Path) -> bool:
-    with suppress(OSError), path.open("rb") as file:
-        return file.read(16) == b"SQLite format 3\0"
-    return False
 
 
 def _report_path(item: pytest.Item) -> Path:
