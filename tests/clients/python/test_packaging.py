@@ -61,9 +61,44 @@ def test_make_install_and_uninstall(root, build, tmp_path):
     assert run("find", ".", "!", "-type", "d", "-o", "-name", "*rehome*", cwd=prefix) == ""
 
 
-def test_the_junit_example_passes_and_reports_a_failure(root, build, tmp_path):
+def compile_with_example(root, build, work, *sources):
+    """Returns the class path."""
     if not (build / "jtapi.jar").exists() or not (JUNIT / "junit-platform-console.jar").exists():
         pytest.skip("no jtapi.jar or JUnit 5 for the example; see scripts/setup --tests")
+    jars = [f"junit-platform-{name}" for name in ("commons", "console", "engine", "launcher",
+                                                  "reporting")]
+    jars += ["junit-jupiter-api", "junit-jupiter-engine", "opentest4j", "apiguardian-api",
+             "picocli", "open-test-reporting-events", "open-test-reporting-schema"]
+    path = ":".join([".", f"{build}/jtapi.jar", *(f"{JUNIT}/{name}.jar" for name in jars)])
+    run("javac", *(f"-J{option}" for option in QUICK_JVM), "-proc:none", "-cp", path, "-d", ".",
+        *sources, *(root / "docs/examples/junit/src").rglob("*.java"), cwd=work)
+    return path
+
+
+def test_junit_is_strict_copies_a_database_and_challenges_each_kind_of_test(root, build, tmp_path):
+    shutil.copy(root / "tests/clients/python/Verdicts.java", tmp_path)
+    path = compile_with_example(root, build, tmp_path, "Verdicts.java")
+    run("rehome", "admin", "create", "lab.db", "--topology", "three-nodes", cwd=tmp_path)
+    original = (tmp_path / "lab.db").read_bytes()
+    output = run("java", *QUICK_JVM, "-Drehome.challenge=true", "-cp", path,
+                 "org.junit.platform.console.ConsoleLauncher", "--select-class=example.Verdicts",
+                 "--include-classname=.*", "--details=summary", cwd=tmp_path, status=1)
+    assert (tmp_path / "lab.db").read_bytes() == original
+    assert " 4 tests failed" in output and " 6 tests successful" in output, output
+    for text in ("rehome: refused: 1001 pickup: OPERATION_NOT_ALLOWED",
+                 "AssertionError: app:broken ended unexpectedly",
+                 "AssertionError: the wait for ProvInServiceEv returned an event from before",
+                 "explores: note: refused: 1001 pickup",
+                 "repeats repetition 1 of 1: challenge: depends on 1 of 1 fault",
+                 "hasDynamicTests: challenge: depends on 1 of 1 fault",
+                 "isAborted: challenge: inconclusive for 1 of 1 fault",
+                 "timesOut: challenge: ran out of time for 1 of 1 fault"):
+        assert text in output, output
+    assert "hasFailingDynamicTest: challenge" not in output, output
+    assert len(list((tmp_path / "rehome-report").iterdir())) == 4
+
+
+def test_the_junit_example_passes_and_reports_a_failure(root, build, tmp_path):
     (tmp_path / "BrokenTest.java").write_text("""package example;
         class BrokenTest {
             @org.junit.jupiter.api.extension.RegisterExtension
@@ -117,14 +152,8 @@ def test_the_junit_example_passes_and_reports_a_failure(root, build, tmp_path):
                 assertEquals("4999", cluster.cdr().get(0).originalCalled);
             }
         }""")
-    jars = [f"junit-platform-{name}" for name in ("commons", "console", "engine", "launcher",
-                                                  "reporting")]
-    jars += ["junit-jupiter-api", "junit-jupiter-engine", "opentest4j", "apiguardian-api",
-             "picocli", "open-test-reporting-events", "open-test-reporting-schema"]
-    path = ":".join([".", f"{build}/jtapi.jar", *(f"{JUNIT}/{name}.jar" for name in jars)])
-    run("javac", *(f"-J{option}" for option in QUICK_JVM), "-proc:none", "-cp", path, "-d", ".",
-        "BrokenTest.java", "SlipTest.java", "Route.java",
-        *(root / "docs/examples/junit/src").rglob("*.java"), cwd=tmp_path)
+    path = compile_with_example(root, build, tmp_path, "BrokenTest.java", "SlipTest.java",
+                                "Route.java")
     output = run("java", *QUICK_JVM, "-cp", path, "org.junit.platform.console.ConsoleLauncher",
                  "--select-package=example", cwd=tmp_path, status=1)
     assert " 2 tests successful" in output and " 1 tests failed" in output, output

@@ -34,7 +34,7 @@ public final class Events
             }
             TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
         }
-        throw new AssertionError("expected " + type.getSimpleName() + ", but got " + unread);
+        throw Review.timeout("expected " + type.getSimpleName() + ", but got " + unread);
     }
 
     /** Discards the events so far. */

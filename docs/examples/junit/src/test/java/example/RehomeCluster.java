@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,14 +25,19 @@ import javax.telephony.JtapiPeerUnavailableException;
 import javax.telephony.Provider;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.function.Executable;
+import org.opentest4j.TestAbortedException;
 
 /**
  * A JUnit 5 extension that gives each test its own cluster and writes a report if the test fails.
  * Register it in an instance field. {@code rehome} must be in PATH, unless REHOME_RELAY and
  * REHOME_RELAY_TOKEN are set: the tests then take turns on that cluster.
  */
-public final class RehomeCluster implements BeforeEachCallback, AfterEachCallback {
+public final class RehomeCluster
+        implements BeforeEachCallback, AfterEachCallback, InvocationInterceptor {
     static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Pattern READY =
             Pattern.compile("cluster (\\S+) is ready .* on (127\\.\\d+\\.0\\.)0/24");
@@ -49,10 +55,24 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
     private String network;
     private int earlierFaults;
     private Review review;
+    private boolean strict = true;
+    private volatile Throwable dynamicFailure;
 
-    /** Takes the arguments of {@code rehome up}, such as "three-nodes", "--speed=2". */
+    /**
+     * Takes the arguments of {@code rehome up}, such as "three-nodes", "--speed=2". Each test gets
+     * a copy of a database.
+     */
     public RehomeCluster(String... upArguments) {
         this.upArguments = upArguments.clone();
+    }
+
+    /**
+     * By default, a test fails if an action is refused, a fault is never injected, a wait proves
+     * nothing or a program ends unexpectedly. With false, these are only printed.
+     */
+    public RehomeCluster strict(boolean strict) {
+        this.strict = strict;
+        return this;
     }
 
     /** Returns the address of a node, counted from 1. */
@@ -85,9 +105,35 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
 
     /** Runs a {@code rehome} command, such as "kill", "ccm1", and returns its output. */
     public String run(String... command) throws IOException, InterruptedException {
+        long started = System.nanoTime();
         String output = execute(command);
-        review.ran(command);
+        review.ran(Arrays.asList(command), started, output);
         return output;
+    }
+
+    /**
+     * Requires that the last command that the action runs is refused. The reason is an error name,
+     * such as "ILLEGAL_CALLSTATE", or a part of the message.
+     */
+    public void expectRefused(String reason, Executable action) throws Throwable {
+        String refusal = refusalOf(action);
+        if (refusal == null) {
+            throw new AssertionError("expected a refusal, but the action was not refused");
+        }
+        if (!refusal.contains(reason)) {
+            throw new AssertionError(
+                    "expected a refusal with '" + reason + "', but got: " + refusal);
+        }
+    }
+
+    private String refusalOf(Executable action) throws Throwable {
+        try {
+            action.execute();
+        } catch (IOException e) {
+            return e.toString();
+        }
+        String output = run("status", "--test=refused");
+        return output.contains("refused: ") ? output : null;
     }
 
     private String execute(String... command) throws IOException, InterruptedException {
@@ -110,7 +156,7 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         Instant deadline = Instant.now().plus(Review.limit(TIMEOUT));
         for (String output = run(command); !output.contains(text); output = run(command)) {
             if (Instant.now().isAfter(deadline)) {
-                throw new AssertionError("expected '" + text + "', but the output is: " + output);
+                throw Review.timeout("expected '" + text + "', but the output is: " + output);
             }
             Thread.sleep(50);
         }
@@ -263,10 +309,13 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         while ("pending".equals(member(state, "verdict"))) {
             Matcher keys = RUN.matcher(state);
             if (keys.find()) {
-                run(keys.group(1).split("\",\""));
+                press(keys.group(1).split("\",\""));
             }
             Thread.sleep(25);
             state = run("why", subject, "--check=" + state);
+        }
+        if ("timeout".equals(member(state, "verdict"))) {
+            throw Review.timeout(member(state, "message"));
         }
         if (!"met".equals(member(state, "verdict"))) {
             throw new AssertionError(member(state, "message"));
@@ -274,15 +323,32 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         return state;
     }
 
+    /** A check fails if one of its keys is refused. */
+    private void press(String... command) throws InterruptedException {
+        try {
+            run(command);
+        } catch (IOException e) {
+            throw new AssertionError(String.valueOf(e.getMessage()).split("\n")[0], e);
+        }
+    }
+
     @Override
-    public void beforeEach(ExtensionContext context) throws IOException, NoSuchAlgorithmException {
+    public void beforeEach(ExtensionContext context)
+            throws IOException, InterruptedException, NoSuchAlgorithmException {
         review = new Review(context);
         Review.CURRENT.set(review);
+        dynamicFailure = null;
+        supervisor = null;
         relay = RelayConnection.open(true);
         if (relay == null) {
             startCluster();
-            return;
+        } else {
+            beginTurn();
         }
+        execute("status", strict ? "--test=strict" : "--test=explore");
+    }
+
+    private void beginTurn() throws IOException, NoSuchAlgorithmException {
         try {
             checkRemoteCluster();
             relay.run("clear-faults");
@@ -327,6 +393,9 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         // With --owner, the cluster shuts down even if this JVM is killed.
         String pid = new File("/proc/self").getCanonicalFile().getName();
         List<String> up = new ArrayList<>(Arrays.asList("up", "--foreground", "--owner", pid));
+        if (!Arrays.asList(upArguments).contains("--copy")) {
+            up.add("--copy");
+        }
         if (review.rerun != null) {
             up.add("--rerun=" + review.rerun);
         }
@@ -347,37 +416,65 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         throw new IOException("the cluster did not start:" + output);
     }
 
+    /** The dynamic tests of a factory share its cluster, and their failures are not its own. */
     @Override
-    public void afterEach(ExtensionContext context) throws IOException, InterruptedException {
+    public void interceptDynamicTest(Invocation<Void> invocation,
+            DynamicTestInvocationContext dynamic, ExtensionContext context) throws Throwable {
+        try {
+            invocation.proceed();
+        } catch (Throwable e) {
+            if (dynamicFailure == null && !(e instanceof TestAbortedException)) {
+                dynamicFailure = e;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context)
+            throws IOException, InterruptedException, TimeoutException {
         if (supervisor == null && relay == null) {
             return;
         }
-        Review first = review.rerun == null ? review : null;
-        boolean remote = relay != null;
-        String notes = null;
+        Throwable failure = context.getExecutionException().orElse(dynamicFailure);
         try {
-            if (first != null) {
-                printFaults();
-                if (context.getExecutionException().isPresent()) {
-                    report(context, context.getExecutionException().get());
-                } else {
-                    notes = run("status",
-                            "--review=" + review.request(earlierFaults, relay != null));
-                }
+            if (review.rerun == null) {
+                conclude(context, failure);
+            } else if (failure != null) {
+                review.checkTime(this);
             }
         } finally {
             providers.forEach(Provider::shutdown);
             providers.clear();
             release();
         }
-        if (notes != null) {
-            first.finish(notes, remote);
+        if (failure == null && review.rerun == null && review.isChallenged()) {
+            review.challenge(relay != null);
+        }
+    }
+
+    private void conclude(ExtensionContext context, Throwable failure)
+            throws IOException, InterruptedException {
+        if (failure != null) {
+            printFaults();
+            report(context, failure);
+            return;
+        }
+        String findings = execute("status", "--test=end") + "\n"
+                + execute("status", "--review=" + review.request(earlierFaults, relay != null));
+        printFaults();
+        List<String> failures = review.judge(findings, strict);
+        if (!failures.isEmpty()) {
+            AssertionError error = new AssertionError(String.join("\n", failures)
+                    + "\nThis is a failure in strict mode. To explore, use strict(false).");
+            report(context, error);
+            throw error;
         }
     }
 
     /** Build tools copy a test's output into their XML reports. */
     private void printFaults() throws IOException, InterruptedException {
-        Matcher m = EFFECT.matcher(run("status", "--effects", "--json"));
+        Matcher m = EFFECT.matcher(execute("status", "--effects", "--json"));
         while (m.find()) {
             if (Integer.parseInt(m.group(2)) >= earlierFaults) {
                 String one = m.group(1);
@@ -393,6 +490,7 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
             return;
         }
         try (RelayConnection turn = relay) {
+            turn.run("status", "--test=cancel");
             turn.run("clear-faults");
         }
     }

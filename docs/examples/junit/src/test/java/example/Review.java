@@ -8,9 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -18,8 +23,9 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /**
- * Prints the notes about a test of {@link RehomeCluster} that has passed. With the system property
- * {@code rehome.challenge=true}, it also reruns the test without each fault or its recovery.
+ * Judges a test of {@link RehomeCluster} that has thrown nothing, and prints the notes about it.
+ * With the system property {@code rehome.challenge=true}, it also reruns the test without each
+ * fault or its recovery.
  */
 final class Review {
     /** The review of the test that this thread runs. */
@@ -27,12 +33,25 @@ final class Review {
     private static final String RERUN = "rehome.rerun";
     private static final String LONGEST_WAIT = "rehome.rerun.wait";
     private static final int EVENTS_MAX = 200;
+    private static final List<String> QUERIES =
+            Arrays.asList("alarms", "cdr", "events", "status", "why");
+
+    /** Of a rerun or a fault. A fault takes the last of these that one of its reruns has. */
+    private enum Outcome { PASSES, UNCLEAR, OUT_OF_TIME, FAILS }
 
     /** The file for {@code rehome up --rerun}, or null in the first run. */
     final String rerun;
     private final ExtensionContext context;
     private final long began = System.nanoTime();
     private final List<String> events = new ArrayList<>();
+    private final Thread thread = Thread.currentThread();
+    /** As in a scenario, each action that follows a wait sets a mark. */
+    private final List<Long> marks = new ArrayList<>();
+    private final Map<String, List<String>> reruns = new LinkedHashMap<>();
+    private final Set<String> statuses = new HashSet<>();
+    private boolean waited = true;
+    private volatile boolean shortened;
+    private volatile boolean timedOut;
     private long took;
     private long commanded = began;
     private boolean alarms;
@@ -42,12 +61,33 @@ final class Review {
         rerun = context.getConfigurationParameter(RERUN).orElse(null);
     }
 
-    /** A rerun that is meant to fail does not wait for the whole timeout. */
+    /** A rerun lacks a fault, so what the test waits for may never happen. */
     static Duration limit(Duration wait) {
         Review review = CURRENT.get();
-        Duration longest = review == null ? wait : review.context
-                .getConfigurationParameter(LONGEST_WAIT).map(Duration::parse).orElse(wait);
-        return wait.compareTo(longest) < 0 ? wait : longest;
+        if (review == null) {
+            return wait;
+        }
+        Duration longest = review.context.getConfigurationParameter(LONGEST_WAIT)
+                .map(Duration::parse).orElse(wait);
+        review.shortened = wait.compareTo(longest) > 0;
+        return review.shortened ? longest : wait;
+    }
+
+    /** Returns the error for a wait whose time is up. */
+    static AssertionError timeout(String message) {
+        Review review = CURRENT.get();
+        if (review != null) {
+            review.timedOut = true;
+        }
+        return new AssertionError(message);
+    }
+
+    /** A wait has failed only if it had all its time, and the machine has kept up. */
+    void checkTime(RehomeCluster cluster)
+            throws IOException, InterruptedException, TimeoutException {
+        if (timedOut && (shortened || !cluster.run("status", "--test=overloaded").isEmpty())) {
+            throw new TimeoutException("the rerun ran out of time");
+        }
     }
 
     /** A wait has returned an event. The times are those of {@link System#nanoTime}. */
@@ -59,15 +99,39 @@ final class Review {
     }
 
     private synchronized void add(String event, long received, long asked) {
-        if (received < commanded && commanded <= asked && events.size() < EVENTS_MAX) {
-            events.add("{\"event\":\"" + event + "\",\"received\":" + received / 1e9
-                    + ",\"asked\":" + asked / 1e9 + "}");
+        waited |= isInTest();
+        if (received >= commanded || commanded > asked) {
+            return;
         }
+        String mark = marks.stream().filter(time -> isInTest() && time > received).findFirst()
+                .map(time -> ",\"mark\":" + time / 1e9).orElse("");
+        if (events.size() == EVENTS_MAX) {
+            events.remove(0);
+        }
+        events.add("{\"event\":\"" + event + "\",\"received\":" + received / 1e9
+                + ",\"asked\":" + asked / 1e9 + mark + "}");
     }
 
-    synchronized void ran(String... command) {
+    synchronized void ran(List<String> words, long started, String output) {
+        String command = words.isEmpty() ? "" : words.get(0);
         commanded = System.nanoTime();
-        alarms |= command.length > 0 && command[0].equals("alarms");
+        alarms |= command.equals("alarms");
+        if (command.equals("status")) {
+            statuses.add(output);
+        }
+        if (!isInTest()) {
+            return;
+        }
+        boolean isQuery = QUERIES.contains(command) || words.contains("show");
+        if (waited && !isQuery) {
+            marks.add(started);
+        }
+        waited = isQuery;
+    }
+
+    /** Other threads belong to the code under test, which reads events at its own pace. */
+    private boolean isInTest() {
+        return Thread.currentThread() == thread;
     }
 
     boolean isChallenged() {
@@ -83,53 +147,117 @@ final class Review {
                 + (remote ? ",\"now\":" + System.nanoTime() / 1e9 : "") + "}";
     }
 
-    /** Takes the output of that command, after the test's cluster has shut down. */
-    void finish(String output, boolean remote) throws IOException {
-        Map<String, List<String>> faults = new LinkedHashMap<>();
+    /** Takes the lines of that command and of {@code --test=end}, and returns the failures. */
+    synchronized List<String> judge(String output, boolean strict) {
+        List<String> failures = new ArrayList<>();
         for (String line : output.split("\n")) {
             String message = RehomeCluster.member(line, "message");
+            if (message == null || hasSeen(RehomeCluster.member(line, "end"))) {
+                continue;
+            }
             if (RehomeCluster.member(line, "without") != null) {
-                faults.computeIfAbsent(message, key -> new ArrayList<>()).add(line);
-            } else if (message != null) {
+                reruns.computeIfAbsent(message, key -> new ArrayList<>()).add(line);
+            } else if (strict && Boolean.TRUE.equals(Results.parse(line).get("fails"))) {
+                failures.add(message);
+            } else {
                 note(message);
             }
         }
-        int needed = 0;
-        for (List<String> reruns : faults.values()) {
-            needed += dependsOn(reruns) ? 1 : 0;
-        }
-        if (isChallenged() && remote) {
-            note("a test on a remote cluster cannot be challenged");
-        } else if (isChallenged()) {
-            System.out.println(name() + ": challenge: depends on " + needed + " of " + faults.size()
-                    + (faults.size() == 1 ? " fault" : " faults"));
-        }
+        return failures;
     }
 
-    private boolean dependsOn(List<String> reruns) throws IOException {
-        String key = "message";
-        for (String line : reruns) {
-            TestExecutionSummary summary = launch(line);
-            if (summary.getTestsFailedCount() > 0
-                    && !(summary.getFailures().get(0).getException() instanceof IOException)) {
-                return true;
-            }
-            key = summary.getTestsSucceededCount() > 0 ? key : "unclear";
+    /** An exit that the test knows of does not fail it. The program's last output follows ": ". */
+    private boolean hasSeen(String end) {
+        return end != null && statuses.stream().anyMatch(text -> text.contains(end.split(": ")[0]));
+    }
+
+    /** Call this after the test has passed and its cluster has shut down. */
+    void challenge(boolean remote) throws IOException {
+        if (remote) {
+            note("a test on a remote cluster cannot be challenged");
+            return;
         }
-        note(RehomeCluster.member(reruns.get(0), key));
-        return false;
+        List<Outcome> outcomes = new ArrayList<>();
+        for (List<String> ofFault : reruns.values()) {
+            outcomes.add(challengeFault(ofFault));
+        }
+        System.out.println(name() + ": challenge: " + summary(outcomes));
+    }
+
+    private static String summary(List<Outcome> outcomes) {
+        if (outcomes.isEmpty()) {
+            return "no fault was challenged";
+        }
+        String total = " of " + outcomes.size() + (outcomes.size() == 1 ? " fault" : " faults");
+        int needed = Collections.frequency(outcomes, Outcome.FAILS);
+        int late = Collections.frequency(outcomes, Outcome.OUT_OF_TIME);
+        int unclear = Collections.frequency(outcomes, Outcome.UNCLEAR);
+        List<String> parts = new ArrayList<>();
+        if (needed > 0 || late + unclear == 0) {
+            parts.add("depends on " + needed + total);
+        }
+        if (late > 0) {
+            parts.add("ran out of time for " + late + total);
+        }
+        if (unclear > 0) {
+            parts.add("inconclusive for " + unclear + total);
+        }
+        return String.join("; ", parts);
+    }
+
+    private Outcome challengeFault(List<String> lines) throws IOException {
+        Outcome outcome = Outcome.PASSES;
+        for (String line : lines) {
+            outcome = Collections.max(Arrays.asList(outcome, outcomeOf(launch(line))));
+            if (outcome == Outcome.FAILS) {
+                return outcome;
+            }
+        }
+        String first = lines.get(0);
+        if (outcome == Outcome.OUT_OF_TIME) {
+            note("the challenge of '" + RehomeCluster.member(first, "fault") + "' ran out of time:"
+                    + " a rerun reached a time limit, or the machine is overloaded");
+        } else {
+            note(RehomeCluster.member(first, outcome == Outcome.UNCLEAR ? "unclear" : "message"));
+        }
+        return outcome;
+    }
+
+    private Outcome outcomeOf(TestExecutionSummary summary) {
+        boolean checkFailed = false;
+        for (TestExecutionSummary.Failure failure : summary.getFailures()) {
+            if (involves(failure.getException(), TimeoutException.class)) {
+                return Outcome.OUT_OF_TIME;
+            }
+            // The failure of an enclosing class, as in @BeforeAll, is not one of this test.
+            checkFailed |=
+                    failure.getTestIdentifier().getUniqueId().startsWith(context.getUniqueId())
+                    && !involves(failure.getException(), IOException.class);
+        }
+        if (checkFailed) {
+            return Outcome.FAILS;
+        }
+        boolean passed = summary.getFailures().isEmpty() && summary.getTestsSucceededCount() > 0
+                && summary.getTestsSucceededCount() == summary.getTestsFoundCount();
+        return passed ? Outcome.PASSES : Outcome.UNCLEAR;
+    }
+
+    private static boolean involves(Throwable error, Class<? extends Throwable> type) {
+        return type.isInstance(error) || type.isInstance(error.getCause())
+                || Arrays.stream(error.getSuppressed()).anyMatch(type::isInstance);
     }
 
     /** An extension cannot repeat a test, so this starts a second launcher. */
     private TestExecutionSummary launch(String line) throws IOException {
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
+        Duration longestWait = Collections.max(
+                Arrays.asList(RehomeCluster.TIMEOUT, Duration.ofNanos(3 * took).plusSeconds(5)));
         Path file = Files.write(Files.createTempFile("rerun", ".json"), line.getBytes(UTF_8));
         try {
             LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
                     .selectors(selectUniqueId(context.getUniqueId()))
                     .configurationParameter(RERUN, file.toString())
-                    .configurationParameter(LONGEST_WAIT,
-                            Duration.ofNanos(3 * took).plusSeconds(5).toString())
+                    .configurationParameter(LONGEST_WAIT, longestWait.toString())
                     .build(), listener);
         } finally {
             Files.delete(file);
@@ -141,7 +269,11 @@ final class Review {
         System.out.println(name() + ": note: " + message);
     }
 
+    /** The invocations of a repeated or parameterized test differ only in their display names. */
     private String name() {
-        return context.getRequiredTestMethod().getName();
+        String method = context.getRequiredTestMethod().getName();
+        boolean invocation =
+                context.getParent().flatMap(ExtensionContext::getTestMethod).isPresent();
+        return invocation ? method + " " + context.getDisplayName() : method;
     }
 }
