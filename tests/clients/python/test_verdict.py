@@ -79,6 +79,16 @@ def test_an_event_between_two_faults_is_no_mistake(cluster):
     provider.wait_for("ProviderInService", node="ccm2")
 
 
+def test_old_output_does_not_satisfy_a_second_wait(cluster):
+    app = cluster.spawn("echo ready; exec sleep 60")
+    app.wait_for_output("ready")
+    with pytest.raises(rehome.Timeout, match="'ready' once more"):
+        app.wait_for_output("ready", timeout=0)
+    cluster.restart(app)
+    app.wait_for_output("ready")
+    assert app.output == "ready\nready\n"
+
+
 def test_a_script_that_exits_early_is_judged():
     script = """
 import os, rehome, sys

@@ -1,6 +1,7 @@
 """The user's own program, running as an application of a cluster."""
 from __future__ import annotations
 
+from collections import Counter
 from typing import TYPE_CHECKING
 
 from ._channel import Channel
@@ -23,6 +24,7 @@ class Program(EventSource):
         super().__init__(Session(events, cluster.timeout, read_only=True))
         self.name, self._skipped = name, skipped
         self._cluster = cluster
+        self._awaited: Counter[str] = Counter()
 
     def __repr__(self) -> str:
         return f"<Program app:{self.name}>"
@@ -39,15 +41,18 @@ class Program(EventSource):
         return (self._cluster.directory / f"app-{self.name}.log").read_text("utf-8", "replace")
 
     def wait_for_output(self, text: str, *, timeout: float | None = None) -> None:
-        """Waits until the output contains this text."""
+        """Waits until the output contains this text. Each occurrence satisfies only one wait."""
+        earlier = self._awaited[text]
+        expected = f"the output {text!r}{' once more' if earlier else ''}"
         timeout = current.limit(self._cluster.timeout if timeout is None else timeout)
         for _ in attempts(timeout):
             reason = self._cluster._exit_reason(self.name)
-            if text in self.output:
+            if self.output.count(text) > earlier:
+                self._awaited[text] += 1
                 return
             if reason:
-                raise self._exited(f"the output {text!r}", reason)
-        raise Timeout(f"{self!r}: expected the output {text!r} within {timeout:g} s; "
+                raise self._exited(expected, reason)
+        raise Timeout(f"{self!r}: expected {expected} within {timeout:g} s; "
                       f"it ends with {self.output[-500:]!r}")
 
     def _check(self, expected: object) -> None:
