@@ -95,11 +95,10 @@ static bool has_ctimanager(const struct checklist *c, const char *name, bool *kn
 
 static void check_list(struct checklist *c, const char *list)
 {
-	char names[NODES_SIZE];
+	char *names = checked_strdup(list);
 	int serving = 0;
 	bool known;
 
-	snprintf(names, sizeof(names), "%s", list);
 	for (char *save, *name = strtok_r(names, ", ", &save); name;
 	     name = strtok_r(NULL, ", ", &save)) {
 		if (has_ctimanager(c, name, &known))
@@ -112,6 +111,7 @@ static void check_list(struct checklist *c, const char *list)
 					  "'rehome admin list node' lists them",
 				  name);
 	}
+	free(names);
 	if (!serving)
 		check_say(c, 8, CHECK_MISSING,
 			  "none of the application's CTIManagers (%s) is activated", list);
@@ -134,9 +134,8 @@ static void check_run(struct checklist *c, const struct running *r)
 			  "an application running as %s has its provider open at %s", c->user,
 			  r->provider);
 	else if (!*r->name)
-		check_say(c, 9, CHECK_MISSING,
-			  "no application runs as %s; rehome start-app NAME --user %s", c->user,
-			  SHELL_WORD(c->user));
+		check_say(c, 9, CHECK_MISSING, "no application runs as %s; rehome start-app %s",
+			  c->user, SHELL_ARGUMENTS("NAME", "--user", c->user));
 	else if (strcmp(r->state, "ready") != 0)
 		check_say(c, 9, CHECK_MISSING, "application %s is %s; rehome start app:%s", r->name,
 			  r->state, SHELL_WORD(r->name));

@@ -7,6 +7,14 @@
 #include "sim/admin/checklist_private.h"
 #include "sim/admin/field.h"
 
+#define DECIMAL(number) decimal(number, (char[24]){ 0 })
+
+static const char *decimal(int64_t number, char text[24])
+{
+	snprintf(text, 24, "%lld", (long long)number);
+	return text;
+}
+
 static int64_t seconds(const struct checklist *c, enum param_id id)
 {
 	return param_value(&c->params, id);
@@ -37,10 +45,10 @@ static void check_ringing(struct checklist *c, int64_t dead_s)
 				check_say(c, 1, CHECK_NOTE,
 					  "%s rings for %lld s, less than two heartbeat intervals "
 					  "(%lld s), so forward on failure rarely applies; rehome "
-					  "admin change line %s %d --ring %lld",
+					  "admin change line %s",
 					  l->dn, (long long)ring, (long long)dead_s,
-					  SHELL_WORD(c->devices[i].name), l->index,
-					  (long long)longer);
+					  SHELL_ARGUMENTS(c->devices[i].name, DECIMAL(l->index),
+							  "--ring", DECIMAL(longer)));
 				check_about(c, "line", c->devices[i].name, l->index);
 			}
 		}
@@ -93,7 +101,7 @@ void check_devices(struct checklist *c)
 		check_say(c, 2, CHECK_MISSING,
 			  "no device to control; rehome admin add port NAME --pool POOL; "
 			  "rehome admin add controlled %s NAME",
-			  SHELL_WORD(c->user));
+			  SHELL_ARGUMENTS(c->user));
 		return;
 	}
 	for (size_t i = 0; i < c->devices_n; i++) {
@@ -102,9 +110,9 @@ void check_devices(struct checklist *c)
 
 		if (!d->allow_cti) {
 			check_say(c, 2, CHECK_MISSING,
-				  "%s does not allow CTI control; rehome admin change %s %s "
-				  "--cti-restricted f",
-				  d->name, kind_of(d), SHELL_WORD(d->name));
+				  "%s does not allow CTI control; rehome admin change %s %s",
+				  d->name, kind_of(d),
+				  SHELL_ARGUMENTS(d->name, "--cti-restricted", "f"));
 			check_about(c, kind_of(d), d->name, 0);
 		}
 		if (d->protocol == DB_PROTOCOL_SIP && (!m || !m->cti_over_sip)) {
@@ -132,16 +140,17 @@ void check_numbers(struct checklist *c)
 		if (!d->n_lines) {
 			check_say(c, 3, CHECK_MISSING,
 				  "%s has no directory number; rehome admin add line %s 1 NUMBER",
-				  d->name, SHELL_WORD(d->name));
+				  d->name, SHELL_ARGUMENTS(d->name));
 			check_about(c, "line", d->name, 0);
 		}
 		for (size_t k = 0; k < d->n_lines; k++, lines++)
 			if (!d->lines[k].allow_cti) {
 				check_say(c, 3, CHECK_MISSING,
 					  "%s on %s does not allow CTI control; rehome admin "
-					  "change line %s %d --cti-restricted f",
-					  d->lines[k].dn, d->name, SHELL_WORD(d->name),
-					  d->lines[k].index);
+					  "change line %s",
+					  d->lines[k].dn, d->name,
+					  SHELL_ARGUMENTS(d->name, DECIMAL(d->lines[k].index),
+							  "--cti-restricted", "f"));
 				check_about(c, "line", d->name, d->lines[k].index);
 			}
 	}
@@ -177,8 +186,8 @@ static void check_group(struct checklist *c, const struct db_device *d)
 	if (!serving)
 		check_say(c, 4, CHECK_MISSING,
 			  "device pool %s: CallManager group %s has no member that runs Cisco "
-			  "CallManager; rehome admin change group %s --nodes A,B",
-			  d->device_pool, g->name, SHELL_WORD(g->name));
+			  "CallManager; rehome admin change group %s",
+			  d->device_pool, g->name, SHELL_ARGUMENTS(g->name, "--nodes", "A,B"));
 	else if (serving == 1)
 		check_say(c, 4, CHECK_NOTE,
 			  "CallManager group %s has only one active member, so its devices cannot "
@@ -209,22 +218,21 @@ void check_user(struct checklist *c)
 {
 	if (!c->known) {
 		check_say(c, 5, CHECK_MISSING,
-			  "there is no user %s; rehome admin add applicationuser %s --password -",
-			  c->user, SHELL_WORD(c->user));
+			  "there is no user %s; rehome admin add applicationuser %s", c->user,
+			  SHELL_ARGUMENTS(c->user, "--password", "-"));
 		return;
 	}
 	if (!*c->u.secret) {
 		check_say(c, 5, CHECK_MISSING,
-			  "%s has no password, so it cannot log in; rehome admin change %s %s "
-			  "--password -",
+			  "%s has no password, so it cannot log in; rehome admin change %s %s",
 			  c->user, c->u.application ? "applicationuser" : "enduser",
-			  SHELL_WORD(c->user));
+			  SHELL_ARGUMENTS(c->user, "--password", "-"));
 		check_about(c, c->u.application ? "applicationuser" : "enduser", c->user, 0);
 	}
 	if (!c->devices_n && !is_super(c))
 		check_say(c, 5, CHECK_MISSING,
 			  "%s controls no device; rehome admin add controlled %s DEVICE", c->user,
-			  SHELL_WORD(c->user));
+			  SHELL_ARGUMENTS(c->user));
 	if (!check_said(c, 5))
 		check_say(c, 5, CHECK_OK, "%s %s has a password and Controlled Devices",
 			  c->u.application ? "application user" : "end user", c->user);
@@ -235,15 +243,17 @@ void check_user_groups(struct checklist *c)
 	if (!(c->u.groups & DB_GROUP_CTI_ENABLED))
 		check_say(c, 6, CHECK_MISSING,
 			  "%s cannot open a provider; rehome admin add membership %s %s", c->user,
-			  SHELL_WORD(c->user), SHELL_WORD(db_group_name(DB_GROUP_CTI_ENABLED)));
+			  SHELL_ARGUMENTS(c->user),
+			  SHELL_WORD(db_group_name(DB_GROUP_CTI_ENABLED)));
 	for (int i = 0; i < c->missing_n; i++)
 		check_say(c, 6, CHECK_MISSING, "%s; rehome admin add membership %s %s",
-			  c->missing[i].text, SHELL_WORD(c->user), SHELL_WORD(c->missing[i].group));
+			  c->missing[i].text, SHELL_ARGUMENTS(c->user),
+			  SHELL_WORD(c->missing[i].group));
 	if (is_super(c) && !(c->u.groups & DB_GROUP_SECURE_CONNECTION))
 		check_say(c, 6, CHECK_NOTE,
 			  "%s can control all devices over an unencrypted connection; rehome admin "
 			  "add membership %s %s",
-			  c->user, SHELL_WORD(c->user),
+			  c->user, SHELL_ARGUMENTS(c->user),
 			  SHELL_WORD(db_group_name(DB_GROUP_SECURE_CONNECTION)));
 	if (!check_said(c, 6))
 		check_say(c, 6, CHECK_OK, "%s is in %s", c->user,

@@ -130,8 +130,8 @@ int admin_userkey_add(struct admin *a, struct admin_object *o, struct db_error *
 	if (sdl_real_key_look(a->keys, SDL_KEY_USER, user, &key))
 		return db_error_set(err, DB_EEXISTS,
 				    "User '%s' already has a key (%.40s). 'rehome admin change "
-				    "userkey %s --file FILE' replaces it and revokes the old one.",
-				    user, key.public_key, SHELL_WORD(user));
+				    "userkey %s' replaces it and revokes the old one.",
+				    user, key.public_key, SHELL_ARGUMENTS(user, "--file", "FILE"));
 	return make(a, user, admin_text(o, "file"), err);
 }
 

@@ -190,7 +190,18 @@ static struct filter {
 	FILE *plain, *wrapping;
 	char *pending;
 	size_t pending_n;
+	sim_wrap_editor *editor;
 } output, errors;
+
+static void edit_pending(struct filter *f)
+{
+	char *text = f->pending;
+	FILE *out = checked_memstream(&f->pending, &f->pending_n);
+
+	f->editor(text, out);
+	fclose(out);
+	free(text);
+}
 
 static ssize_t write_wrapped(void *cookie, const char *bytes, size_t n)
 {
@@ -205,6 +216,8 @@ static ssize_t write_wrapped(void *cookie, const char *bytes, size_t n)
 	f->pending[f->pending_n] = '\0';
 	if (n >= BUFSIZ && bytes[n - 1] != '\n') /* a full buffer: the rest of the line follows */
 		return (ssize_t)n;
+	if (f->editor && strlen(f->pending) == f->pending_n)
+		edit_pending(f);
 	wrapped = checked_memstream(&text, &size);
 	/* A child may have redirected the descriptor. Text with a carriage return is redrawn. */
 	if (isatty(fileno(f->plain)) && strcspn(f->pending, "\r") == f->pending_n)
@@ -223,7 +236,7 @@ static bool set_filter(struct filter *f, FILE **stream, bool on)
 {
 	const bool was_on = *stream == f->wrapping;
 
-	if (on && !f->wrapping && isatty(fileno(*stream))) {
+	if (on && !f->wrapping && (f->editor || isatty(fileno(*stream)))) {
 		f->plain = *stream;
 		f->wrapping = checked_pointer(
 			fopencookie(f, "w", (cookie_io_functions_t){ .write = write_wrapped }));
@@ -244,6 +257,16 @@ bool sim_wrap_stdout(bool on)
 void sim_wrap_stderr(void)
 {
 	set_filter(&errors, &stderr, true);
+}
+
+void sim_wrap_edit_stdout(sim_wrap_editor *editor)
+{
+	output.editor = editor;
+}
+
+void sim_wrap_edit_stderr(sim_wrap_editor *editor)
+{
+	errors.editor = editor;
 }
 
 unsigned sim_wrap_width(const FILE *stream)

@@ -18,6 +18,11 @@
 bool sim_wrap_stdout(bool on);
 /* Turns it on for stderr. */
 void sim_wrap_stderr(void);
+/* Passes the lines of stdout or stderr through a function while their wrapping is on, even if they are
+ * no terminal. Set it before that is turned on. NULL ends it. */
+typedef void sim_wrap_editor(const char *text, FILE *out);
+void sim_wrap_edit_stdout(sim_wrap_editor *editor);
+void sim_wrap_edit_stderr(sim_wrap_editor *editor);
 /* The width at which the stream wraps, or 0 if it does not. */
 unsigned sim_wrap_width(const FILE *stream);
 

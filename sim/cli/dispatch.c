@@ -26,6 +26,7 @@
 #include "sim/base/output.h"
 #include "sim/base/wrap.h"
 #include "sim/verb/control.h"
+#include "sim/verb/hint.h"
 #include "sim/verb/listen.h"
 #include "sim/verb/save.h"
 #include "sim/verb/show/metrics.h"
@@ -253,7 +254,7 @@ static int save(struct sim_command *command, struct sim_error *err)
 	if (result)
 		printf("%s already has every change, because the cluster runs on it\n", file);
 	else
-		printf("%s: saved; start it with: rehome up %s\n", file, SHELL_WORD(file));
+		printf("%s: saved; start it with: rehome up %s\n", file, SHELL_PATH(file));
 	return 0;
 }
 
@@ -393,11 +394,30 @@ static bool is_verbatim(const struct sim_command *command)
 	return false;
 }
 
+/* Output with the user's own texts, such as descriptions and notes, which can look like commands. */
+static bool prints_stored_text(const struct sim_command *command)
+{
+	const struct sim_verb *verb = command->verb;
+
+	if (verb == sim_verb(SIM_ON_CLUSTER, "save"))
+		return !strcmp(command->args[0], "-");
+	if (verb != sim_verb(SIM_ON_CLUSTER, "admin"))
+		return verb->run == sim_do_app;
+	for (size_t i = 0; i < command->rest_n; i++)
+		if (!strcmp(command->rest[i], "list") || !strcmp(command->rest[i], "show"))
+			return true;
+	return false;
+}
+
 int sim_command_run(struct sim_command *command, struct sim_error *err)
 {
-	const bool before = sim_wrap_stdout(!is_verbatim(command));
-	const int status = dispatch(command, err);
+	const bool edits = sim_hint_needs_option() && !prints_stored_text(command);
+	bool before;
+	int status;
 
+	sim_wrap_edit_stdout(edits ? sim_hint_write : NULL);
+	before = sim_wrap_stdout(!is_verbatim(command));
+	status = dispatch(command, err);
 	sim_wrap_stdout(before);
 	return status;
 }

@@ -40,7 +40,7 @@ static int find_node(const char *dir, int cluster, const char *name, struct sim_
 			return sim_fail(err, SIM_USAGE,
 					"env: management is not activated on %s; run 'rehome "
 					"activate %s management'",
-					name, SHELL_WORD(name));
+					name, SHELL_ARGUMENTS(name));
 	}
 	if (name)
 		return sim_fail(err, SIM_USAGE,
@@ -51,7 +51,7 @@ static int find_node(const char *dir, int cluster, const char *name, struct sim_
 		"env: management is not activated; run 'rehome activate %s management', and "
 		"the same for each other node that you need, or start the cluster with 'rehome up "
 		"--management'",
-		SHELL_WORD(n ? nodes[0].name : "NODE"));
+		SHELL_ARGUMENTS(n ? nodes[0].name : "NODE"));
 }
 
 static int read_password(const char *dir, char *password, int size, struct sim_error *err)

@@ -8,6 +8,7 @@
 #include "sim/cli/cli.h"
 #include "sim/clock/rate.h"
 #include "sim/tools/relay/relay.h"
+#include "sim/verb/hint.h"
 
 static int complain(const struct sim_error *err, int status)
 {
@@ -53,6 +54,11 @@ static int run(int argc, char **argv)
 	}
 	if (!command.cluster)
 		command.cluster = cluster;
+	sim_hint_select(&command);
+	if (sim_hint_needs_option()) {
+		sim_wrap_edit_stderr(sim_hint_write);
+		sim_wrap_stderr();
+	}
 	status = sim_command_run(&command, &err);
 	free(command.rest);
 	return complain(&err, status);

@@ -226,7 +226,7 @@ int sim_host_app(struct sim_host *host, const struct sim_app_spec *spec,
 	if (p && p->state != SIM_DOWN)
 		return sim_fail(err, SIM_USAGE,
 				"there is an application %s already: 'rehome kill %s' ends it",
-				spec->name, SHELL_WORD(name));
+				spec->name, SHELL_ARGUMENTS(name));
 	if (spec->command && sim_host_is_virtual(host))
 		return sim_fail(err, SIM_USAGE,
 				"application %s: external programs need --host=real", spec->name);

@@ -77,7 +77,7 @@ static void on_webdialer(void *arg, const struct web_request *request)
 		web_say(request, 404,
 			"WebDialer is not running on this node; 'rehome activate %s webdialer' "
 			"activates it.\n",
-			SHELL_WORD(node));
+			SHELL_ARGUMENTS(node));
 	else if (error)
 		web_say(request, error == ETIMEDOUT ? 504 : 503,
 			"WebDialer does not respond; 'rehome status' shows its state.\n");

@@ -130,9 +130,9 @@ static void say_remedy(struct state_explanation *x, enum sim_fault_kind fault, c
 	const enum sim_fault_kind end = sim_fault_def(fault)->end;
 
 	if (end)
-		FACT("To undo that, run 'rehome %s%s%s%s%s'.",
+		FACT("To undo that, run 'rehome %s%s%s'.",
 		     sim_hyphenated(sim_fault_command(end)).text, *a ? " " : "",
-		     *a ? SHELL_WORD(a) : "", *b ? " " : "", *b ? SHELL_WORD(b) : "");
+		     SHELL_ARGUMENTS(*a ? a : NULL, *b ? b : NULL));
 }
 
 /* ---- obstacles ---- */

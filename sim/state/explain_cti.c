@@ -130,7 +130,7 @@ static void say_devices(struct state_explanation *x, struct state_program *app, 
 	STATE_EACH (o, x->state, NULL, ROLE_OBSERVER)
 		if (o->program == app && o->phase == PHASE_OUT && named++ < NAMED_MAX)
 			FACT("%s has been out of service for %s; see 'rehome why %s'.", o->label,
-			     AGO(o->since_ns), SHELL_WORD(o->label));
+			     AGO(o->since_ns), SHELL_ARGUMENTS(o->label));
 	if (named > NAMED_MAX)
 		FACT("The other %u are not listed.", named - NAMED_MAX);
 }

@@ -107,11 +107,10 @@ static void say_group(struct state_explanation *x, const struct db_device *d,
 			"The CallManager group %s of its device pool %s has no members.",
 			d->group.name, d->device_pool);
 		NEXT(ADMINISTRATOR, -1,
-		     "%s until the group has a member; run 'rehome admin change group %s --nodes "
-		     "NODE'.",
+		     "%s until the group has a member; run 'rehome admin change group %s'.",
 		     x->server ? "When it next registers, it stays out of service"
 			       : "It cannot register",
-		     SHELL_WORD(d->group.name));
+		     SHELL_ARGUMENTS(d->group.name, "--nodes", "NODE"));
 		return;
 	}
 	if (!differs)
@@ -135,7 +134,7 @@ static void say_group(struct state_explanation *x, const struct db_device *d,
 		NEXT(ADMINISTRATOR, -1,
 		     "The change takes effect when it next registers; 'rehome reset %s' makes it "
 		     "do so as soon as it is idle.",
-		     SHELL_WORD(d->name));
+		     SHELL_ARGUMENTS(d->name));
 	else
 		NEXT(SERVER, -1,
 		     "It learns of the change when it next reaches a member of its old group.");
@@ -176,7 +175,7 @@ static void explain_simulated(struct state_explanation *x, const char *name,
 	if (sim_host_is_unplugged(x->state->host, name)) {
 		STEP(UNPLUGGED, ADMINISTRATOR, -1,
 		     "The phone is unplugged. It boots and registers after 'rehome plug %s'.",
-		     SHELL_WORD(name));
+		     SHELL_ARGUMENTS(name));
 	} else if (phones && explain_failure(x, phones)) {
 		x->standing = STANDING_OUT;
 		NEXT(SERVER, -1,

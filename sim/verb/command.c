@@ -128,6 +128,14 @@ int sim_command_unknown(enum sim_subject subject, const char *name, struct sim_e
 			*name == '-' ? "option" : "command", name, help, sim_nearest_hint(&near));
 }
 
+/* A name can look like an option, if a command follows it. */
+static bool has_name_and_verb(enum sim_subject subject, int argc, char **argv)
+{
+	if (argc < 3 || !strncmp(argv[2], "--", 2))
+		return false;
+	return strncmp(argv[1], "--", 2) != 0 || sim_verb(subject, argv[2]);
+}
+
 /* VERB, or phone NAME VERB, app NAME VERB ... */
 static int parse_verb(struct sim_command *c, int argc, char **argv, int *next,
 		      struct sim_error *err)
@@ -135,7 +143,7 @@ static int parse_verb(struct sim_command *c, int argc, char **argv, int *next,
 	enum sim_subject subject = sim_subject_named(argv[0]);
 
 	*next = subject ? 3 : 1;
-	if (subject && (argc < 3 || !strncmp(argv[1], "--", 2) || !strncmp(argv[2], "--", 2)))
+	if (subject && !has_name_and_verb(subject, argc, argv))
 		return sim_fail(
 			err, SIM_USAGE,
 			"usage: rehome %s NAME COMMAND ...; rehome %s --help lists the commands",

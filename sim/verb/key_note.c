@@ -85,7 +85,7 @@ static void note_tone(struct key *k, const struct sdl_record_entry *e)
 	if (k->told)
 		fprintf(k->call->out, SIM_KEY_NOTE_FAILED " with %s tone; see 'rehome why %s'\n",
 			tone == STATION_TONE__ReorderTone ? "reorder" : "busy",
-			SHELL_WORD(k->call->subject));
+			SHELL_ARGUMENTS(k->call->subject));
 	sdl_fields_free(&m);
 }
 
@@ -136,7 +136,7 @@ static void follow_gateway(struct key *k, const struct sdl_record_entry *e)
 	k->told = call && call->inbound && call->state == GATEWAY_CALL__STATE__Ended;
 	if (k->told)
 		fprintf(k->call->out, SIM_KEY_NOTE_FAILED " with cause %u; see 'rehome why %s'\n",
-			call->cause, SHELL_WORD(k->call->subject));
+			call->cause, SHELL_ARGUMENTS(k->call->subject));
 	sdl_fields_free(&m);
 }
 
@@ -214,9 +214,9 @@ void sim_key_note(struct sim_call *call, struct sim_reader *reader)
 	if (is_unanswered(&k))
 		fprintf(call->out,
 			"note: there is no response to the key yet; see 'rehome why %s'\n",
-			SHELL_WORD(call->subject));
+			SHELL_ARGUMENTS(call->subject));
 	/* The station process keeps a selection to itself, and a report if no application wants it. */
 	else if (!k.told && k.sent && !k.acted && key != KEY_SELECT && key != KEY_QRT)
 		fprintf(call->out, "note: the CallManager ignored the key; see 'rehome why %s'\n",
-			SHELL_WORD(call->subject));
+			SHELL_ARGUMENTS(call->subject));
 }

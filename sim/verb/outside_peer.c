@@ -150,7 +150,7 @@ static int find_device(struct sim_call *call, struct sim_outside_peer *peer)
 		call->err, SIM_USAGE,
 		"cut: %s has no known address ('rehome why %s' shows its state); give an IP "
 		"address, or '" SIM_OUTSIDE "' for all outside peers",
-		peer->name, SHELL_WORD(peer->name));
+		peer->name, SHELL_ARGUMENTS(peer->name));
 }
 
 static int find_addresses(struct sim_call *call, struct sim_outside_peer *peer)

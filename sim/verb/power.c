@@ -27,7 +27,7 @@ int sim_require_power(const struct sim_call *call, const char *node)
 	case SIM_POWER_OFF:
 		return sim_fail(call->err, SIM_USAGE,
 				"%s is powered off; use another node, or boot it with 'start %s'",
-				node, SHELL_WORD(node));
+				node, SHELL_ARGUMENTS(node));
 	case SIM_POWER_BOOTING:
 		return sim_fail(call->err, SIM_USAGE, "%s is booting; use another node, or wait",
 				node);

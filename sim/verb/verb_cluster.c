@@ -258,7 +258,7 @@ int sim_do_restart(struct sim_call *call)
 	if (w.n > 0 && call->interactive && none_left(&w) &&
 	    sim_host_power(call->host, w.found[0]->node) != SIM_POWER_OFF)
 		return sim_fail(call->err, SIM_USAGE, "restart: %s is down; run 'rehome start %s'",
-				name, SHELL_WORD(name));
+				name, SHELL_ARGUMENTS(name));
 	if (sim_do_kill(call) < 0 || w.n < 0 || each(call, sim_host_start, down) < 0)
 		return -1;
 	return await_ready(call, &w);

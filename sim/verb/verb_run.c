@@ -74,7 +74,7 @@ static int need_outside_peer(struct sim_call *call)
 			"%s is outside the cluster; to control it, simulate it with %s%s%s",
 			call->subject,
 			call->interactive ? "'rehome start-outside " : "c:outside \"",
-			call->interactive ? SHELL_WORD(call->subject) : call->subject,
+			call->interactive ? SHELL_ARGUMENTS(call->subject) : call->subject,
 			call->interactive ? "'" : "\"");
 }
 
@@ -93,7 +93,7 @@ static int find_subject(struct sim_call *call)
 				     : sim_fail(call->err, SIM_USAGE,
 						"there is no application '%s'; 'start-app %s' "
 						"starts one, and 'rehome applications' lists them",
-						call->subject, SHELL_WORD(call->subject));
+						call->subject, SHELL_ARGUMENTS(call->subject));
 	}
 	call->program = sim_host_program(call->host, "phones");
 	if (call->program && sim_gateway_named(t, call->subject)) {

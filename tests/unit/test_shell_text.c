@@ -24,6 +24,18 @@ START_TEST(a_text_is_one_word_of_a_shell)
 }
 END_TEST
 
+START_TEST(no_name_is_read_as_an_option)
+{
+	ck_assert_str_eq(SHELL_PATH("-my lab.db"), "./'-my lab.db'");
+	ck_assert_str_eq(SHELL_PATH("lab.db"), "lab.db");
+	ck_assert_str_eq(SHELL_ARGUMENTS("a b", "1", "--password", "-"), "'a b' 1 --password -");
+	ck_assert_str_eq(SHELL_ARGUMENTS("-h"), "-- -h");
+	ck_assert_str_eq(SHELL_ARGUMENTS("--css", "--pool"), "-- --css --pool");
+	ck_assert_str_eq(SHELL_ARGUMENTS("--a", "1", "--css", "b"), "--css b -- --a 1");
+	ck_assert_str_eq(SHELL_ARGUMENTS("a", "--css", "--help"), "a --css=--help");
+}
+END_TEST
+
 /* The shell would run the rest of a broken line as another command. */
 START_TEST(a_command_with_quoted_names_is_not_wrapped)
 {
@@ -54,7 +66,7 @@ END_TEST
 /* Arguments that need no quotes: words from Rehome's own tables, and options that are built from
  * numbers or quoted words. Never add the name of an object or a path. */
 #define SAFE                                                                                       \
-	"SHELL_WORD\\(|\\? \"[^\"]*\"[[:space:]]*: \"[^\"]*\"$|"                                   \
+	"SHELL_(WORD|PATH|ARGUMENTS)\\(|\\? \"[^\"]*\"[[:space:]]*: \"[^\"]*\"$|"                  \
 	"^(listing_command|kind_of|sim_subject_def|sim_hyphenated|sim_nearest_hint|admin_kind_at|" \
 	"change_cluster_option)\\(|^((w->)?(kind|operation)->name|kind|(job\\.)?verb|"             \
 	"(end_of_)?options|speed|busy|mutants|names|argv\\[0\\])$"
@@ -174,6 +186,7 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_CASE(a_text_is_one_word_of_a_shell),
+		SUITE_CASE(no_name_is_read_as_an_option),
 		SUITE_LOOP(a_command_with_quoted_names_is_not_wrapped, 0, 4),
 		SUITE_CASE(every_name_in_a_printed_command_is_quoted),
 	};

@@ -134,7 +134,7 @@ int live_check(const struct manage_call *call, const struct live_node *node,
 			action == SIM_SERVICE_STOP	? "term"
 			: action == SIM_SERVICE_RESTART ? "restart"
 							: "deactivate",
-			SHELL_WORD(node->name));
+			SHELL_ARGUMENTS(node->name));
 	if (service->state == SIM_SERVICE_NOT_ACTIVATED && action != SIM_SERVICE_ACTIVATE &&
 	    action != SIM_SERVICE_DEACTIVATE)
 		return sim_fail(err, SIM_USAGE, "%s is not activated on %s; activate it first",

@@ -17,7 +17,9 @@
 
 #include "common/base/checked.h"
 #include "sdl/database.h"
+#include "sim/base/json_text.h"
 #include "sim/verb/control.h"
+#include "sim/verb/hint.h"
 #include "sim/host/run_dir.h"
 
 #define LOOK_NS 200000000LL /* how often new records are looked for */
@@ -32,6 +34,7 @@ struct source {
 };
 
 struct asked {
+	bool has_hints; /* the answer can suggest commands */
 	int fd;
 	char *text;
 	size_t n, size;
@@ -143,6 +146,17 @@ static void real_read(struct stage *stage, struct news *news)
 /* ---- requests ---------------------------------------------------------------------------- */
 
 /* With error NULL, passes on the reply that was received. */
+/* The name of a cluster needs no escapes, so it can be inserted into the JSON text. */
+static void name_cluster_in_hints(struct asked *a)
+{
+	char *answer = a->text;
+	FILE *out = checked_memstream(&a->text, &a->n);
+
+	sim_hint_write(answer, out);
+	fclose(out);
+	free(answer);
+}
+
 static void finish(struct real *r, struct asked *a, const char *error)
 {
 	struct asked **at = &r->asked;
@@ -151,6 +165,8 @@ static void finish(struct real *r, struct asked *a, const char *error)
 		at = &(*at)->next;
 	*at = a->next;
 	close(a->fd);
+	if (!error && a->has_hints)
+		name_cluster_in_hints(a);
 	if (error)
 		stage_refuse(a->done, a->arg, SIM_UNKNOWN, error);
 	else
@@ -183,6 +199,7 @@ static void real_ask(struct stage *stage, const json_t *request, stage_answer *d
 	}
 	a = checked_calloc(1, sizeof(*a));
 	a->fd = fd;
+	a->has_hints = strcmp(sim_json_string(request, "verb"), "why") == 0;
 	a->done = done;
 	a->arg = arg;
 	a->next = r->asked;

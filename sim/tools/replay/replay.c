@@ -109,7 +109,7 @@ static int no_bundle(const char *dir, int error, struct sim_error *err)
 		*strrchr(found.gl_pathv[0], '/') = '\0';
 		sim_fail(err, SIM_USAGE, "%s is %s; to replay %s, use: rehome replay %s", dir,
 			 scenario ? what : "a directory of bundles",
-			 scenario ? "its bundle" : "one of them", SHELL_WORD(found.gl_pathv[0]));
+			 scenario ? "its bundle" : "one of them", SHELL_PATH(found.gl_pathv[0]));
 	} else {
 		sim_fail(err, SIM_USAGE,
 			 "%s is %s; replay needs a bundle directory, such as "

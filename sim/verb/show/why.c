@@ -187,7 +187,7 @@ static void say_overloads(struct sim_why *w)
 				    p->name, p->is->overload_ms,
 				    p->code_yellow ? "It is in Code Yellow, and refuses new calls."
 						   : "It still accepts new calls.",
-				    SHELL_WORD(state_node_name(w->state, p->node).text));
+				    SHELL_ARGUMENTS(state_node_name(w->state, p->node).text));
 	}
 }
 

@@ -114,10 +114,13 @@ static void offer(const struct advice *v, const struct fix *fix)
 	char lines[2 * SHELL_WORD_SIZE];
 	struct sdl_text text = sdl_text_in(lines, sizeof(lines));
 
-	for (size_t i = 0; i < COMMANDS_MAX; i++)
-		for (size_t k = 0; k < WORDS_MAX && fix->commands[i][k]; k++)
-			sdl_text_put(&text, k ? " %s" : "\n  rehome admin %s",
-				     SHELL_WORD(fix->commands[i][k]));
+	for (size_t i = 0; i < COMMANDS_MAX && *fix->commands[i]; i++) {
+		const char *const *words = fix->commands[i];
+
+		sdl_text_put(&text, "\n  rehome admin %s %s %s", SHELL_WORD(words[0]),
+			     SHELL_WORD(words[1]),
+			     SHELL_ARGUMENTS(words[2], words[3], words[4], words[5]));
+	}
 	sim_why_say(v->w, "To %s, run:%s", fix->aim, lines);
 	if (others)
 		sim_why_say(v->w, "That also affects calls from %zu other device%s.", others,
@@ -359,7 +362,7 @@ static void fix_trunk(const struct advice *v, const struct call_step *step)
 		sim_why_say(
 			v->w,
 			"The far end of the trunk was down or unreachable; see 'rehome why %s'.",
-			SHELL_WORD(n->device));
+			SHELL_ARGUMENTS(n->device));
 }
 
 static void fix_step(const struct advice *v, const struct call_step *step)
@@ -401,7 +404,7 @@ static void fix_step(const struct advice *v, const struct call_step *step)
 	else if (n->kind == NOTED(TRANSLATION_LOOP) || n->kind == NOTED(NO_DIGITS_LEFT))
 		sim_why_say(w, "To see the pattern, run:\n  rehome admin show %s %s",
 			    SHELL_WORD(n->value == DB_USAGE_ROUTE ? "routepattern" : "translation"),
-			    SHELL_WORD(key));
+			    SHELL_ARGUMENTS(key));
 	else if (n->kind == NOTED(NO_MATCH) && step == c->steps && v->caller &&
 		 !sim_topology_device(v->o->topology, v->caller) && *c->calling)
 		sim_why_say(w,
@@ -428,6 +431,6 @@ void sim_why_advise(struct sim_why *w, const struct call *c, const char *caller)
 	else if (caller && *c->dialed)
 		sim_why_say(w,
 			    "The configuration may have changed since this call. To check it, "
-			    "run:\n  rehome why %s --from %s",
-			    SHELL_WORD(c->dialed), SHELL_WORD(has_line ? c->calling : caller));
+			    "run:\n  rehome why %s",
+			    SHELL_ARGUMENTS(c->dialed, "--from", has_line ? c->calling : caller));
 }

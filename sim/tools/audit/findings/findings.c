@@ -160,14 +160,17 @@ const char *audit_when(struct audit *a, const struct audit_failure *f)
 json_t *audit_admin_command(struct audit *a, const char *const *words)
 {
 	const char *command = "rehome admin";
+	size_t size = 0;
 
 	if (a->cluster || a->on_database)
 		command =
 			audit_format(a, "%s --%s %s", command, a->cluster ? "cluster" : "database",
 				     audit_quoted(a, a->cluster ? a->cluster : a->source));
-	for (; *words; words++)
-		command = audit_format(a, "%s %s", command, audit_quoted(a, *words));
-	return sim_json_text(command);
+	for (const char *const *word = words; *word; word++)
+		size += SHELL_TEXT_SIZE(*word);
+	return sim_json_text(
+		audit_format(a, "%s %s %s %s", command, words[0], words[1],
+			     shell_arguments(words + 2, audit_alloc(a, size, 1), size)));
 }
 
 bool audit_add_command(struct audit *a, struct audit_finding *finding, const char *const *words)

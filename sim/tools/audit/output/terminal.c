@@ -272,7 +272,7 @@ static void show_finding(const json_t *finding, bool details)
 		show_command("in Rehome", "", "--details has the commands");
 	if (*audit_text(finding, "scenario"))
 		show_command("to see it", "rehome run ",
-			     SHELL_WORD(audit_text(finding, "scenario")));
+			     SHELL_PATH(audit_text(finding, "scenario")));
 	if (details && *audit_text(finding, "source"))
 		show_line(NULL, "source", audit_text(finding, "source"), false);
 }
