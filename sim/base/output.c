@@ -236,7 +236,9 @@ static int prepare(struct sim_output *out, const char *path, enum sim_output_mod
 	struct stat file;
 	int error = ENAMETOOLONG;
 
-	*out = (struct sim_output){ .path = path, .append_fd = -1 };
+	*out = (struct sim_output){ .path = path,
+				    .create = mode == SIM_OUTPUT_CREATE,
+				    .append_fd = -1 };
 	if (!*path)
 		return sim_fail(err, SIM_USAGE, "the name of the output file is empty");
 	if (snprintf(out->target, sizeof(out->target), "%s", path) < (int)sizeof(out->target))
@@ -308,6 +310,22 @@ int sim_output_open(struct sim_output *out, const char *path, enum sim_output_mo
 	return 0;
 }
 
+int sim_rename_new(const char *from, const char *to)
+{
+	int fd;
+
+	if (renameat2(AT_FDCWD, from, AT_FDCWD, to, RENAME_NOREPLACE) == 0)
+		return 0;
+	if (errno != EINVAL)
+		return -1;
+	/* Network and shared folders lack that flag, so an empty file claims the name. */
+	fd = open(to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return -1;
+	close(fd);
+	return rename(from, to);
+}
+
 /* ---- committing; the static functions return 0 or an errno value --------------------- */
 
 static int write_bytes(const struct sim_output *out, int fd)
@@ -355,7 +373,7 @@ static int replace_by_rename(const struct sim_output *out)
 	}
 	if (close(fd) < 0 && !error)
 		error = errno;
-	if (!error && rename(temporary, out->target) < 0)
+	if (!error && (out->create ? sim_rename_new : rename)(temporary, out->target) < 0)
 		error = errno;
 	if (error)
 		unlink(temporary);
@@ -374,6 +392,8 @@ static int replace(const struct sim_output *out)
 {
 	int fd, error = replace_by_rename(out);
 
+	if (out->create)
+		return error;
 	if (error != EACCES && error != EPERM && error != EBUSY && error != EROFS)
 		return error;
 	fd = open(out->target, O_WRONLY | O_CLOEXEC);

@@ -29,6 +29,8 @@ enum sim_output_mode {
 	SIM_OUTPUT_REPLACE,
 	/* Like REPLACE, for a command whose purpose is to update its input. */
 	SIM_OUTPUT_REWRITE,
+	/* Like REPLACE, but fails if the file exists, even if it has appeared since the opening. */
+	SIM_OUTPUT_CREATE,
 	/* Commit appends everything or nothing. Other appenders wait from open to commit. */
 	SIM_OUTPUT_APPEND,
 	/* Truncates the file and writes directly: for a log that is read while it grows. */
@@ -42,7 +44,7 @@ struct sim_output {
 	/* The other fields are private. */
 	const char *path;
 	char target[PATH_MAX]; /* path, with symbolic links resolved */
-	bool direct;
+	bool direct, create;
 	int append_fd;
 	char *bytes;
 	size_t size;
@@ -69,6 +71,10 @@ int sim_output_private_folder(const char *path, struct sim_error *err);
 int sim_output_prepare(const char *path, struct sim_error *err);
 /* Whether the path is a pipe, a device or a descriptor, which cannot be replaced. */
 bool sim_output_is_direct(const char *path);
+
+/* Like rename(), but fails with EEXIST instead of replacing a file. Of several processes that race
+ * for one name, exactly one succeeds. */
+int sim_rename_new(const char *from, const char *to);
 
 /* Borrows path. After success, call either commit or discard. */
 int sim_output_open(struct sim_output *out, const char *path, enum sim_output_mode mode,

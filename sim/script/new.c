@@ -226,7 +226,7 @@ static int make(const char *path, const char *kind, const char *topology, struct
 			 "file",
 			 topology);
 	else
-		result = sim_output_open(&out, path, SIM_OUTPUT_REPLACE, err);
+		result = sim_output_open(&out, path, SIM_OUTPUT_CREATE, err);
 	if (result < 0) {
 		sim_topology_destroy(&t);
 		return -1;
@@ -263,11 +263,11 @@ int sim_new_command(struct sim_command *command, struct sim_error *err)
 	if (make(path, kind, topology, err) < 0)
 		return -1;
 	if (!strcmp(kind, "topology"))
-		printf("%s: created; start it with: rehome up %s\n", path, SHELL_WORD(path));
+		printf("%s: created; start it with: rehome up %s\n", path, SHELL_PATH(path));
 	else if (!strcmp(kind, "lesson"))
-		printf("%s: created; take it with: rehome lesson %s\n", path, SHELL_WORD(path));
+		printf("%s: created; take it with: rehome lesson %s\n", path, SHELL_PATH(path));
 	else
-		printf("%s: created; run it with: rehome run %s %s\n", path, SHELL_WORD(path),
+		printf("%s: created; run it with: rehome run %s %s\n", path, SHELL_PATH(path),
 		       transcript ? "--host=virtual --rewrite" : "--challenge");
 	if (!transcript)
 		definitions_install(path);

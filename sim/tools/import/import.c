@@ -207,8 +207,7 @@ static int publish(struct db *memory, const char *path, struct db_error *e)
 	rc = db_copy_to(memory, draft.path, e);
 	if (!rc)
 		remove_orphans(path);
-	if (!rc && renameat2(AT_FDCWD, draft.path, AT_FDCWD, path, RENAME_NOREPLACE) < 0 &&
-	    (errno != EINVAL || link(draft.path, path) < 0))
+	if (!rc && sim_rename_new(draft.path, path) < 0)
 		rc = db_error_set(e, DB_EIO, "Cannot create '%.300s': %s.", path, strerror(errno));
 	end_draft(&draft);
 	return rc;
