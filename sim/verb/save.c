@@ -107,7 +107,7 @@ static void remove_leftovers(const char *folder)
 
 /* SQLite would apply the log of the old database to the new one. Closing the last connection moves the
  * log into the old file, so that file is whole at every moment. False: a program has it open. */
-bool save_remove_logs(const char *path)
+static bool remove_logs(const char *path)
 {
 	static const char *const suffixes[] = { "-wal", "-journal", "-shm" };
 	char log[PATH_MAX + 16];
@@ -143,13 +143,11 @@ int save_write_image(const struct save_image *image, const char *path, const str
 	snprintf(temporary, sizeof(temporary), "%s/.rehome-save-%d", folder, (int)getpid());
 	remove_leftovers(folder);
 	written = write_temporary(image, folder, temporary, old);
-	if (written && (old || access(path, F_OK) != 0) && !save_remove_logs(path))
+	if (written && (old || access(path, F_OK) != 0) && !remove_logs(path))
 		result = sim_fail(err, SIM_USAGE,
 				  "another program has %s open; close it, or choose another name",
 				  path);
-	else if (!written ||
-		 (renameat2(AT_FDCWD, temporary, AT_FDCWD, path, old ? 0 : RENAME_NOREPLACE) < 0 &&
-		  (errno != EINVAL || rename(temporary, path) < 0)))
+	else if (!written || (old ? rename(temporary, path) : sim_rename_new(temporary, path)) < 0)
 		result = cannot_write(path, err);
 	unlink(temporary);
 	if (!result && (fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC)) >= 0) {
@@ -204,7 +202,7 @@ void save_check_applications(const struct save_image *image, const char *path, F
 
 /* ---- rehome save --------------------------------------------------------------------------- */
 
-bool save_ends_in(const char *text, const char *end)
+static bool ends_in(const char *text, const char *end)
 {
 	return strlen(text) >= strlen(end) && !strcmp(text + strlen(text) - strlen(end), end);
 }
@@ -266,7 +264,7 @@ int sim_save(const char *dir, const char *path, bool replace, struct sim_error *
 					  "the cluster runs on %s, which already has every change; "
 					  "give another name to make a copy",
 					  path);
-	if (save_ends_in(path, ".transcript"))
+	if (ends_in(path, ".transcript"))
 		return sim_fail(err, SIM_USAGE,
 				"%s: the copy is a database, not a text file; give a name such as "
 				"lab.db",

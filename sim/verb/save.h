@@ -11,8 +11,6 @@
 
 #include "sim/base/error.h"
 
-#define SIM_KEPT_COPIES 5 /* in one folder, of all clusters together */
-
 /* Saves the cluster that has that run directory. Returns 0, or 1 if the file is the one that the
  * cluster runs on, or -1. */
 int sim_save(const char *dir, const char *path, bool replace, struct sim_error *err);
@@ -24,8 +22,8 @@ int sim_save_pages(struct sqlite3 *sq, const char *link, struct sim_error *err);
 /* The default folder for sim_keep: rehome in XDG_STATE_HOME or ~/.local/state. "" if there is none. */
 void sim_keep_folder(char folder[PATH_MAX]);
 /* Saves a copy in the folder (NULL: the default) under a new name, unless sim_save has saved the same
- * contents. Deletes the oldest copies, and prints the reason and how to start the new one. If the
- * folder cannot be written, it uses one beside the run directory. */
+ * contents, and prints the reason and how to start it. If the folder cannot be written, it uses one
+ * beside the run directory. No copy is ever deleted: clusters of one name can hold unrelated work. */
 int sim_keep(const char *dir, const char *folder, const char *reason, FILE *out,
 	     struct sim_error *err);
 /* Does that for a cluster (NULL: all) whose supervisor was killed, and removes its run directory.

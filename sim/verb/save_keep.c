@@ -1,15 +1,11 @@
 /* The copies that are kept when a cluster with unsaved changes ends. */
 #include "sim/verb/save_private.h"
 
-#include <dirent.h>
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <time.h>
 #include <unistd.h>
 
-#include "common/base/checked.h"
 #include "common/base/shell_text.h"
 #include "common/db/db.h"
 #include "sim/base/output.h"
@@ -46,75 +42,11 @@ static bool is_saved(const char *dir, const struct save_image *image)
 	return at == image->size;
 }
 
-struct copy {
-	const char *path;
-	time_t made;
-};
-
-static int newest_first(const void *left, const void *right)
-{
-	const struct copy *a = left, *b = right;
-
-	return (a->made < b->made) - (a->made > b->made);
-}
-
 static void stamp_of(time_t when, char stamp[STAMP_SIZE])
 {
 	struct tm local;
 
 	strftime(stamp, STAMP_SIZE, STAMP ".db", localtime_r(&when, &local));
-}
-
-/* A new copy has the time in its name as its modification time. One that has been changed since is
- * somebody's cluster. The changes of a killed cluster can be in the log alone. */
-static bool is_unchanged_copy(const char *path, struct stat *st)
-{
-	char stamp[STAMP_SIZE], log[PATH_MAX + NAME_MAX + 8];
-	struct stat logged;
-
-	if (stat(path, st) < 0)
-		return false;
-	stamp_of(st->st_mtime, stamp);
-	snprintf(log, sizeof(log), "%s-wal", path);
-	return save_ends_in(path, stamp) && !st->st_mtim.tv_nsec &&
-	       (stat(log, &logged) < 0 || !logged.st_size);
-}
-
-/* A copy that a cluster runs on stays. */
-static void remove_copy(const char *path)
-{
-	const int fd = open(path, O_RDONLY | O_CLOEXEC);
-
-	if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0 && save_remove_logs(path))
-		unlink(path);
-	if (fd >= 0)
-		close(fd);
-}
-
-static void remove_oldest(const char *folder, const char *newest)
-{
-	struct dirent **files = NULL;
-	const int found = scandir(folder, &files, NULL, NULL);
-	struct copy *copies = checked_calloc(found > 0 ? (size_t)found : 1, sizeof(*copies));
-	size_t n = 0;
-
-	for (int i = 0; i < found; i++) {
-		char path[PATH_MAX + NAME_MAX + 2];
-		struct stat st;
-
-		snprintf(path, sizeof(path), "%s/%s", folder, files[i]->d_name);
-		if (strcmp(path, newest) != 0 && is_unchanged_copy(path, &st))
-			copies[n++] = (struct copy){ checked_strdup(path), st.st_mtime };
-		free(files[i]);
-	}
-	qsort(copies, n, sizeof(*copies), newest_first);
-	for (size_t i = 0; i < n; i++) {
-		if (i + 1 >= SIM_KEPT_COPIES)
-			remove_copy(copies[i].path);
-		free((void *)copies[i].path);
-	}
-	free(copies);
-	free((void *)files);
 }
 
 static int keep_in(const char *folder, const char *cluster, const struct save_image *image,
@@ -133,12 +65,10 @@ static int keep_in(const char *folder, const char *cluster, const struct save_im
 	} while (access(path, F_OK) == 0);
 	if (save_write_image(image, path, NULL, err) < 0)
 		return -1;
-	utimensat(AT_FDCWD, path, (struct timespec[]){ { now, 0 }, { now, 0 } }, 0);
-	remove_oldest(folder, path);
 	fprintf(out,
 		"%s. To start it again:\n    rehome up %s\n"
-		"Only the newest %d copies are kept; move the file to keep it for good.\n",
-		reason, SHELL_WORD(path), SIM_KEPT_COPIES);
+		"Copies stay in that folder until you delete them.\n",
+		reason, SHELL_PATH(path));
 	save_check_applications(image, path, out);
 	return 0;
 }
@@ -153,10 +83,9 @@ int sim_keep(const char *dir, const char *folder, const char *reason, FILE *out,
 
 	sim_keep_folder(usual);
 	folder = folder ? folder : usual;
-	if (save_take_image(dir, &image, err) < 0) {
-		fprintf(out, "warning: the changes cannot be kept: %s\n", err->text);
-	} else if (!is_saved(dir, &image) &&
-		   keep_in(folder, cluster, &image, reason, out, err) < 0) {
+	if (save_take_image(dir, &image, err) < 0)
+		return -1;
+	if (!is_saved(dir, &image) && keep_in(folder, cluster, &image, reason, out, err) < 0) {
 		fprintf(out, "warning: %s\n", err->text);
 		snprintf(beside, sizeof(beside), "%.*s.kept", (int)(cluster - dir), dir);
 		result = keep_in(beside, cluster, &image, reason, out, err);

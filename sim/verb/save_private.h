@@ -18,8 +18,6 @@ int save_take_image(const char *dir, struct save_image *image, struct sim_error 
 /* `old` describes the file to replace, if there is one. */
 int save_write_image(const struct save_image *image, const char *path, const struct stat *old,
 		     struct sim_error *err);
-bool save_remove_logs(const char *path);
 void save_check_applications(const struct save_image *image, const char *path, FILE *out);
-bool save_ends_in(const char *text, const char *end);
 
 #endif

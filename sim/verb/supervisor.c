@@ -311,8 +311,10 @@ static void serve(struct supervisor *s)
 	sim_tasks_end(s->host);
 	if (sim_control_observer)
 		sim_control_observer->end();
-	if (!down && keep_changes(NULL, stdout, &err) < 0)
-		fprintf(stderr, "rehome: the changed database is lost: %s\n", err.text);
+	if (!down && keep_changes(NULL, stdout, &err) < 0) {
+		fprintf(stderr, "rehome: %s; the changes remain in %s\n", err.text, s->dir.path);
+		*s->dir.path = '\0'; /* so it is not removed, as after SIGKILL */
+	}
 	fflush(stdout);
 	serving = NULL;
 	sim_control_before_down = NULL;
