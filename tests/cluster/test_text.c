@@ -202,6 +202,119 @@ START_TEST(each_field_is_saved_and_applied)
 }
 END_TEST
 
+/* ---- swapped names and numbers --------------------------------------------------------------- */
+
+#define WORDS_MAX 4096
+#define SWAPS	  12 /* of each topology; REHOME_TEXT_SWAPS=N runs more */
+
+static const char *const swapped_topologies[] = { "company",   "gateways",	  "hunting",
+						  "hot-desks", "park-and-pickup", "sip-lab" };
+
+struct word {
+	const char *at;
+	size_t length;
+};
+
+/* The quoted strings of a saved topology that are numbers, or else those that are names. */
+static size_t find_words(const char *text, bool numbers, struct word words[WORDS_MAX])
+{
+	size_t n = 0;
+
+	for (const char *at = text; n < WORDS_MAX && (at = strchr(at, '"')); at++) {
+		const size_t length = strcspn(++at, "\"");
+
+		if (length && (strspn(at, "0123456789X.!") == length) == numbers)
+			words[n++] = (struct word){ at, length };
+		at += length;
+	}
+	return n;
+}
+
+static bool same_word(struct word a, struct word b)
+{
+	return a.length == b.length && !memcmp(a.at, b.at, a.length);
+}
+
+/* Exchanges two numbers or two names, in two places or wherever they appear. */
+static char *with_a_swap(const char *text, unsigned *seed)
+{
+	static struct word words[WORDS_MAX];
+	const size_t n = find_words(text, rand_r(seed) % 2, words);
+	const size_t a = (size_t)rand_r(seed) % n, b = (size_t)rand_r(seed) % n;
+	const bool everywhere = rand_r(seed) % 4;
+	char *result;
+	size_t size;
+	FILE *out = checked_memstream(&result, &size);
+
+	snprintf(label + strlen(label), sizeof(label) - strlen(label), ", %.*s and %.*s",
+		 (int)words[a].length, words[a].at, (int)words[b].length, words[b].at);
+	for (size_t i = 0; i < n; i++) {
+		struct word now = words[i];
+
+		if (i == a || (everywhere && same_word(words[i], words[a])))
+			now = words[b];
+		else if (i == b || (everywhere && same_word(words[i], words[b])))
+			now = words[a];
+		fprintf(out, "%.*s%.*s", (int)(words[i].at - text), text, (int)now.length, now.at);
+		text = words[i].at + words[i].length;
+	}
+	fputs(text, out);
+	fclose(out);
+	return result;
+}
+
+/* NULL if the topology has a mistake. */
+static struct db *create_if_valid(const char *text)
+{
+	struct sim_topology *t;
+	struct db *db = NULL;
+
+	if (sim_topology_parse(&t, "t.lua", text, &problem) < 0)
+		return NULL;
+	if (sim_topology_scratch(t, 1, &db, &problem) < 0)
+		db_close(&db);
+	sim_topology_destroy(&t);
+	return db;
+}
+
+START_TEST(applying_a_swap_equals_creating_it_or_reports_the_difference)
+{
+	const char *more = getenv("REHOME_TEXT_SWAPS");
+	const int swaps = more ? (int)strtol(more, NULL, 10) : SWAPS;
+	unsigned seed = (unsigned)_i;
+	char path[100], *source, *text;
+	struct db *applied;
+	int valid = 0;
+
+	snprintf(path, sizeof(path), "sim/topologies/%s.lua", swapped_topologies[_i]);
+	source = source_of(path, "");
+	applied = create(source);
+	text = save(applied);
+	for (int i = 0; i < swaps; i++) {
+		char *swapped;
+		struct db *created;
+
+		snprintf(label, sizeof(label), "%s", swapped_topologies[_i]);
+		swapped = with_a_swap(text, &seed);
+		created = create_if_valid(swapped);
+		if (created) {
+			valid++;
+			apply(applied, swapped, true);
+			if (!changes.unmade)
+				same_cluster(applied, created, "applying differs from creating");
+			db_recycle(&created);
+			db_recycle(&applied);
+			applied = create(text);
+		}
+		free(swapped);
+	}
+	ck_assert_int_gt(valid, 0);
+	db_close(&applied);
+	free(text);
+	free(source);
+}
+END_TEST
+
 /* ---- examples -------------------------------------------------------------------------------- */
 
 #define LAB(phones, more)                                                                          \
@@ -653,6 +766,69 @@ START_TEST(an_import_gives_the_same_audit_after_a_round_trip)
 }
 END_TEST
 
+START_TEST(objects_of_any_types_swap_their_numbers_without_prune)
+{
+	static const char format[] =
+		LAB("{ 'SEP001', dn = '%s', pool = 'p', pickup_group = 'g' }",
+		    "route_points = { { 'RP', dn = '%s', pool = 'p' } },\n"
+		    "pickup_groups = { { 'g', number = '%s' }, { 'h', number = '%s' } },\n"
+		    "park_numbers = { { '%s', node = 'a' } },\n"
+		    "translations = { { '%s' } }, route_patterns = { { '%s' } },\n"
+		    "hunt_pilots = { { '%s', hunt_list = 'hl' } },\n"
+		    "hunt_lists = { { 'hl', group = 'g', line_groups = { 'lg' } } },\n"
+		    "line_groups = { { 'lg', members = { '%s' } } }");
+	const char *n[] = { "1001", "1002", "1003", "1004", "1005", "1006", "1007", "1008" };
+	struct db *applied = NULL;
+
+	/* Each swap is with the one before, and the first changes nothing. */
+	for (size_t other = (size_t)_i; other < sizeof(n) / sizeof(n[0]); other++) {
+		const char *own = n[_i];
+		char text[1000];
+		struct db *created;
+
+		n[_i] = n[other];
+		n[other] = own;
+		snprintf(label, sizeof(label), "objects %d and %zu", _i, other);
+		snprintf(text, sizeof(text), format, n[0], n[1], n[2], n[3], n[4], n[5], n[6], n[7],
+			 n[0]);
+		applied = applied ? applied : create(text);
+		apply(applied, text, false);
+		ck_assert_uint_eq(changes.kept, 0);
+		created = create(text);
+		same_cluster(applied, created, "applying differs from creating");
+		db_recycle(&created);
+	}
+	db_close(&applied);
+}
+END_TEST
+
+START_TEST(a_number_that_is_not_swapped_is_taken_only_with_prune)
+{
+	static const char text[] = LAB("", "translations = { { '911' } }");
+	struct db *db = create(LAB("", "route_patterns = { { '911' } }"));
+
+	ck_assert_int_eq(try_apply(db, text, false), -1);
+	has(problem.text, "unless you add --prune");
+	apply(db, text, true);
+	db_close(&db);
+}
+END_TEST
+
+START_TEST(a_new_node_takes_the_number_of_the_one_it_replaces_and_others_keep_theirs)
+{
+	struct db *db = create("return { nodes = { 'a', 'b' }, groups = { g = { 'a', 'b' } } }");
+
+	apply(db, "return { nodes = { 'c', 'b' }, groups = { g = { 'c', 'b' } } }", true);
+	ck_assert_uint_eq(changes.unmade, 0);
+	ck_assert_str_eq(value(db, "SELECT ctiid FROM callmanager WHERE name = 'CM_c'"), "1");
+	apply(db, "return { nodes = { 'b', 'c' } }", false);
+	ck_assert_uint_eq(changes.unmade, 1);
+	has(printed, "cannot move node b before c: it keeps the number 2, and does not become the "
+		     "publisher");
+	db_close(&db);
+}
+END_TEST
+
 START_TEST(dir_01_directory_servers_keep_their_order)
 {
 	struct db *db = create("return { nodes = { 'ccm1' }, directory_servers = { { 'z' } } }");
@@ -664,6 +840,11 @@ START_TEST(dir_01_directory_servers_keep_their_order)
 	text = save(db);
 	ck_assert_msg(strstr(text, "{ \"z\" },\n    { \"m\" },\n    { \"a\" },"), "%s", text);
 	free(text);
+	apply(db, "return { nodes = { 'ccm1' }, directory_servers = { { 'a' }, { 'z' } } }", false);
+	has(printed, "change directory servers: order -> a, m, z");
+	text = save(db);
+	has(text, "{ \"a\" },\n    { \"m\" },\n    { \"z\" },");
+	free(text);
 	db_close(&db);
 }
 END_TEST
@@ -674,6 +855,12 @@ int main(int argc, char **argv)
 		SUITE_CASE(
 			text_is_stable_and_applying_equals_creating_and_a_second_apply_changes_nothing),
 		SUITE_CASE(each_field_is_saved_and_applied),
+		SUITE_LOOP(applying_a_swap_equals_creating_it_or_reports_the_difference, 0,
+			   sizeof(swapped_topologies) / sizeof(swapped_topologies[0])),
+		SUITE_LOOP(objects_of_any_types_swap_their_numbers_without_prune, 0, 7),
+		SUITE_CASE(a_number_that_is_not_swapped_is_taken_only_with_prune),
+		SUITE_CASE(
+			a_new_node_takes_the_number_of_the_one_it_replaces_and_others_keep_theirs),
 		SUITE_CASE(dir_01_directory_servers_keep_their_order),
 		SUITE_CASE(a_saved_topology_has_runs_and_no_defaults),
 		SUITE_CASE(apply_reports_its_changes_and_removes_only_with_prune),

@@ -1,4 +1,6 @@
 /* A cluster's database file, `rehome save`, and the copy that `rehome down` keeps. */
+#include "sim/base/error.h"
+#include "sim/base/output.h"
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 
@@ -86,30 +88,42 @@ START_TEST(apply_changes_a_running_cluster_and_calls_continue)
 }
 END_TEST
 
-START_TEST(down_keeps_the_last_copies_of_unsaved_changes)
+START_TEST(apply_reports_what_remains_and_gives_no_error_after_its_commit)
+{
+	rehome_script(
+		functions,
+		"rehome admin create a.db\n"
+		"echo 'return { nodes = { \"a\", \"b\" } }' >ab.lua\n"
+		"rehome apply ab.lua --database a.db --audit | grep 'no earlier audit'\n"
+		"echo 'return { nodes = { \"b\", \"a\" }, partitions = { \"P\" } }' >ba.lua\n"
+		"refused 1 publisher rehome apply ba.lua --database a.db\n"
+		"has a.db P\n"
+		"refused 1 'cannot be made to match' rehome apply ba.lua --database a.db --check\n"
+		"rehome apply ab.lua --database a.db --prune >/dev/full 2>out\n"
+		"grep 'the changes are stored' out\n"
+		"rehome apply ab.lua --database a.db --prune --check\n");
+}
+END_TEST
+
+START_TEST(down_keeps_every_copy_of_unsaved_changes)
 {
 	rehome_script(functions,
 		      "mkdir -p state/rehome\n"
-		      "for i in 1 2 3 4 5; do\n"
-		      "  touch -d \"2020-01-0$i\" state/rehome/old-2020010$i-000000.db\n"
+		      "for i in 1 2 3 4 5 6 7; do\n"
+		      "  touch -d \"2020-01-0$i\" state/rehome/rehome-2020010$i-000000.db\n"
 		      "done\n"
-		      "touch -d 2019-01-01 state/rehome/mine.db\n"
-		      "touch -d 2019-01-02 state/rehome/changed-20190101-000000.db\n"
 		      "rehome up --nodes 1\n"
 		      "rehome sql \"insert into routepartition (name) values ('Kept')\"\n"
 		      "rehome save a.lua\n"
 		      "rehome down >out\n"
 		      "grep 'Kept a copy' out\n"
 		      "has \"$(kept)\" Kept\n"
-		      "[ ! -e state/rehome/old-20200101-000000.db ]\n"
-		      "ls state/rehome/old-20200102-000000.db state/rehome/mine.db\n"
-		      "ls state/rehome/changed-20190101-000000.db\n"
 		      "rehome up --nodes 1\n"
 		      "rehome admin add partition Again\n"
 		      "! rehome save \"$(rehome status | sed -n '1s/.*, //p')/a.db\" 2>out\n"
 		      "grep 'run directory' out\n"
 		      "rehome down\n"
-		      "[ $(ls state/rehome/*.db | wc -l) = 7 ]\n"
+		      "[ $(ls state/rehome/*.db | wc -l) = 9 ]\n"
 		      "rm -r state\n"
 		      "for how in '--discard' \"--owner $$\" unchanged; do\n"
 		      "  rehome up --nodes 1 --cluster c --management $(echo $how | grep owner)\n"
@@ -124,6 +138,53 @@ START_TEST(down_keeps_the_last_copies_of_unsaved_changes)
 		      "rehome down >out\n"
 		      "grep warning out\n"
 		      "has \"$(kept)\" Elsewhere\n");
+}
+END_TEST
+
+START_TEST(changes_that_cannot_be_copied_stay_in_the_run_directory)
+{
+	rehome_script(functions, "mkfifo ready\n"
+				 "\"$program\" up --nodes 1 --foreground >ready 2>said &\n"
+				 "exec 3<ready; read -r line <&3\n"
+				 "rehome admin add partition One\n"
+				 "runs=$(dirname \"$(rehome status | sed -n '1s/.*, //p')\")\n"
+				 "touch state \"$runs/.kept\"\n"
+				 "refused 2 'still running' rehome down\n"
+				 "kill $!; wait $!\n"
+				 "grep 'the changes remain in' said\n"
+				 "rm state \"$runs/.kept\"\n"
+				 "rehome down 2>out\n"
+				 "has \"$(kept)\" One\n");
+}
+END_TEST
+
+START_TEST(one_of_several_simultaneous_commands_creates_a_file)
+{
+	rehome_script(functions,
+		      "race() {\n"
+		      "  for i in 1 2 3 4; do (rehome \"$@\" && echo $i >>won) & done; wait\n"
+		      "  [ $(wc -l <won) = 1 ]; rm won\n"
+		      "}\n"
+		      "race admin create a.db --topology company\n"
+		      "race save a.lua --database a.db\n"
+		      "race new topology b\n");
+}
+END_TEST
+
+START_TEST(a_new_output_keeps_a_file_that_appears_before_the_commit)
+{
+	char path[PATH_MAX], head[16] = "";
+	struct sim_output out;
+	struct sim_error err;
+
+	snprintf(path, sizeof(path), "%s/a.lua", rehome_place);
+	ck_assert_int_eq(sim_output_open(&out, path, SIM_OUTPUT_CREATE, &err), 0);
+	fputs("second", out.file);
+	rehome_write("a.lua", "first");
+	ck_assert_int_eq(sim_output_commit(&out, &err), -1);
+	ck_assert_ptr_nonnull(strstr(err.text, "File exists"));
+	sim_file_head(path, head, sizeof(head) - 1);
+	ck_assert_str_eq(head, "first");
 }
 END_TEST
 
@@ -261,7 +322,11 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(save_replaces_a_file_only_with_force_and_only_with_a_whole_copy),
 		CASE(apply_changes_a_running_cluster_and_calls_continue),
-		CASE(down_keeps_the_last_copies_of_unsaved_changes),
+		CASE(apply_reports_what_remains_and_gives_no_error_after_its_commit),
+		CASE(down_keeps_every_copy_of_unsaved_changes),
+		CASE(changes_that_cannot_be_copied_stay_in_the_run_directory),
+		CASE(one_of_several_simultaneous_commands_creates_a_file),
+		CASE(a_new_output_keeps_a_file_that_appears_before_the_commit),
 		CASE(the_file_alone_gets_each_change_and_only_changes),
 		CASE(a_cluster_continues_on_a_copy_when_its_file_is_moved_deleted_or_replaced),
 		CASE(the_changes_of_a_killed_supervisor_are_kept),

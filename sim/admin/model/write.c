@@ -424,17 +424,21 @@ static void set_column(struct admin_object *o, const char *column, const char *t
 static int add_object(struct text_writing *w, struct admin_object *o)
 {
 	const enum text_id id = text_id(w->want->type);
-	char number[16], taken[2] = "";
+	char position[16], number[16] = "";
 
 	if (id == TEXT_PHONE)
 		set_column(o, "tkdeviceprotocol", wanted(w, "sip") ? "SIP" : "SCCP");
 	if (id == TEXT_NODE) {
-		snprintf(number, sizeof(number), "%d",
+		snprintf(position, sizeof(position), "%d",
 			 sim_topology_node(w->wanted->topology, w->want->key));
-		if (admin_look(w->a, "SELECT 1 FROM callmanager WHERE ctiid = ?1", 1,
-			       (const char *[]){ number }, taken, sizeof(taken), w->e))
+		/* If the number of its position is taken, the next free one keeps the order. */
+		if (admin_look(w->a,
+			       "SELECT min(n) FROM (SELECT ?1 + 0 AS n UNION SELECT ctiid + 1 FROM "
+			       "callmanager WHERE ctiid >= ?1 + 0) WHERE n <= 20 AND n NOT IN "
+			       "(SELECT ctiid FROM callmanager)",
+			       1, (const char *[]){ position }, number, sizeof(number), w->e))
 			return w->e->code;
-		set_column(o, "ctiid", *taken ? NULL : number);
+		set_column(o, "ctiid", *number ? number : NULL);
 	}
 	return admin_add(w->a, o, w->e) ? w->e->code : run_writers(w, false);
 }
@@ -570,29 +574,102 @@ static void release_destinations(struct text_writing *w)
 			run(w, s.text, 1, &had.names[i]);
 }
 
-/* Two trunks can exchange their destinations only in three steps. The same holds if an object replaces another one that has its name or number, and is in use. */
+/* Whether the node at the position of this one's number has yet to be added. */
+static bool has_successor(struct text_writing *w)
+{
+	const struct sim_topology *t = w->wanted->topology;
+	struct db_node nodes[DB_NODES_MAX];
+	const int n = db_nodes(w->a->db, nodes, NULL);
+	const char *successor = NULL;
+
+	for (int i = 0; i < n; i++)
+		if (!strcmp(nodes[i].name, w->have->key) && (size_t)nodes[i].node_id <= t->nodes_n)
+			successor = t->nodes[nodes[i].node_id - 1].name;
+	for (int i = 0; successor && i < n; i++)
+		if (!strcmp(nodes[i].name, successor))
+			return false;
+	return successor;
+}
+
+/* Whether the topology has an object that can be added only when this one has gone: a device or route
+ * group of another type with its name, or another node with its number. */
+static bool is_replaced(struct text_writing *w)
+{
+	static const enum admin_reference names[] = { ADMIN_REF_ROUTE, ADMIN_REF_ROUTEGROUP,
+						      ADMIN_REF_HUNTLIST, ADMIN_REF_MEDIA,
+						      ADMIN_REF_DEVICE };
+
+	if (text_id(w->have->type) == TEXT_NODE)
+		return has_successor(w);
+	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
+		if (text_referred(w->wanted, names[i], w->have->key))
+			return true;
+	return false;
+}
+
+/* Takes an object out of those that use it. A later round gives them its successor. */
+static void release_users(struct text_writing *w)
+{
+	switch (text_id(w->have->type)) {
+	case TEXT_TRUNK:
+	case TEXT_GATEWAY:
+	case TEXT_ROUTE_LIST:
+	case TEXT_HUNT_LIST:
+		if (!run(w, "DELETE FROM routegroupdevicemap" OF_DEVICE, 0, NULL))
+			run(w, "DELETE FROM devicenumplanmap" OF_DEVICE, 0, NULL);
+		break;
+	case TEXT_MEDIA_RESOURCE:
+		run(w, "DELETE FROM mediaresourcegroupmember" OF_DEVICE, 0, NULL);
+		break;
+	case TEXT_ROUTE_GROUP:
+	case TEXT_LOCAL_GROUP:
+		run(w,
+		    "DELETE FROM routelist WHERE fkroutegroup = (SELECT pkid FROM routegroup WHERE "
+		    "name = ?1)",
+		    0, NULL);
+		break;
+	case TEXT_NODE:
+		run(w,
+		    "DELETE FROM callmanagergroupmember WHERE fkcallmanager = (SELECT c.pkid FROM "
+		    "callmanager AS c JOIN processnode AS n ON n.pkid = c.fkprocessnode WHERE "
+		    "n.name = ?1)",
+		    0, NULL);
+		run(w,
+		    "UPDATE device SET fkprocessnode = NULL WHERE fkprocessnode = (SELECT pkid "
+		    "FROM "
+		    "processnode WHERE name = ?1)",
+		    0, NULL);
+		break;
+	default:
+		break;
+	}
+}
+
+/* Gives a pickup group a number that nothing else has, until the wanted one is free. */
+static void release_number(struct text_writing *w)
+{
+	run(w,
+	    "UPDATE numplan SET dnorpattern = '*#*#*#' || rowid WHERE dnorpattern <> '*#*#*#' || "
+	    "rowid AND pkid = (SELECT fknumplan_pickup FROM pickupgroup WHERE name = ?1)",
+	    0, NULL);
+}
+
+/* Two objects can swap a name, number or destination only in three steps. This is the first. */
 bool text_step_aside(struct text_writing *w)
 {
 	const enum text_id id = text_id(w->have->type);
-	const bool replaced =
-		!w->want && (text_referred(w->wanted, ADMIN_REF_ROUTE, w->have->key) ||
-			     text_referred(w->wanted, ADMIN_REF_ROUTEGROUP, w->have->key));
 	const sqlite3_int64 before = sqlite3_total_changes64(db_sqlite(w->a->db));
 
 	if (id == TEXT_TRUNK)
 		release_destinations(w);
+	if (id == TEXT_PICKUP && w->want)
+		release_number(w);
 	if (id == TEXT_PICKUP && !w->want)
 		run(w,
 		    "DELETE FROM pickupgrouplinemap WHERE fkpickupgroup = (SELECT pkid FROM "
 		    "pickupgroup WHERE name = ?1)",
 		    0, NULL);
-	if (replaced && (id == TEXT_TRUNK || id == TEXT_GATEWAY || id == TEXT_ROUTE_LIST) &&
-	    !run(w, "DELETE FROM routegroupdevicemap" OF_DEVICE, 0, NULL))
-		run(w, "DELETE FROM devicenumplanmap" OF_DEVICE, 0, NULL);
-	if (replaced && (id == TEXT_ROUTE_GROUP || id == TEXT_LOCAL_GROUP))
-		run(w,
-		    "DELETE FROM routelist WHERE fkroutegroup = (SELECT pkid FROM routegroup WHERE "
-		    "name = ?1)",
-		    0, NULL);
+	if (!w->want && is_replaced(w))
+		release_users(w);
 	return sqlite3_total_changes64(db_sqlite(w->a->db)) != before;
 }

@@ -23,50 +23,6 @@
 #define MANY_REMOVALS 20
 #define USERS_SIZE    240
 
-/* A new node gets the first free number, and the others keep theirs. */
-static void warn_of_node_order(struct plan *p)
-{
-	struct db_node nodes[DB_NODES_MAX];
-	const int n = db_nodes(p->a->db, nodes, NULL);
-	int before = 0;
-
-	for (int i = 0; i < n; i++) {
-		const int position = sim_topology_node(p->wanted.topology, nodes[i].name);
-
-		if (position && position < before)
-			admin_warn(p->a,
-				   "node %s has the number %d in this cluster, whatever its "
-				   "position in nodes",
-				   nodes[i].name, nodes[i].node_id);
-		before = position ? position : before;
-	}
-}
-
-struct server_order {
-	struct plan *p;
-	size_t before;
-};
-
-/* Likewise, a new directory server is the last. */
-static int warn_of_server_order(void *arg, const void *record)
-{
-	struct server_order *order = arg;
-	const struct sim_topology *t = order->p->wanted.topology;
-	const char *name = ((const struct db_directory_server *)record)->name;
-
-	for (size_t i = 0; i < t->directory_servers_n; i++) {
-		if (strcmp(t->directory_servers[i].name, name) != 0)
-			continue;
-		if (i < order->before)
-			admin_warn(order->p->a,
-				   "directory server %s is still tried before %s; to make it the "
-				   "last, remove it and add it again",
-				   t->directory_servers[order->before].name, name);
-		order->before = i;
-	}
-	return 0;
-}
-
 /* ---- writing -------------------------------------------------------------------------------- */
 
 static int write_change(struct plan *p, struct text_writing *w, bool late)
@@ -386,7 +342,8 @@ static int make_changes(struct plan *p, const char *name, struct sim_error *err)
 	if ((p->wanted.has_duplicates ? refused(p, err) : write_all(p, err)) ||
 	    ledger_check(p->ledger, name, err))
 		return -1;
-	return report_logouts(p, true, &e) || db_index_references(p->a->db, NULL, &e)
+	return plan_order_servers(p, &e) || report_logouts(p, true, &e) ||
+			       db_index_references(p->a->db, NULL, &e)
 		       ? sim_fail_db(err, NULL, &e)
 		       : 0;
 }
@@ -404,11 +361,8 @@ int text_apply(struct admin *a, const char *name, const char *text, bool prune, 
 
 	if (!rc)
 		rc = make_changes(&p, name, err);
-	if (!rc && changes->nodes)
-		warn_of_node_order(&p);
 	if (!rc)
-		db_each_record(a->db, DB_RECORD_DIRECTORY_SERVER, warn_of_server_order,
-			       &(struct server_order){ &p, 0 }, &(struct db_error){ 0 });
+		plan_report_node_order(&p);
 	if (rc && changes->kept && p.n && !p.wanted.has_duplicates)
 		sim_error_append(
 			err,

@@ -2,6 +2,7 @@
 #include "sim/tools/text/save.h"
 
 #include <malloc.h>
+#include <signal.h>
 #include <sqlite3.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +15,7 @@
 #include "sdl/database.h"
 #include "sim/admin/impact.h"
 #include "sim/base/output.h"
+#include "sim/base/wrap.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/run_dir.h"
 #include "sim/tools/audit/audit.h"
@@ -91,14 +93,16 @@ int text_save(struct db *db, FILE *out, FILE *unsaved, struct sim_error *err)
 	return rc;
 }
 
-static int save(const struct target *t, const char *file, FILE *unsaved, struct sim_error *err)
+static int save(const struct target *t, const char *file, bool force, FILE *unsaved,
+		struct sim_error *err)
 {
 	struct sim_output out = { .file = stdout };
 	struct db *db = NULL;
 	int rc = open_copy(t, &db, err);
 
 	if (!rc && file)
-		rc = sim_output_open(&out, file, SIM_OUTPUT_REPLACE, err);
+		rc = sim_output_open(&out, file, force ? SIM_OUTPUT_REPLACE : SIM_OUTPUT_CREATE,
+				     err);
 	if (!rc && (rc = text_save(db, out.file, unsaved, err)) < 0 && file)
 		sim_output_discard(&out);
 	db_close(&db);
@@ -109,28 +113,21 @@ static int save(const struct target *t, const char *file, FILE *unsaved, struct 
 int text_save_command(struct sim_command *command, struct sim_error *err)
 {
 	const char *file = sim_command_value(command, "file");
-	const bool piped = !strcmp(file, "-");
+	const bool piped = !strcmp(file, "-"), force = sim_command_value(command, "force");
 	struct target t;
 	char *unsaved;
 	size_t size;
 	FILE *notes = checked_memstream(&unsaved, &size);
 	int rc = find_target(command, &t, err);
 
-	if (!rc && !piped && !sim_command_value(command, "force") && !access(file, F_OK))
+	if (!rc && !piped && !force && !access(file, F_OK))
 		rc = sim_fail(err, SIM_USAGE, "%s exists; --force replaces it", file);
 	if (!rc)
-		rc = save(&t, piped ? NULL : file, notes, err);
+		rc = save(&t, piped ? NULL : file, force, notes, err);
 	fclose(notes);
 	if (!rc && !piped)
-		printf("%s: saved; after editing it, run: rehome apply %s%s%s%s\n", file,
-		       SHELL_WORD(file),
-		       !*t.dir		  ? " --database"
-		       : command->cluster ? " --cluster"
-					  : "",
-		       !*t.dir || command->cluster ? " " : "",
-		       !*t.dir		  ? SHELL_WORD(t.path)
-		       : command->cluster ? SHELL_WORD(command->cluster)
-					  : "");
+		printf("%s: saved; after editing it, run: rehome apply %s\n", file,
+		       SHELL_PATH(file));
 	if (!rc && size)
 		fprintf(piped ? stderr : stdout,
 			"Not saved, because a topology cannot express it ('rehome apply' leaves it "
@@ -147,6 +144,7 @@ struct applying {
 	const char *file;
 	struct target target;
 	bool dry_run;
+	bool was_empty; /* it had no node, so there was nothing to audit */
 	struct db *db;
 	struct admin admin;
 	struct text_changes changes;
@@ -194,7 +192,7 @@ static int open_target(struct applying *a, struct sim_error *err)
 
 static int keep_for_audit(struct applying *a, int which, struct sim_error *err)
 {
-	if (!has(a, "audit"))
+	if (!has(a, "audit") || a->was_empty)
 		return 0;
 	if (!which && sim_run_dir_new(&a->audit, NULL, err) < 0)
 		return -1;
@@ -210,8 +208,10 @@ static int change(struct applying *a, struct sim_error *err)
 	struct public_addresses listen = { 0 };
 	FILE *out = checked_memstream(&a->lines, &a->size);
 	char options[1300] = "";
-	int rc = keep_for_audit(a, 0, err);
+	int rc;
 
+	a->was_empty = db_nodes(a->db, (struct db_node[DB_NODES_MAX]){ 0 }, NULL) == 0;
+	rc = keep_for_audit(a, 0, err);
 	if (*t->dir)
 		sim_run_dir_listen(t->dir, &listen);
 	if (!*t->dir || a->command->cluster)
@@ -246,7 +246,10 @@ static void print_result(const struct applying *a)
 {
 	const struct text_changes *c = &a->changes;
 
-	if (!changes_of(a))
+	if (!changes_of(a) && c->unmade)
+		printf("%s differs from %s, and cannot be made to match.\n", a->target.name,
+		       a->file);
+	else if (!changes_of(a))
 		printf("%s already matches %s.\n", a->target.name, a->file);
 	else if (a->dry_run)
 		printf("%s differs from %s: %zu to add, %zu to change, %zu to remove.\n",
@@ -255,6 +258,10 @@ static void print_result(const struct applying *a)
 		printf("%s: applied %s; %zu added, %zu changed, %zu removed.\n", a->target.name,
 		       a->file, c->added, c->changed, c->removed);
 	fputs(a->lines, stdout);
+	if (c->unmade)
+		puts("Nodes keep their numbers. List the new ones last, or start a new cluster "
+		     "from "
+		     "the file.");
 	if (c->kept)
 		printf("%zu %s not in the file, and only --prune removes %s: %s%s.\n", c->kept,
 		       c->kept == 1 ? "object is" : "objects are", c->kept == 1 ? "it" : "them",
@@ -313,34 +320,87 @@ static int tell_cluster(const struct applying *a, struct sim_error *err)
 	return rc;
 }
 
+static int audit(struct applying *a, struct sim_error *err)
+{
+	if (!has(a, "audit") || !changes_of(a))
+		return 0;
+	if (a->was_empty) {
+		puts("The database had no node, so there is no earlier audit to compare with.");
+		return 0;
+	}
+	if (keep_for_audit(a, 1, err) < 0)
+		return -1;
+	admin_close(&a->admin); /* the audit needs the memory */
+	db_close(&a->db);
+	return audit_changes(a->copies[0], a->copies[1], err);
+}
+
+/* Status 1 is only for differences. */
+static int status_of_error(struct sim_error *err)
+{
+	if (err->status == SIM_FAILED)
+		err->status = SIM_UNKNOWN;
+	return err->status;
+}
+
+static int finish_dry_run(struct applying *a, struct sim_error *err)
+{
+	print_result(a);
+	if (audit(a, err) < 0)
+		return status_of_error(err);
+	return a->changes.unmade || (has(a, "check") && changes_of(a)) ? SIM_FAILED : SIM_PASSED;
+}
+
+static void warn_of(const char *what, const char *why)
+{
+	fflush(stdout);
+	fprintf(stderr, "warning: the changes are stored, but %s: %s\n", what, why);
+}
+
+/* The changes have been committed, so nothing here is an error, and a closed pipe must not keep the
+ * cluster from being told. */
+static int finish(struct applying *a)
+{
+	void (*const on_broken_pipe)(int) = signal(SIGPIPE, SIG_IGN);
+	int status = a->changes.unmade ? SIM_FAILED : SIM_PASSED;
+	struct sim_error why;
+
+	print_result(a);
+	if (changes_of(a) && *a->target.dir && tell_cluster(a, &why) < 0) {
+		warn_of("the running cluster may still differ", why.text);
+		status = SIM_FAILED;
+	}
+	if (audit(a, &why) < 0)
+		warn_of("cannot be audited", why.text);
+	sim_wrap_stdout(false); /* the error must be cleared in the stream itself */
+	if (fflush(stdout) || ferror(stdout)) {
+		warn_of("were not listed", "the output cannot be written");
+		clearerr(stdout);
+	}
+	signal(SIGPIPE, on_broken_pipe);
+	return status;
+}
+
 int text_apply_command(struct sim_command *command, struct sim_error *err)
 {
 	struct applying a = { .command = command, .file = sim_command_value(command, "topology") };
-	int rc;
+	int status;
 
 #ifdef M_TOP_PAD
 	/* A heap that grows in small steps makes the two reading threads wait for each other. */
 	mallopt(M_TOP_PAD, 16 << 20);
 #endif
 	a.dry_run = has(&a, "dry-run") || has(&a, "check");
-	rc = find_target(command, &a.target, err) < 0 || open_target(&a, err) < 0
-		     ? -1
-		     : transact(&a, err);
-	if (!rc)
-		print_result(&a);
-	if (!rc && changes_of(&a) && *a.target.dir && !a.dry_run)
-		rc = tell_cluster(&a, err);
-	if (!rc && changes_of(&a))
-		rc = keep_for_audit(&a, 1, err);
+	if (find_target(command, &a.target, err) < 0 || open_target(&a, err) < 0 ||
+	    transact(&a, err) < 0)
+		status = status_of_error(err);
+	else
+		status = a.dry_run ? finish_dry_run(&a, err) : finish(&a);
 	admin_close(&a.admin);
 	db_close(&a.db);
-	if (!rc && *a.copies[1])
-		rc = audit_changes(a.copies[0], a.copies[1], err);
 	if (*a.copies[0])
 		sim_run_dir_remove(&a.audit);
 	free(a.lines);
 	admin_impact_free(&a.impact);
-	if (rc) /* status 1 is only for --check */
-		return (int)(err->status = err->status == SIM_FAILED ? SIM_UNKNOWN : err->status);
-	return has(&a, "check") && changes_of(&a) ? SIM_FAILED : 0;
+	return status;
 }

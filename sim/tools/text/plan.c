@@ -148,6 +148,16 @@ static void compare_type(struct plan *p, enum text_id id)
 	}
 }
 
+static bool is_removed(const struct plan *p, const struct text_object *o)
+{
+	if (is_dropped_line(p, o))
+		return true;
+	if (!plan_is_extra(p, o))
+		return false;
+	return p->prune || o->marks == PLAN_SWAPPED ||
+	       name_list_has(&p->pending[text_id(o->type)], o->key);
+}
+
 void plan_compare(struct plan *p)
 {
 	plan_forget(p);
@@ -163,10 +173,11 @@ void plan_compare(struct plan *p)
 			add_change(p, text_find(&p->stored, id, TEXT_DEFAULT), *usual);
 		}
 	}
+	if (!p->prune && p->n)
+		plan_mark_swapped(p);
 	for (enum text_id id = 0; id < TEXT_TYPES; id++)
-		for (const struct text_object *o = if_any_unwanted(p, id);
-		     o && (p->prune || id == TEXT_LINE); o = o->next)
-			if (is_dropped_line(p, o) || plan_is_extra(p, o))
+		for (const struct text_object *o = if_any_unwanted(p, id); o; o = o->next)
+			if (is_removed(p, o))
 				add_change(p, o, NULL);
 	if (p->n)
 		qsort(p->changes, p->n, sizeof(*p->changes), by_order);

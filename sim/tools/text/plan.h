@@ -7,6 +7,7 @@
 #include "sim/tools/text/text.h"
 
 #define PLAN_ROUNDS_MAX 12
+#define PLAN_SWAPPED	1 /* text_object.marks */
 
 struct change {
 	const struct text_object *have;
@@ -62,6 +63,13 @@ void plan_compare(struct plan *p);
 void plan_forget(struct plan *p);
 /* Whether only --prune removes the object. A line is a part of its device. */
 bool plan_is_extra(const struct plan *p, const struct text_object *o);
+
+/* swap.c: marks the stored objects that swap their numbers with objects of other types. */
+void plan_mark_swapped(struct plan *p);
+
+/* order.c, after the other changes. A node cannot get another number, so that is only reported. */
+int plan_order_servers(struct plan *p, struct db_error *e);
+void plan_report_node_order(struct plan *p);
 
 /* report.c: writes a line for each change or run of changes that is new, counts them, and enters them in
  * the ledger. After the first round, those are the consequences of other changes. */

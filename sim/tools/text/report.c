@@ -176,7 +176,8 @@ static void count_others(const struct plan *p)
 					  !text_find(&p->fresh, id, o->key);
 	for (enum text_id id = 0; id < TEXT_TYPES && !p->prune; id++)
 		for (const struct text_object *o = if_any_unwanted(p, id); o; o = o->next)
-			if (!o->printed && plan_is_extra(p, o) && total->kept++ < EXAMPLES)
+			if (!o->printed && o->marks != PLAN_SWAPPED && plan_is_extra(p, o) &&
+			    total->kept++ < EXAMPLES)
 				snprintf(total->examples + strlen(total->examples),
 					 sizeof(total->examples) - strlen(total->examples),
 					 "%s%s %.40s", total->kept > 1 ? ", " : "", title_of(o),
@@ -214,7 +215,6 @@ void plan_report(struct plan *p, bool first)
 		n = 1;
 		if (object_of(c)->printed || c->listed)
 			continue;
-		total->nodes |= text_id(object_of(c)->type) == TEXT_NODE && !c->have;
 		total->parameters |= text_id(object_of(c)->type) == TEXT_PARAMETER;
 		details = plan_details(c);
 		while (i + n < p->n && continues(c, details, c + n, (int)n))

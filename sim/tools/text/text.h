@@ -19,7 +19,8 @@ struct text_changes {
 	struct admin_placement
 		*before; /* the CallManagers of the devices; the caller destroys it */
 	size_t added, changed, removed;
-	bool nodes, parameters; /* one was added; one was set or removed */
+	size_t unmade;	 /* differences that remain, because they cannot be made */
+	bool parameters; /* one was set or removed */
 	size_t skipped; /* objects that a topology cannot express, and that this one does not define */
 	size_t kept;	/* objects that only --prune would remove */
 	char examples[200]; /* of those */
