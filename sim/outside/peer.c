@@ -182,9 +182,22 @@ void peer_result(struct sdl_process *self, struct sdl_pid to, const char *verb, 
 	sdl_send(self, to, SIG_CommandResult, &m);
 }
 
-static int on_command(struct sdl_process *self, const struct sdl_signal *sig)
+static uint32_t send_sip(struct sdl_process *self, const char *request, const char **why)
 {
 	struct peer *peer = sdl_data(self);
+
+	static_assert(sizeof(peer->script.text) == 256);
+	if (strlen(request) >= sizeof(peer->script.text)) {
+		*why = "the request is longer than 255 bytes";
+		return CTIERR_INVALID_PARAMETER;
+	}
+	strcpy(peer->script.text, request);
+	peer_script_send(self, false);
+	return CTIERR_SUCCESS;
+}
+
+static int on_command(struct sdl_process *self, const struct sdl_signal *sig)
+{
 	const PhoneCommand *command = sig->msg;
 	uint32_t result = CTIERR_SUCCESS;
 	int next = sdl_state(self);
@@ -206,8 +219,7 @@ static int on_command(struct sdl_process *self, const struct sdl_signal *sig)
 	} else if (!strcmp(command->verb, "unplug")) {
 		next = switch_off(self);
 	} else if (!strcmp(command->verb, "send_sip") && command->number) {
-		snprintf(peer->script.text, sizeof(peer->script.text), "%s", command->number);
-		peer_script_send(self, false);
+		result = send_sip(self, command->number, &why);
 	} else {
 		result = peer_press(self, command, &why);
 	}

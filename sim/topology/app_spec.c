@@ -91,6 +91,12 @@ int sim_app_spec_check_options(const struct sim_app_spec *spec, struct sim_error
 	char path[SIM_APP_PATH];
 	struct sim_nearest near;
 
+	if (spec->password && strlen(spec->password) > CTI_PASSWORD_MAX)
+		return sim_fail(err, SIM_USAGE, "the password is longer than %d bytes",
+				CTI_PASSWORD_MAX);
+	if (spec->instance && strlen(spec->instance) > CTI_USER_MAX)
+		return sim_fail(err, SIM_USAGE, "the instance ID is longer than %d bytes",
+				CTI_USER_MAX);
 	if (spec->clock && sim_app_clock_parse(spec->clock) < 0)
 		return sim_blame(err, spec->clock,
 				 "clock '%.40s': expected a time such as 18:30 or 'Sun 03:00'",

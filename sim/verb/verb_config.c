@@ -81,7 +81,10 @@ static int set_group(struct sim_call *call)
 
 	if (!db)
 		return -1;
-	snprintf(names, sizeof(names), "%s", call->args[1]);
+	if (snprintf(names, sizeof(names), "%s", call->args[1]) >= (int)sizeof(names))
+		return sim_fail(call->err, SIM_USAGE,
+				"set_group: the list of nodes is longer than %zu bytes",
+				sizeof(names) - 1);
 	for (char *name; (name = strtok_r(rest, ", ", &rest)) && spec.n_nodes <= DB_GROUP_MAX;)
 		nodes[spec.n_nodes++] = name;
 	if (written(call, db_set_group(db, &spec, &e), &e) < 0)

@@ -282,12 +282,15 @@ static void do_next(struct sim_desk *desk, struct cti *cti, const struct sim_app
 
 void sim_desk_keep_note(struct desk_call *call, const char *note)
 {
+	/* The other side's text cannot be refused, so a long one is marked as shortened. */
+	const char *mark = strlen(note) > DESK_NOTE_MAX ? "..." : "";
+	const size_t room = DESK_NOTE_MAX - strlen(mark);
 	size_t n = 0;
 
-	for (size_t letter; *note && (letter = utf8_letter(note)) && n + letter <= DESK_NOTE_MAX;
+	for (size_t letter; *note && (letter = utf8_letter(note)) && n + letter <= room;
 	     note += letter, n += letter)
 		memcpy(call->note + n, note, letter);
-	call->note[n] = '\0';
+	strcpy(call->note + n, mark);
 }
 
 /* It is kept in any case, and shared if that is possible now. */
@@ -296,6 +299,10 @@ static uint32_t do_note(struct sim_desk *desk, struct cti *cti, struct desk_call
 {
 	int seq;
 
+	if (strlen(note) > DESK_NOTE_MAX)
+		return sim_app_refuse(cti, CTIERR_INVALID_PARAMETER,
+				      "the note has %zu bytes; shorten it to %d", strlen(note),
+				      DESK_NOTE_MAX);
 	sim_desk_keep_note(c, note);
 	seq = sim_app_write(cti, c->call, c->note);
 	if (seq > 0)

@@ -48,6 +48,10 @@ ada:note "order 4711"
 shows(ben, "1001 notes: order 4711", m)
 ben:note "paid"
 shows(ada, "1002 notes: paid", m)
+local longest = string.rep("x", 197) .. "end"
+ben:note(longest)
+shows(ada, "1002 notes: " .. longest, m)
+expect_refused(function() ben:note(longest .. "!") end, "INVALID_PARAMETER")
 ben:note ""
 shows(ada, "1002 notes: ", m)
 ada:hangup()

@@ -155,6 +155,8 @@ static void read_work(lua_State *L, int table, struct probe *p)
 				  .uses = json_object() };
 	if (!number)
 		engine_raise(L, SIM_USAGE, "probe: the number to call is required");
+	if (strlen(number) > CTI_DN_MAX)
+		engine_blame(L, number, "probe: the number is longer than %d digits", CTI_DN_MAX);
 	if (keys && (strlen(keys) > PROBE_KEYS_MAX || keys[strspn(keys, PROBE_KEYS)]))
 		engine_blame(L, keys, "probe: keys must be at most %d of the characters %s",
 			     PROBE_KEYS_MAX, PROBE_KEYS);

@@ -35,11 +35,11 @@ static void forget_paths(char **paths, size_t n)
 }
 
 /* "callmanager-dies" of ".../callmanager-dies.lua" */
-static void name_of(const char *path, char name[64])
+static void name_of(const char *path, char name[NAME_MAX + 1])
 {
 	const char *slash = strrchr(path, '/');
 
-	snprintf(name, 64, "%.63s", slash ? slash + 1 : path);
+	snprintf(name, NAME_MAX + 1, "%s", slash ? slash + 1 : path);
 	if (strrchr(name, '.'))
 		*strrchr(name, '.') = '\0';
 }
@@ -59,7 +59,7 @@ static json_t *describe(const char *path, const json_t *progress, struct sim_err
 	json_t *o = json_object();
 	const struct sim_lesson_taker taker = { .begin = note_lesson, .arg = o };
 	long points, max;
-	char name[64];
+	char name[NAME_MAX + 1];
 
 	name_of(path, name);
 	json_object_set_new(o, "name", sim_json_text(name));
@@ -149,7 +149,7 @@ json_t *lesson_place(const char *path)
 {
 	json_t *place = json_pack("{s:n, s:n}", "lesson", "next");
 	struct sim_error ignored;
-	char **paths, name[64];
+	char **paths, name[NAME_MAX + 1];
 	size_t n, i = 0;
 
 	if (find_all(&paths, &n, &ignored) < 0)
@@ -267,7 +267,7 @@ int lesson_find(const char *name, char *path, struct sim_error *err)
 		return -1;
 	sim_nearest_begin(&nearest, name);
 	for (size_t i = 0; i < n && !found; i++) {
-		char one[64];
+		char one[NAME_MAX + 1];
 
 		name_of(paths[i], one);
 		sim_nearest_try(&nearest, one);
@@ -325,7 +325,7 @@ static int take(struct sim_command *c, struct student *s, const char *path, stru
 	struct sim_run *run = checked_calloc(1, sizeof(*run));
 	struct sim_lesson_taker taker;
 	struct sim_run_options o = { .seed = 1, .lesson = &taker };
-	char lesson[64];
+	char lesson[NAME_MAX + 1];
 	int result;
 
 	if (!at->typing)

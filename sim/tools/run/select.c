@@ -35,6 +35,11 @@ static bool clause_matches(const struct sim_run *run, const char *wanted)
 
 #define LIST_SIZE 512
 
+static bool is_too_long(const char *list)
+{
+	return list && strlen(list) >= LIST_SIZE;
+}
+
 /* Does one of the list match? matched is set at the offset of each word that does. */
 static bool any(const struct sim_run *run, const char *list, bool clause, bool matched[LIST_SIZE])
 {
@@ -329,6 +334,11 @@ int series_select(struct series *s, const struct series_choice *choice, const ch
 	size_t n = 0;
 	struct tally t;
 
+	if (is_too_long(choice->names) || is_too_long(choice->clauses))
+		return sim_fail(
+			err, SIM_USAGE,
+			"run: --name and --clause take at most %d bytes; name the files instead",
+			LIST_SIZE - 1);
 	if (sim_scenarios_find(paths, paths_n, &found, &n, err) < 0) {
 		list_bad_paths(s, paths, paths_n);
 		return -1;
