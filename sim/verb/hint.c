@@ -42,20 +42,24 @@ static bool takes_database(const struct sim_verb *verb)
 	return local_command(verb) && local_command(verb)->on_database;
 }
 
-/* `rehome admin` parses its own options, so they are still among its words. */
-static const char *option_of_admin(const struct sim_command *command, const char *option)
+static bool starts_with_word(const char *text, const char *word)
 {
-	const size_t n = strlen(option);
+	return strncmp(text, word, strlen(word)) == 0 && strchr(" ='\n.,", text[strlen(word)]);
+}
 
+/* `rehome admin` parses its own options, so they are still among its words. */
+static void select_as_admin(const struct sim_command *command)
+{
 	for (size_t i = 0; i < command->rest_n && strcmp(command->rest[i], "--") != 0; i++) {
 		const char *word = command->rest[i];
+		const char *equals = strchr(word, '=');
+		const char *value = equals ? equals + 1 : command->rest[i + 1];
 
-		if (strcmp(word, option) == 0 && i + 1 < command->rest_n)
-			return command->rest[i + 1];
-		if (strncmp(word, option, n) == 0 && word[n] == '=')
-			return word + n + 1;
+		if (starts_with_word(word, "--cluster"))
+			cluster = value;
+		else if (starts_with_word(word, "--database"))
+			database = value;
 	}
-	return nullptr;
 }
 
 void sim_hint_select(const struct sim_command *command)
@@ -63,14 +67,10 @@ void sim_hint_select(const struct sim_command *command)
 	if (!takes_cluster(command->verb))
 		return;
 	cluster = command->cluster;
-	if (command->verb->args[0].type == SIM_ARG_REST) {
-		const char *own = option_of_admin(command, "--cluster");
-
-		cluster = own ? own : cluster;
-		database = option_of_admin(command, "--database");
-	} else if (takes_database(command->verb)) {
+	if (command->verb->args[0].type == SIM_ARG_REST)
+		select_as_admin(command);
+	else if (takes_database(command->verb))
 		database = sim_command_value(command, "database");
-	}
 	/* The variable may have been set for this command alone. */
 	if (!cluster && strcmp(sim_cluster_name(nullptr), SIM_CLUSTER_DEFAULT) != 0)
 		cluster = sim_cluster_name(nullptr);
@@ -94,11 +94,6 @@ static bool starts_command(const char *text, const char *at)
 	if (at > text && !strchr(" \n'\"(", at[-1]))
 		return false;
 	return !follows(text, at, "luster ") && !follows(text, at, "usage: ");
-}
-
-static bool starts_with_word(const char *text, const char *word)
-{
-	return strncmp(text, word, strlen(word)) == 0 && strchr(" ='\n.,", text[strlen(word)]);
 }
 
 /* Whether the rest of the command selects its target, or needs none. */
@@ -141,7 +136,9 @@ static const char *place_of_option(const char *at)
 	verb = sim_verb(SIM_ON_CLUSTER, name);
 	if (!verb || is_only_named(verb, word + n))
 		return nullptr;
-	return (database ? takes_database(verb) : takes_cluster(verb)) ? word + n : nullptr;
+	if (database)
+		return takes_database(verb) ? word + n : nullptr;
+	return takes_cluster(verb) ? word + n : nullptr;
 }
 
 void sim_hint_write(const char *text, FILE *out)

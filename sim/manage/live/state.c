@@ -118,6 +118,14 @@ static int write_activation(struct manage_call *call, void *arg, struct db_error
 			      a->active, err);
 }
 
+/* The command of rehome that ends a service in this way. */
+static const char *command_for(enum sim_service_action action)
+{
+	if (action == SIM_SERVICE_STOP)
+		return "term";
+	return action == SIM_SERVICE_RESTART ? "restart" : "deactivate";
+}
+
 int live_check(const struct manage_call *call, const struct live_node *node,
 	       const struct live_service *service, enum sim_service_action action,
 	       struct sim_error *err)
@@ -130,10 +138,7 @@ int live_check(const struct manage_call *call, const struct live_node *node,
 			err, SIM_USAGE,
 			"%s on %s is handling this request and cannot stop itself; send the "
 			"request to another node, or run 'rehome %s %s management'",
-			service->is->name, node->name,
-			action == SIM_SERVICE_STOP	? "term"
-			: action == SIM_SERVICE_RESTART ? "restart"
-							: "deactivate",
+			service->is->name, node->name, SHELL_WORD(command_for(action)),
 			SHELL_ARGUMENTS(node->name));
 	if (service->state == SIM_SERVICE_NOT_ACTIVATED && action != SIM_SERVICE_ACTIVATE &&
 	    action != SIM_SERVICE_DEACTIVATE)

@@ -107,7 +107,9 @@ static int save(const struct target *t, const char *file, bool force, FILE *unsa
 		sim_output_discard(&out);
 	db_close(&db);
 	out.secret = rc > 0;
-	return rc < 0 ? rc : file ? sim_output_commit(&out, err) : 0;
+	if (rc < 0)
+		return rc;
+	return file ? sim_output_commit(&out, err) : 0;
 }
 
 int text_save_command(struct sim_command *command, struct sim_error *err)
@@ -242,7 +244,7 @@ static int transact(struct applying *a, struct sim_error *err)
 	return -1;
 }
 
-static void print_result(const struct applying *a)
+static void print_headline(const struct applying *a)
 {
 	const struct text_changes *c = &a->changes;
 
@@ -257,7 +259,10 @@ static void print_result(const struct applying *a)
 	else
 		printf("%s: applied %s; %zu added, %zu changed, %zu removed.\n", a->target.name,
 		       a->file, c->added, c->changed, c->removed);
-	fputs(a->lines, stdout);
+}
+
+static void print_remainder(const struct text_changes *c)
+{
 	if (c->unmade)
 		puts("Nodes keep their numbers. List the new ones last, or start a new cluster "
 		     "from "
@@ -271,6 +276,15 @@ static void print_result(const struct applying *a)
 		       "says why.\n",
 		       c->skipped, c->skipped == 1 ? "object was" : "objects were",
 		       c->skipped == 1 ? "it" : "them");
+}
+
+static void print_result(const struct applying *a)
+{
+	const struct text_changes *c = &a->changes;
+
+	print_headline(a);
+	fputs(a->lines, stdout);
+	print_remainder(c);
 	for (size_t i = 0; i < a->admin.warnings_n; i++)
 		printf("warning: %s\n", a->admin.warnings[i]);
 	for (size_t i = 0; i < a->impact.warnings.n; i++)

@@ -184,10 +184,9 @@ static void count_others(const struct plan *p)
 					 o->key);
 }
 
-void plan_report(struct plan *p, bool first)
+/* Enters the new changes in the ledger. Returns whether any change is an addition. */
+static bool list_changes(struct plan *p)
 {
-	struct text_changes *total = p->total;
-	FILE *out = p->out;
 	bool adds = false;
 
 	for (size_t i = 0; i < p->n; i++) {
@@ -202,6 +201,22 @@ void plan_report(struct plan *p, bool first)
 			c->want->printed = false;
 		}
 	}
+	return adds;
+}
+
+static size_t *counter_of(struct text_changes *total, const struct change *c)
+{
+	if (!c->have)
+		return &total->added;
+	return c->want ? &total->changed : &total->removed;
+}
+
+void plan_report(struct plan *p, bool first)
+{
+	struct text_changes *total = p->total;
+	FILE *out = p->out;
+	const bool adds = list_changes(p);
+
 	if (first && adds) {
 		text_link_lines(&p->wanted);
 		mark_implied(&p->wanted, &p->stored, true);
@@ -219,7 +234,7 @@ void plan_report(struct plan *p, bool first)
 		details = plan_details(c);
 		while (i + n < p->n && continues(c, details, c + n, (int)n))
 			n++;
-		*(!c->have ? &total->added : c->want ? &total->changed : &total->removed) += n;
+		*counter_of(total, c) += n;
 		fprintf(out, "  %s%s %s ", first ? "" : "then ", verb_of(c),
 			title_of(object_of(c)));
 		print_name(out, object_of(c));
