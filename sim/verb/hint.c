@@ -99,7 +99,7 @@ static bool starts_command(const char *text, const char *at)
 /* Whether the rest of the command selects its target, or needs none. */
 static bool is_complete(const char *rest)
 {
-	if (starts_with_word(rest, "admin create"))
+	if (starts_with_word(rest, "admin create") || starts_with_word(rest, "admin kinds"))
 		return true;
 	for (const char *at = rest; *at && !strchr(";\n", *at); at++) {
 		if (starts_with_word(at, " --") || starts_with_word(at, "rehome"))

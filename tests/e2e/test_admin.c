@@ -45,7 +45,8 @@ START_TEST(chk_02_a_phone_is_added_shown_changed_and_removed_on_a_stopped_cluste
 	DONE("remove line SEP000000000009 1");
 	DONE("remove phone SEP000000000009");
 	ck_assert_int_eq(ADMIN("show phone SEP000000000009"), 2);
-	rehome_says("There is no phone 'SEP000000000009'; 'rehome admin list phone' lists them");
+	rehome_says("There is no phone 'SEP000000000009'; 'rehome admin --database ");
+	rehome_says("/t.db list phone' lists them");
 }
 END_TEST
 

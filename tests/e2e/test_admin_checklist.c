@@ -222,7 +222,8 @@ END_TEST
 START_TEST(a_checklist_is_of_one_user)
 {
 	ck_assert_int_eq(rehome_run("admin %s checklist", where), 2);
-	rehome_says("needs the application's user: rehome admin checklist USER");
+	rehome_says("needs the application's user: rehome admin --database ");
+	rehome_says(" checklist USER");
 }
 END_TEST
 
