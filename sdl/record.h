@@ -4,7 +4,8 @@
  * Each program appends entries to a ring of bytes. On the real host the ring is a shared mapping of
  * a file, so what was written survives SIGKILL; on the virtual host all programs share one ring in
  * memory. The record is the SDL trace (rendered by sdl/view/trace.h), the decision log and the
- * event history that expectations look at. Writing is a copy, never formatting.
+ * event history that expectations look at. Writing is a copy, never formatting. The copy of a
+ * signal has no secrets; see common/msg/secret.h.
  *
  * Readers follow the writer without locks: an entry counts once `head` has passed it; a reader that
  * fell more than the ring behind learns how much it lost. What was overwritten while it was read is
@@ -43,6 +44,7 @@ enum sdl_record_kind {
 	SDL_REC_END = 20,	/* orderly end; number: exit status */
 	SDL_REC_OFFER = 21,	/* SIP offer/answer transition; number: its row; payload: text */
 	SDL_REC_CALL = 22,	/* a decision about a call; number: SIG_CallNote; payload: that */
+	SDL_REC_OUTCOME = 23,	/* of a check that used a secret (sdl/secret.h); number: 0 or 1 */
 };
 
 /* Entries are 8-byte aligned; len is the whole length with header and padding. */

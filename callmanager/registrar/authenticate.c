@@ -8,6 +8,7 @@
 #include "callmanager/wire/wire.h"
 #include "common/sip/default_password.h"
 #include "common/sip/message.h"
+#include "sdl/secret.h"
 
 struct request {
 	struct sdl_process *self;
@@ -209,20 +210,23 @@ static const struct refusal *check_password(const struct request *r,
 	};
 	const uint32_t ip =
 		cm_outside_knows_flow(r->self, &r->flow) ? ~r->flow.remote.ip : r->flow.remote.ip;
+	const char *user = credentials->username ? credentials->username : "";
 	char key[64];
 	const struct throttle_attempt attempt = { .who = r->asker, .ip = ip, .user = key };
-	bool right;
+	bool refused, right;
 
-	snprintf(key, sizeof key, "%08x %.48s", ip,
-		 phone			 ? phone->ha1
-		 : credentials->username ? credentials->username
-					 : "");
-	if (throttle_ask(&r->a->throttle, &attempt, &limits, sdl_now(r->self)) == THROTTLE_REFUSE)
+	snprintf(key, sizeof key, "%08x %.48s", ip, phone ? phone->ha1 : user);
+	refused = throttle_ask(&r->a->throttle, &attempt, &limits, sdl_now(r->self)) ==
+		  THROTTLE_REFUSE;
+	if (sdl_secret_outcome(r->self, refused))
 		return &throttled;
 	right = phone && sip_digest_check(phone->ha1, r->m->method_name, credentials);
+	right = sdl_secret_outcome(r->self, right);
 	throttle_over(&r->a->throttle, r->asker, right ? THROTTLE_RIGHT : THROTTLE_WRONG, &limits,
 		      sdl_now(r->self));
-	return right ? NULL : phone ? &wrong_password : &unknown_user;
+	if (right)
+		return NULL;
+	return phone ? &wrong_password : &unknown_user;
 }
 
 /* Returns NULL after answering the request. The digest's uri is not compared with the Request-URI,
@@ -245,7 +249,8 @@ static struct cm_outside_phone *authenticate(const struct request *r)
 	why = check_password(r, phone, credentials);
 	if (why)
 		refuse(r, phone, why);
-	else if (sdl_params(r->self)->listen.n && has_default_password(first))
+	else if (sdl_params(r->self)->listen.n &&
+		 sdl_secret_outcome(r->self, has_default_password(first)))
 		refuse(r, phone, &default_password);
 	else if (!cm_nonce_use(&first->nonces, serial, credentials->qop ? credentials->nc : NULL))
 		challenge(r, true);

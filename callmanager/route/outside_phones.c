@@ -5,6 +5,7 @@
 
 #include "common/base/checked.h"
 #include "common/base/roster.h"
+#include "sdl/secret.h"
 
 struct tables {
 	struct roster devices, users; /* of struct cm_outside_phone * */
@@ -283,11 +284,20 @@ void cm_outside_load(struct sdl_process *self, const DbNumbersRes *page)
 			add(t, phone_new(page->outside_phone[i]));
 }
 
+/* Only a phone that has registered has anything to lose, so the others add nothing to the event log. */
+static bool keeps_password(struct sdl_process *self, const struct cm_outside_phone *old,
+			   const struct cm_outside_phone *phone)
+{
+	const bool same = strcmp(old->ha1, phone->ha1) == 0;
+
+	return sdl_pid_none(old->binding) ? same : sdl_secret_outcome(self, same);
+}
+
 /* Moves the state of a phone to its new configuration, which is NULL if it has been removed. */
 static void carry_over(struct sdl_process *self, struct cm_outside_phone *old,
 		       struct cm_outside_phone *phone)
 {
-	bool valid = phone && strcmp(old->ha1, phone->ha1) == 0 &&
+	bool valid = phone && keeps_password(self, old, phone) &&
 		     cm_outside_rank(phone, sdl_self(self).node) < phone->group_n;
 	bool changed = !valid || memcmp(old->group, phone->group, sizeof old->group) != 0;
 	struct cm_outside_phone *first = find(&by_user, &all(self)->next.users, old->user);
@@ -333,9 +343,9 @@ void cm_outside_facts(const struct sdl_process *self, struct sdl_facts *f)
 	const struct cm_outside_phone *p;
 
 	for (uint32_t at = 0; (p = cm_outside_next(self, &at));) {
-		SDL_FACT(f, LOADED, NULL, "outside phone %s: user %s %s, model %u, group %u %u %u",
-			 p->device, p->user, p->ha1, p->model, p->group[0], p->group[1],
-			 p->group[2]);
+		SDL_FACT(f, LOADED, NULL,
+			 "outside phone %s: user %s ha1=%s, model %u, group %u %u %u", p->device,
+			 p->user, p->ha1, p->model, p->group[0], p->group[1], p->group[2]);
 		for (const struct cm_outside_line *l = p->lines; l < p->lines + p->lines_n; l++)
 			SDL_FACT(f, LOADED, NULL, "outside line %u of %s: %s", l->index, p->device,
 				 l->dn);

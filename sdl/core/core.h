@@ -183,6 +183,19 @@ void process_start(struct sdl_process *process);
 void process_enter(struct sdl_process *process, int next);
 void process_free(struct sdl_process *process);
 
+/* ---- secret.c ---- */
+struct secrets {
+	uint8_t *copy; /* of the signal that was masked last */
+	size_t size;
+	struct open_header *open;
+	bool *outcomes; /* in a replay: those of the event log */
+	size_t outcomes_n, outcomes_used;
+};
+
+/* Returns the signal as the event log gets it. Its bytes are valid until the next call. */
+struct sdl_envelope secrets_mask(struct secrets *s, const struct sdl_envelope *e);
+void secrets_free(struct secrets *s);
+
 /* ---- program.c ---- */
 struct stream {
 	const char *purpose;
@@ -221,6 +234,7 @@ struct sdl_program {
 	struct arena arena;
 	struct links *links;
 	struct sockets sockets;
+	struct secrets secrets;
 	struct stream streams[STREAMS_MAX];
 	uint8_t streams_n;
 	struct crash_point crash[CRASH_POINTS_MAX];

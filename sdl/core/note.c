@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "common/msg/secret.h"
 #include "sdl/core/record_ring.h"
 
 bool program_is_unrecorded(const struct sdl_program *p, struct sdl_pid pid)
@@ -12,14 +13,16 @@ bool program_is_unrecorded(const struct sdl_program *p, struct sdl_pid pid)
 	return t && t->def->unrecorded && pid.node == p->config.node && pid.app == p->config.app;
 }
 
-void program_note_envelope(struct sdl_program *p, enum sdl_record_kind kind,
-			   const struct sdl_envelope *e, uint16_t state)
+static bool is_logged(const struct sdl_program *p, const struct sdl_envelope *e)
 {
-	struct sdl_record_entry *r;
+	return !p->crashed && !p->unrecorded && !program_is_unrecorded(p, e->to);
+}
 
-	if (p->crashed || p->unrecorded || program_is_unrecorded(p, e->to))
-		return;
-	r = record_begin(p->config.record, e->bytes, e->len);
+static void write_entry(struct sdl_program *p, enum sdl_record_kind kind,
+			const struct sdl_envelope *e, uint16_t state)
+{
+	struct sdl_record_entry *r = record_begin(p->config.record, e->bytes, e->len);
+
 	r->kind = (uint8_t)kind;
 	r->node = p->config.node;
 	r->app = p->config.app;
@@ -37,6 +40,21 @@ void program_note_envelope(struct sdl_program *p, enum sdl_record_kind kind,
 	record_commit(p->config.record, r, !p->config.real_time);
 }
 
+void program_note_envelope(struct sdl_program *p, enum sdl_record_kind kind,
+			   const struct sdl_envelope *e, uint16_t state)
+{
+	struct sdl_envelope masked;
+
+	if (!is_logged(p, e))
+		return;
+	/* A replay has only the secrets that an old log has, and compares them with that log. */
+	if (msg_has_secrets(e->number) && !p->config.repeated) {
+		masked = secrets_mask(&p->secrets, e);
+		e = &masked;
+	}
+	write_entry(p, kind, e, state);
+}
+
 void program_note(struct sdl_program *p, enum sdl_record_kind kind, struct sdl_pid to,
 		  struct sdl_pid from, uint16_t number, uint16_t state, const void *payload,
 		  size_t len)
@@ -48,7 +66,8 @@ void program_note(struct sdl_program *p, enum sdl_record_kind kind, struct sdl_p
 					.len = (uint32_t)len,
 					.bytes = payload };
 
-	program_note_envelope(p, kind, &e, state);
+	if (is_logged(p, &e))
+		write_entry(p, kind, &e, state);
 }
 
 void program_note_text(struct sdl_program *p, enum sdl_record_kind kind, struct sdl_pid to,

@@ -143,6 +143,7 @@ void sdl_program_destroy(struct sdl_program **program)
 		HASH_DEL(p->tallies, t);
 	links_destroy(&p->links);
 	sockets_free(&p->sockets);
+	secrets_free(&p->secrets);
 	timers_free(&p->timers);
 	arena_free(&p->arena);
 	free(p->name);

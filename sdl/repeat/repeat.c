@@ -5,7 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/log/pattern_note.h"
+#include "common/msg/secret.h"
 #include "sdl/link/link.h"
 
 struct sdl_repeat {
@@ -41,7 +43,8 @@ static bool counts(const struct sdl_record_entry *e)
 	case SDL_REC_ALARM:
 	case SDL_REC_MALFORMED:
 	case SDL_REC_FAULT:
-	case SDL_REC_OFFER: /* older logs have none of these two */
+	case SDL_REC_OFFER: /* older logs have none of these three */
+	case SDL_REC_OUTCOME:
 	case SDL_REC_CALL:
 		return false;
 	case SDL_REC_INFO: /* only older logs have pattern notes */
@@ -69,11 +72,28 @@ static uint8_t kind_of(const struct sdl_record_entry *e)
 	return e->kind == SDL_REC_LOST && unknown ? SDL_REC_OUT : e->kind;
 }
 
+/* A replay computes a digest response from the substitute of a password. The log has neither. */
+static bool is_logged_as(const struct sdl_record_entry *logged, const uint8_t *bytes, size_t len)
+{
+	uint8_t *masked;
+	bool equal;
+
+	if (len == logged->payload_len && !memcmp(bytes, logged->payload, len))
+		return true;
+	if (!len || !msg_has_secrets(logged->number))
+		return false;
+	masked = memcpy(checked_malloc(len), bytes, len);
+	len = msg_mask(logged->number, masked, len, NULL);
+	equal = len == logged->payload_len && !memcmp(masked, logged->payload, len);
+	free(masked);
+	return equal;
+}
+
 static bool same(const struct sdl_record_entry *a, const struct sdl_record_entry *b)
 {
 	return kind_of(a) == kind_of(b) && sdl_pid_equal(a->to, b->to) &&
 	       sdl_pid_equal(a->from, b->from) && a->number == b->number && a->state == b->state &&
-	       a->payload_len == b->payload_len && !memcmp(a->payload, b->payload, a->payload_len);
+	       is_logged_as(a, b->payload, b->payload_len);
 }
 
 static struct sdl_record_entry *copy_of(const struct sdl_record_entry *e)
@@ -282,15 +302,30 @@ int sdl_repeat_begin(const struct sdl_record *recorded, struct sdl_repeat_beginn
 	return param_set_read(&b->params, (const char *)e->payload, e->payload_len, why, why_size);
 }
 
+static void read_outcomes(const struct sdl_record *recorded, struct secrets *s)
+{
+	struct sdl_record_cursor cursor = { 0 };
+	const struct sdl_record_entry *e;
+
+	while ((e = sdl_record_next(recorded, &cursor))) {
+		if (e->kind != SDL_REC_OUTCOME)
+			continue;
+		s->outcomes = checked_realloc(s->outcomes, (s->outcomes_n + 1) * sizeof(bool));
+		s->outcomes[s->outcomes_n++] = e->number != 0;
+	}
+}
+
 struct sdl_repeat *sdl_repeat_new(const struct sdl_record *recorded,
 				  const struct sdl_repeat_beginning *b,
 				  const struct sdl_config *config, struct sdl_record *record)
 {
 	struct sdl_repeat *r = calloc(1, sizeof(*r));
 	struct sdl_config c = *config;
+	struct secrets secrets = { 0 };
 
 	if (!r)
 		abort();
+	read_outcomes(recorded, &secrets);
 	r->world = world;
 	r->recorded = recorded;
 	r->record = record;
@@ -309,6 +344,7 @@ struct sdl_repeat *sdl_repeat_new(const struct sdl_record *recorded,
 	c.world_data = r;
 	c.repeated = true;
 	r->program = sdl_program_new(&c, b->time_ns);
+	r->program->secrets = secrets;
 	compare(r);
 	return r;
 }
@@ -343,8 +379,8 @@ static bool has_ready(const struct sdl_program *p, const struct sdl_record_entry
 	for (int k = 0; k < SIGNAL_CLASSES && !q; k++)
 		q = p->queues[k].head;
 	return q && q->envelope.number == e->number && sdl_pid_equal(q->envelope.to, e->to) &&
-	       sdl_pid_equal(q->envelope.from, e->from) && q->envelope.len == e->payload_len &&
-	       !memcmp(q->envelope.bytes, e->payload, e->payload_len);
+	       sdl_pid_equal(q->envelope.from, e->from) &&
+	       is_logged_as(e, q->envelope.bytes, q->envelope.len);
 }
 
 /* Answers and news of the database, and media from an endpoint of the same program, come by way of the

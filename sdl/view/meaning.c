@@ -5,6 +5,7 @@
 
 #include "common/base/cause.h"
 #include "common/base/cti_error.h"
+#include "common/msg/secret.h"
 #include "common/msg/signal.h"
 
 static const struct {
@@ -12,21 +13,32 @@ static const struct {
 	const char *field;
 	enum meaning meaning;
 } meanings[] = {
-	{ NULL, "password", SECRET },	   { "StationRegisterReject", "reason", CAUSE_OF_REFUSAL },
-	{ NULL, "reason", RESULT },	   { NULL, "result", RESULT },
-	{ NULL, "cause", CAUSE_OF_CALL },  { NULL, "ip", ADDRESS },
-	{ NULL, "from_ip", ADDRESS },	   { NULL, "to_ip", ADDRESS },
-	{ NULL, "far_ip", ADDRESS },	   { NULL, "gci", HANDLE },
-	{ NULL, "call_handle", HANDLE },   { NULL, "line_handle", HANDLE },
-	{ NULL, "device_handle", HANDLE }, { NULL, "global_call_handle", HANDLE },
-	{ NULL, "consult_of", HANDLE },	   { "CrashPoint", "signal", SIGNAL_NUMBER },
-	{ NULL, "local_ip", ADDRESS },	   { NULL, "remote_ip", ADDRESS },
-	{ NULL, "ha1", SECRET },
+	{ "StationRegisterReject", "reason", CAUSE_OF_REFUSAL },
+	{ NULL, "reason", RESULT },
+	{ NULL, "result", RESULT },
+	{ NULL, "cause", CAUSE_OF_CALL },
+	{ NULL, "ip", ADDRESS },
+	{ NULL, "from_ip", ADDRESS },
+	{ NULL, "to_ip", ADDRESS },
+	{ NULL, "far_ip", ADDRESS },
+	{ NULL, "gci", HANDLE },
+	{ NULL, "call_handle", HANDLE },
+	{ NULL, "line_handle", HANDLE },
+	{ NULL, "device_handle", HANDLE },
+	{ NULL, "global_call_handle", HANDLE },
+	{ NULL, "consult_of", HANDLE },
+	{ "CrashPoint", "signal", SIGNAL_NUMBER },
+	{ NULL, "local_ip", ADDRESS },
+	{ NULL, "remote_ip", ADDRESS },
 };
 
 enum meaning sdl_meaning(const ProtobufCMessageDescriptor *type,
 			 const ProtobufCFieldDescriptor *field)
 {
+	const enum msg_secret secret = msg_secret_of(type, field);
+
+	if (secret == MSG_PASSWORD || secret == MSG_HASH)
+		return SECRET;
 	for (size_t i = 0; i < sizeof(meanings) / sizeof(meanings[0]); i++)
 		if (*meanings[i].field == *field->name && !strcmp(meanings[i].field, field->name) &&
 		    (!meanings[i].message || !strcmp(meanings[i].message, type->short_name)))

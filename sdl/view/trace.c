@@ -309,6 +309,9 @@ static void put_details(struct sdl_trace *trace, struct sdl_text *t,
 			sdl_fields_print(trace->message, fields, sizeof(fields));
 		sdl_text_put(t, "decision %s", fields);
 		break;
+	case SDL_REC_OUTCOME:
+		sdl_text_put(t, "check of a secret gives %s", e->number ? "true" : "false");
+		break;
 	case SDL_REC_PARAMS:
 		sdl_text_put(t, "parameters ");
 		put_payload_text(t, e);
@@ -392,6 +395,7 @@ static size_t put_entry(struct sdl_trace *trace, const struct sdl_record_entry *
 	case SDL_REC_LABEL:
 	case SDL_REC_PARAMS:
 	case SDL_REC_DRAW:
+	case SDL_REC_OUTCOME:
 	case SDL_REC_OFFER:
 	case SDL_REC_CALL:
 		put_details(trace, &t, entry);

@@ -10,9 +10,11 @@
 #include "common/db/db.h"
 #include "sim/apps/framework/kind.h"
 #include "sim/base/json_text.h"
+#include "sim/base/secret.h"
 #include "sim/clock/rate.h"
 #include "sim/host/activation.h"
 #include "sim/host/fault/wan.h"
+#include "sim/host/given_password.h"
 #include "sim/topology/topology.h"
 
 /* Ends with NULL, as the list does. */
@@ -44,6 +46,7 @@ void sim_app_free(struct sim_app *app)
 	free_list(app->environment);
 	free(app->user);
 	free(app->password);
+	sim_given_free(app);
 	free(app->name);
 	free(app->instance);
 	free(app->key);
@@ -182,6 +185,9 @@ static int app_make(struct sim_host *host, const struct sim_app_spec *spec, stru
 	}
 	app->user = checked_strdup(spec->user ? spec->user : "");
 	app->password = checked_strdup(password ? password : "");
+	sim_given_own(host, app);
+	sim_secret_exempt(app->user);
+	sim_secret_add(app->password);
 	app->name = checked_strdup(spec->name);
 	app->instance = checked_strdup(spec->instance ? spec->instance : spec->name);
 	app->heartbeat_s = spec->heartbeat_s;
@@ -242,10 +248,12 @@ int sim_host_app(struct sim_host *host, const struct sim_app_spec *spec,
 	while (!p && node < SDL_NODE_OTHERS_MAX && taken(host, node))
 		node++;
 	/* One that has ended leaves its place to the next of that name. */
-	if (p)
+	if (p) {
+		sim_given_inherit(app, host->apps[p - host->programs]);
 		sim_app_free(host->apps[p - host->programs]);
-	else
+	} else {
 		p = sim_host_declare(host, node, SDL_APP_CTI, name, "");
+	}
 	if (!p) {
 		sim_app_free(app);
 		return sim_fail(err, SIM_USAGE, "more than %d programs", SIM_PROGRAMS_MAX);

@@ -97,8 +97,9 @@ struct sim_app {
 	char **environment;		 /* what it is told in addition */
 	bool open_stdin;
 	struct sim_wine wine;
-	bool remote;	/* see sim_host_remote */
-	int connection; /* borrowed until its bridge has started; then 0 */
+	bool remote;			  /* see sim_host_remote */
+	int connection;			  /* borrowed until its bridge has started; then 0 */
+	struct sim_given_password *given; /* also to earlier applications of this name */
 };
 
 /* One record; on the real host there is one for each incarnation of each program. */

@@ -13,6 +13,7 @@
 #include "sdl/view/fields.h"
 #include "sdl/view/text.h"
 #include "sim/base/places.h"
+#include "sim/host/given_password.h"
 #include "sim/host/login.h"
 #include "sim/host/reader.h"
 #include "sim/host/task.h"
@@ -248,6 +249,8 @@ int sim_do_app(struct sim_call *call)
 		m.has_media = media_of(call, &m.media);
 	m.has_auto_accept = m.auto_accept = sim_call_value(call, "auto_accept") != NULL;
 	m.has_patient = m.patient = call->patient;
+	if (m.password)
+		sim_given_in_command(call->host, call->program, m.password);
 	return command(call, APP_CTI_APPLICATION, SIG_AppCommand, &m);
 }
 

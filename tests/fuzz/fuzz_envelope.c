@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/msg/secret.h"
 #include "sdl/core/core.h"
 #include "sdl/link/frame.h"
 #include "sdl/link/link_admin.h"
@@ -35,10 +36,23 @@ static void render(const struct sdl_envelope *e, uint8_t kind)
 	sdl_record_destroy(&record);
 }
 
+/* The event log's copy is no longer than the signal, and masking it again changes nothing. */
+static void mask(const struct sdl_envelope *e)
+{
+	uint8_t *once = malloc(e->len + 1), *twice = malloc(e->len + 1);
+	const size_t len = msg_mask(e->number, memcpy(once, e->bytes, e->len), e->len, NULL);
+
+	if (len > e->len || msg_mask(e->number, memcpy(twice, once, len), len, NULL) != len ||
+	    memcmp(once, twice, len) != 0)
+		abort();
+	free(once);
+	free(twice);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct input in = { data, size };
-	uint8_t kind = (uint8_t)(input_byte(&in) % SDL_REC_CALL + 1);
+	uint8_t kind = (uint8_t)(input_byte(&in) % SDL_REC_OUTCOME + 1);
 	struct sdl_envelope e;
 	struct arena arena;
 	int64_t n = envelope_read(&e, in.at, in.left);
@@ -58,5 +72,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	arena_reset(&arena);
 	arena_free(&arena);
 	render(&e, kind);
+	mask(&e);
 	return 0;
 }

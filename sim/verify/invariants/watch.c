@@ -168,7 +168,7 @@ static void started(struct watch *w, const struct sdl_record_entry *e)
 	p->clock.base = p->clock.true_base = e->time_ns;
 	snprintf(p->name, sizeof(p->name), "%.*s", (int)e->payload_len, (const char *)e->payload);
 	if (p->app == SDL_APP_CTI)
-		watch_app_start(w, p->node, p->name);
+		watch_app_start(w, p->node, p->name, e->seq);
 }
 
 int64_t watch_up_for(struct watch *w, uint8_t node, uint16_t app)

@@ -380,6 +380,7 @@ void watch_app_entry(struct watch *w, const struct sdl_record_entry *e)
 	m = a ? sdl_fields_unpack(e->number, e->payload, e->payload_len) : NULL;
 	if (!m)
 		return;
+	watch_login_restore(w, a, e, m);
 	if (e->number == SIG_ClientProviderOpen)
 		a->user = sim_topology_user(w->topology, ((ClientProviderOpen *)m)->user);
 	if (e->number == SIG_ClientDeviceOpen)

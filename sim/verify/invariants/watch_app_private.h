@@ -162,6 +162,10 @@ struct watch_app {
 	struct app_parked *parked;
 	size_t parked_n;
 	struct watch_shipped *shipped; /* of one that ships with the cluster, else NULL */
+	uint64_t incarnation;
+	size_t passwords_n;	     /* commands that had one */
+	const char *password;	     /* of the last of them */
+	struct sdl_tag password_tag; /* which the login that it causes also has */
 	struct watch_app *next;
 };
 
@@ -197,6 +201,9 @@ void watch_cause_of_close(struct watch *w, const struct watch_app *a, const stru
 void watch_cause_of_provider(struct watch *w, struct watch_app *a, uint16_t signal,
 			     const ProviderEvent *m);
 /* watch_login.c */
+/* Gives a message of the event log the password that it had. */
+void watch_login_restore(struct watch *w, struct watch_app *a, const struct sdl_record_entry *e,
+			 ProtobufCMessage *m);
 void watch_login_asked(struct watch *w, struct watch_app *a, const ClientProviderOpen *m);
 void watch_login_taken(struct watch *w, struct watch_app *a, const ProviderEvent *m);
 void watch_login_refused(struct watch *w, struct watch_app *a, const struct app_request *r,

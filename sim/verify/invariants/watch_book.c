@@ -30,11 +30,12 @@ static void app_free(struct watch_app *a)
 	free(a);
 }
 
-void watch_app_start(struct watch *w, uint8_t node, const char *name)
+void watch_app_start(struct watch *w, uint8_t node, const char *name, uint64_t incarnation)
 {
 	struct watch_app *a = checked_calloc(1, sizeof(*a));
 
 	a->node = node;
+	a->incarnation = incarnation;
 	snprintf(a->name, sizeof(a->name), "%s", name);
 	a->shipped = watch_shipped_new(w, node);
 	a->next = w->apps;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "common/base/cti_error.h"
+#include "sim/host/given_password.h"
 #include "sim/host/host_private.h"
 
 #define ENABLED_GROUP "Standard CTI Enabled"
@@ -21,6 +22,24 @@ static const struct sim_user service_user = {
 static struct app_login *login_of(struct watch_app *a, uint32_t provider)
 {
 	return &a->login[provider % WATCH_PROVIDERS];
+}
+
+void watch_login_restore(struct watch *w, struct watch_app *a, const struct sdl_record_entry *e,
+			 ProtobufCMessage *m)
+{
+	if (e->number == SIG_AppCommand && ((AppCommand *)m)->password) {
+		a->password = sim_given_nth(w->host, a->node, a->incarnation, a->passwords_n++);
+		a->password_tag = e->tag;
+		((AppCommand *)m)->password = (char *)a->password;
+	} else if (e->number == SIG_ClientProviderOpen) {
+		const bool commanded = a->password && e->tag.seq == a->password_tag.seq &&
+				       sdl_pid_equal(e->tag.origin, a->password_tag.origin);
+
+		((ClientProviderOpen *)m)->password =
+			(char *)(commanded ? a->password
+					   : sim_given_own_at(w->host, a->node, e->time_ns));
+		a->password = commanded ? NULL : a->password;
+	}
 }
 
 void watch_login_asked(struct watch *w, struct watch_app *a, const ClientProviderOpen *m)

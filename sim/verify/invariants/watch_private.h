@@ -305,7 +305,7 @@ bool watch_census(const struct watch *w, enum watch_rule *rule, char *why, size_
 void watch_proof_entry(struct watch *w, const struct sdl_record_entry *e);
 
 /* watch_app.c */
-void watch_app_start(struct watch *w, uint8_t node, const char *name);
+void watch_app_start(struct watch *w, uint8_t node, const char *name, uint64_t incarnation);
 void watch_app_end(struct watch *w, uint8_t node);
 /* How many applications have the device open, or are about to. */
 unsigned watch_openers(const struct watch *w, const char *device);
