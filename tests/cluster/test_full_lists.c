@@ -112,9 +112,8 @@ START_TEST(webdialer_reports_omitted_phones_and_lines)
 	ck_assert_int_eq(db_memory(&db, &e), 0);
 	ck_assert_msg(sim_topology_fill(t, db, &err) == 0, "%s", err.text);
 	q.user = (char *)"ada";
-	ck_assert_int_eq(
-		wd_directory_answer(db, &q, NULL, &(struct sdl_answer){ count_lines, &lines }),
-		_i == 0);
+	ck_assert_int_eq(wd_directory_answer(db, &q, &(struct sdl_answer){ count_lines, &lines }),
+			 _i == 0);
 	ck_assert_uint_eq(lines, cases[_i].listed);
 	db_close(&db);
 	sim_topology_destroy(&t);

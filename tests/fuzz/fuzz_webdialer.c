@@ -1,10 +1,9 @@
-/* What webdialer reads from programs and browsers: SOAP requests, forms, cookies, sealed passwords. */
+/* What webdialer reads from programs and browsers: SOAP requests, forms, cookies. */
 #include <libxml/parser.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/apps/webdialer/dial_form.h"
-#include "sim/apps/webdialer/secret.h"
 #include "sim/web/session.h"
 #include "sim/apps/webdialer/soap.h"
 #include "tests/fuzz/input.h"
@@ -50,23 +49,19 @@ static void post(const char *text, size_t size)
 	free(page);
 }
 
-/* Nobody is logged in by chance, and no password is sealed by it. */
+/* Nobody is logged in by chance. */
 static void guess(const char *text)
 {
 	static struct sessions *sessions;
-	char password[SECRET_MAX + 1], cookie[SESSION_COOKIE];
+	char cookie[SESSION_COOKIE];
 
 	if (!sessions) {
-		secret_begin();
 		sessions = web_sessions_new("rehome-webdialer", "/webdialer");
 		web_session_begin(sessions, "ada", 1, cookie);
 	}
 	if (web_session_user(sessions, text, 1))
 		abort();
 	web_session_end(sessions, text, cookie);
-	if (*text == '\x01' && secret_open(text, password))
-		abort();
-	secret_open(text, password);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

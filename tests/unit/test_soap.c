@@ -1,4 +1,4 @@
-/* What webdialer reads from programs and browsers: SOAP requests, sealed passwords, cookies. */
+/* What webdialer reads from programs and browsers: SOAP requests, cookies. */
 #include "sim/apps/webdialer/soap.h"
 
 #include <libxml/parser.h>
@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/apps/webdialer/secret.h"
 #include "sim/web/session.h"
 #include "tests/lib/suite.h"
 
@@ -190,24 +189,6 @@ START_TEST(an_answer_is_well_formed_whatever_is_in_it)
 }
 END_TEST
 
-START_TEST(a_password_is_not_to_be_seen_on_its_way)
-{
-	char sealed[SECRET_SEALED], again[SECRET_SEALED], password[SECRET_MAX + 1];
-
-	secret_begin();
-	secret_seal("lovelace", sealed);
-	secret_seal("lovelace", again);
-	ck_assert_str_ne(sealed, again);
-	ck_assert_ptr_null(strstr(sealed, "lovelace"));
-	ck_assert(secret_open(sealed, password));
-	ck_assert_str_eq(password, "lovelace");
-	sealed[20] = sealed[20] == '0' ? '1' : '0';
-	ck_assert(!secret_open(sealed, password));
-	ck_assert(secret_open("lovelace", password)); /* of a verb */
-	ck_assert_str_eq(password, "lovelace");
-}
-END_TEST
-
 START_TEST(a_session_ends_when_it_is_not_used_or_too_old)
 {
 	struct sessions *s = web_sessions_new("rehome-webdialer", "/webdialer");
@@ -247,7 +228,6 @@ int main(int argc, char **argv)
 		SUITE_CASE(soap_1_2_is_refused),
 		SUITE_CASE(a_document_that_is_too_deep_or_too_long_does_no_harm),
 		SUITE_CASE(an_answer_is_well_formed_whatever_is_in_it),
-		SUITE_CASE(a_password_is_not_to_be_seen_on_its_way),
 		SUITE_CASE(a_session_ends_when_it_is_not_used_or_too_old),
 	};
 

@@ -9,7 +9,6 @@
 #include "common/db/db.h"
 #include "common/db/db_cluster.h"
 #include "common/msg/messages.h"
-#include "sim/apps/webdialer/secret.h"
 #include "sim/apps/webdialer/webdialer.h"
 
 /* An answer has room for so many. */
@@ -74,7 +73,7 @@ static int add_phone(void *arg, const char *name)
 
 static bool is_password(const struct db_user *user, const char *password)
 {
-	return password && strlen(password) <= SECRET_MAX && db_password_matches(user, password);
+	return strlen(password) <= WD_PASSWORD_MAX && db_password_matches(user, password);
 }
 
 static enum wd_result may_act_for(struct db *db, const struct db_user *proxy, const char *party)
@@ -94,7 +93,7 @@ static enum wd_result may_act_for(struct db *db, const struct db_user *proxy, co
 }
 
 /* Who is unknown and who has another password get the same answer (USR-05). */
-static enum wd_result find(struct finding *f, const WebdialerQuery *q, const char *password)
+static enum wd_result find(struct finding *f, const WebdialerQuery *q)
 {
 	struct db_error err;
 	struct db_user user;
@@ -106,7 +105,7 @@ static enum wd_result find(struct finding *f, const WebdialerQuery *q, const cha
 		return WD_AUTHENTICATION;
 	if (rc < 0 || (q->password && db_directory_unreachable(f->db, &user)))
 		return WD_DIRECTORY;
-	if (q->password && !is_password(&user, password))
+	if (q->password && !is_password(&user, q->password))
 		return WD_AUTHENTICATION;
 	refusal = q->party ? may_act_for(f->db, &user, q->party) : WD_SUCCESS;
 	if (refusal)
@@ -117,8 +116,7 @@ static enum wd_result find(struct finding *f, const WebdialerQuery *q, const cha
 	return WD_SUCCESS;
 }
 
-bool wd_directory_answer(void *resource, const WebdialerQuery *q, const char *password,
-			 struct sdl_answer *a)
+bool wd_directory_answer(void *resource, const WebdialerQuery *q, struct sdl_answer *a)
 {
 	struct finding *f = calloc(1, sizeof(*f));
 	bool complete;
@@ -129,7 +127,7 @@ bool wd_directory_answer(void *resource, const WebdialerQuery *q, const char *pa
 	webdialer_record__init(&f->record);
 	f->record.request = q->request;
 	f->record.phones = f->list;
-	f->record.code = find(f, q, password);
+	f->record.code = find(f, q);
 	if (!*f->primary && f->record.n_phones)
 		f->record.primary_line = f->phones[0].lines[0];
 	else
@@ -144,9 +142,7 @@ bool wd_directory_answer(void *resource, const WebdialerQuery *q, const char *pa
 
 static void serve(void *resource, const struct sdl_signal *request, struct sdl_answer *a)
 {
-	const WebdialerQuery *q = request->msg;
-
-	wd_directory_answer(resource, q, q->password, a);
+	wd_directory_answer(resource, request->msg, a);
 }
 
 const struct sdl_type wd_directory = {

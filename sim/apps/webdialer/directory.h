@@ -11,11 +11,11 @@
 
 enum { WD_USERS = 21 };
 
+#define WD_PASSWORD_MAX 127 /* bytes */
+
 extern const struct sdl_type wd_directory;
 
-/* Answers a query. password is the clear text of q->password, or NULL if it cannot be decrypted.
- * Returns false if the user has more phones or lines than the answer holds. */
-bool wd_directory_answer(void *resource, const WebdialerQuery *q, const char *password,
-			 struct sdl_answer *a);
+/* Answers a query. Returns false if the user has more phones or lines than the answer holds. */
+bool wd_directory_answer(void *resource, const WebdialerQuery *q, struct sdl_answer *a);
 
 #endif

@@ -18,7 +18,7 @@
 #include "sim/web/envelope.h"
 #include "sim/web/web.h"
 #include "sim/apps/webdialer/dial_form.h"
-#include "sim/apps/webdialer/secret.h"
+#include "sim/apps/webdialer/directory.h"
 #include "sim/web/session.h"
 #include "sim/apps/webdialer/soap.h"
 #include "sim/apps/webdialer/webdialer.h"
@@ -190,19 +190,17 @@ static bool is_refused(const struct server *s, const char *user, const char *pas
 }
 
 /* A password that is too long or refused becomes the empty one, which is never right. */
-static void seal(const struct server *s, const char *user, char password[TEXT_MAX],
-		 char sealed[SECRET_SEALED])
+static char *screened(const struct server *s, const char *user, char *password)
 {
-	const bool usable = strlen(password) <= SECRET_MAX && !is_refused(s, user, password);
-
-	secret_seal(usable ? password : "", sealed);
-	explicit_bzero(password, TEXT_MAX);
+	if (strlen(password) > WD_PASSWORD_MAX || is_refused(s, user, password))
+		*password = '\0';
+	return password;
 }
 
 static void on_login(void *arg, const struct web_request *request)
 {
 	AppCommand m = APP_COMMAND__INIT;
-	char user[TEXT_MAX], sealed[SECRET_SEALED], password[TEXT_MAX];
+	char user[TEXT_MAX], password[TEXT_MAX];
 	json_t *body = read_body(request);
 
 	if (!body)
@@ -214,11 +212,11 @@ static void on_login(void *arg, const struct web_request *request)
 		web_say(request, 403, DEFAULT_PASSWORD_REFUSED " " DEFAULT_PASSWORD_REMEDY);
 		return;
 	}
-	seal(arg, user, password, sealed);
 	m.verb = (char *)(uintptr_t) "profile";
 	m.user = user;
-	m.password = sealed;
+	m.password = screened(arg, user, password);
 	pass_on(arg, request, &m)->from = BY_LOGIN;
+	explicit_bzero(password, sizeof(password));
 }
 
 static void on_logout(void *arg, const struct web_request *request)
@@ -296,19 +294,21 @@ static struct waiting *pass_call_on(struct server *s, const struct web_request *
 		[SOAP_MAKE_CALL] = "make_call", [SOAP_END_CALL] = "end_call"
 	};
 	AppCommand m = APP_COMMAND__INIT;
-	char sealed[SECRET_SEALED];
+	struct waiting *w;
 
-	seal(s, call->user, call->password, sealed);
 	m.verb = (char *)(uintptr_t)(verbs[call->operation] ? verbs[call->operation] : "profile");
 	m.user = call->operation == SOAP_IS_USER ? call->of : call->user;
-	m.password = call->operation == SOAP_IS_USER ? NULL : sealed;
+	m.password =
+		call->operation == SOAP_IS_USER ? NULL : screened(s, call->user, call->password);
 	m.party = call->of;
 	m.destination = call->destination;
 	m.device = call->device;
 	m.dn = call->line;
 	m.partition = call->partition;
 	m.has_dn_or_position = m.dn_or_position = true;
-	return pass_on(s, request, &m);
+	w = pass_on(s, request, &m);
+	explicit_bzero(call->password, sizeof(call->password));
+	return w;
 }
 
 static void on_soap(void *arg, const struct web_request *request)
@@ -447,7 +447,6 @@ static int open_server(struct sim_app *app, struct sdl_real *real)
 	sdl_address_text((struct sdl_address){ here.ip, 0 }, address);
 	s->exposed = listen->n > 0;
 	snprintf(socket, sizeof(socket), WD_SOCKET, sdl_real_run_dir(real), config->node);
-	secret_begin();
 	s->real = real;
 	s->sessions = web_sessions_new("rehome-webdialer", "/webdialer");
 	if (web_new(&s->web,

@@ -19,7 +19,6 @@
 #include "common/base/hash.h"
 #include "sim/base/blank.h"
 #include "sim/apps/webdialer/directory.h"
-#include "sim/apps/webdialer/secret.h"
 
 static const struct {
 	const char *verb;
@@ -350,7 +349,7 @@ static uint32_t command(struct cti *cti, const AppCommand *m)
 		return CTIERR_OPERATION_NOT_ALLOWED;
 	r = add_request(cti, m, wishes[w].wish);
 	if (!*r->user || !fits(m->user, WD_USER_MAX) || !fits(m->device, CTI_DEVICE_MAX) ||
-	    !fits(m->dn, CTI_DN_MAX) || !fits(m->password, SECRET_SEALED) ||
+	    !fits(m->dn, CTI_DN_MAX) || !fits(m->password, WD_PASSWORD_MAX) ||
 	    !fits(m->party, WD_USER_MAX) || !fits(m->partition, CTI_DN_MAX))
 		wd_answer(cti, r, WD_NO_DEVICE, "A name is missing or too long.");
 	else if (r->wish == WD_MAKE_CALL &&
