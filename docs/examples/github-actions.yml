@@ -50,6 +50,9 @@ jobs:
         uses: actions/upload-artifact@v7
         with:
           name: rehome-report-${{ matrix.shard }}
+          # The copies of scenarios, topologies and databases hold passwords.
           path: |
             rehome-report
+            !rehome-report/**/*.lua
+            !rehome-report/**/*.db
             junit-*.xml

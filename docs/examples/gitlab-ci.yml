@@ -40,5 +40,9 @@ scenarios:
       - summary.md
       - rehome-report
       - junit-*.xml
+    # The copies of scenarios, topologies and databases hold passwords.
+    exclude:
+      - rehome-report/**/*.lua
+      - rehome-report/**/*.db
     reports:
       junit: junit-*.xml

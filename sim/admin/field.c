@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/admin/field_private.h"
+#include "sim/base/secret.h"
 #include "sim/topology/topology_record.h"
 
 static const struct admin_extra admin_extras[] = {
@@ -219,12 +220,23 @@ static bool take_field(struct admin_object *o, const char *name, size_t length, 
 	return true;
 }
 
+/* An option can be abbreviated, so its column decides. */
+static void add_secret(const struct admin_kind *kind, int column, const struct admin_extra *extra,
+		       const char *value)
+{
+	if (column >= 0 && kind->columns[column].type == ADMIN_SECRET)
+		sim_secret_add_field(kind->columns[column].name, value);
+	if (extra)
+		sim_secret_add_field(extra->key, value);
+}
+
 bool admin_take_option(struct admin_object *o, const char *name, size_t length, const char *value)
 {
 	const int spelled = spelled_column(o->kind, name, length);
 	int column;
 	const struct text_field *f = field_named(o->kind, name, length, &column);
 
+	add_secret(o->kind, spelled, admin_extra(o->kind, name, length), value);
 	if ((spelled < 0 || (f && column != spelled && !keeps_name(o->kind, spelled, value))) &&
 	    take_field(o, name, length, value))
 		return true;

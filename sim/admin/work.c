@@ -24,6 +24,7 @@
 #include "sim/admin/transfer.h"
 #include "sim/admin/unsimulated.h"
 #include "sim/base/data.h"
+#include "sim/base/secret.h"
 #include "sim/host/change.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/run_dir.h"
@@ -401,6 +402,7 @@ static int do_line(const char *line, struct db *db, struct sim_host *host,
 		rc = work_key(w, &w->object, w->operation->run == work_add, &e);
 		if (w->operation->run == work_add)
 			name = admin_text(&w->object, "name");
+		sim_secret_exempt(admin_text(&w->object, "userid"));
 		if (!rc && w->operation->run == work_add && admin_series_applies(w->kind))
 			rc = admin_series_expect(&w->series, &w->object, topology, &e);
 		else if (!rc && w->operation->run != work_remove)

@@ -6,6 +6,7 @@
 
 #include "common/base/checked.h"
 #include "sdl/real.h"
+#include "sim/base/json_text.h"
 #include "sim/base/places.h"
 #include "sim/cli/cli.h"
 #include "sim/host/process_types.h"
@@ -14,6 +15,8 @@
 #include "sim/report/report.h"
 #include "sim/script/stack.h"
 #include "sim/verb/control.h"
+
+#define PART_MAX (SIM_CONTROL_MAX / 8) /* JSON can need six bytes for one */
 
 /* Returns the output of `rehome status` with those arguments, to be freed, or NULL with *err. */
 static char *ask(const char *dir, const char *args[SIM_ARGS_MAX], struct sim_error *err)
@@ -42,6 +45,41 @@ static json_t *ask_status(const char *dir, bool effects, struct sim_error *err)
 		sim_fail(err, SIM_UNKNOWN, "report: the cluster's status is not valid JSON");
 	free(text);
 	return status;
+}
+
+static void put_hidden(const char *dir, const char *text, size_t n, FILE *out)
+{
+	const struct sim_verb *status = sim_verb(SIM_ON_CLUSTER, "status");
+	const char *args[SIM_ARGS_MAX] = { 0 };
+	char *part = checked_pointer(strndup(text, n));
+	json_t *utf8 = sim_json_text(part);
+	struct sim_error why;
+
+	args[sim_verb_option(status, "hide", strlen("hide"))] = json_string_value(utf8);
+	if (sim_control_ask(dir, status, "", args, out, &why) != 0)
+		fprintf(out, "(some text is omitted: %s)\n", why.text);
+	json_decref(utf8);
+	free(part);
+}
+
+/* Only the cluster knows its passwords. Returns the text without them, to be freed. */
+static char *without_secrets(const char *dir, const char *text)
+{
+	char *hidden;
+	size_t size;
+	FILE *out;
+
+	if (!text)
+		return NULL;
+	out = checked_memstream(&hidden, &size);
+	for (size_t n; (n = strnlen(text, PART_MAX)); text += n) {
+		const char *line_end = text[n] ? memrchr(text, '\n', n) : NULL;
+
+		n = line_end ? (size_t)(line_end - text) + 1 : n;
+		put_hidden(dir, text, n, out);
+	}
+	fclose(out);
+	return hidden;
 }
 
 /* The report borrows the two arrays and the strings of status. */
@@ -73,7 +111,7 @@ static void describe_cluster(struct sim_report *report, json_t *status,
 /* Returns the last output of each application, to be freed. */
 static char *application_output(const struct sim_report *report, const char *dir)
 {
-	char *text = NULL;
+	char *text = NULL, *hidden;
 	size_t size;
 	FILE *out = checked_memstream(&text, &size);
 
@@ -95,7 +133,9 @@ static char *application_output(const struct sim_report *report, const char *dir
 		fclose(log);
 	}
 	fclose(out);
-	return text;
+	hidden = without_secrets(dir, text);
+	free(text);
+	return hidden;
 }
 
 static int write_with_records(struct sim_report report, const char *dir, const char *file,
@@ -115,19 +155,18 @@ static int write_with_records(struct sim_report report, const char *dir, const c
 	return result < 0 ? sim_fail(err, SIM_USAGE, "%s", why) : 0;
 }
 
-int sim_cmd_report(struct sim_command *command, struct sim_error *err)
+/* failure may be NULL. */
+static int write_report(const char *dir, const char *title, const char *failure, const char *file,
+			struct sim_error *err)
 {
-	const char *cluster = sim_cluster_name(command->cluster);
-	const char *title = sim_command_value(command, "title");
-	const char *failure = sim_command_value(command, "failure");
 	struct sim_report_program programs[SIM_PROGRAMS_MAX];
 	const char *nodes[SIM_TOPOLOGY_NODES];
-	char dir[SIM_RUN_DIR_SIZE], commit[64], *output, *film;
+	char commit[64], *output, *film;
 	const struct sim_report_verdict verdict = {
 		.result = SIM_REPORT_FAILED, .text = failure, .took_ns = -1, .at_ns = sdl_real_now()
 	};
 	struct sim_report report = {
-		.title = title ? title : cluster,
+		.title = title,
 		.result = failure ? SIM_REPORT_FAILED : SIM_REPORT_UNKNOWN,
 		.why = failure ? failure : "This is a running cluster. Nothing was checked.",
 		.verdicts = &verdict,
@@ -140,7 +179,7 @@ int sim_cmd_report(struct sim_command *command, struct sim_error *err)
 	json_t *status, *effects;
 	int result;
 
-	if (sim_run_dir_find(dir, cluster, err) < 0 || !(status = ask_status(dir, false, err)))
+	if (!(status = ask_status(dir, false, err)))
 		return -1;
 	sim_place_commit(commit, sizeof(commit));
 	describe_cluster(&report, status, programs, nodes);
@@ -148,11 +187,27 @@ int sim_cmd_report(struct sim_command *command, struct sim_error *err)
 	report.effects = json_object_get(effects, "effects");
 	report.log = output = application_output(&report, dir);
 	report.film = film = ask(dir, (const char *[SIM_ARGS_MAX]){ [2] = "0" }, err);
-	result = film ? write_with_records(report, dir, sim_command_value(command, "file"), err)
-		      : -1;
+	result = film ? write_with_records(report, dir, file, err) : -1;
 	free(film);
 	free(output);
 	json_decref(effects);
 	json_decref(status);
+	return result;
+}
+
+int sim_cmd_report(struct sim_command *command, struct sim_error *err)
+{
+	const char *cluster = sim_cluster_name(command->cluster);
+	char dir[SIM_RUN_DIR_SIZE], *title, *failure;
+	int result;
+
+	if (sim_run_dir_find(dir, cluster, err) < 0)
+		return -1;
+	title = without_secrets(dir, sim_command_value(command, "title"));
+	failure = without_secrets(dir, sim_command_value(command, "failure"));
+	result = write_report(dir, title ? title : cluster, failure,
+			      sim_command_value(command, "file"), err);
+	free(title);
+	free(failure);
 	return result;
 }

@@ -16,6 +16,7 @@
 
 #include "common/base/checked.h"
 #include "sim/base/blank.h"
+#include "sim/cli/secret_line.h"
 
 #define HISTORY_LINES 1000
 #define PATH_SIZE     512
@@ -96,7 +97,7 @@ static void remember(const char *line, const char *path)
 	HIST_ENTRY *last = history_length ? history_get(history_base + history_length - 1) : NULL;
 	mode_t mask;
 
-	if (!*line || strcasestr(line, "password") || (last && !strcmp(last->line, line)))
+	if (!*line || shell_line_has_secret(line) || (last && !strcmp(last->line, line)))
 		return;
 	add_history(line);
 	if (!*path)

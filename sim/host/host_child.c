@@ -19,6 +19,7 @@
 #include "sdl/log_file.h"
 #include "sdl/real.h"
 #include "sdl/real/power.h"
+#include "sim/base/secret.h"
 #include "sim/clock/rate.h"
 #include "sim/host/arguments.h"
 
@@ -275,6 +276,7 @@ static void last_words(const struct sim_host *host, const struct sim_program *p,
 		return;
 	}
 	tail[n] = '\0';
+	sim_secret_hide_in(tail, sizeof(tail), SIM_TEXT_OUTPUT);
 	snprintf(text, size, "%.269s", strrchr(tail, '\n') ? strrchr(tail, '\n') + 1 : tail);
 }
 

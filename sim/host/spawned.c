@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "common/base/checked.h"
+#include "sim/base/secret.h"
 #include "sim/clock/preload.h"
 #include "sim/clock/rate.h"
 #include "sim/topology/topology.h"
@@ -168,6 +169,9 @@ static void fill(struct variables *v, const struct spawned *s, const struct sim_
 			put(v, "%s", *own);
 	/* Python would lose its buffered output when it is stopped. */
 	put(v, "PYTHONUNBUFFERED=1");
+	/* The program may print any of these. */
+	sim_secret_add_from_words((const char *const *)v->list);
+	sim_secret_add_from_words((const char *const *)app->command);
 }
 
 /* ---- its processes ------------------------------------------------------------------- */

@@ -3,12 +3,11 @@
 #include "sim/report/report_private.h"
 
 #include <inttypes.h>
-#include <regex.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/base/checked.h"
 #include "sim/base/json_text.h"
+#include "sim/base/secret.h"
 #include "sim/report/chart.h"
 #include "sim/report/json.h"
 
@@ -34,34 +33,13 @@ static json_t *text(const char *s)
 	return sim_json_text(s ? s : "");
 }
 
-/* A report is meant to be shared. This hides password = "x", "--password", "x", --password x and passwd=x. */
+/* A report is meant to be shared. */
 static json_t *masked(const char *source)
 {
-	char *all = NULL;
-	size_t size;
-	FILE *out = checked_memstream(&all, &size);
-	json_t *result;
-	regmatch_t match;
-	regex_t before;
+	char *hidden = sim_secret_hide_lua(source);
+	json_t *result = text(hidden);
 
-	if (regcomp(&before, "passw(or)?d[\"']?]?[ \t]*[=,][ \t]*[\"']|passw(or)?d=|--password ",
-		    REG_EXTENDED | REG_ICASE) != 0)
-		abort();
-	while (regexec(&before, source, 1, &match, 0) == 0) {
-		const char quote = source[match.rm_eo - 1];
-
-		fprintf(out, "%.*s***", (int)match.rm_eo, source);
-		source += match.rm_eo;
-		while (*source && *source != '\n' &&
-		       (quote == '"' || quote == '\'' ? *source != quote
-						      : !strchr("\"'; ", *source)))
-			source += *source == '\\' && source[1] ? 2 : 1;
-	}
-	regfree(&before);
-	fputs(source, out);
-	fclose(out);
-	result = text(all);
-	free(all);
+	free(hidden);
 	return result;
 }
 
@@ -85,7 +63,7 @@ static void head(struct report_writer *w, const struct report_model *m)
 	report_member(w, "unstruck", text(in->unstruck));
 	report_member(w, "day",
 		      json_integer(((in->time_of_day_ns + m->from_ns) % day_ns + day_ns) % day_ns));
-	report_member(w, "source", masked(in->source ? in->source : ""));
+	report_member(w, "source", masked(in->source));
 	report_member(w, "zero", json_integer(m->from_ns / 1000));
 	report_member(w, "ready", json_integer(since(m, in->ready_ns)));
 	report_member(w, "to", json_integer(since(m, m->to_ns)));

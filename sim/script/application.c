@@ -7,12 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/shell_text.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/apps/framework/kind.h"
 #include "sim/base/data.h"
+#include "sim/base/secret.h"
 #include "sim/topology/nearest.h"
 #include "sim/script/fiber.h"
 #include "sim/script/files.h"
@@ -57,6 +59,7 @@ const char *engine_option_text(lua_State *L, int options, const char *key)
 	else if (!lua_isnil(L, -1))
 		engine_raise(L, SIM_USAGE, "%s is a %s, not a string", key, luaL_typename(L, -1));
 	lua_pop(L, 1);
+	sim_secret_add_field(key, text);
 	return text;
 }
 
@@ -352,6 +355,7 @@ int engine_new_app(lua_State *L)
 		return existing_app(L, spec.name);
 	engine_check_options(L, 3, known);
 	spec.user = engine_option_text(L, 3, "user");
+	sim_secret_exempt(spec.user);
 	spec.password = engine_option_text(L, 3, "password");
 	spec.instance = engine_option_text(L, 3, "instance");
 	spec.kind = engine_option_text(L, 3, "kind");
@@ -417,13 +421,11 @@ static const char *find_words(lua_State *L, const char *command)
 /* A text goes to a shell, which gives its place to the program if it is only one. */
 static void read_command(lua_State *L, struct spawning *s)
 {
-	size_t used = 0;
 	lua_Integer n;
 
 	if (lua_getfield(L, 2, "cmd") == LUA_TSTRING) {
 		s->command[0] = "/bin/sh";
 		s->command[1] = "-c";
-		snprintf(s->line, sizeof(s->line), "%s", lua_tostring(L, -1));
 		s->command[2] = find_words(L, lua_tostring(L, -1));
 		return;
 	}
@@ -439,10 +441,29 @@ static void read_command(lua_State *L, struct spawning *s)
 				     (int)i + 1, luaL_typename(L, -1));
 		s->command[i] = find_word(L, engine_keep_text(L, -1));
 		lua_pop(L, 1);
-		if (used < sizeof(s->line))
-			used += (size_t)snprintf(s->line + used, sizeof(s->line) - used, "%s%s",
-						 i ? " " : "", s->command[i]);
 	}
+}
+
+/* Makes the line that messages show of the command. */
+static void describe_command(lua_State *L, struct spawning *s)
+{
+	size_t size;
+	char *line, *hidden;
+	FILE *f = checked_memstream(&line, &size);
+
+	sim_secret_add_from_words(s->command);
+	sim_secret_add_from_words(s->environment);
+	if (lua_getfield(L, 2, "cmd") == LUA_TSTRING)
+		fputs(lua_tostring(L, -1), f);
+	else
+		for (const char *const *word = s->command; *word; word++)
+			fprintf(f, "%s%s", word == s->command ? "" : " ", *word);
+	lua_pop(L, 1);
+	fclose(f);
+	hidden = sim_secret_hide(line, SIM_TEXT_COMMAND);
+	snprintf(s->line, sizeof(s->line), "%s", hidden);
+	free(hidden);
+	free(line);
 }
 
 static void read_environment(lua_State *L, struct spawning *s)
@@ -542,12 +563,13 @@ int engine_spawn(lua_State *L)
 	memset(s, 0, sizeof(*s));
 	read_command(L, s);
 	read_environment(L, s);
+	spec.password = engine_option_text(L, 2, "password");
+	describe_command(L, s);
 	engine_line_at(e, engine_line(L))->introductions--;
 	may_spawn(L, s);
 	spec.name = name_of(L, s);
 	spec.site = read_site(L, 2, spec.name);
 	spec.user = engine_option_text(L, 2, "user");
-	spec.password = engine_option_text(L, 2, "password");
 	check_user(L, &spec);
 	if (lua_getfield(L, 2, "ctimanagers") == LUA_TNIL)
 		spec.ctimanagers_n = all_managers(engine_topology(e), s->managers);

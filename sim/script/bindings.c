@@ -11,6 +11,7 @@
 #include "common/db/db.h"
 #include "sim/admin/admin.h"
 #include "sim/base/data.h"
+#include "sim/base/secret_syntax.h"
 #include "sim/host/outside.h"
 #include "sim/base/spelling.h"
 #include "sim/state/mesh.h"
@@ -208,11 +209,16 @@ static void describe(const struct actor *a, const struct sim_verb *verb, const c
 {
 	size_t n = (size_t)snprintf(buf, size, "%s%s%s", a->name, *a->name ? " " : "", verb->name);
 
-	for (unsigned i = 0; i < sim_verb_args(verb) && n < size; i++)
-		if (args[i])
+	for (unsigned i = 0; i < sim_verb_args(verb) && n < size; i++) {
+		const char *name = verb->args[i].name;
+		char *shown = sim_secret_hide(args[i], SIM_TEXT_SOURCE);
+
+		if (shown)
 			n += (size_t)snprintf(buf + n, size - n, " %s",
-					      strcmp(verb->args[i].name, "password") ? args[i]
-										     : "***");
+					      sim_secret_is_name(name, strlen(name)) ? SIM_HIDDEN
+										     : shown);
+		free(shown);
+	}
 }
 
 static void perform(lua_State *L, const struct actor *a, struct sim_call *call)

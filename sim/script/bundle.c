@@ -2,6 +2,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <ftw.h>
 #include <jansson.h>
 #include <pthread.h>
 #include <stdio.h>
@@ -120,16 +121,18 @@ static bool make_dir(struct engine *e)
 		return false;
 	}
 	sim_remove_tree(run->bundle);
-	return mkdir(run->bundle, 0777) == 0;
+	return mkdir(run->bundle, 0700) == 0;
 }
 
 static FILE *open_in(const struct engine *e, const char *name)
 {
 	char path[PATH_MAX];
 	FILE *f;
+	int fd;
 
 	snprintf(path, sizeof(path), "%s/%s", e->run->bundle, name);
-	f = fopen(path, "we");
+	fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+	f = fd < 0 ? NULL : checked_pointer(fdopen(fd, "w"));
 	if (!f)
 		unwritten(e, path, strerror(errno));
 	return f;
@@ -177,7 +180,7 @@ static void copy_helpers(const struct engine *e)
 		snprintf(path, sizeof(path), "%s/" HELPERS_FOLDER "/%s", e->run->bundle, h->name);
 		for (char *slash = name; (slash = strchr(slash, '/')); *slash++ = '/') {
 			*slash = '\0';
-			mkdir(path, 0777);
+			mkdir(path, 0700);
 		}
 		write_text(e, name, h->text);
 	}
@@ -228,16 +231,12 @@ static void write_trace(const struct engine *e, const struct sim_log *log)
 static void copy_database(const struct engine *e)
 {
 	struct db_error why;
-	struct stat folder;
 	char path[800];
 
 	snprintf(path, sizeof(path), "%s/cluster.db", e->run->bundle);
 	/* A scenario can leave its database locked or damaged, which is no fault of the disk. */
 	if (db_copy_to(e->db, path, &why) && (why.code == DB_EFULL || why.code == DB_EIO))
 		unwritten(e, "", why.text);
-	/* It has no more secrets than the topology beside it, and CI may upload it as another user. */
-	if (!e->on_database && stat(e->run->bundle, &folder) == 0)
-		chmod(path, folder.st_mode & 0666);
 }
 
 static const char *verdict_name(enum sim_exit verdict)
@@ -447,6 +446,21 @@ static void write_details(struct engine *e)
 			write_trace(e, &e->host->logs[i]);
 }
 
+static int restrict_file(const char *path, const struct stat *st, int type, struct FTW *place)
+{
+	(void)place;
+	if (type != FTW_SL && st->st_mode & 0077)
+		chmod(path, st->st_mode & 0700);
+	return 0;
+}
+
+/* The folder has been private from the start. This keeps its files so when they are copied. */
+static void restrict_files(const struct engine *e)
+{
+	if (*e->run->bundle)
+		nftw(e->run->bundle, restrict_file, 8, FTW_PHYS);
+}
+
 void bundle_write(struct engine *e)
 {
 	char commit[64], *film;
@@ -473,6 +487,7 @@ void bundle_write(struct engine *e)
 	free(film);
 	if (alarms)
 		end_alarms(e, alarms);
+	restrict_files(e);
 }
 
 /* ---- a run that did not pass --------------------------------------------------------------- */
@@ -556,4 +571,5 @@ void bundle_end(struct engine *e)
 	}
 	if (*err.text)
 		unwritten(e, "", err.text);
+	restrict_files(e);
 }

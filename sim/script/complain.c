@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
+#include "sim/base/secret.h"
 #include "sim/script/files.h"
 
 #define LINES_MAX 40 /* of a statement */
@@ -149,20 +151,46 @@ static void whole_line(const char *source, int line, struct place *at)
 	*at = (struct place){ line, n > blank ? p : NULL, blank, n - blank };
 }
 
+/* The first n bytes of a line, without secrets. The caller frees them. */
+static char *shown_part(const char *line, size_t n)
+{
+	char *part = checked_pointer(strndup(line, n));
+	char *shown = sim_secret_hide_lua(part);
+
+	free(part);
+	return shown;
+}
+
+static size_t shown_length(const char *line, size_t n)
+{
+	char *shown = shown_part(line, n);
+
+	n = strlen(shown);
+	free(shown);
+	return n;
+}
+
 /* The line, and below what it is about. Tabs stay what they are, so that both are under each other.
  */
 static void show(const struct place *at, char *buf, size_t size)
 {
 	size_t n = at->text ? strcspn(at->text, "\n") : 0;
-	int head;
+	size_t head, from, to;
+	char *line;
 
 	buf[0] = '\0';
 	if (!n || n > 400)
 		return;
-	head = snprintf(buf, size, "\n%5d | %.*s\n      | ", at->line, (int)n, at->text);
-	for (size_t i = 0; i < at->column + at->width && (size_t)head + 2 < size; i++)
-		buf[head++] = i >= at->column ? '^' : at->text[i] == '\t' ? '\t' : ' ';
+	line = shown_part(at->text, n);
+	from = shown_length(at->text, at->column);
+	to = shown_length(at->text, at->column + at->width);
+	head = (size_t)snprintf(buf, size, "\n%5d | %.450s\n      | ", at->line, line);
+	for (size_t i = 0; i < from && line[i] && head + 2 < size; i++)
+		buf[head++] = line[i] == '\t' ? '\t' : ' ';
+	for (size_t i = from; i < to && head + 2 < size; i++)
+		buf[head++] = '^';
 	buf[head] = '\0';
+	free(line);
 }
 
 /* ---- raising ------------------------------------------------------------------------- */

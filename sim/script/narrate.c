@@ -7,6 +7,7 @@
 #include "common/base/checked.h"
 #include "common/msg/messages.h"
 #include "sim/base/json_text.h"
+#include "sim/base/secret.h"
 #include "sim/base/wrap.h"
 #include "sim/script/warnings/account.h"
 #include "sim/script/fiber.h"
@@ -37,8 +38,12 @@ static int do_say(lua_State *L)
 	engine_tell(&e->run->said, &e->run->said_n, e->host ? sim_host_now(e->host) : 0, text, -1,
 		    -1);
 	sim_film_mark(e->host, json_pack("{s:o}", "say", sim_json_text(text)));
-	if (!e->run->options.quiet)
-		sim_wrap("%s\n", text);
+	if (!e->run->options.quiet) {
+		char *shown = sim_secret_hide(text, SIM_TEXT_PROSE);
+
+		sim_wrap("%s\n", shown);
+		free(shown);
+	}
 	return 0;
 }
 

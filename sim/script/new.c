@@ -232,6 +232,7 @@ static int make(const char *path, const char *kind, const char *topology, struct
 		return -1;
 	}
 	find_cast(t, &cast);
+	out.secret = copy && strpbrk(topology, "/."); /* a user's topology has real passwords */
 	if (copy)
 		write_topology(out.file, t->source);
 	else if (lesson)

@@ -10,6 +10,7 @@
 #include "common/db/db.h"
 #include "common/db/db_recycle.h"
 #include "sim/admin/admin.h"
+#include "sim/base/secret.h"
 #include "sim/clock/rate.h"
 #include "sim/host/clock_check.h"
 #include "sim/host/pace.h"
@@ -17,6 +18,7 @@
 #include "sim/report/chart.h"
 #include "sim/script/fiber.h"
 #include "sim/script/files.h"
+#include "sim/script/hide.h"
 #include "sim/script/live_trace.h"
 #include "sim/script/loops.h"
 #include "sim/script/names.h"
@@ -101,6 +103,7 @@ static int execute(struct engine *e)
 	if (!text)
 		return -1;
 	e->source = text;
+	sim_secret_add_from(text);
 	e->lines = source_lines(text, n, &e->lines_n);
 	if (transcript_is(text)) {
 		code = transcript_scenario(text);
@@ -317,8 +320,10 @@ int sim_scenario_check(struct sim_run *run, const char *path, struct sim_error *
 	name_run(run, path);
 	engine_begin(e, run, ENGINE_CHECK);
 	result = execute(e);
-	if (result < 0)
+	if (result < 0) {
 		*err = e->err;
+		sim_secret_hide_in(err->text, sizeof(err->text), SIM_TEXT_PROSE);
+	}
 	engine_end(e);
 	free(e);
 	return result;
@@ -437,6 +442,7 @@ static void run_once(struct sim_run *run, bool bundle)
 	strict_recall_rehearsal(e);
 	leave_open(run);
 	sim_run_repeat(run);
+	run_hide_secrets(run);
 	if (e->host)
 		looked_back(e, bundle);
 	release_engine(run);

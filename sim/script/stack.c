@@ -3,11 +3,14 @@
 #include <dirent.h>
 #include <fnmatch.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/base/output.h"
+#include "sim/base/secret.h"
 #include "sim/host/host.h"
 
 #define TAIL_LINES 20
@@ -34,13 +37,27 @@ static void put_place(const char *line, FILE *to)
 		pclose(f);
 }
 
+/* A program's output can have any bytes, also zeros. */
+static void put_without_secrets(const char *output, size_t n, FILE *to)
+{
+	for (const char *part = output; part < output + n; part += strlen(part) + 1) {
+		char *hidden = sim_secret_hide(part, SIM_TEXT_OUTPUT);
+
+		if (part > output)
+			fputc('\0', to);
+		fputs(hidden, to);
+		free(hidden);
+	}
+}
+
 bool stack_copy(FILE *from, FILE *to)
 {
-	char line[2000];
+	char *line = NULL;
+	size_t size = 0;
 	bool frames = false, any = false;
 
-	while (fgets(line, sizeof(line), from)) {
-		fputs(line, to);
+	for (ssize_t n; (n = getline(&line, &size, from)) > 0;) {
+		put_without_secrets(line, (size_t)n, to);
 		any = any || strstr(line, "its stack, innermost first") ||
 		      strstr(line, "Sanitizer") || strstr(line, "runtime error:");
 		if (strstr(line, "its stack, innermost first"))
@@ -50,6 +67,7 @@ bool stack_copy(FILE *from, FILE *to)
 		else
 			frames = false;
 	}
+	free(line);
 	return any;
 }
 
@@ -97,18 +115,32 @@ bool stack_copy_logs(const char *from, const char *to, struct sim_error *err)
 	return any;
 }
 
+/* Reads more than is shown, so that a secret at the start of the tail is seen whole. */
+static char *read_end(FILE *log, size_t *size)
+{
+	char bytes[4 * TAIL_BYTES + 1], *hidden;
+	FILE *f = checked_memstream(&hidden, size);
+	size_t n;
+
+	if (fseek(log, -(long)(sizeof(bytes) - 1), SEEK_END) != 0)
+		rewind(log);
+	n = fread(bytes, 1, sizeof(bytes) - 1, log);
+	bytes[n] = '\0';
+	put_without_secrets(bytes, n, f);
+	fclose(f);
+	return hidden;
+}
+
 void stack_print_tail(FILE *log, FILE *to)
 {
-	unsigned char tail[TAIL_BYTES];
 	size_t n, from;
+	unsigned char *tail = (unsigned char *)read_end(log, &n);
+	const size_t first = n > TAIL_BYTES ? n - TAIL_BYTES : 0;
 
-	if (fseek(log, -TAIL_BYTES, SEEK_END) != 0)
-		rewind(log);
-	n = fread(tail, 1, sizeof(tail), log);
-	while (n && tail[n - 1] == '\n')
+	while (n > first && tail[n - 1] == '\n')
 		n--;
 	from = n;
-	for (int lines = 0; from > 0; from--)
+	for (int lines = 0; from > first; from--)
 		if (tail[from - 1] == '\n' && ++lines == TAIL_LINES)
 			break;
 	fputs(n ? "  | " : "  (no output)", to);
@@ -118,4 +150,5 @@ void stack_print_tail(FILE *log, FILE *to)
 		else if (tail[i] != '\r')
 			fputc(tail[i] < ' ' && tail[i] != '\t' ? '?' : tail[i], to);
 	fputc('\n', to);
+	free(tail);
 }

@@ -10,6 +10,7 @@
 #include "common/base/checked.h"
 #include "common/base/srst.h"
 #include "sim/base/json_text.h"
+#include "sim/base/secret.h"
 #include "sim/host/host_private.h"
 #include "sim/host/reader.h"
 
@@ -429,10 +430,12 @@ void sim_film_mark(struct sim_host *host, json_t *value)
 {
 	struct sim_film *f = present(host);
 
-	if (f)
-		mark(f, value);
-	else
+	if (!f) {
 		json_decref(value);
+		return;
+	}
+	sim_secret_hide_json(value);
+	mark(f, value);
 }
 
 void sim_film_line(struct sim_host *host, int line)

@@ -6,6 +6,7 @@
 #include "common/db/db_field.h"
 #include "common/db/db_sip.h"
 #include "sim/base/data_check.h"
+#include "sim/base/secret.h"
 #include "sim/topology/site.h"
 #include "sim/topology/topology_record.h"
 
@@ -145,8 +146,12 @@ const char *topology_string(struct loader *l, const char *what, const char *name
 	const bool text = type == LUA_TSTRING || lua_isinteger(l->d.L, -1);
 
 	lua_pop(l->d.L, 1);
-	if (text)
-		return data_text(&l->d, what, name);
+	if (text) {
+		const char *value = data_text(&l->d, what, name);
+
+		sim_secret_add_field(name, value);
+		return value;
+	}
 	if (type != LUA_TNIL) {
 		data_check_text(&l->d, name);
 		data_mistake(&l->d, name, "%s: %s must be a string, not a %s", what, name,

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/data_check.h"
+#include "sim/base/secret.h"
 #include "sim/topology/site.h"
 #include "sim/topology/topology_list.h"
 #include "sim/topology/topology_record.h"
@@ -155,6 +156,7 @@ static void read_user(struct loader *l, size_t i, void *users)
 	char what[200];
 
 	snprintf(what, sizeof(what), "user %s", u->name);
+	sim_secret_exempt(u->name);
 	if (lua_getfield(l->d.L, -1, u->name) != LUA_TTABLE)
 		data_stop(&l->d, NULL, "%s: write %s = { ... }", what, u->name);
 	topology_only(l, what, "user", 0);
@@ -277,6 +279,8 @@ int topology_parse(struct sim_topology **topology, const char *name, const char 
 	if (topology_mistakes_end(&l.mistakes, err) < 0)
 		result = -1;
 	if (result < 0) {
+		sim_secret_add_from(text);
+		sim_secret_hide_in(err->text, sizeof(err->text), SIM_TEXT_PROSE);
 		sim_topology_destroy(&l.t);
 	} else {
 		sim_topology_warn_unused(l.t);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "common/sip/digest.h"
+#include "sim/base/secret.h"
 #include "sim/topology/topology_list.h"
 #include "sim/topology/topology_record.h"
 
@@ -73,6 +74,9 @@ void topology_check_digest(struct loader *l, struct sim_device *d)
 	d->outside = d->digest_user != NULL;
 	if (!d->digest_user && !secret)
 		return;
+	sim_secret_exempt(d->digest_user);
+	for (size_t i = 0; i < d->lines_n; i++)
+		sim_secret_exempt(d->lines[i].dn);
 	if (!d->digest_user || !*d->digest_user || !secret || !*secret)
 		data_stop(&l->d, d->name, "%s: set both digest_user and digest_password", d->name);
 	if (hash && (d->digest_password || strlen(hash) != SIP_DIGEST_SIZE - 1 ||

@@ -8,6 +8,7 @@
 #include "common/base/e164.h"
 #include "common/msg/messages.h"
 #include "sim/apps/framework/kind.h"
+#include "sim/base/secret.h"
 #include "sim/base/spelling.h"
 #include "sim/topology/nearest.h"
 #include "sim/topology/site.h"
@@ -215,10 +216,20 @@ static const char *other_fault(const struct sim_verb *verb, const struct sim_top
 		       : "";
 }
 
+static void add_secrets(const struct sim_verb *verb, const char *const *args)
+{
+	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
+		sim_secret_add_field(verb->args[i].name, args[i]);
+		if (args[i] && !strcmp(verb->args[i].name, "user"))
+			sim_secret_exempt(args[i]);
+	}
+}
+
 int sim_verb_check(const struct sim_verb *verb, const char *const *args,
 		   const struct sim_topology *topology,
 		   bool (*app_known)(void *arg, const char *name), void *arg, struct sim_error *err)
 {
+	add_secrets(verb, args);
 	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
 		struct sim_error why = { 0 };
 

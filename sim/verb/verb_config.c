@@ -11,6 +11,7 @@
 #include "common/db/db.h"
 #include "sim/admin/admin.h"
 #include "sim/admin/impact.h"
+#include "sim/base/secret.h"
 #include "sim/host/activation.h"
 #include "sim/host/change.h"
 #include "sim/host/fault/fault.h"
@@ -269,9 +270,13 @@ int sim_do_user_group(struct sim_call *call)
 /* In the words of the command line, on the database that is open here. The note tells what was done. */
 int sim_do_administer(struct sim_call *call)
 {
+	char *shown;
+
 	if (!writable(call) || sim_admin_host_line(call->host, call->args[0], call->err) < 0)
 		return -1;
-	sim_host_note(call->host, FAULT_ADMINISTER, "%s", call->args[0]);
+	shown = sim_secret_hide(call->args[0], SIM_TEXT_COMMAND);
+	sim_host_note(call->host, FAULT_ADMINISTER, "%s", shown);
+	free(shown);
 	sim_host_poke(call->host);
 	return sim_host_follow(call->host, call->err);
 }

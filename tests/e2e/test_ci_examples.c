@@ -177,6 +177,9 @@ START_TEST(each_step_for_github_does_what_it_says)
 	check_out(false);
 	read_example("github-actions.yml");
 	ck_assert_ptr_nonnull(strstr(text, "shard: [1]"));
+	/* e2e/test_secrets shows that no other file of a bundle has a password. */
+	ck_assert(strstr(text, " !rehome-report/**/*.lua\n") &&
+		  strstr(text, " !rehome-report/**/*.db\n"));
 	ck_assert_ptr_nonnull(strstr(text, "SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}"));
 	ck_assert_ptr_nonnull(strstr(text, "SCENARIOS: scenarios\n"));
 	find_commands();
@@ -221,6 +224,8 @@ START_TEST(each_line_for_gitlab_does_what_it_says_and_one_failure_is_the_job_s)
 	check_out(true);
 	read_example("gitlab-ci.yml");
 	ck_assert_ptr_nonnull(strstr(text, "junit: junit-*.xml"));
+	ck_assert_ptr_nonnull(strstr(text, "exclude:\n      - rehome-report/**/*.lua\n"
+					   "      - rehome-report/**/*.db\n"));
 	find_commands();
 	ck_assert_uint_eq(commands_n, 5);
 	setenv("CI_NODE_INDEX", "1", 1);

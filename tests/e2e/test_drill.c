@@ -37,7 +37,8 @@ START_TEST(a_failed_row_is_reported_everywhere_and_its_scenario_fails_alike)
 {
 	runs(1,
 	     "drill --user ivr --call 6001 --keys 03 --numbers 0 --pause 1s --rows c*-killed-idle "
-	     "--recovery 2s --save saved --junit out.xml -- env 'A=<b>\"\\' ./menu "
+	     "--recovery 2s --save saved --junit out.xml -- env 'A=<b>\"\\' CRM_PIN=Zq7Marked "
+	     "./menu "
 	     "--ctimanagers 127.250.0.2",
 	     "1 recovered, 1 failed");
 	rehome_says("logs in as ivr at ccm2");
@@ -52,6 +53,8 @@ START_TEST(a_failed_row_is_reported_everywhere_and_its_scenario_fails_alike)
 	ck_assert(rehome_wrote("out.xml", "not checked: The rows do not call 6002"));
 	ck_assert(rehome_wrote("rehome-report/drill/index.html", "do not call 6002"));
 	ck_assert(rehome_wrote("rehome-report/drill/index.html", "A=&lt;b&gt;"));
+	ck_assert(rehome_wrote("rehome-report/drill/index.html", "CRM_PIN=***"));
+	ck_assert(!rehome_wrote("out.xml", "Zq7Marked"));
 	ck_assert(rehome_wrote("rehome-report/drill/index.html",
 			       "href=\"ctimanager-killed-idle-real-1/report.html\""));
 	ck_assert(rehome_wrote("rehome-report/drill/ctimanager-killed-idle-real-1/report.html",

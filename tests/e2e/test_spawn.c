@@ -119,7 +119,8 @@ START_TEST(the_program_is_told_of_the_run_by_its_environment)
 	char spawn[300];
 
 	snprintf(spawn, sizeof(spawn),
-		 "name = 'env', cmd = { 'sh', '-c', 'env; rehome help --all' }, user = 'ivr', "
+		 "name = 'env', cmd = { 'sh', '-c', 'env; echo login $REHOME_PASSWORD; rehome help "
+		 "--all' }, user = 'ivr', "
 		 "ctimanagers = { 'ccm2', 'ccm1' }, env = { MINE = 'a b', REHOME_SPEED = '7' }");
 	write_scenario("env", spawn, "");
 	ck_assert_msg(rehome_run(SPAWN, rehome_place, "env", rehome_place) == 0, "%.4000s",
@@ -127,8 +128,8 @@ START_TEST(the_program_is_told_of_the_run_by_its_environment)
 	for (const char *const *line =
 		     (const char *const[]){
 			     "REHOME_APP=env\n", "REHOME_ADDRESS=127.", "REHOME_CTIMANAGERS=127.",
-			     "REHOME_TOKEN=", "REHOME_USER=ivr\n", "REHOME_PASSWORD=ivr\n",
-			     "MINE=a b\n", "REHOME_SPEED=7\n", "app-bridge", NULL };
+			     "REHOME_TOKEN=", "REHOME_USER=ivr\n", "REHOME_PASSWORD=***\n",
+			     "login ivr\n", "MINE=a b\n", "REHOME_SPEED=7\n", "app-bridge", NULL };
 	     *line; line++)
 		ck_assert_msg(rehome_wrote("r/env-real-1/logs/app-env.log", *line), "%s", *line);
 }

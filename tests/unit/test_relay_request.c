@@ -120,8 +120,8 @@ START_TEST(allowed_commands_take_no_unreviewed_text)
 				used += (size_t)snprintf(found + used, sizeof(found) - used,
 							 " %s.%s", v->name, a->name);
 	}
-	ck_assert_str_eq(found, " report.title report.failure status.review why.check "
-				"login.profile respond.how");
+	ck_assert_str_eq(found, " report.title report.failure status.review status.hide why.check "
+				"login.profile qrt.number respond.how");
 }
 END_TEST
 

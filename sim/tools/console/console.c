@@ -181,7 +181,7 @@ static void ask_film(struct console *c, bool whole)
 
 void console_ask_snapshot(struct console *c, uint64_t follower)
 {
-	ask_status(c, "json", follower, "snapshot");
+	ask_status(c, "passwords", follower, "snapshot");
 }
 
 /* ---- what the page asks ---------------------------------------------------------------------- */

@@ -502,10 +502,10 @@ char *session_text(const struct session *s, int64_t now_ns)
 
 /* ---- files --------------------------------------------------------------------------------------- */
 
-static int write_file(const char *path, const void *bytes, size_t n, mode_t mode,
-		      struct sim_error *err)
+/* It is private: a scenario has the topology's passwords, and a database their hashes. */
+static int write_file(const char *path, const void *bytes, size_t n, struct sim_error *err)
 {
-	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	FILE *f = fd < 0 ? NULL : fdopen(fd, "w");
 
 	if (!f)
@@ -528,7 +528,7 @@ static int write_database(const struct session *s, const char *path, struct sim_
 
 	if (!bytes)
 		return sim_fail(err, SIM_UNKNOWN, "cannot copy the cluster's database");
-	return write_file(path, bytes, (size_t)size, 0600, err);
+	return write_file(path, bytes, (size_t)size, err);
 }
 
 /* Scenarios of others may call their cluster something else than c, or end in a return. */
@@ -570,7 +570,7 @@ int session_save(const struct session *s, int64_t now_ns, const char *name, char
 	snprintf(path, sizeof(path), "%s.lua", name);
 	snprintf(database, sizeof(database), "%s.db", name);
 	text = scenario_text(s, now_ns, database);
-	rc = write_file(path, text, strlen(text), 0666, err);
+	rc = write_file(path, text, strlen(text), err);
 	free(text);
 	if (rc == 0 && session_needs(s) && (rc = write_database(s, database, err)) < 0)
 		unlink(path);

@@ -7,6 +7,7 @@
 #include "sim/base/job.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
+#include "sim/base/secret.h"
 #include "sim/clock/rate.h"
 #include "sim/host/wine.h"
 #include "sim/topology/nearest.h"
@@ -126,7 +127,9 @@ static int read_cluster(struct drill *d, const struct sim_command *c, struct sim
 	if (topology && database)
 		return sim_fail(err, SIM_USAGE,
 				"drill: --database cannot be combined with a topology");
-	d->cluster = database ? database : topology ? topology : "three-nodes";
+	d->cluster = topology ? topology : "three-nodes";
+	if (database)
+		d->cluster = database;
 	if (sim_command_value(c, "attach") && drill_connect(d, c, err) < 0)
 		return -1;
 	if ((database ? sim_topology_read_only(&d->topology, d->cluster, err)
@@ -141,6 +144,8 @@ static int read_cluster(struct drill *d, const struct sim_command *c, struct sim
 				d->topology->name, sim_nearest_user(&near, d->topology, d->user));
 	for (const char *const *word = d->command; *word; word++)
 		sim_output_protect(*word);
+	sim_secret_add(d->password);
+	sim_secret_add_from_words(d->command);
 	return 0;
 }
 

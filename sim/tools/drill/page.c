@@ -8,6 +8,7 @@
 #include "common/base/checked.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
+#include "sim/base/secret.h"
 
 static const char style[] =
 #include "report.css.inc"
@@ -63,7 +64,8 @@ static void put_head(FILE *f, const struct drill *d)
 {
 	unsigned passed = drill_count(d, "passed"), failed = drill_count(d, "failed"),
 		 unknown = drill_count(d, "unknown");
-	const char *verdict = failed ? "failed" : unknown || !passed ? "unknown" : "passed";
+	const char *unless_failed = unknown || !passed ? "unknown" : "passed";
+	const char *verdict = failed ? "failed" : unless_failed;
 
 	fprintf(f,
 		"<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
@@ -71,8 +73,12 @@ static void put_head(FILE *f, const struct drill *d)
 		"<title>Failover drill: %s</title>\n<style>\n%s</style>\n</head>\n<body>\n<main>\n"
 		"<h1 class=\"%s\">Failover drill <span class=\"badge\">%s</span></h1>\n",
 		verdict, style, verdict, verdict);
-	for (const char *const *c = d->command; *c; c++)
-		xml_put(f, c == d->command ? "<p><code>" : " ", SHELL_WORD(*c), "");
+	for (const char *const *c = d->command; *c; c++) {
+		char *word = sim_secret_hide(*c, SIM_TEXT_COMMAND);
+
+		xml_put(f, c == d->command ? "<p><code>" : " ", SHELL_WORD(word), "");
+		free(word);
+	}
 	if (d->supervisor)
 		xml_put(f, "<p><code>app:", d->app, "");
 	xml_put(f, "</code> on ", d->cluster,

@@ -40,6 +40,7 @@ int drill_save(const struct drill *d, struct drill_row *row, const char *directo
 	if (sim_output_open(&out, row->path, SIM_OUTPUT_REPLACE, err) < 0)
 		return -1;
 	drill_write_scenario(d, row, out.file);
+	out.secret = true; /* it has the password and the command */
 	return sim_output_commit(&out, err);
 }
 

@@ -167,13 +167,17 @@ static void follow(struct relay_client *c, struct sim_command *command)
 static json_t *respond(struct relay_client *c, struct sim_command *command, const char *report_file)
 {
 	const int at = sim_verb_option(command->verb, "follow", strlen("follow"));
+	const bool is_status = !strcmp(command->verb->name, "status");
 	struct sim_command once = *command;
 	json_t *response;
 
 	if (at >= 0)
 		once.args[at] = NULL;
+	/* A client compares the hash with that of its own file. */
+	if (is_status && sim_command_value(command, "json"))
+		once.args[sim_verb_option(once.verb, "passwords", strlen("passwords"))] = "true";
 	response = run(c, &once, report_file);
-	if (!strcmp(command->verb->name, "status"))
+	if (is_status)
 		hide_topology(response);
 	if (at >= 0 && command->args[at] &&
 	    !json_integer_value(json_object_get(response, "status")))

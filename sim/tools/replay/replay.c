@@ -120,6 +120,21 @@ static int no_bundle(const char *dir, int error, struct sim_error *err)
 	return -1;
 }
 
+/* A bundle is published without its scenario and topology, which can hold passwords. */
+static int find_inputs(struct replay *r, const char *dir, struct sim_error *err)
+{
+	if (access(r->scenario, F_OK) == 0 || access(r->topology, F_OK) == 0)
+		return 0;
+	if (access(r->name, F_OK) < 0)
+		return sim_fail(err, SIM_USAGE,
+				"%s has no scenario.lua, and there is no %s; replay it in the "
+				"directory in which it ran",
+				dir, r->name);
+	snprintf(r->scenario, sizeof(r->scenario), "%s", r->name);
+	r->options.topology = NULL;
+	return 0;
+}
+
 static int read_bundle(struct replay *r, const char *dir, struct sim_error *err)
 {
 	char path[PATH_MAX];
@@ -136,7 +151,7 @@ static int read_bundle(struct replay *r, const char *dir, struct sim_error *err)
 		return -1;
 	result = read_run(r, dir, o, err);
 	json_decref(o);
-	return result;
+	return result < 0 || r->real ? result : find_inputs(r, dir, err);
 }
 
 /* ---- running ------------------------------------------------------------------------- */

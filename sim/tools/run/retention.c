@@ -55,7 +55,7 @@ static void note_omission(DIR *dir, const char *file, enum part part)
 {
 	static const char *const names[] = { "the database", "the SDL traces", "the event logs",
 					     "the events and alarms" };
-	const int fd = openat(dirfd(dir), file, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
+	const int fd = openat(dirfd(dir), file, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
 
 	if (fd < 0)
 		return;

@@ -5,6 +5,7 @@
 
 #include "common/db/db.h"
 #include "sim/base/json_text.h"
+#include "sim/base/secret.h"
 #include "sim/state/explain.h"
 #include "sim/host/fault/power.h"
 #include "sim/topology/site.h"
@@ -71,13 +72,23 @@ static void begin_array(struct snapshot *s, const char *key)
 
 bool sim_snapshot_omits_source;
 
-static void put_head(struct snapshot *s)
+static json_t *topology_text(const char *source, bool with_passwords)
+{
+	char *hidden = with_passwords ? NULL : sim_secret_hide_lua(source);
+	json_t *result = sim_json_text(hidden ? hidden : source);
+
+	free(hidden);
+	return result;
+}
+
+static void put_head(struct snapshot *s, bool with_passwords)
 {
 	const struct sim_host_options *o = sim_host_options(s->host);
 	json_t *topology = json_pack(
 		"{s:o, s:o, s:o}", "name", text(s->topology->name), "path",
 		sim_json_text(sim_snapshot_omits_source ? NULL : s->topology->path), "text",
-		sim_json_text(sim_snapshot_omits_source ? NULL : s->topology->source));
+		topology_text(sim_snapshot_omits_source ? NULL : s->topology->source,
+			      with_passwords));
 	char listen[PUBLIC_ADDRESSES_SIZE];
 
 	begin_object(s, json_pack("{s:s, s:o, s:o, s:i, s:o, s:b, s:o}", "host",
@@ -279,8 +290,9 @@ static void ask(struct cluster_state *state)
 	}
 }
 
-void sim_snapshot_write(struct sim_host *host, bool programs_only, FILE *out)
+void sim_snapshot_write(struct sim_host *host, struct sim_snapshot_options options, FILE *out)
 {
+	const bool programs_only = options.programs_only;
 	struct snapshot snapshot = { .host = host, .state = state_new(host), .out = out };
 	struct snapshot *s = &snapshot;
 
@@ -288,7 +300,7 @@ void sim_snapshot_write(struct sim_host *host, bool programs_only, FILE *out)
 		ask(s->state);
 	s->topology = sim_host_options(host)->topology; /* devices may have come meanwhile */
 	if (!programs_only)
-		put_head(s);
+		put_head(s, options.passwords);
 	else
 		begin_object(s, json_pack("{s:o}", "now", ms(sim_host_now(host))));
 	put_programs(s);

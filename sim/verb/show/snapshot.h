@@ -22,9 +22,13 @@
 
 #include "sim/host/host.h"
 
-/* programs_only: what the harness knows by itself; nobody is asked. On the virtual host looking changes
- * nothing and takes no time.  */
-void sim_snapshot_write(struct sim_host *host, bool programs_only, FILE *out);
+struct sim_snapshot_options {
+	bool programs_only; /* what the harness knows by itself; nobody is asked */
+	bool passwords;	    /* are not hidden in the topology's text */
+};
+
+/* On the virtual host looking changes nothing and takes no time. */
+void sim_snapshot_write(struct sim_host *host, struct sim_snapshot_options options, FILE *out);
 /* Set to omit the topology's path and text. */
 extern bool sim_snapshot_omits_source;
 

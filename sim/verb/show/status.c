@@ -10,6 +10,7 @@
 #include "common/db/db.h"
 #include "sim/apps/framework/kind.h"
 #include "sim/base/json_text.h"
+#include "sim/base/secret.h"
 #include "sim/base/table.h"
 #include "sim/host/fault/power.h"
 #include "sim/host/fault/wiring.h"
@@ -39,7 +40,9 @@ enum {
 	ARG_HEIGHT,
 	ARG_REVIEW,
 	ARG_SCOREBOARD,
-	ARG_TEST
+	ARG_TEST,
+	ARG_PASSWORDS,
+	ARG_HIDE
 };
 
 /* How many rows a table has, and how many of those are ready, in service or registered. */
@@ -444,6 +447,15 @@ static int show_tables(const struct sim_call *call, struct cluster_state *s)
 	return result;
 }
 
+static int show_hidden(struct sim_call *call)
+{
+	char *hidden = sim_secret_hide(call->args[ARG_HIDE], SIM_TEXT_OUTPUT);
+
+	fputs(hidden, call->out);
+	free(hidden);
+	return 0;
+}
+
 int sim_do_status(struct sim_call *call)
 {
 	const struct sim_host_options *o = sim_host_options(call->host);
@@ -462,6 +474,8 @@ int sim_do_status(struct sim_call *call)
 	if (call->args[ARG_TEST]) /* sim_control_observer carries it out */
 		return sim_fail(call->err, SIM_USAGE,
 				"status: --test needs a cluster that 'rehome up' has started");
+	if (call->args[ARG_HIDE])
+		return show_hidden(call);
 	if (call->args[ARG_REVIEW])
 		return sim_review(call, call->args[ARG_REVIEW]);
 	if (call->args[ARG_SCOREBOARD]) {
@@ -484,8 +498,13 @@ int sim_do_status(struct sim_call *call)
 		free(film);
 		return 0;
 	}
-	if (call->args[ARG_JSON] || call->args[ARG_PROGRAMS]) {
-		sim_snapshot_write(call->host, call->args[ARG_PROGRAMS] != NULL, call->out);
+	if (call->args[ARG_JSON] || call->args[ARG_PROGRAMS] || call->args[ARG_PASSWORDS]) {
+		const struct sim_snapshot_options options = {
+			.programs_only = call->args[ARG_PROGRAMS] != NULL,
+			.passwords = call->args[ARG_PASSWORDS] != NULL,
+		};
+
+		sim_snapshot_write(call->host, options, call->out);
 		return 0;
 	}
 	s = state_new(call->host);

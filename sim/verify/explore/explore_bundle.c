@@ -19,6 +19,7 @@ static int write_scenario(const struct plan *plan, const struct watch_breach *br
 
 	if (result == 0) {
 		shrink_write(plan, breach, prove, out.file);
+		out.secret = true; /* it has the topology */
 		result = sim_output_commit(&out, &err);
 	}
 	if (result < 0) {

@@ -219,6 +219,7 @@ static void leave_pending(struct running *r)
 	fprintf(out.file, "%s: %s\n", watch_rule_clause(r->trial->breach.rule),
 		r->trial->breach.text);
 	rest_pending(r->host, out.file);
+	out.secret = true; /* like the rest of the bundle */
 	sim_output_commit(&out, &ignored);
 }
 
