@@ -43,6 +43,11 @@ static void follow(void)
 	test.lost = sim_reader_lost(test.reader);
 }
 
+static void keep_up(void *)
+{
+	follow();
+}
+
 static void forget(void)
 {
 	sim_reader_destroy(&test.reader);
@@ -56,6 +61,7 @@ static void begin(struct sim_host *host, bool strict)
 	test.host = host;
 	test.actions = actions_new();
 	test.reader = sim_reader_from_now(host);
+	sim_reader_keep_up(test.reader, keep_up, nullptr);
 	test.strict = strict;
 	test.responses_ns = 0;
 	test.lost = sim_reader_lost(test.reader);
