@@ -814,11 +814,16 @@ START_TEST(a_number_that_is_not_swapped_is_taken_only_with_prune)
 }
 END_TEST
 
+#define WITH_PUBLISHER(name)                                                                       \
+	"return { nodes = { '" name "', 'b' }, groups = { g = { '" name "', 'b' } },\n"            \
+	"pools = { p = 'g' }, park_numbers = { { '77XX', node = '" name "' } },\n"                 \
+	"media_resources = { { 'm', type = 'bridge', pool = 'p', node = '" name "' } } }"
+
 START_TEST(a_new_node_takes_the_number_of_the_one_it_replaces_and_others_keep_theirs)
 {
-	struct db *db = create("return { nodes = { 'a', 'b' }, groups = { g = { 'a', 'b' } } }");
+	struct db *db = create(WITH_PUBLISHER("a"));
 
-	apply(db, "return { nodes = { 'c', 'b' }, groups = { g = { 'c', 'b' } } }", true);
+	apply(db, WITH_PUBLISHER("c"), true);
 	ck_assert_uint_eq(changes.unmade, 0);
 	ck_assert_str_eq(value(db, "SELECT ctiid FROM callmanager WHERE name = 'CM_c'"), "1");
 	apply(db, "return { nodes = { 'b', 'c' } }", false);

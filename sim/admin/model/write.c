@@ -607,6 +607,26 @@ static bool is_replaced(struct text_writing *w)
 	return false;
 }
 
+#define CALLMANAGER_OF(condition)                                                                  \
+	"(SELECT c.pkid FROM callmanager AS c JOIN processnode AS n ON n.pkid = c.fkprocessnode "  \
+	"WHERE n.name " condition " ?1)"
+
+/* Media resources and park numbers need a node, so they wait on another one. */
+static void release_node(struct text_writing *w)
+{
+	static const char *const steps[] = {
+		"DELETE FROM callmanagergroupmember WHERE fkcallmanager = " CALLMANAGER_OF("="),
+		"UPDATE numplan SET fkcallmanager = " CALLMANAGER_OF(
+			"<>") " WHERE fkcallmanager = " CALLMANAGER_OF("="),
+		"UPDATE device SET fkprocessnode = (SELECT fkprocessnode FROM callmanager WHERE "
+		"pkid = " CALLMANAGER_OF("<>") ") WHERE fkprocessnode = (SELECT pkid FROM "
+					       "processnode WHERE name = ?1)",
+	};
+
+	for (size_t i = 0; i < sizeof(steps) / sizeof(steps[0]); i++)
+		run(w, steps[i], 0, NULL);
+}
+
 /* Takes an object out of those that use it. A later round gives them its successor. */
 static void release_users(struct text_writing *w)
 {
@@ -629,16 +649,7 @@ static void release_users(struct text_writing *w)
 		    0, NULL);
 		break;
 	case TEXT_NODE:
-		run(w,
-		    "DELETE FROM callmanagergroupmember WHERE fkcallmanager = (SELECT c.pkid FROM "
-		    "callmanager AS c JOIN processnode AS n ON n.pkid = c.fkprocessnode WHERE "
-		    "n.name = ?1)",
-		    0, NULL);
-		run(w,
-		    "UPDATE device SET fkprocessnode = NULL WHERE fkprocessnode = (SELECT pkid "
-		    "FROM "
-		    "processnode WHERE name = ?1)",
-		    0, NULL);
+		release_node(w);
 		break;
 	default:
 		break;
