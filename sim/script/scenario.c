@@ -344,7 +344,7 @@ void sim_run_repeat(struct sim_run *run)
 		snprintf(busy, sizeof(busy), " --busy %dms", o->busy_ms);
 	mutants_names(o->mutants, mutants, sizeof(mutants));
 	snprintf(run->repeat, sizeof(run->repeat),
-		 "rehome run %s --host=%s --seed %llu%s%s%s%s%s%s%s%s%s", SHELL_WORD(run->path),
+		 "rehome run %s --host=%s --seed %llu%s%s%s%s%s%s%s%s%s", SHELL_PATH(run->path),
 		 o->real ? "real" : "virtual", (unsigned long long)o->seed, speed,
 		 o->realistic ? " --realistic" : "", busy,
 		 run->spawns && (o->allow_spawn || !run->attaches) ? " --allow-spawn" : "",

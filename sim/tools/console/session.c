@@ -577,6 +577,6 @@ int session_save(const struct session *s, int64_t now_ns, const char *name, char
 	if (rc == 0 && s->before)
 		rc = check_file(path, err);
 	if (rc == 0)
-		snprintf(said, size, "rehome run %s --host=virtual", SHELL_WORD(path));
+		snprintf(said, size, "rehome run %s --host=virtual", SHELL_PATH(path));
 	return rc;
 }

@@ -287,7 +287,7 @@ static void where(const struct series_result *r, const char *by)
 	if (r->verdict != SIM_PASSED && *series_text(r, "repeat"))
 		printf("%srepeat with: %s\n", by, series_text(r, "repeat"));
 	if (r->verdict != SIM_PASSED && *bundle)
-		printf("%sstep through it: rehome replay %s --step\n", by, SHELL_WORD(bundle));
+		printf("%sstep through it: rehome replay %s --step\n", by, SHELL_PATH(bundle));
 }
 
 static void show_times(const struct series_result *r)
