@@ -73,6 +73,8 @@ static const struct {
 	{ "'start_app','x'", "start-app is not available" },
 	{ "'down'", "not available" },
 	{ "'env'", "not available" },
+	{ "'status','--passwords'", "--passwords is not available" },
+	{ "'status','--hide=guess'", "--hide is not available" },
 	{ "'admin','list','userkey'", "not available" },
 	{ "'trace','x.rec'", "not available" },
 	{ "'phone','1001','record','x.wav'", "does not accept file names" },

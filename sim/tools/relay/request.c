@@ -96,6 +96,13 @@ static bool is_allowed(const struct sim_verb *verb)
 	return verb->task == SIM_TASK_FAULTS;
 }
 
+static bool reveals_passwords(const struct sim_verb *verb, const struct sim_arg *arg)
+{
+	if (strcmp(verb->name, "status") != 0)
+		return false;
+	return !strcmp(arg->name, "passwords") || !strcmp(arg->name, "hide");
+}
+
 /* `own_file` is the one path that is not the client's. */
 static int check_command(const struct sim_verb *verb, const char *const *args, const char *own_file,
 			 struct sim_error *err)
@@ -112,6 +119,10 @@ static int check_command(const struct sim_verb *verb, const char *const *args, c
 
 		if (!args[i] || args[i] == own_file)
 			continue;
+		if (reveals_passwords(verb, &verb->args[i]))
+			return sim_fail(err, SIM_USAGE,
+					"%s: --%s is not available through the relay", verb->name,
+					verb->args[i].name);
 		if (sim_arg_is_path(&verb->args[i], args[i]))
 			return sim_fail(err, SIM_USAGE, "%s: the relay does not accept file names",
 					verb->name);
