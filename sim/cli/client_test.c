@@ -153,6 +153,8 @@ static int run_action(struct sim_call *call)
 	a->delivered |= is_done_by_harness(call);
 	if (call->ignored)
 		action_refuse(a, ACTION_NOT_DONE, call->ignored);
+	if (result == 0 && actions_hung_up_late(test.actions, call->action))
+		return 0;
 	if (result == 0 && *a->error && test.strict && !recovery_is_prevented(call->host))
 		result = sim_fail(call->err, SIM_FAILED,
 				  "%s\nA refused action fails the test; " ADVICE ".",
@@ -268,7 +270,7 @@ static void print_refusals(FILE *out)
 	for (uint32_t i = 1; i <= actions_count(test.actions); i++) {
 		const struct action *a = actions_at(test.actions, i);
 
-		if (!*a->error || a->expected || actions_cut_off(test.actions, i))
+		if (!actions_mistaken(test.actions, i))
 			continue;
 		snprintf(advised, sizeof(advised), "%s; " ADVICE, refusal_text(a, text));
 		sim_json_print_line(out, finding("refused", advised));

@@ -154,6 +154,40 @@ bool actions_cut_off(const struct actions *all, uint32_t number)
 	return a->fault_seq < all->outage_seq && (a->aborted || action_unanswered(a));
 }
 
+static bool is_command(const struct action *a, const char *name)
+{
+	return a->verb && !strcmp(a->verb->name, name);
+}
+
+bool actions_hung_up_late(const struct actions *all, uint32_t number)
+{
+	const struct action *a = actions_at(all, number);
+
+	if (!is_command(a, "hangup") || strcmp(a->error, "ILLEGAL_CALLSTATE") != 0)
+		return false;
+	while (--number) {
+		const struct action *earlier = actions_at(all, number);
+
+		if (earlier->at_ns < a->at_ns - ACTION_RESPONSE_NS)
+			return false;
+		if (!strcmp(earlier->text, a->text)) /* the same actor has hung up already */
+			return false;
+		if ((is_command(earlier, "hangup") || is_command(earlier, "drop")) &&
+		    !*earlier->error)
+			return true;
+	}
+	return false;
+}
+
+bool actions_mistaken(const struct actions *all, uint32_t number)
+{
+	const struct action *a = actions_at(all, number);
+
+	if (!*a->error || a->expected)
+		return false;
+	return !actions_cut_off(all, number) && !actions_hung_up_late(all, number);
+}
+
 bool actions_lost(const struct actions *all, uint32_t number)
 {
 	return action_unanswered(actions_at(all, number)) && !actions_cut_off(all, number);

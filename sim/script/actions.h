@@ -60,6 +60,11 @@ void action_refuse(struct action *a, const char *error, const char *why);
 const char *action_unanswered(const struct action *a);
 /* Did a later fault interrupt it? That is not a refusal. */
 bool actions_cut_off(const struct actions *all, uint32_t number);
+/* Is it a hangup that found no call, just after someone else had ended one? Which of two parties is
+ * first depends on the machine, so that is no mistake. */
+bool actions_hung_up_late(const struct actions *all, uint32_t number);
+/* Is it refused in a way that fails a strict test? */
+bool actions_mistaken(const struct actions *all, uint32_t number);
 /* Is it unanswered for any other reason? */
 bool actions_lost(const struct actions *all, uint32_t number);
 /* When to stop waiting for a refusal, unless the log shows more activity. slack_ns is 0 on the

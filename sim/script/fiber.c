@@ -143,6 +143,8 @@ void fiber_stop(lua_State *L, struct fiber *f)
 	}
 	if (f->waits && (f->view.expecting || f->view.watching))
 		account_cut(e, f->view.judged, e->stopping || f->stopped);
+	if (f->waits && !e->stopping && !f->stopped)
+		account_left_waiting(e, engine_line(f->L));
 	f->ended = true;
 	/* This closes its <close> variables, whose code would have no limit after a halt. */
 	if (!e->halted && lua_resetthread(f->L) != LUA_OK)

@@ -325,12 +325,9 @@ void refusals_judge(struct engine *e)
 	struct sim_run *run = e->run;
 
 	sim_history_update(e->history);
-	for (uint32_t i = 1; i <= actions_count(e->actions); i++) {
-		const struct action *a = actions_at(e->actions, i);
-
-		if (*a->error && !a->expected && !actions_cut_off(e->actions, i))
-			list_refusal(run, a);
-	}
+	for (uint32_t i = 1; i <= actions_count(e->actions); i++)
+		if (actions_mistaken(e->actions, i))
+			list_refusal(run, actions_at(e->actions, i));
 	if (run->refusals_n) {
 		const struct sim_report_refusal *r = &run->refusals[0];
 

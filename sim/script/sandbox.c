@@ -364,6 +364,8 @@ static int no_global(lua_State *L)
 		engine_blame(L, name, "there is no 'sleep': use expect, settle or advance to wait");
 	if (!strcmp(name, "print"))
 		engine_blame(L, name, "there is no 'print': use say");
+	if (!strcmp(name, "xpcall"))
+		engine_blame(L, name, "there is no 'xpcall': use pcall");
 	/* Suggest any global, but list only the functions that Rehome adds. */
 	sim_nearest_begin(&near, name);
 	sim_nearest_begin(&functions, "");

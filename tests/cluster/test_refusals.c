@@ -152,6 +152,34 @@ START_TEST(a_fault_that_is_cancelled_before_its_signal_was_never_injected)
 }
 END_TEST
 
+START_TEST(both_parties_may_hang_up)
+{
+	scenario_passes(TALKING "a:hangup() advance '1s' s:hangup()");
+	scenario_passes(TALKING "s:hangup() advance '1s' a:hangup()");
+	scenario_passes(TALKING
+			"a:hangup() advance '1s' expect_refused(function() s:hangup() end)");
+	scenario_ends(TALKING "a:hangup() advance '1s'\na:hangup()", SIM_FAILED, 2,
+		      "no call to end");
+	scenario_ends(TALKING "a:hangup() advance '9s'\ns:hangup()", SIM_FAILED, 2,
+		      "no call to end");
+	scenario_ends(CAST "\na:hangup() b:hangup()", SIM_FAILED, 2, "no call to end");
+}
+END_TEST
+
+START_TEST(a_fault_whose_line_was_not_reached_was_never_injected)
+{
+	scenario_ends(CAST "for _, node in ipairs { first = 'ccm1' } do\nc:kill(node) end " CHECK,
+		      SIM_FAILED, 2, "no fault at all");
+	scenario_ends(CAST "local function crash()\nc:freeze 'ccm1' end " CHECK, SIM_FAILED, 2,
+		      "no fault at all");
+	scenario_ends(CAST "on(b, 'StationCallState', function() advance '5s'\nc:kill 'ccm1' end)\n"
+			   "a:call '1002' b:wait_for_state 'RINGING'",
+		      SIM_FAILED, 2, "still waiting");
+	scenario_passes(CAST "if math.random(1) == 1 then c:kill 'ccm1'\nelse c:freeze 'ccm1' end");
+	scenario_passes(CAST "if not c then\nc:heal('ccm1', 'phones') end " CHECK);
+}
+END_TEST
+
 START_TEST(an_expected_refusal_must_happen_for_the_given_reason)
 {
 	scenario_ends(CAST "\nexpect_refused(function() a:offhook() end)", SIM_FAILED, 2,
@@ -263,6 +291,8 @@ int main(int argc, char **argv)
 		CASE(a_hold_that_only_makes_way_does_not_refuse_its_key),
 		CASE(an_open_that_its_own_close_cuts_short_is_not_refused),
 		CASE(a_check_that_was_not_made_does_not_pass),
+		CASE(both_parties_may_hang_up),
+		CASE(a_fault_whose_line_was_not_reached_was_never_injected),
 		CASE(an_expected_refusal_must_happen_for_the_given_reason),
 	};
 

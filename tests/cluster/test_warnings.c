@@ -106,7 +106,7 @@ static const struct mistake {
 	{ "impossible-value", KILL "\nlocal e = " BACK("{}") "assert(e.node ~= 1)" },
 	{ "impossible-value", KILL "\n" LOST "assert(e.cause ~= 'CALLMANAGER_FAILED')" },
 	{ "impossible-value", "on(ivr, 'NewCall', function(e)\nassert(e.outgoing) end) " CALL },
-	{ "node-name", KILL "local e = " BACK("{}") "\nassert(e.node ~= 'ccm1')" },
+	{ "node-name", KILL "\nlocal e = " BACK("{}") "assert(e.node ~= 'ccm1')" },
 };
 
 /* These may be intended, so they are shown but never fail a run. */

@@ -1,4 +1,5 @@
 -- Ports are changed after the CTIManager has read them and before the CallManager registers them.
+strict(false) -- the change interrupts the open
 local c = cluster "three-nodes"
 c:join_group("ivr", "Standard CTI Allow Control of All Devices")
 c:dissociate("ivr", "CTIP_6001")

@@ -398,6 +398,15 @@ void account_late(lua_State *L, int64_t late_ns, const struct sim_pace *pace)
 						: "");
 }
 
+void account_left_waiting(struct engine *e, int line)
+{
+	if (!e->account)
+		return;
+	for (struct account_handler *h = e->account->handlers; h; h = h->next)
+		if (h->first <= line && line <= h->last)
+			h->cut_line = line;
+}
+
 void account_cut(struct engine *e, size_t judged, bool on_purpose)
 {
 	struct sim_judged *j = &e->run->judged[judged];

@@ -56,6 +56,8 @@ void account_skipped_rest(lua_State *L);
 void account_late(lua_State *L, int64_t late_ns, const struct sim_pace *pace);
 /* A handler has ended in the middle of run->judged[judged]; on_purpose: by stop(). */
 void account_cut(struct engine *e, size_t judged, bool on_purpose);
+/* The scope of a handler has ended while the handler was waiting at that line. */
+void account_left_waiting(struct engine *e, int line);
 /* The scenario has read a field that the event never has, or (own) has stored one in it. */
 void account_field(lua_State *L, const char *event, const char *field, bool own);
 /* The JSON output of a transcript's command has a key that the transcript lacks. */

@@ -94,6 +94,48 @@ static void judge_handler(struct engine *e, const struct account_handler *h)
 			    flags & LINE_FAULTS ? ", so its fault was not injected" : "");
 }
 
+/* ---- faults that were not injected --------------------------------------------------- */
+
+/* With line 0, anywhere. A fault that was refused is judged as a refusal. */
+static bool tried_fault(const struct engine *e, int line)
+{
+	for (uint32_t i = 1; i <= actions_count(e->actions); i++) {
+		const struct action *a = actions_at(e->actions, i);
+
+		if (line ? a->line == line : a->fault || *a->error)
+			return true;
+	}
+	return false;
+}
+
+static bool follows_cut(const struct account *a, int line)
+{
+	for (const struct account_handler *h = a->handlers; h; h = h->next)
+		if (h->cut_line && h->cut_line <= line && line <= h->last)
+			return true;
+	return false;
+}
+
+/* A scenario may choose between faults, so a line that did not run is not a mistake by itself. */
+static void judge_faults_reached(struct engine *e)
+{
+	const struct account *a = e->account;
+	const bool any = tried_fault(e, 0);
+
+	for (int line = 1; line <= e->lines_n; line++) {
+		if (!(a->lines[line] & LINE_INJECTS) || idle_handler(a, line) ||
+		    tried_fault(e, line))
+			continue;
+		if (follows_cut(a, line))
+			warning_add(e, WARNING, line, "not-reached",
+				    "the fault was never injected, because its handler was still "
+				    "waiting at the end");
+		else if (!any)
+			warning_add(e, WARNING, line, "not-reached",
+				    "this line was never reached, so the run had no fault at all");
+	}
+}
+
 /* ---- checks that ran ----------------------------------------------------------------- */
 
 static void judge_decided(struct engine *e)
@@ -241,6 +283,7 @@ void account_judge(struct engine *e)
 		judge_reached(e, &a->sites[i]);
 	for (const struct account_handler *h = a->handlers; h; h = h->next)
 		judge_handler(e, h);
+	judge_faults_reached(e);
 	judge_decided(e);
 	judge_whole(e);
 	faults_judge(e);

@@ -71,10 +71,11 @@ enum line_flag {
 	LINE_ACTS = 1,	 /* a function has a command on it */
 	LINE_FAULTS = 2, /* the command is a fault */
 	LINE_NOWARN = 4,
-	LINE_DECIDED = 8,  /* a check on it has passed */
-	LINE_STOPPED = 16, /* one was cancelled by stop() */
-	LINE_DROPPED = 32, /* one ended with the scope of its handler */
-	LINE_NOT = 64,	   /* it compares the result of "not" with a literal */
+	LINE_DECIDED = 8,   /* a check on it has passed */
+	LINE_STOPPED = 16,  /* one was cancelled by stop() */
+	LINE_DROPPED = 32,  /* one ended with the scope of its handler */
+	LINE_NOT = 64,	    /* it compares the result of "not" with a literal */
+	LINE_INJECTS = 128, /* it has a command that injects a fault */
 };
 
 /* What a matcher needs in order to match. */
@@ -130,7 +131,8 @@ struct account_handler {
 	struct account_handler *next;
 	int line, first, last; /* of the call, and of its function */
 	bool every, ran;
-	uint64_t waits;	     /* of the scenario, before the call */
+	int cut_line;	/* at which it was still waiting when its scope ended; 0 = it was not */
+	uint64_t waits; /* of the scenario, before the call */
 	struct fact *absent; /* may be NULL */
 };
 

@@ -236,6 +236,30 @@ static uint8_t method_flags(const char *name)
 	return 0;
 }
 
+static bool injects(const char *method)
+{
+	const struct sim_verb *verb = sim_verb(SIM_ON_CLUSTER, method);
+	/* With a value, a command such as slow begins its fault. */
+	struct sim_fault fault = { .values = { 1 } };
+
+	if (!verb)
+		return false;
+	fault.kind = sim_verb_fault(verb);
+	return verb->run == sim_do_at || (fault.kind && sim_fault_role(&fault) == FAULT_BEGINS);
+}
+
+static void follow_method(struct survey *s)
+{
+	const struct token *t = &s->l.now;
+
+	if (s->blocks[s->depth].in_function)
+		s->a->lines[t->line] |= method_flags(t->text);
+	if (injects(t->text) && !s->a->own_methods)
+		s->a->lines[t->line] |= LINE_INJECTS;
+	if (is_one_of(t, METHODS) && !s->a->own_methods)
+		add_site(s);
+}
+
 static void follow_event_variable(struct survey *s, struct variable *v, const struct lexer *after)
 {
 	if (assigns(&s->l))
@@ -254,10 +278,7 @@ static void follow_name(struct survey *s)
 	if (v && v->event && !is_sign(&s->before, ".:"))
 		follow_event_variable(s, v, &after);
 	if (token_is(&s->before, ":")) {
-		if (s->blocks[s->depth].in_function)
-			s->a->lines[t->line] |= method_flags(t->text);
-		if (is_one_of(t, METHODS) && !s->a->own_methods)
-			add_site(s);
+		follow_method(s);
 	} else if (token_is(&s->before, ".") && !token_is(&s->earlier, ".")) {
 		follow_field(s, &after);
 	} else if (token_is(t, "not")) {
