@@ -79,7 +79,7 @@ START_TEST(names_may_be_added_later_or_be_unknown_on_purpose)
 				"c:administer 'add node ccm4'");
 	scenario_passes(PHONES
 			"local by = { a = a } assert(seen(by['a'], 'StationCallState') == 0)");
-	scenario_passes(CALLED "assert(seen(b, 'SipInvite') + " RINGS " == 0)");
+	scenario_passes(CALLED "advance '1us' assert(seen(b, 'SipInvite') + " RINGS " == 0)");
 	scenario_ends(CALLED "c:administer 'add port P9 --pool devices' settle '9s' if " RINGS
 			     " > 0 then\n"
 			     "never(c, 'DeviceRegistered', { DeviceName = 'P8' }, within '1s') end",

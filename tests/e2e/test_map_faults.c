@@ -306,7 +306,7 @@ START_TEST(the_map_equals_the_programs_after_each_fault_and_its_repair)
 	char path[200];
 	const char *problems;
 
-	rehome_write("empty.lua", "cluster [[ return { nodes = { 'ccm1' } } ]]");
+	rehome_write("empty.lua", "assert(cluster [[ return { nodes = { 'ccm1' } } ]])");
 	ck_assert_int_eq(rehome_run("run empty.lua --report r"), 0);
 	snprintf(path, sizeof(path), "%s/r/empty-virtual-1/report.html", rehome_place);
 	browser_open(path);

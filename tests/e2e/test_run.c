@@ -200,7 +200,7 @@ START_TEST(a_fault_that_never_struck_fails_the_run)
 	rehome_write("waits.lua",
 		     "local c = cluster 'three-nodes'\n"
 		     "c:crash_at('ccm3:ctimanager', 'CtiDeviceOpenDeviceRes', { nth = 2 })\n");
-	ck_assert_int_eq(rehome_run("run %s/waits.lua --no-report", rehome_place), 0);
+	ck_assert_int_eq(rehome_run("run %s/waits.lua --no-report", rehome_place), 1);
 	rehome_says("did not come to CtiDeviceOpenDeviceRes number 2)");
 	for (size_t i = 0; i < 2; i++) {
 		ck_assert_int_eq(rehome_run("run sim/scenarios/dies-at-a-signal.lua --host=%s "

@@ -209,7 +209,7 @@ END_TEST
 START_TEST(app_08_who_waits_for_a_ctimanager_is_told_so_once)
 {
 	rehome_write("late.lua",
-		     "local c = cluster 'softphones'\n"
+		     "strict(false) local c = cluster 'softphones'\n"
 		     "c:kill('ccm1', 'ctimanager')\n"
 		     "local m = mark()\n"
 		     "local desk = c:app('desk', { kind = 'softphone', user = 'ben', "

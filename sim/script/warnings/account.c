@@ -197,6 +197,9 @@ static bool is_instant(const struct engine *e, const struct wanted *w)
 {
 	if (!e->view.acted || w->from_ns < e->view.from_ns || e->account->blocked_ns >= w->from_ns)
 		return false;
+	/* The count is then about the start of the cluster. */
+	if (!actions_count(e->actions))
+		return false;
 	for (uint32_t i = actions_count(e->actions); i > 0; i--) {
 		const struct action *a = actions_at(e->actions, i);
 
