@@ -84,8 +84,10 @@ int db_last_error_about(struct db *db, const char *doing, const struct db_fact f
 #define DB_PKID	  37
 #define DB_NAME	  129 /* devices, pools, groups, users */
 #define DB_DN	  51  /* numbers, patterns, forward destinations */
-#define DB_TEXT	  129 /* descriptions, labels, displayed names */
+#define DB_TEXT	  129 /* labels, displayed names */
 #define DB_SECRET 129 /* a password hash */
+
+#define DB_DESCRIPTION 513 /* see db_text.h */
 
 #define DB_GROUP_MAX 3	/* members of a CallManager group */
 #define DB_NODES_MAX 20 /* nodes of a cluster */
@@ -426,7 +428,7 @@ struct db_line {
 struct db_device {
 	char pkid[DB_PKID];
 	char name[DB_NAME];
-	char description[DB_TEXT];
+	char description[DB_DESCRIPTION];
 	int model; /* typemodel */
 	enum db_protocol protocol;
 	enum db_transport transport;

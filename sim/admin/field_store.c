@@ -8,6 +8,7 @@
 #include "common/base/checked.h"
 #include "common/db/db_site.h"
 #include "common/db/db_sip.h"
+#include "common/db/db_text.h"
 #include "sim/admin/field_private.h"
 #include "sim/admin/sentence.h"
 
@@ -119,34 +120,52 @@ static int store_site(struct admin *a, const struct admin_object *o, struct db_e
 	return rc;
 }
 
+static bool is_valid(const struct text_field *f, const char *value)
+{
+	const long n = strtol(value, NULL, 10);
+
+	if (f->holds == TOPOLOGY_FLAG)
+		return admin_flag(value) >= 0;
+	if (f->holds == TOPOLOGY_INTEGER)
+		return !*value ||
+		       (!value[strspn(value, "0123456789")] && n >= f->min && n <= f->max);
+	if (f->how & TEXT_SECRET)
+		return db_is_password_hash(value);
+	if (f->write == text_write_protocol)
+		return !strcmp(value, "tcp") || !strcmp(value, "udp");
+	return admin_is_text(f->key, value);
+}
+
+static void describe_valid(const struct text_field *f, const struct admin_extra *x, char *text,
+			   size_t size)
+{
+	if (f->holds == TOPOLOGY_INTEGER)
+		snprintf(text, size, "a number from %d to %d", f->min, f->max);
+	else if (f->how & TEXT_SECRET)
+		snprintf(text, size, "a hash that 'rehome save' wrote");
+	else if (strchr(x->value, '|'))
+		snprintf(text, size, "%s", x->value);
+	else
+		snprintf(text, size, "text of up to %s", db_text_limit(f->key));
+}
+
 /* Sets a value, which the reader of a topology would have checked. */
 static int put(struct text_model *m, struct text_object *o, const struct admin_extra *x,
 	       const char *value, struct db_error *err)
 {
 	const int i = text_field(o->type, strcmp(x->key, "password_hash") ? x->key : "password");
 	const struct text_field *f = &o->type->fields[i];
-	const long n = strtol(value, NULL, 10);
-	char range[60];
+	char valid[200];
 
-	snprintf(range, sizeof(range), "a number from %d to %d", f->min, f->max);
-	if (f->holds == TOPOLOGY_FLAG ? admin_flag(value) >= 0
-	    : f->holds == TOPOLOGY_INTEGER
-		    ? !*value || (!value[strspn(value, "0123456789")] && n >= f->min && n <= f->max)
-	    : f->how & TEXT_SECRET	      ? db_is_password_hash(value)
-	    : f->write == text_write_protocol ? !strcmp(value, "tcp") || !strcmp(value, "udp")
-					      : admin_is_text(value)) {
-		text_put(m, o, i,
-			 f->holds != TOPOLOGY_FLAG ? value
-			 : admin_flag(value)	   ? "t"
-						   : "f");
-		return 0;
+	if (!is_valid(f, value)) {
+		describe_valid(f, x, valid, sizeof(valid));
+		return db_error_set(err, DB_EINPUT, "%s '%.150s': %s '%.100s' must be %s.",
+				    o->type->kind->title, o->key, x->key, value, valid);
 	}
-	return db_error_set(err, DB_EINPUT, "%s '%.150s': %s '%.100s' must be %s.",
-			    o->type->kind->title, o->key, x->key, value,
-			    f->holds == TOPOLOGY_INTEGER ? range
-			    : f->how & TEXT_SECRET	 ? "a hash that 'rehome save' wrote"
-			    : strchr(x->value, '|')	 ? x->value
-							 : "text of up to 128 bytes");
+	if (f->holds == TOPOLOGY_FLAG)
+		value = admin_flag(value) ? "t" : "f";
+	text_put(m, o, i, value);
+	return 0;
 }
 
 static const char *contradiction(const struct text_object *o, uint64_t changed, char *why,

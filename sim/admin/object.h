@@ -127,7 +127,7 @@ int admin_look(struct admin *a, const char *sql, size_t n, const char *const *te
 /* 1 for t, yes, on and the like, 0 for their opposites, and -1 for any other text. */
 int admin_flag(const char *text);
 /* Whether a text column can have the value. */
-bool admin_is_text(const char *text);
+bool admin_is_text(const char *field, const char *text);
 /* Every text of o is looked at and made what is bound: names are found, numbers are numbers. */
 int admin_bind_object(struct admin *a, struct admin_object *o, struct db_error *err);
 /* The key of what has that name; DB_ENOTFOUND. Without err, it does not look for a similar name. */

@@ -11,14 +11,13 @@
 #include "common/base/discard.h"
 #include "common/base/e164.h"
 #include "common/base/utf8.h"
+#include "common/db/db_text.h"
 #include "sim/admin/field.h"
 #include "sim/admin/sentence.h"
 #include "sim/base/blank.h"
 #include "sim/base/sheet.h"
 #include "sim/topology/nearest.h"
 #include "sim/topology/site.h"
-
-#define TEXT_MAX 128 /* bytes; what programs read has room for no more */
 
 const char *admin_text(const struct admin_object *o, const char *column)
 {
@@ -130,9 +129,23 @@ static bool is_text(const char *text)
 	return true;
 }
 
-bool admin_is_text(const char *text)
+static int check_text(const struct admin *a, const struct admin_object *o, size_t i,
+		      struct db_error *err)
 {
-	return is_text(text) && strlen(text) <= TEXT_MAX;
+	const struct admin_column *column = &o->kind->columns[i];
+	char why[40];
+
+	if (!is_text(o->text[i]))
+		return wrong(a, o, i, "is not valid UTF-8 or contains control characters", err);
+	if (column->place == 'x' || db_text_fits(column->name, o->text[i]))
+		return 0;
+	snprintf(why, sizeof(why), "is longer than %s", db_text_limit(column->name));
+	return wrong(a, o, i, why, err);
+}
+
+bool admin_is_text(const char *field, const char *text)
+{
+	return is_text(text) && db_text_fits(field, text);
 }
 
 int admin_flag(const char *text)
@@ -278,12 +291,7 @@ static int bind_one(struct admin *a, struct admin_object *o, size_t i, struct db
 					   sizeof(o->bound[i]), err)
 			     : 0;
 	case ADMIN_TEXT:
-		if (!is_text(text))
-			return wrong(a, o, i, "is not valid UTF-8 or contains control characters",
-				     err);
-		if (strlen(text) > TEXT_MAX && o->kind->columns[i].place != 'x')
-			return wrong(a, o, i, "is longer than 128 bytes", err);
-		return 0;
+		return check_text(a, o, i, err);
 	default:
 		return 0;
 	}

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/db/db_text.h"
 #include "sdl/view/text.h"
 #include "sim/base/data_check.h"
 #include "sim/base/nearest.h"
@@ -182,8 +183,9 @@ const char *data_text(struct sim_data *d, const char *what, const char *key)
 	lua_getfield(d->L, -1, key);
 	if (lua_type(d->L, -1) == LUA_TSTRING || lua_isinteger(d->L, -1)) {
 		text = sim_memory_text(d->memory, lua_tostring(d->L, -1));
-		if (strlen(text) > 128) {
-			data_mistake(d, key, "%s: %s is longer than 128 characters", what, key);
+		if (!db_text_fits(key, text)) {
+			data_mistake(d, key, "%s: %s is longer than %s", what, key,
+				     db_text_limit(key));
 			text = NULL;
 		}
 	} else if (!lua_isnil(d->L, -1)) {

@@ -182,6 +182,28 @@ START_TEST(invalid_rows_are_skipped_on_request_and_the_summary_starts_with_the_r
 }
 END_TEST
 
+START_TEST(text_in_any_script_is_kept_whole_or_refused)
+{
+	rehome_script(
+		functions,
+		"long=$(printf '\u96fb%.0s' $(seq 128)); name=$(printf '\u96fb%.0s' $(seq 43))\n"
+		"row() { printf 'MAC ADDRESS,DEVICE POOL,DIRECTORY NUMBER 1,%s\\n"
+		"001122AABBCC,devices,2001,%s\\n' \"$@\" >p.csv; }\n"
+		"rehome admin create x.db --topology three-nodes\n"
+		"row 'ALERTING NAME 1' $name; refused '128 bytes' admin import phone p.csv\n"
+		"row DESCRIPTION a$long; refused '128 characters' admin import phone p.csv\n"
+		"row DESCRIPTION $long; admin import phone p.csv\n"
+		"admin change number 2001 --description $long\n"
+		"refused '128 characters' admin change number 2001 --description a$long\n"
+		"rehome save --database x.db x.lua; test $(grep -o $long x.lua | wc -l) = 2\n"
+		"rehome apply x.lua --database x.db --check\n"
+		"rehome admin create y.db --topology x.lua\n"
+		"rehome admin --database y.db export phone | grep $long\n"
+		"sed s/$long/a$long/ x.lua >y.lua\n"
+		"refused '128 characters' rehome apply y.lua --database x.db\n");
+}
+END_TEST
+
 START_TEST(a_running_cluster_sees_an_import)
 {
 	rehome_script(functions,
@@ -205,6 +227,7 @@ int main(int argc, char **argv)
 		CASE(admin_changes_define_placeholders_and_sql_reads_the_file),
 		CASE(the_audit_does_not_judge_a_sip_profile_that_the_export_omits),
 		CASE(invalid_rows_are_skipped_on_request_and_the_summary_starts_with_the_result),
+		CASE(text_in_any_script_is_kept_whole_or_refused),
 		CASE(a_running_cluster_sees_an_import),
 	};
 

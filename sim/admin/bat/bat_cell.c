@@ -7,10 +7,9 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/db/db_text.h"
 #include "sim/base/blank.h"
 #include "sim/base/sheet.h"
-
-#define TEXT_MAX 128 /* bytes in a text column of the database */
 
 /* ---- cells --------------------------------------------------------------------------- */
 
@@ -165,30 +164,18 @@ void bat_flatten(char *text)
 	sim_blank_trim(text);
 }
 
-static bool shorten(char *text)
+/* Text that is not stored as it is, such as the URL of a service, can have any length. */
+static const char *check_length(const struct bat_column *column, const char *text)
 {
-	size_t n = TEXT_MAX;
+	static thread_local char why[40];
 
-	if (strlen(text) <= n)
-		return false;
-	while (((unsigned char)text[n] & 0xc0) == 0x80)
-		n--;
-	text[n] = '\0';
-	sim_blank_trim(text);
-	return true;
+	if (!column->target || db_text_fits(column->target, text))
+		return NULL;
+	snprintf(why, sizeof(why), "is longer than %s", db_text_limit(column->target));
+	return why;
 }
 
-/* CUCM counts characters, so a text that it allows can still be too long in bytes. */
-static bool is_too_long_for_cucm(const char *text)
-{
-	size_t letters = 0;
-
-	for (; *text; text++)
-		letters += ((unsigned char)*text & 0xc0) != 0x80;
-	return letters > TEXT_MAX;
-}
-
-const char *bat_clean(const struct bat_column *column, char *text, const char **value, bool *cut)
+const char *bat_clean(const struct bat_column *column, char *text, const char **value)
 {
 	const enum bat_type type = column->type;
 	const char *why = NULL;
@@ -196,10 +183,8 @@ const char *bat_clean(const struct bat_column *column, char *text, const char **
 	bat_flatten(text);
 	if (is_null(text, type))
 		*text = '\0';
-	if (type == BAT_TYPE_TEXT && column->target && is_too_long_for_cucm(text))
-		why = "is longer than 128 characters";
-	else if (type == BAT_TYPE_TEXT)
-		*cut = shorten(text) || *cut;
+	if (type == BAT_TYPE_TEXT)
+		why = check_length(column, text);
 	else if (strlen(text) > BAT_VALUE_MAX)
 		why = "is longer than 255 bytes";
 	else if (type == BAT_TYPE_NAME)

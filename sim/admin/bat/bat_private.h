@@ -135,9 +135,9 @@ size_t bat_slot_from(const struct bat_table *table, enum bat_field field, uint32
 
 /* Replaces control characters, such as the line breaks of a description, by single spaces. */
 void bat_flatten(char *text);
-/* Converts a cell in place; *value is the result, "" for no value. Sets *cut if text was shortened.
+/* Converts a cell in place; *value is the result, "" for no value.
  * Returns NULL, or the end of a message about *value. */
-const char *bat_clean(const struct bat_column *column, char *text, const char **value, bool *cut);
+const char *bat_clean(const struct bat_column *column, char *text, const char **value);
 /* Whether a cell of a column that is not read looks like CUCM's default. */
 bool bat_is_default(const char *text);
 

@@ -23,7 +23,7 @@ struct reader {
 	const char *why;
 	bool typed;	/* the caller has given the type */
 	bool resembles; /* its name is that of a file that is not imported */
-	bool short_rows, cut, no_heading;
+	bool short_rows, no_heading;
 };
 
 /* ---- rows ---------------------------------------------------------------------------- */
@@ -146,7 +146,7 @@ static int fill_row(struct reader *r, struct bat_row *row, char *text, struct db
 
 		if (s->column >= r->csv.n || !*r->csv.cells[s->column])
 			continue;
-		why = bat_clean(&bat_columns[s->field], r->csv.cells[s->column], &value, &r->cut);
+		why = bat_clean(&bat_columns[s->field], r->csv.cells[s->column], &value);
 		if (why)
 			return bat_fail((struct bat_place){ row, s->field, s->index }, e,
 					"'%.40s' %s.", value, why);
@@ -172,7 +172,7 @@ static int keep_row(struct reader *r, struct db_error *e)
 
 		if (*cell && r->used[i]) {
 			n++;
-			bytes += strnlen(cell, BAT_VALUE_MAX) + 2;
+			bytes += strlen(cell) + 2;
 		} else if (*cell && !r->valued[i]) {
 			r->valued[i] = !bat_is_default(cell);
 		}
@@ -435,7 +435,6 @@ static void report_file(struct reader *r)
 		r->csv.windows_1252 ? "not UTF-8, and read as Windows-1252" : NULL,
 		r->short_rows ? "some rows are shorter than the heading; the rest counts as empty"
 			      : NULL,
-		r->cut ? "text longer than 128 bytes was shortened" : NULL,
 	};
 
 	r->bat->files_n++;

@@ -12,6 +12,7 @@
 #include "common/base/hash.h"
 #include "common/base/param.h"
 #include "common/db/db_site.h"
+#include "common/db/db_text.h"
 #include "sim/admin/search.h"
 #include "sim/admin/sentence.h"
 #include "sim/base/data.h"
@@ -240,7 +241,7 @@ static bool can_express(const struct text_model *m, const struct text_field *f, 
 		return *value > '9';
 	if (f->holds == TOPOLOGY_INTEGER && f->max)
 		return strtol(value, NULL, 10) >= f->min && strtol(value, NULL, 10) <= f->max;
-	return strlen(value) <= STRING_MAX || !strcmp(f->key, "config");
+	return db_text_fits(f->key, value) || !strcmp(f->key, "config");
 }
 
 static void hide(struct text_model *m, struct text_object *o, size_t i, const char *value)

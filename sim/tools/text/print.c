@@ -34,7 +34,7 @@ struct printer {
 static char *quote(char *to, const char *text, size_t n)
 {
 	*to++ = '"';
-	for (const char *end = text + (n < 280 ? n : 280); text < end;) {
+	for (const char *end = text + (n < DB_DESCRIPTION ? n : DB_DESCRIPTION); text < end;) {
 		const size_t letter = (unsigned char)*text < 0x80 ? *text >= ' ' && *text != 0x7f
 								  : utf8_letter(text);
 
