@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/apps/voice/voice.h"
 #include "sim/media/media.h"
 
@@ -15,35 +16,42 @@ static const struct voice_file *file_of(struct cti *cti)
 
 /* ---- what he hears ------------------------------------------------------------------- */
 
-/* "Good morning, {name}." */
-static void fill(const struct caller *c, const char *words, char *text, size_t size)
+/* Returns `text`, which may be NULL and may move, with n more bytes. */
+static char *append(char *text, const char *more, size_t n)
 {
-	size_t n = 0;
+	const size_t had = text ? strlen(text) : 0;
 
-	while (*words && n + 1 < size) {
-		size_t len = strcspn(words + 1, "}");
-		char name[40];
-		const char *value;
+	text = checked_realloc(text, had + n + 1);
+	memcpy(text + had, more, n);
+	text[had + n] = '\0';
+	return text;
+}
 
-		if (*words != '{' || !words[1 + len] || len >= sizeof(name)) {
-			text[n++] = *words++;
-			continue;
-		}
-		snprintf(name, sizeof(name), "%.*s", (int)len, words + 1);
-		value = voice_fact(c, name);
-		n += (size_t)snprintf(text + n, size - n, "%s", value ? value : "");
-		n = n < size ? n : size - 1;
-		words += len + 2;
+/* Returns the words with the facts in them, as in "Good morning, {name}.", for the caller to free. */
+static char *fill(const struct caller *c, const char *before, const char *words)
+{
+	char *text = checked_strdup(before);
+	const char *open, *close;
+
+	while ((open = strchr(words, '{')) && (close = strchr(open, '}'))) {
+		char *name = append(nullptr, open + 1, (size_t)(close - open - 1));
+		const char *value = voice_fact(c, name);
+
+		text = append(text, words, (size_t)(open - words));
+		if (value)
+			text = append(text, value, strlen(value));
+		free(name);
+		words = close + 1;
 	}
-	text[n] = '\0';
+	return append(text, words, strlen(words));
 }
 
 void voice_say(struct cti *cti, const struct caller *c, const char *words)
 {
-	char text[1000];
+	char *text = fill(c, "", words);
 
-	fill(c, words, text, sizeof(text));
 	sim_app_say(cti, c->call, text);
+	free(text);
 }
 
 void menu_timer(struct cti *cti, struct caller *c)
@@ -56,7 +64,7 @@ void menu_timer(struct cti *cti, struct caller *c)
 void menu_begin(struct cti *cti, struct caller *c, size_t menu, const char *before)
 {
 	const struct voice_menu *m = &file_of(cti)->menus[menu];
-	char words[700], text[1000];
+	char *text = fill(c, before, m->say);
 
 	if (c->state != CALLER_MENU || c->menu != menu)
 		sim_app_show(cti, NULL, "%s hears %s", c->number, m->name);
@@ -65,9 +73,8 @@ void menu_begin(struct cti *cti, struct caller *c, size_t menu, const char *befo
 	c->state = CALLER_MENU;
 	c->menu = menu;
 	c->typed[0] = '\0';
-	snprintf(words, sizeof(words), "%s%s", before, m->say);
-	fill(c, words, text, sizeof(text));
 	sim_app_play(cti, c->call, &(struct sim_prompt){ text, m->audio, before });
+	free(text);
 	menu_timer(cti, c);
 }
 

@@ -46,6 +46,7 @@ static void remove_caller(struct voice *v, struct caller *c)
 		free(c->facts[i].name);
 		free(c->facts[i].value);
 	}
+	free(c->facts);
 	HASH_DELETE(hh, v->callers, c);
 	free(c);
 }
@@ -65,10 +66,10 @@ void voice_know(struct caller *c, const char *name, const char *value, bool coll
 
 	while (i < c->facts_n && strcmp(c->facts[i].name, name) != 0)
 		i++;
-	if (i == VOICE_FACTS_MAX)
-		return;
-	if (i == c->facts_n)
-		c->facts[c->facts_n++].name = checked_strdup(name);
+	if (i == c->facts_n) {
+		c->facts = checked_realloc(c->facts, ++c->facts_n * sizeof(*c->facts));
+		c->facts[i] = (struct voice_fact){ .name = checked_strdup(name) };
+	}
 	free(c->facts[i].value);
 	c->facts[i].value = checked_strdup(value);
 	c->facts[i].collected = collected;

@@ -39,7 +39,6 @@ struct voice_fact {
 	char *value;
 	bool collected;
 };
-#define VOICE_FACTS_MAX 24
 
 struct voice_port {
 	char name[CTI_DEVICE_MAX + 1];
@@ -65,7 +64,7 @@ struct caller {
 	bool recognised; /* the kind has looked him up, or does not */
 	char going[CTI_DN_MAX + 1];
 	size_t group; /* CALLER_HELD: of agents */
-	struct voice_fact facts[VOICE_FACTS_MAX];
+	struct voice_fact *facts;
 	size_t facts_n;
 	UT_hash_handle hh;
 };
