@@ -14,9 +14,17 @@ static const struct {
 	const char *field;
 	enum msg_secret kind;
 } secrets[] = {
-	{ NULL, "password", MSG_PASSWORD },	    { NULL, "ha1", MSG_HASH },
-	{ "WireDigest", "response", MSG_RESPONSE }, { "SocketEvent", "bytes", MSG_SIP },
-	{ "WireMessage", "extra", MSG_SIP },	    { "PhoneCommand", "number", MSG_SIP_SCRIPT },
+	{ NULL, "password", MSG_PASSWORD },
+	{ NULL, "ha1", MSG_HASH },
+	{ "WireDigest", "response", MSG_RESPONSE },
+	{ "SocketEvent", "bytes", MSG_SIP },
+	{ "WireMessage", "extra", MSG_SIP },
+	{ "PhoneCommand", "number", MSG_SIP_SCRIPT },
+	{ "WireUri", "text", MSG_URIS },
+	{ "WireDigest", "uri", MSG_URIS },
+	{ "WireAddress", "display", MSG_URIS },
+	{ "WireAddress", "param", MSG_URIS },
+	{ "WireMessage", "body", MSG_URIS },
 };
 
 enum msg_secret msg_secret_of(const ProtobufCMessageDescriptor *type,
@@ -149,6 +157,12 @@ static const struct place *place_of(const struct place *place, const struct fiel
 	return place;
 }
 
+static void mask_sip(struct msg_stream *stream, uint8_t *text, size_t len)
+{
+	uri_mask(&stream->uris, text, len);
+	sip_mask(&stream->headers, text, len);
+}
+
 static void mask_script(uint8_t *text, size_t len)
 {
 	static const char option[] = "password=";
@@ -158,13 +172,15 @@ static void mask_script(uint8_t *text, size_t len)
 	while ((at = memmem(at, (size_t)(end - at), option, strlen(option))))
 		for (at += strlen(option); at < end && *at != ' '; at++)
 			*at = '*';
-	sip_mask(&(struct sip_mask){}, text, len);
+	mask_sip(&(struct msg_stream){}, text, len);
 }
 
-static void mask_value(enum msg_secret kind, uint8_t *value, size_t len, struct sip_mask *stream)
+static void mask_value(enum msg_secret kind, uint8_t *value, size_t len, struct msg_stream *stream)
 {
 	if (kind == MSG_SIP)
-		sip_mask(stream ? stream : &(struct sip_mask){}, value, len);
+		mask_sip(stream ? stream : &(struct msg_stream){}, value, len);
+	else if (kind == MSG_URIS)
+		uri_mask(&(struct uri_mask){}, value, len);
 	else if (kind == MSG_SIP_SCRIPT)
 		mask_script(value, len);
 	else
@@ -186,7 +202,7 @@ static uint8_t *shorten(struct field *f, uint8_t *end)
 
 /* Only the outermost message can become shorter, because no length precedes it. Returns the end. */
 static uint8_t *mask_message(const struct place *first, uint8_t *at, uint8_t *end, bool outermost,
-			     struct sip_mask *stream)
+			     struct msg_stream *stream)
 {
 	struct field f;
 
@@ -206,7 +222,7 @@ static uint8_t *mask_message(const struct place *first, uint8_t *at, uint8_t *en
 	return end;
 }
 
-size_t msg_mask(uint16_t signal, uint8_t *packed, size_t len, struct sip_mask *stream)
+size_t msg_mask(uint16_t signal, uint8_t *packed, size_t len, struct msg_stream *stream)
 {
 	if (!len || !msg_has_secrets(signal))
 		return len;

@@ -7,6 +7,7 @@
 #ifndef COMMON_MSG_SECRET_H
 #define COMMON_MSG_SECRET_H
 
+#include "common/base/uri_mask.h"
 #include "common/msg/signal.h"
 #include "common/sip/mask.h"
 
@@ -17,6 +18,13 @@ enum msg_secret {
 	MSG_RESPONSE,	/* of SIP digest; keeps its length, also in traces */
 	MSG_SIP,	/* SIP text, of which the credentials are secret */
 	MSG_SIP_SCRIPT, /* the argument of send_sip: SIP headers, and an option password= */
+	MSG_URIS,	/* text with URIs, of which the passwords are secret */
+};
+
+/* The position in the SIP text of a TCP stream. Begin with zeros. */
+struct msg_stream {
+	struct sip_mask headers;
+	struct uri_mask uris;
 };
 
 enum msg_secret msg_secret_of(const ProtobufCMessageDescriptor *type,
@@ -28,6 +36,6 @@ bool msg_has_secrets(uint16_t signal);
 /* Masks a packed message in place, and returns its new length, which is never greater. Whatever
  * cannot be parsed is overwritten. `stream` is the state of the TCP stream that the message's SIP
  * text continues, or NULL. */
-size_t msg_mask(uint16_t signal, uint8_t *packed, size_t len, struct sip_mask *stream);
+size_t msg_mask(uint16_t signal, uint8_t *packed, size_t len, struct msg_stream *stream);
 
 #endif

@@ -10,18 +10,18 @@
 #include "common/msg/secret.h"
 #include "sdl/core/core.h"
 
-/* A TCP connection whose last segment has ended in the credentials, or perhaps in their name. */
+/* A TCP connection whose last segment has ended in credentials or a URI, or may begin them. */
 struct open_header {
 	uint32_t socket;
-	struct sip_mask mask;
+	struct msg_stream mask;
 	UT_hash_handle hh;
 };
 
 /* Returns the state of a socket's stream, and forgets it. */
-static struct sip_mask take_stream(struct secrets *s, uint32_t socket)
+static struct msg_stream take_stream(struct secrets *s, uint32_t socket)
 {
 	struct open_header *open;
-	struct sip_mask mask = {};
+	struct msg_stream mask = {};
 
 	HASH_FIND(hh, s->open, &socket, sizeof(socket), open);
 	if (open) {
@@ -32,7 +32,7 @@ static struct sip_mask take_stream(struct secrets *s, uint32_t socket)
 	return mask;
 }
 
-static void keep_stream(struct secrets *s, const struct sdl_envelope *e, struct sip_mask mask)
+static void keep_stream(struct secrets *s, const struct sdl_envelope *e, struct msg_stream mask)
 {
 	SocketEvent *event = socket_event__unpack(nullptr, e->len, e->bytes);
 
@@ -45,10 +45,15 @@ static void keep_stream(struct secrets *s, const struct sdl_envelope *e, struct 
 	socket_event__free_unpacked(event, nullptr);
 }
 
+static bool is_idle(const struct msg_stream *stream)
+{
+	return sip_mask_is_idle(&stream->headers) && uri_mask_is_idle(&stream->uris);
+}
+
 struct sdl_envelope secrets_mask(struct secrets *s, const struct sdl_envelope *e)
 {
 	const bool received = e->number == SIG_SocketData || e->number == SIG_SocketDown;
-	struct sip_mask stream = received ? take_stream(s, e->from.inst) : (struct sip_mask){};
+	struct msg_stream stream = received ? take_stream(s, e->from.inst) : (struct msg_stream){};
 	struct sdl_envelope masked = *e;
 
 	if (!e->len)
@@ -59,7 +64,7 @@ struct sdl_envelope secrets_mask(struct secrets *s, const struct sdl_envelope *e
 	}
 	masked.bytes = memcpy(s->copy, e->bytes, e->len);
 	masked.len = (uint32_t)msg_mask(e->number, s->copy, e->len, received ? &stream : nullptr);
-	if (e->number == SIG_SocketData && !sip_mask_is_idle(&stream))
+	if (e->number == SIG_SocketData && !is_idle(&stream))
 		keep_stream(s, e, stream);
 	return masked;
 }

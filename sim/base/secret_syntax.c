@@ -130,14 +130,18 @@ static struct sim_span after_colon(const char *p, const char *ends)
 	return *p == ':' ? (struct sim_span){ p + 1, strcspn(p + 1, ends) } : none;
 }
 
-/* p follows the scheme of a URL. */
-static struct sim_span url_password(const char *p)
+static struct sim_span uri_password(const char *user)
 {
-	const char *user = p + strlen("://");
 	const struct sim_span s =
-		after_colon(user + strcspn(user, WORD_ENDS ":/@"), WORD_ENDS "/@");
+		after_colon(user + strcspn(user, WORD_ENDS ":/@<>["), WORD_ENDS "/@<>");
 
 	return s.at && s.at[s.n] == '@' ? s : none;
+}
+
+static bool is_sip_scheme(struct sim_span name)
+{
+	return !strncasecmp(name.at, "sip:", name.n + 1) ||
+	       !strncasecmp(name.at, "sips:", name.n + 1);
 }
 
 /* The options of libcti's programs (-p), SIPp (-ap) and curl (-u USER:PASSWORD). */
@@ -166,7 +170,9 @@ static struct sim_span value_of(struct sim_span name, enum sim_text_kind kind)
 	const bool is_option = *name.at == '-';
 
 	if (!strncmp(after, "://", strlen("://")))
-		return url_password(after);
+		return uri_password(after + strlen("://"));
+	if (is_sip_scheme(name))
+		return uri_password(after + 1);
 	if (sim_secret_is_name(name.at, name.n))
 		return is_option ? option_value(after, kind) : field_value(after, kind);
 	return is_option ? short_option_value(name, kind) : none;

@@ -157,6 +157,37 @@ START_TEST(credentials_are_masked_however_a_stream_is_cut)
 }
 END_TEST
 
+static const char *const uris[][2] = {
+	{ "INVITE sip:7:a1,b@h:5060 SIP/2.0\r\nTo: <SIPS:7:x%40@h>\r\n",
+	  "INVITE sip:7:****@h:5060 SIP/2.0\r\nTo: <SIPS:7:****@h>\r\n" },
+	{ "Call-Info: <http://me:a:b@h/>, <ldap://:x@h>\r\n",
+	  "Call-Info: <http://me:***@h/>, <ldap://:*@h>\r\n" },
+	{ "<sip:h:5060;a=b@c> sip:[::1]:5 http://h:80/a@b gossip:a:b@c Call-ID: a:b@c\r\n",
+	  "<sip:h:5060;a=b@c> sip:[::1]:5 http://h:80/a@b gossip:a:b@c Call-ID: a:b@c\r\n" },
+};
+
+START_TEST(a_password_in_a_uri_is_masked_however_a_stream_is_cut)
+{
+	const size_t len = strlen(uris[_i][0]);
+	struct prng dice;
+
+	prng_key(&dice, 1, "test", "cuts");
+	for (size_t round = 0; round < 500; round++) {
+		char *text = strdup(uris[_i][0]);
+		struct uri_mask mask = {};
+
+		for (size_t at = 0, n; at < len; at += n) {
+			n = round ? 1 + (size_t)prng_below(&dice, 1 + round % len) : len;
+			n = n < len - at ? n : len - at;
+			uri_mask(&mask, (uint8_t *)text + at, n);
+		}
+		ck_assert_str_eq(text, uris[_i][1]);
+		ck_assert(uri_mask_is_idle(&mask));
+		free(text);
+	}
+}
+END_TEST
+
 /* ---- free text ---- */
 
 static void assert_hides(const char *text, enum sim_text_kind kind, const char *expected)
@@ -264,6 +295,9 @@ START_TEST(a_value_is_hidden_by_the_name_in_front_of_it)
 		  "<axl:pin>***</axl:pin> <password>***</password> a" },
 		{ "https://me:x@host:8443/ http://host:80/",
 		  "https://me:***@host:8443/ http://host:80/" },
+		{ "<sip:me:x@host:5060> SIPS:me:x@host ldap://me:x@host <sip:host:5060>,<sip:a@b>",
+		  "<sip:me:***@host:5060> SIPS:me:***@host ldap://me:***@host "
+		  "<sip:host:5060>,<sip:a@b>" },
 		{ "curl -u me:x; sipp -ap x -p 5060 && a -p x",
 		  "curl -u me:*** sipp -ap *** -p 5060 && a -p ***" },
 		{ "Authorization: Basic bWU6eA==", "Authorization: Basic ********" },
@@ -320,6 +354,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(a_password_loses_its_length_unless_that_is_why_it_is_refused),
 		SUITE_CASE(a_truncated_signal_keeps_no_part_of_its_password),
 		SUITE_LOOP(credentials_are_masked_however_a_stream_is_cut, 0, COUNT(sip)),
+		SUITE_LOOP(a_password_in_a_uri_is_masked_however_a_stream_is_cut, 0, COUNT(uris)),
 		SUITE_CASE(each_secret_argument_of_each_command_becomes_known),
 		SUITE_CASE(each_secret_option_of_admin_becomes_known),
 		SUITE_CASE(each_secret_field_of_a_topology_has_a_secret_name),
