@@ -834,6 +834,26 @@ START_TEST(a_new_node_takes_the_number_of_the_one_it_replaces_and_others_keep_th
 }
 END_TEST
 
+#define WITH_ONLY_NODE(name)                                                                       \
+	"return { nodes = { '" name "' }, groups = { g = { '" name "' } }, pools = { p = 'g' },\n" \
+	"park_numbers = { { '77XX', node = '" name "' } }, media_resources = {\n"                  \
+	"{ 'b', type = 'bridge', pool = 'p', node = '" name "' },\n"                               \
+	"{ 'm', type = 'music', pool = 'p', node = '" name "' },\n"                                \
+	"{ 't', type = 'mtp', pool = 'p', node = '" name "' } } }"
+
+START_TEST(a_new_node_takes_the_number_and_the_resources_of_the_only_one)
+{
+	struct db *db = create(WITH_ONLY_NODE("a"));
+
+	apply(db, WITH_ONLY_NODE("c"), true);
+	ck_assert_uint_eq(changes.unmade, 0);
+	ck_assert_str_eq(value(db, "SELECT group_concat(name || ctiid) FROM callmanager"), "CM_c1");
+	apply(db, WITH_ONLY_NODE("c"), true);
+	ck_assert_str_eq(printed, "");
+	db_close(&db);
+}
+END_TEST
+
 START_TEST(dir_01_directory_servers_keep_their_order)
 {
 	struct db *db = create("return { nodes = { 'ccm1' }, directory_servers = { { 'z' } } }");
@@ -866,6 +886,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(a_number_that_is_not_swapped_is_taken_only_with_prune),
 		SUITE_CASE(
 			a_new_node_takes_the_number_of_the_one_it_replaces_and_others_keep_theirs),
+		SUITE_CASE(a_new_node_takes_the_number_and_the_resources_of_the_only_one),
 		SUITE_CASE(dir_01_directory_servers_keep_their_order),
 		SUITE_CASE(a_saved_topology_has_runs_and_no_defaults),
 		SUITE_CASE(apply_reports_its_changes_and_removes_only_with_prune),

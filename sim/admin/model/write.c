@@ -611,16 +611,17 @@ static bool is_replaced(struct text_writing *w)
 	"(SELECT c.pkid FROM callmanager AS c JOIN processnode AS n ON n.pkid = c.fkprocessnode "  \
 	"WHERE n.name " condition " ?1)"
 
-/* Media resources and park numbers need a node, so they wait on another one. */
+/* Media resources and park numbers need a node, so they wait on another one. If there is none,
+ * resources wait on EnterpriseWideData, which has the lowest nodeid. */
 static void release_node(struct text_writing *w)
 {
 	static const char *const steps[] = {
 		"DELETE FROM callmanagergroupmember WHERE fkcallmanager = " CALLMANAGER_OF("="),
 		"UPDATE numplan SET fkcallmanager = " CALLMANAGER_OF(
 			"<>") " WHERE fkcallmanager = " CALLMANAGER_OF("="),
-		"UPDATE device SET fkprocessnode = (SELECT fkprocessnode FROM callmanager WHERE "
-		"pkid = " CALLMANAGER_OF("<>") ") WHERE fkprocessnode = (SELECT pkid FROM "
-					       "processnode WHERE name = ?1)",
+		"UPDATE device SET fkprocessnode = (SELECT pkid FROM processnode WHERE name <> ?1 "
+		"ORDER BY nodeid DESC) WHERE fkprocessnode = (SELECT pkid FROM processnode WHERE "
+		"name = ?1)",
 	};
 
 	for (size_t i = 0; i < sizeof(steps) / sizeof(steps[0]); i++)
