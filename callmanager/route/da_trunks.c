@@ -47,6 +47,36 @@ static bool lacks_mtp(struct sdl_process *self, const CcSetup *setup, CallNote *
 	return true;
 }
 
+/* Whether no destination can be contacted, although the user could allow one. */
+static bool is_blocked(const struct sdl_process *self, const struct cm_trunk *trunk)
+{
+	bool can_allow = false;
+
+	for (size_t i = 0; i < trunk->destinations_n; i++) {
+		const struct sdl_address to = trunk->destination[i];
+
+		if (!to.ip || sdl_address_refusal(self, to.ip))
+			continue;
+		if (!sdl_destination_refusal(self, to))
+			return false;
+		can_allow = true;
+	}
+	return can_allow;
+}
+
+static void note_unavailable(const struct sdl_process *self, const struct cm_trunk *trunk,
+			     CallNote *note)
+{
+	if (trunk->config->gateway) {
+		note->kind = NOTED(GATEWAY_ABSENT);
+	} else if (cm_trunk_started(trunk)) {
+		note->kind = NOTED(TRUNK_DOWN);
+		note->value = is_blocked(self, trunk);
+	} else {
+		note->kind = NOTED(TRUNK_STOPPED);
+	}
+}
+
 int da_on_trunk_setup(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cm_trunk_plan *plan = cm_context(self)->trunk_plan;
@@ -62,9 +92,7 @@ int da_on_trunk_setup(struct sdl_process *self, const struct sdl_signal *sig)
 	CcSetupRej rej = CC_SETUP_REJ__INIT;
 
 	if (trunk && !available)
-		is.kind = trunk->config->gateway    ? NOTED(GATEWAY_ABSENT)
-			  : cm_trunk_started(trunk) ? NOTED(TRUNK_DOWN)
-						    : NOTED(TRUNK_STOPPED);
+		note_unavailable(self, trunk, &is);
 	if (!available || lacks || setup->trial) {
 		cm_note(self, setup->gci, &is);
 		rej.has_would_take = rej.would_take = available && !lacks;

@@ -280,6 +280,16 @@ static void put_phrase(const struct telling *t)
 	PUT(" %s.", TENSE(p->past, p->present));
 }
 
+/* The note's value is 1 if the trunk waits for `rehome allow`. */
+static void put_trunk_down(const struct telling *t)
+{
+	if (t->n->value)
+		PUT("At %s, the trunk %s %s no destination that Rehome %s allowed to contact.",
+		    NODE(t->step->node), t->n->device, HAD, WAS);
+	else
+		put_phrase(t);
+}
+
 static bool earlier(const struct telling *t, NoteKind kind)
 {
 	for (const struct call_step *s = t->call->steps; s != t->step; s = s->next)
@@ -325,6 +335,9 @@ static void put_step(const struct telling *t)
 	case NOTED(GATEWAY_ABSENT): /* it is no obstacle if another node has the gateway */
 		if (t->step->fault || !same_text(call_route(t->call).gateway, n->device))
 			put_phrase(t);
+		break;
+	case NOTED(TRUNK_DOWN):
+		put_trunk_down(t);
 		break;
 	case NOTED(SENT_ON):
 		put_sent_on(t);

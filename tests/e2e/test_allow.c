@@ -131,6 +131,8 @@ START_TEST(a_destination_gets_nothing_until_it_is_allowed)
 		     (const char *[]){ "status", "why carrier", "why 1001", "allow", nullptr };
 	     *command; command++)
 		rehome_until(-1, *command, ALLOW_CARRIER);
+	rehome_until(-1, "why 1001", "carrier had no destination that Rehome");
+	ck_assert(!rehome_said("OPTIONS"));
 
 	/* A peer gets its response, but that allows nothing. */
 	request(carrier, CARRIER, "OPTIONS", "");
