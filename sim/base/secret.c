@@ -11,12 +11,14 @@
 
 #include "common/base/checked.h"
 #include "common/sip/mask.h"
+#include "sim/base/secret_escape.h"
 #include "sim/base/secret_known.h"
 #include "sim/base/secret_syntax.h"
 
-#define VALUE_MAX    1024 /* bytes; of a longer secret, the beginning is known */
-#define SHORT_MAX    3	  /* so short a value is also part of ordinary text */
-#define DISTINCT_MIN 8	  /* so long a value is recognized inside a word */
+#define VALUE_MAX     1024 /* bytes; of a longer secret, the beginning is known */
+#define SHORT_MAX     3	   /* so short a value is also part of ordinary text */
+#define DISTINCT_MIN  8	   /* so long a value is recognized inside a word */
+#define ESCAPINGS_MAX 3	   /* as when a message quotes output that has JSON */
 
 enum role {
 	SECRET,
@@ -106,17 +108,6 @@ static void store_escaped(const char *text, const char *plain, const char *prefi
 	store_form(escaped, n);
 }
 
-static void store_json(const char *text, size_t flags)
-{
-	json_t *string = json_string(text);
-	char *quoted = json_dumps(string, JSON_ENCODE_ANY | flags);
-
-	if (quoted)
-		store_form(quoted + 1, strlen(quoted) - 2);
-	free(quoted);
-	json_decref(string);
-}
-
 /* Most runs show no program's output, so the forms are made when they are first needed. */
 static void store_forms(void)
 {
@@ -130,8 +121,6 @@ static void store_forms(void)
 			continue;
 		v->has_forms = true;
 		store_base64(v->text, strlen(v->text));
-		store_json(v->text, 0);
-		store_json(v->text, JSON_ENSURE_ASCII);
 		for (int upper = 0; upper < 2; upper++) {
 			store_escaped(v->text, "", "", upper);
 			store_escaped(v->text, unreserved, "%", upper);
@@ -246,28 +235,43 @@ static size_t secret_at(char before, const char *at, enum sim_text_kind kind)
 	return 0;
 }
 
+static void mark_secrets(const struct sim_unescaped *u, enum sim_text_kind kind, bool *marks)
+{
+	char before = '\0';
+
+	for (size_t i = 0; u->text[i]; before = u->text[i - 1]) {
+		const size_t n = secret_at(before, u->text + i, kind);
+
+		for (size_t k = u->origin[i]; k < u->origin[i + n]; k++)
+			marks[k] = true;
+		i += n ? n : 1;
+	}
+}
+
 char *sim_secret_hide_known(const char *text, enum sim_text_kind kind)
 {
-	const char *written = text;
-	char *hidden, before = '\0';
+	struct sim_unescaped u = sim_unescaped_new(text);
+	bool *marks = checked_calloc(strlen(text) + 1, sizeof(*marks));
+	char *hidden;
 	size_t size;
 	FILE *out = checked_memstream(&hidden, &size);
 
 	pthread_mutex_lock(&lock);
 	if (kind == SIM_TEXT_OUTPUT)
 		store_forms();
-	for (const char *p = text; *p; before = p[-1]) {
-		const size_t n = secret_at(before, p, kind);
-
-		if (n) {
-			fprintf(out, "%.*s" SIM_HIDDEN, (int)(p - written), written);
-			written = p + n;
-		}
-		p += n ? n : 1;
-	}
+	mark_secrets(&u, kind, marks);
+	for (int level = 0; level < ESCAPINGS_MAX && sim_unescape(&u); level++)
+		mark_secrets(&u, kind, marks);
 	pthread_mutex_unlock(&lock);
-	fputs(written, out);
+	for (size_t i = 0; text[i]; i++) {
+		if (!marks[i])
+			fputc(text[i], out);
+		else if (!marks[i + 1])
+			fputs(SIM_HIDDEN, out);
+	}
 	fclose(out);
+	free(marks);
+	sim_unescaped_destroy(&u);
 	return hidden;
 }
 

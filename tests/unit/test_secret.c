@@ -320,6 +320,28 @@ START_TEST(a_program_cannot_print_a_password_in_another_form)
 }
 END_TEST
 
+START_TEST(a_password_is_hidden_however_it_is_escaped)
+{
+	static const char *const forms[] = {
+		"Zq/<\\u00fc\\ud83d\\ude00'",		    /* Python's JSON */
+		"Zq\\/\\u003C\\u00FC\\uD83D\\uDE00\\u0027", /* that of other languages */
+		"Zq/<\\xc3\\xbc\\xf0\\x9f\\x98\\x80\\'",    /* bytes */
+		"Zq/<\\xfc\\U0001f600'",		    /* ascii() */
+		"Zq/<\\\\u00fc\\\\ud83d\\\\ude00\\'",	    /* JSON in a string */
+	};
+	static const char invalid[] = "\\u0000 \\ud83d \\xc3\\x \\Uffffffff \\u12 \\";
+	char text[100];
+
+	sim_secret_add("Zq/<\u00fc\U0001f600'");
+	for (size_t i = 0; i < COUNT(forms); i++) {
+		snprintf(text, sizeof(text), "\\u00e9\\n%s\\t.", forms[i]);
+		assert_hides(text, SIM_TEXT_OUTPUT, "\\u00e9\\n***\\t.");
+		assert_hides(text, SIM_TEXT_PROSE, "\\u00e9\\n***\\t.");
+	}
+	assert_hides(invalid, SIM_TEXT_OUTPUT, invalid);
+}
+END_TEST
+
 START_TEST(a_weak_password_does_not_spoil_other_text)
 {
 	sim_secret_add("wrong");
@@ -360,6 +382,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(each_secret_field_of_a_topology_has_a_secret_name),
 		SUITE_CASE(a_value_is_hidden_by_the_name_in_front_of_it),
 		SUITE_CASE(a_program_cannot_print_a_password_in_another_form),
+		SUITE_CASE(a_password_is_hidden_however_it_is_escaped),
 		SUITE_CASE(a_weak_password_does_not_spoil_other_text),
 		SUITE_CASE(a_scenario_shows_no_piece_or_escaped_form_of_a_password),
 	};
