@@ -6,6 +6,7 @@
 #include "common/base/checked.h"
 #include "sim/base/lua_token.h"
 #include "sim/base/secret_known.h"
+#include "sim/base/secret_table.h"
 
 #define PIECE_MIN 4 /* bytes; a shorter string is in some password by chance */
 
@@ -100,6 +101,7 @@ char *sim_secret_hide_lua(const char *source)
 
 	if (!source)
 		return nullptr;
+	sim_secret_add_from_tables(source);
 	h.L = checked_pointer(luaL_newstate());
 	h.out = checked_memstream(&literals, &size);
 	h.unwritten = sim_secret_missing(source, &h.unwritten_n);

@@ -11,6 +11,7 @@
 #include "common/db/db_recycle.h"
 #include "sim/admin/admin.h"
 #include "sim/base/secret.h"
+#include "sim/base/secret_table.h"
 #include "sim/clock/rate.h"
 #include "sim/host/clock_check.h"
 #include "sim/host/pace.h"
@@ -104,6 +105,7 @@ static int execute(struct engine *e)
 		return -1;
 	e->source = text;
 	sim_secret_add_from(text);
+	sim_secret_add_from_tables(text);
 	e->lines = source_lines(text, n, &e->lines_n);
 	if (transcript_is(text)) {
 		code = transcript_scenario(text);

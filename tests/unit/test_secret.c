@@ -369,6 +369,22 @@ START_TEST(a_scenario_shows_no_piece_or_escaped_form_of_a_password)
 }
 END_TEST
 
+START_TEST(a_scenario_shows_no_value_of_a_table_of_passwords)
+{
+	char *hidden = sim_secret_hide_lua(
+		"local PINS <const> = { prod = 'Tab1', ['qa'] = { 'Tab2', [[Tab3]] } }\n"
+		"secrets = { user = 'ada', db = env('NAME') or 'Tab4' } passwords.a = 'Tab5'\n"
+		"phones = { '1001' }");
+
+	ck_assert_str_eq(
+		hidden,
+		"local PINS <const> = { prod = '***', ['qa'] = { '***', [[***]] } }\n"
+		"secrets = { user = 'ada', db = env('NAME') or '***' } passwords.a = '***'\n"
+		"phones = { '1001' }");
+	free(hidden);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -385,6 +401,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(a_password_is_hidden_however_it_is_escaped),
 		SUITE_CASE(a_weak_password_does_not_spoil_other_text),
 		SUITE_CASE(a_scenario_shows_no_piece_or_escaped_form_of_a_password),
+		SUITE_CASE(a_scenario_shows_no_value_of_a_table_of_passwords),
 	};
 
 	return suite_main(argc, argv, "unit/test_secret", cases, COUNT(cases));
