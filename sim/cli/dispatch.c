@@ -142,7 +142,7 @@ int sim_cmd_up(struct sim_command *command, struct sim_error *err)
 {
 	const char *name = sim_command_value(command, "topology");
 	const char *database = sim_command_value(command, "database");
-	char file[PATH_MAX];
+	char file[PATH_MAX], source[PATH_MAX];
 	struct sim_topology *topology = NULL;
 	struct sim_up up = { .cluster = command->cluster,
 			     .speed = number(command, "speed", 1),
@@ -176,6 +176,7 @@ int sim_cmd_up(struct sim_command *command, struct sim_error *err)
 	sim_topology_anchor_configs(topology);
 	topology->realistic |= sim_command_value(command, "realistic") != NULL;
 	up.topology = topology;
+	up.source = topology->path ? realpath(topology->path, source) : NULL;
 	up.rerun = sim_command_value(command, "rerun");
 	up.management = sim_command_value(command, "management") != NULL;
 	for (size_t i = 0; up.management && i < topology->nodes_n; i++)

@@ -24,6 +24,7 @@
 #include "sdl/database.h"
 #include "sdl/real.h"
 #include "sdl/view/text.h"
+#include "sim/host/run_source.h"
 
 #define CLUSTERS_MAX 254
 #define ID_SIZE	     80
@@ -201,9 +202,12 @@ static bool has_changes(const char *path)
 {
 	struct stat st;
 
-	return sim_run_dir_has(path, "keep") && !stat_in(path, SDL_DATABASE_FILE, &st) &&
-	       S_ISREG(st.st_mode) &&
-	       (st.st_mtime || (!stat_in(path, SDL_DATABASE_FILE "-wal", &st) && st.st_size));
+	if (!sim_run_dir_has(path, "keep") || stat_in(path, SDL_DATABASE_FILE, &st) < 0 ||
+	    !S_ISREG(st.st_mode))
+		return false;
+	if (st.st_mtime || sim_run_source_is_lost(path))
+		return true;
+	return !stat_in(path, SDL_DATABASE_FILE "-wal", &st) && st.st_size;
 }
 
 static void sweep(const char *base_path, sim_run_dir_rescue *rescue, void *arg)

@@ -20,6 +20,7 @@
 #include "common/db/db_snapshot.h"
 #include "sim/host/activation.h"
 #include "sim/host/run_dir.h"
+#include "sim/host/run_source.h"
 #include "sim/host/task.h"
 #include "sim/state/collector.h"
 #include "sim/state/effects.h"
@@ -114,6 +115,8 @@ static int open_database(struct supervisor *s, struct sim_error *err)
 {
 	if (s->up->database && !s->up->copy)
 		return sim_document_open(&s->document, s->dir.path, s->up->database, &s->db, err);
+	if (s->up->source)
+		sim_run_source_note(s->dir.path, s->up->source, s->up->topology->from_database);
 	s->db = make_database(s->dir.path, s->up->topology, &s->progress, err);
 	return s->db ? 0 : -1;
 }
@@ -255,7 +258,14 @@ static int keep_changes(const char *folder, FILE *out, struct sim_error *err)
 	const int lost = s->document ? sim_document_update(s->document, err) : 0;
 	char reason[PATH_MAX + 80] = "Kept a copy of the cluster's changed database";
 
-	if (s->document ? !lost : s->up->owner || db_commits(s->db) == s->commits)
+	if (s->document ? !lost : s->up->owner != nullptr)
+		return 0;
+	if (sim_run_source_is_lost(s->dir.path))
+		snprintf(reason, sizeof(reason),
+			 "%s was moved, replaced or deleted, so a copy of the cluster's database "
+			 "was kept",
+			 s->up->source);
+	else if (!lost && db_commits(s->db) == s->commits)
 		return 0;
 	if (lost)
 		snprintf(reason, sizeof(reason),

@@ -20,7 +20,8 @@ struct sim_up {
 	/* Absolute path of a database that is there and holds the topology: it is used in place, and
 	 * stays. NULL: one is made and goes with the cluster. */
 	const char *database;
-	bool copy; /* run on a copy of that database */
+	const char *source; /* absolute path of the topology's file, or NULL */
+	bool copy;	    /* run on a copy of that database */
 	/* The ID of a process whose exit ends the cluster, or NULL. By default such a cluster has a
 	 * unique name. */
 	const char *owner;

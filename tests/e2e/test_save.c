@@ -141,6 +141,27 @@ START_TEST(down_keeps_every_copy_of_unsaved_changes)
 }
 END_TEST
 
+START_TEST(down_keeps_a_copy_if_the_file_that_started_the_cluster_is_lost)
+{
+	rehome_script(functions,
+		      "echo 'return { nodes = { \"a\" }, partitions = { \"One\" } }' >t.lua\n"
+		      "rehome up t.lua; sed -i s/One/Two/ t.lua; rehome down >out\n"
+		      "[ ! -s out ]\n"
+		      "rehome up t.lua; rm t.lua; rehome down >out\n"
+		      "grep 't.lua was moved' out\n"
+		      "mv \"$(kept)\" o.db\n"
+		      "rehome up o.db --copy; rehome down >out\n"
+		      "[ ! -s out ]\n"
+		      "rehome up o.db --copy; echo other >o.db; rehome down >out\n"
+		      "mv \"$(kept)\" o.db\n"
+		      "\"$program\" up o.db --copy --foreground >said &\n"
+		      "soon grep -q 'is ready' said\n"
+		      "kill -9 $!; wait $! || rm o.db\n"
+		      "soon eval 'rehome down 2>out'\n"
+		      "has \"$(kept)\" Two\n");
+}
+END_TEST
+
 START_TEST(changes_that_cannot_be_copied_stay_in_the_run_directory)
 {
 	rehome_script(functions, "mkfifo ready\n"
@@ -324,6 +345,7 @@ int main(int argc, char **argv)
 		CASE(apply_changes_a_running_cluster_and_calls_continue),
 		CASE(apply_reports_what_remains_and_gives_no_error_after_its_commit),
 		CASE(down_keeps_every_copy_of_unsaved_changes),
+		CASE(down_keeps_a_copy_if_the_file_that_started_the_cluster_is_lost),
 		CASE(changes_that_cannot_be_copied_stay_in_the_run_directory),
 		CASE(one_of_several_simultaneous_commands_creates_a_file),
 		CASE(a_new_output_keeps_a_file_that_appears_before_the_commit),
