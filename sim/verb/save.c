@@ -46,6 +46,11 @@ static int cannot_write(const char *path, struct sim_error *err)
 			     : strerror(errno));
 }
 
+static int refuse_existing(const char *path, struct sim_error *err)
+{
+	return sim_fail(err, SIM_USAGE, "%s already exists; add --force to replace it", path);
+}
+
 static bool write_all(int fd, const struct save_image *image)
 {
 	for (size_t done = 0; done < image->size;) {
@@ -148,7 +153,7 @@ int save_write_image(const struct save_image *image, const char *path, const str
 				  "another program has %s open; close it, or choose another name",
 				  path);
 	else if (!written || (old ? rename(temporary, path) : sim_rename_new(temporary, path)) < 0)
-		result = cannot_write(path, err);
+		result = (written && errno == EEXIST ? refuse_existing : cannot_write)(path, err);
 	unlink(temporary);
 	if (!result && (fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC)) >= 0) {
 		fsync(fd);
@@ -217,8 +222,7 @@ static int hold_old_file(const char *path, const struct stat *old, bool replace,
 		return sim_fail(err, SIM_USAGE,
 				"%s is not a regular file; give a name such as lab.db", path);
 	if (!replace)
-		return sim_fail(err, SIM_USAGE, "%s already exists; add --force to replace it",
-				path);
+		return refuse_existing(path, err);
 	fd = open(path, O_RDWR | O_CLOEXEC);
 	if (fd < 0)
 		return cannot_write(path, err);

@@ -187,7 +187,8 @@ START_TEST(one_of_several_simultaneous_commands_creates_a_file)
 		      "  [ $(wc -l <won) = 1 ]; rm won\n"
 		      "}\n"
 		      "race admin create a.db --topology company\n"
-		      "race save a.lua --database a.db\n"
+		      "race save a.lua --database a.db 2>out\n"
+		      "[ $(grep -c 'already exists; add --force' out) = 3 ]\n"
 		      "race new topology b\n");
 }
 END_TEST

@@ -93,6 +93,11 @@ int text_save(struct db *db, FILE *out, FILE *unsaved, struct sim_error *err)
 	return rc;
 }
 
+static int refuse_existing(const char *file, struct sim_error *err)
+{
+	return sim_fail(err, SIM_USAGE, "%s already exists; add --force to replace it", file);
+}
+
 static int save(const struct target *t, const char *file, bool force, FILE *unsaved,
 		struct sim_error *err)
 {
@@ -109,7 +114,10 @@ static int save(const struct target *t, const char *file, bool force, FILE *unsa
 	out.secret = rc > 0;
 	if (rc < 0)
 		return rc;
-	return file ? sim_output_commit(&out, err) : 0;
+	if (!file || sim_output_commit(&out, err) == 0)
+		return 0;
+	/* Another command may have created it meanwhile. */
+	return !force && !access(file, F_OK) ? refuse_existing(file, err) : -1;
 }
 
 int text_save_command(struct sim_command *command, struct sim_error *err)
@@ -123,7 +131,7 @@ int text_save_command(struct sim_command *command, struct sim_error *err)
 	int rc = find_target(command, &t, err);
 
 	if (!rc && !piped && !force && !access(file, F_OK))
-		rc = sim_fail(err, SIM_USAGE, "%s exists; --force replaces it", file);
+		rc = refuse_existing(file, err);
 	if (!rc)
 		rc = save(&t, piped ? NULL : file, force, notes, err);
 	fclose(notes);
