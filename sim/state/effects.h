@@ -77,6 +77,10 @@ bool effects_still_checked(const struct effects *all);
 bool effects_unnoticed(struct effects *all, size_t index, int *line, char text[EFFECT_TEXT_SIZE]);
 /* The first fault that was injected between the two times, or NULL. */
 const char *effects_fault_between(const struct effects *all, int64_t from_ns, int64_t to_ns);
+/* The same, of the faults that affect a device, a provider or a call. */
+const char *effects_outage_between(struct effects *all, int64_t from_ns, int64_t to_ns);
+/* Whether a fault with at least that index was injected before that time. */
+bool effects_fault_before(const struct effects *all, size_t first, int64_t ns);
 
 /* The reruns that show whether a test depends on each of its faults; see sim/verb/rerun.h. Returns a
  * new array. Those of one fault are adjacent, and have the same messages:

@@ -69,6 +69,51 @@ const char *effects_fault_between(const struct effects *all, int64_t from_ns, in
 	return NULL;
 }
 
+/* A device or provider that uses what the fault names may not have detected it yet. */
+static bool exposes_any(struct effects *all, const struct effect *e)
+{
+	for (const struct device *d = all->devices; d; d = d->hh.next)
+		for (const struct view *v = d->views; v; v = v->next) {
+			struct uses uses = { 0 };
+
+			if (v->is.closed)
+				continue;
+			view_uses(all, v, v->is.was_at, &uses);
+			if (effect_concerns(all, e, &uses, false, false))
+				return true;
+		}
+	return false;
+}
+
+static bool is_outage(struct effects *all, const struct effect *e)
+{
+	if (!e->is_fault)
+		return false;
+	if (e->incomplete || e->open || e->preserved || e->dropped || e->silenced)
+		return true;
+	for (const struct tally *t = e->tallies; t; t = t->next)
+		if (t->noun <= NOUN_PROVIDER)
+			return true;
+	return exposes_any(all, e);
+}
+
+const char *effects_outage_between(struct effects *all, int64_t from_ns, int64_t to_ns)
+{
+	for (size_t i = 0; i < all->n; i++)
+		if (all->list[i]->at_ns > from_ns && all->list[i]->at_ns < to_ns &&
+		    is_outage(all, all->list[i]))
+			return all->list[i]->text;
+	return NULL;
+}
+
+bool effects_fault_before(const struct effects *all, size_t first, int64_t ns)
+{
+	for (size_t i = first; i < all->n; i++)
+		if (all->list[i]->is_fault && all->list[i]->at_ns < ns)
+			return true;
+	return false;
+}
+
 struct exposure {
 	struct uses uses;
 	bool known;   /* the tracker has a view of it */

@@ -37,30 +37,45 @@ void sim_review_check(struct sim_host *host, const struct sim_expectation *x)
 		effects_checked(host, x->other, looks_back ? 0 : x->began_ns, false);
 }
 
-static void print_finding(FILE *out, const char *code, const char *message, bool fails)
+static json_t *finding(const char *code, const char *message, bool fails)
 {
-	sim_json_print_line(out,
-			    json_pack("{s:s, s:o, s:o*}", "code", code, "message",
-				      sim_json_text(message), "fails", fails ? json_true() : NULL));
+	return json_pack("{s:s, s:o, s:o*}", "code", code, "message", sim_json_text(message),
+			 "fails", fails ? json_true() : NULL);
 }
 
-/* The first fault between that time of the event and the start of the wait, or NULL. */
-static const char *fault_since(const struct effects *all, const json_t *event, const char *key,
-			       int64_t offset_ns)
+struct timeline {
+	struct effects *all;
+	size_t first;	   /* the index of the test's first fault */
+	int64_t offset_ns; /* from the test's clock to the cluster's */
+};
+
+/* Returns -1 if the event lacks a valid time of that name. */
+static int64_t time_of(const struct timeline *t, const json_t *event, const char *key)
 {
 	const json_t *time = json_object_get(event, key);
-	const double since = json_number_value(time);
-	const double asked = json_number_value(json_object_get(event, "asked"));
+	const double seconds = json_number_value(time);
 
-	if (!time || since < 0 || since >= asked || asked >= (double)INT32_MAX)
+	if (!time || seconds < 0 || seconds >= (double)INT32_MAX)
+		return -1;
+	return (int64_t)(seconds * 1e9) + t->offset_ns;
+}
+
+/* The first fault between that time of the event and the start of the wait, or NULL. An event that
+ * followed a fault can be its result, and a later fault that affects nothing leaves it valid. */
+static const char *fault_since(const struct timeline *t, const json_t *event, const char *key)
+{
+	const int64_t since_ns = time_of(t, event, key), asked_ns = time_of(t, event, "asked");
+
+	if (since_ns < 0)
 		return NULL;
-	return effects_fault_between(all, (int64_t)(since * 1e9) + offset_ns,
-				     (int64_t)(asked * 1e9) + offset_ns);
+	if (effects_fault_before(t->all, t->first, time_of(t, event, "received")))
+		return effects_outage_between(t->all, since_ns, asked_ns);
+	return effects_fault_between(t->all, since_ns, asked_ns);
 }
 
 /* Each event was waiting in the test's queue when the test asked for it. One that came after the last
  * mark may be the result of an action just before the fault, so it gets only a note. */
-static void print_stale(FILE *out, const struct effects *all, json_t *events, int64_t offset_ns)
+static void print_stale(FILE *out, const struct timeline *t, json_t *events)
 {
 	json_t *event, *printed = json_object();
 	size_t i;
@@ -68,11 +83,11 @@ static void print_stale(FILE *out, const struct effects *all, json_t *events, in
 	json_array_foreach(events, i, event)
 	{
 		const char *name = sim_json_string(event, "event");
-		const char *marked = fault_since(all, event, "mark", offset_ns);
-		const char *fault =
-			marked ? marked : fault_since(all, event, "received", offset_ns);
+		const char *marked = fault_since(t, event, "mark");
+		const char *fault = marked ? marked : fault_since(t, event, "received");
 		const json_t *failed = json_object_get(printed, name);
 		char text[EFFECT_TEXT_SIZE];
+		json_t *line;
 
 		if (!fault || json_is_true(failed) || (failed && !marked))
 			continue;
@@ -81,7 +96,9 @@ static void print_stale(FILE *out, const struct effects *all, json_t *events, in
 			 "the wait for %.100s returned an event from before '%.300s'; discard the "
 			 "unread events before the fault",
 			 name, fault);
-		print_finding(out, "repeated-event", text, marked != NULL);
+		line = finding("repeated-event", text, marked != NULL);
+		json_object_set_new(line, "index", json_integer((json_int_t)i));
+		sim_json_print_line(out, line);
 	}
 	json_decref(printed);
 }
@@ -106,6 +123,7 @@ int sim_review(struct sim_call *call, const char *request)
 	json_t *test = sim_json_parse(request, strlen(request), 0, &why), *events = NULL;
 	int from = 0, alarms = 0, challenge = 0, line;
 	char text[EFFECT_TEXT_SIZE];
+	struct timeline timeline;
 	struct effects *all;
 	double now = -1;
 
@@ -120,11 +138,13 @@ int sim_review(struct sim_call *call, const char *request)
 	effects_applications_checked(all);
 	if (alarms)
 		effects_checked(call->host, "", 0, true);
-	for (size_t i = from > 0 ? (size_t)from : 0; i < effects_count(all); i++)
+	timeline = (struct timeline){ .all = all, .first = from > 0 ? (size_t)from : 0 };
+	if (now >= 0 && now < (double)INT32_MAX)
+		timeline.offset_ns = now_ns - (int64_t)(now * 1e9);
+	for (size_t i = timeline.first; i < effects_count(all); i++)
 		if (effects_unnoticed(all, i, &line, text))
-			print_finding(call->out, "unnoticed-fault", text, false);
-	print_stale(call->out, all, events,
-		    now >= 0 && now < (double)INT32_MAX ? now_ns - (int64_t)(now * 1e9) : 0);
+			sim_json_print_line(call->out, finding("unnoticed-fault", text, false));
+	print_stale(call->out, &timeline, events);
 	if (challenge)
 		print_reruns(call->out, all);
 	json_decref(test);
