@@ -157,8 +157,11 @@ static int run_action(struct sim_call *call)
 		return 0;
 	if (result == 0 && *a->error && test.strict && !recovery_is_prevented(call->host))
 		result = sim_fail(call->err, SIM_FAILED,
-				  "%s\nA refused action fails the test; " ADVICE ".",
+				  "%s\nA refused action fails the test; " ADVICE
+				  ". To explore, pass strict=False (in Java, strict(false)).",
 				  refusal_text(a, text));
+	else if (result < 0 && call->err->status == SIM_FAILED)
+		sim_error_append(call->err, "\nThis fails the test; " ADVICE ".");
 	if (result < 0) {
 		action_refuse(a, ACTION_NOT_DONE, call->err->text);
 		a->expected = true; /* the test has got the error */
