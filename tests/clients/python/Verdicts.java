@@ -52,6 +52,26 @@ class Verdicts {
         }
 
         @Test
+        void needsANewEventForASecondWait() throws Exception {
+            spawnApplication();
+            cluster.awaitOutput("LineInService", "events", "ivr");
+            cluster.run("kill", "app:ivr");
+            cluster.awaitOutput("LineInService", "events", "ivr");
+        }
+
+        @Test
+        void findsOldOutput() throws Exception {
+            spawnApplication();
+            cluster.awaitOutput("LineInService", "events", "ivr");
+            cluster.run("kill", "ccm1");
+            cluster.awaitOutput("DeviceInService", "events", "ivr");
+        }
+
+        private void spawnApplication() throws Exception {
+            cluster.run("spawn", "ivr", "exec python3 answer_calls.py", "--user=ivr");
+        }
+
+        @Test
         void findsAnOldEvent() throws Exception {
             Events events = new Events();
             Events first = new Events();

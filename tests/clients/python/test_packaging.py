@@ -77,6 +77,7 @@ def compile_with_example(root, build, work, *sources):
 
 def test_junit_is_strict_copies_a_database_and_challenges_each_kind_of_test(root, build, tmp_path):
     shutil.copy(root / "tests/clients/python/Verdicts.java", tmp_path)
+    shutil.copy(root / "docs/examples/pytest/answer_calls.py", tmp_path)
     path = compile_with_example(root, build, tmp_path, "Verdicts.java")
     run("rehome", "admin", "create", "lab.db", "--topology", "three-nodes", cwd=tmp_path)
     original = (tmp_path / "lab.db").read_bytes()
@@ -84,10 +85,12 @@ def test_junit_is_strict_copies_a_database_and_challenges_each_kind_of_test(root
                  "org.junit.platform.console.ConsoleLauncher", "--select-class=example.Verdicts",
                  "--include-classname=.*", "--details=summary", cwd=tmp_path, status=1)
     assert (tmp_path / "lab.db").read_bytes() == original
-    assert " 4 tests failed" in output and " 6 tests successful" in output, output
+    assert " 6 tests failed" in output and " 6 tests successful" in output, output
     for text in ("rehome: refused: 1001 pickup: OPERATION_NOT_ALLOWED",
                  "AssertionError: app:broken ended unexpectedly",
                  "AssertionError: the wait for ProvInServiceEv returned an event from before",
+                 "AssertionError: the wait for DeviceInService returned an event from before",
+                 "AssertionError: expected 'LineInService', but app:ivr is down",
                  "explores: note: refused: 1001 pickup",
                  "repeats repetition 1 of 1: challenge: depends on 1 of 1 fault",
                  "hasDynamicTests: challenge: depends on 1 of 1 fault",
@@ -95,7 +98,7 @@ def test_junit_is_strict_copies_a_database_and_challenges_each_kind_of_test(root
                  "timesOut: challenge: ran out of time for 1 of 1 fault"):
         assert text in output, output
     assert "hasFailingDynamicTest: challenge" not in output, output
-    assert len(list((tmp_path / "rehome-report").iterdir())) == 4
+    assert len(list((tmp_path / "rehome-report").iterdir())) == 6
 
 
 def test_the_junit_example_passes_and_reports_a_failure(root, build, tmp_path):

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -105,9 +106,13 @@ public final class RehomeCluster
 
     /** Runs a {@code rehome} command, such as "kill", "ccm1", and returns its output. */
     public String run(String... command) throws IOException, InterruptedException {
+        List<String> words = Arrays.asList(command);
+        for (String application : review.watched(words)) {
+            review.noteEvents(application, execute("events", application).length());
+        }
         long started = System.nanoTime();
         String output = execute(command);
-        review.ran(Arrays.asList(command), started, output);
+        review.ran(words, started, output);
         return output;
     }
 
@@ -150,16 +155,44 @@ public final class RehomeCluster
         }
     }
 
-    /** Repeats a command, such as "phone", "1001", "show", until its output contains the text. */
+    /**
+     * Repeats a command, such as "phone", "1001", "show", until its output contains the text. With
+     * "events" or "alarms", a second wait for the same text needs a new occurrence.
+     */
     public void awaitOutput(String text, String... command)
             throws IOException, InterruptedException {
         Instant deadline = Instant.now().plus(Review.limit(TIMEOUT));
-        for (String output = run(command); !output.contains(text); output = run(command)) {
+        List<String> words = Arrays.asList(command);
+        String application = Review.application(words);
+        while (true) {
+            String end = application.isEmpty() ? "" : exitOf(application);
+            String output = run(command);
+            if (review.findsNew(text, words, output)) {
+                return;
+            }
+            if (!end.isEmpty()) {
+                throw new AssertionError(
+                        "expected '" + text + "', but app:" + application + " is down: " + end);
+            }
             if (Instant.now().isAfter(deadline)) {
-                throw Review.timeout("expected '" + text + "', but the output is: " + output);
+                throw Review.timeout("expected '" + text + "'"
+                        + (output.contains(text) ? " once more" : "") + ", but the output is: "
+                        + output);
             }
             Thread.sleep(50);
         }
+    }
+
+    /** Returns how an application has ended, or "" while it is running. */
+    private String exitOf(String application) throws IOException, InterruptedException {
+        Object programs = Results.parse(execute("status", "--programs")).get("programs");
+        for (Map<?, ?> program : Results.list(programs, json -> (Map<?, ?>) json)) {
+            if (program.get("name").equals("app:" + application)
+                    && program.get("state").equals("down")) {
+                return String.valueOf(program.get("end"));
+            }
+        }
+        return "";
     }
 
     /** Makes a call, and returns once both parties are connected and audio flows. */
@@ -293,7 +326,7 @@ public final class RehomeCluster
                 + quote(other) + ",\"within\":" + Review.limit(within).toMillis() / 1000.0 + "}";
     }
 
-    private static String quote(String text) {
+    static String quote(String text) {
         return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 

@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -49,6 +51,10 @@ final class Review {
     private final List<Long> marks = new ArrayList<>();
     private final Map<String, List<String>> reruns = new LinkedHashMap<>();
     private final Set<String> statuses = new HashSet<>();
+    /** For each application, when its list of events was first seen with each length. */
+    private final Map<String, TreeMap<Integer, Long>> lengths = new HashMap<>();
+    /** For each command and text, how long the output was when a wait last found the text. */
+    private final Map<String, Integer> awaited = new HashMap<>();
     private boolean waited = true;
     private volatile boolean shortened;
     private volatile boolean timedOut;
@@ -108,8 +114,45 @@ final class Review {
         if (events.size() == EVENTS_MAX) {
             events.remove(0);
         }
-        events.add("{\"event\":\"" + event + "\",\"received\":" + received / 1e9
+        events.add("{\"event\":" + RehomeCluster.quote(event) + ",\"received\":" + received / 1e9
                 + ",\"asked\":" + asked / 1e9 + mark + "}");
+    }
+
+    /** Returns NAME for the command {@code events NAME}, or else "". */
+    static String application(List<String> words) {
+        boolean named = words.size() == 2 && words.get(0).equals("events");
+        return named ? words.get(1).replaceFirst("^app:", "") : "";
+    }
+
+    /** Returns the applications whose events must be noted before this command. */
+    synchronized List<String> watched(List<String> words) {
+        return isQuery(words) ? Collections.emptyList() : new ArrayList<>(lengths.keySet());
+    }
+
+    synchronized void noteEvents(String application, int length) {
+        lengths.get(application).putIfAbsent(length, System.nanoTime());
+    }
+
+    /** Most commands show the present. Those that list the past keep a text for ever. */
+    synchronized boolean findsNew(String text, List<String> words, String output) {
+        if (Collections.disjoint(words, Arrays.asList("events", "alarms"))) {
+            return output.contains(text);
+        }
+        int at = output.indexOf(text, awaited.getOrDefault(words + text, 0));
+        if (at < 0) {
+            return false;
+        }
+        awaited.put(words + text, output.length());
+        Map.Entry<Integer, Long> seen = lengths.getOrDefault(application(words), new TreeMap<>())
+                .ceilingEntry(at + text.length());
+        if (seen != null) {
+            add(text.replaceAll("\\p{Cntrl}", " "), seen.getValue(), System.nanoTime());
+        }
+        return true;
+    }
+
+    private static boolean isQuery(List<String> words) {
+        return !words.isEmpty() && QUERIES.contains(words.get(0)) || words.contains("show");
     }
 
     synchronized void ran(List<String> words, long started, String output) {
@@ -119,14 +162,16 @@ final class Review {
         if (command.equals("status")) {
             statuses.add(output);
         }
+        if (command.equals("spawn") && words.size() > 1 && !words.get(1).startsWith("-")) {
+            lengths.putIfAbsent(words.get(1), new TreeMap<>());
+        }
         if (!isInTest()) {
             return;
         }
-        boolean isQuery = QUERIES.contains(command) || words.contains("show");
-        if (waited && !isQuery) {
+        if (waited && !isQuery(words)) {
             marks.add(started);
         }
-        waited = isQuery;
+        waited = isQuery(words);
     }
 
     /** Other threads belong to the code under test, which reads events at its own pace. */
