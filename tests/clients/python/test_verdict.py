@@ -2,6 +2,7 @@
 import lzma
 import subprocess
 import sys
+from contextlib import nullcontext
 
 import pytest
 import rehome
@@ -87,6 +88,53 @@ def test_old_output_does_not_satisfy_a_second_wait(cluster):
     cluster.restart(app)
     app.wait_for_output("ready")
     assert app.output == "ready\nready\n"
+
+
+def test_output_from_before_a_fault_fails_a_wait_unless_it_is_drained():
+    cluster = rehome.Cluster()
+    old, drained = (cluster.spawn(r"printf 'in service\r\nready'; exec sleep 60") for _ in "12")
+    old.wait_for_output("ready")
+    drained.wait_for_output("ready")
+    drained.drain()
+    cluster.kill("ccm1")
+    old.wait_for_output("in service\n")
+    with pytest.raises(rehome.Timeout, match="after drain"):
+        drained.wait_for_output("in service", timeout=0)
+    with pytest.raises(rehome.ExpectationFailed, match=r"output 'in service.*before 'kill ccm1'"
+                                                       r".*drain\(\) \(test_verdict.py:\d+\)"):
+        cluster.close()
+
+
+@pytest.mark.parametrize("fault, fails", [
+    ("kill ccm3", False), ("kill ccm2:callmanager", True), ("freeze ccm2:callmanager", True)])
+def test_the_result_of_a_fault_is_outdated_only_by_a_related_one(fault, fails):
+    cluster = rehome.Cluster()
+    provider = cluster.connect("ivr", "ivr")
+    line = provider.open_line("6001")
+    cluster.kill("ccm1:callmanager")
+    assert any(line.in_service and line.node == "ccm2" for _ in attempts(30))
+    cluster.phone("1001").wait_for_node("ccm2")
+    cluster.run(fault)
+    provider.wait_for("LineInService", node="ccm2")
+    with pytest.raises(rehome.ExpectationFailed, match=fault) if fails else nullcontext():
+        cluster.close()
+
+
+def test_pytest_explains_a_strict_failure_and_a_refusal(pytester):
+    pytester.makepyfile(test_it="""
+def test_without_with(cluster):
+    cluster.expect_refused("ILLEGAL_CALLSTATE")
+
+def test_key(cluster):
+    cluster.phone("1001").press("answer")
+
+def test_request(cluster):
+    cluster.connect("ivr", "ivr").acquire("MISSING")
+""")
+    pytester.runpytest(*PLUGIN, "--tb=line", "-rN", "-k", "without").stdout.fnmatch_lines(
+        ["*test_it.py:1: expect_refused has checked nothing (test_it.py:2)*"])
+    pytester.runpytest(*PLUGIN, "-k", "not without").stdout.fnmatch_lines(
+        ["*_ test_key _*", "E*use expect_refused*", "*_ test_request _*", "*expect_refused(REASON)*"])
 
 
 def test_a_script_that_exits_early_is_judged():

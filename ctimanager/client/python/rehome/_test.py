@@ -1,8 +1,10 @@
 """What the harness cannot know about the running test, and the review that it makes from that."""
 from __future__ import annotations
 
+import inspect
 import json
 import math
+import os
 import threading
 import time
 from bisect import bisect
@@ -26,7 +28,7 @@ class Test:
 
     def begin(self) -> None:
         self.shortened = False  # limit() has done that to the latest wait
-        self._events: deque[tuple[str, dict[str, object]]] = deque(maxlen=EVENTS_MAX)
+        self._events: deque[tuple[str, str, dict[str, object]]] = deque(maxlen=EVENTS_MAX)
         self._commanded = 0.0
         self._alarms = False
         self._thread = threading.get_ident()
@@ -62,19 +64,32 @@ class Test:
             later = bisect(self._marks, received)
             if later < len(self._marks):
                 facts["mark"] = self._marks[later]
-        self._events.append((cluster, facts))
+        self._events.append((cluster, calling_line(), facts))
 
     def review(self, cluster: Cluster, challenge: bool) -> list[dict[str, Any]]:
-        events = [facts for name, facts in list(self._events) if name in ("", cluster.name)]
-        request = {"from": cluster._earlier_faults, "events": events, "alarms": self._alarms,
-                   "challenge": challenge}
+        waits = [(place, facts) for name, place, facts in list(self._events)
+                 if name in ("", cluster.name)]
+        request = {"from": cluster._earlier_faults, "events": [facts for _, facts in waits],
+                   "alarms": self._alarms, "challenge": challenge}
         if cluster._remote:
             request["now"] = time.monotonic()
-        return json_lines(cluster.run("status", review=json.dumps(request)))
+        lines = json_lines(cluster.run("status", review=json.dumps(request)))
+        for line in lines:
+            if "index" in line:
+                line["message"] += f" with drain() ({waits[line['index']][0]})"
+        return lines
 
     def _in_test(self) -> bool:
         """Other threads belong to the code under test, which reads events at its own pace."""
         return threading.get_ident() == self._thread
+
+
+def calling_line() -> str:
+    """Returns the file and line from which this package was called."""
+    frame = inspect.currentframe()
+    while frame and frame.f_globals.get("__package__") == __package__:
+        frame = frame.f_back
+    return f"{os.path.basename(frame.f_code.co_filename)}:{frame.f_lineno}" if frame else "?"
 
 
 def json_lines(text: str) -> list[dict[str, Any]]:

@@ -20,6 +20,7 @@ class Verdict:
         self.nowarn = False
         self.challenge = False
         self.seen_exits: set[tuple[str, str]] = set()  # each program, and how it ended
+        self.unentered: list[str] = []  # the calls of expect_refused that lack a `with`
         self.notes: list[str] = []
         self.reruns: list[dict[str, Any]] | None = None  # None if the test is not challenged
         self._cluster, self._strict = cluster, strict
@@ -60,6 +61,9 @@ class Verdict:
     def _findings(self) -> list[dict[str, Any]]:
         lines = [line for line in json_lines(self._cluster.run("status", test="end"))
                  if (line.get("program"), line.get("end")) not in self.seen_exits]
+        lines += [{"message": f"expect_refused has checked nothing ({place}); put the action in "
+                              "its block: with cluster.expect_refused(REASON): ...", "fails": True}
+                  for place in self.unentered]
         if self._cluster._remote:
             lines += [{"message": f"{name} ended unexpectedly: {end}", "fails": True}
                       for name, process in self._cluster._remote.processes.items()

@@ -8,7 +8,7 @@ import shlex
 import socket
 import subprocess
 import time
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager, suppress
 from pathlib import Path
 from typing import Any, Iterator, Literal, Mapping, Sequence, Union, cast
 
@@ -19,7 +19,7 @@ from ._command import (DEFAULT_TIMEOUT, Hidden, arguments, attempts, command_lin
 from ._relay import open_bridge
 from ._remote import Remote
 from ._source import EventSource
-from ._test import current
+from ._test import calling_line, current
 from ._verdict import Verdict
 from .conversation import Conversation
 from .device import Line
@@ -114,6 +114,8 @@ class Cluster:
         line = arguments(*shlex.split(command), *map(self._word, words), **options)
         if line[:1] == ["down"] and not self._remote:
             self._verdict.judge()
+        for program in self.programs:
+            program._note_output()
         began = time.monotonic()
         if self._remote:
             output = self._remote.run(*line)
@@ -124,12 +126,19 @@ class Cluster:
         current.ran(line, began)
         return output
 
-    @contextmanager
-    def expect_refused(self, reason: str = "") -> Iterator[None]:
+    def expect_refused(self, reason: str = "") -> AbstractContextManager[None]:
         """Requires that the last action of the `with` block is refused.
 
         `reason` is an error name, such as "ILLEGAL_CALLSTATE", or a part of the message.
         """
+        place = calling_line()
+        self._verdict.unentered.append(place)
+        return self._refusal(reason, place)
+
+    @contextmanager
+    def _refusal(self, reason: str, place: str) -> Iterator[None]:
+        with suppress(ValueError):  # a decorator enters it repeatedly
+            self._verdict.unentered.remove(place)
         try:
             yield
         except (CommandError, RequestError) as error:
@@ -269,7 +278,7 @@ class Cluster:
     @property
     def programs(self) -> list[Program]:
         """The programs started with `spawn()`."""
-        return [program for program in self._applications if isinstance(program, Program)]
+        return [program for program in list(self._applications) if isinstance(program, Program)]
 
     def kill(self, target: Target) -> None:
         """Kills a node ("ccm1"), a program ("ccm1:callmanager", "phones") or an application."""

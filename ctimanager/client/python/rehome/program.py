@@ -1,7 +1,9 @@
 """The user's own program, running as an application of a cluster."""
 from __future__ import annotations
 
-from collections import Counter
+import re
+import time
+from bisect import bisect_left
 from typing import TYPE_CHECKING
 
 from ._channel import Channel
@@ -10,6 +12,7 @@ from ._session import Session
 from ._source import EventSource
 from ._test import current
 from .errors import CommandError, Timeout
+from .events import Event
 
 if TYPE_CHECKING:
     from .cluster import Cluster
@@ -24,7 +27,10 @@ class Program(EventSource):
         super().__init__(Session(events, cluster.timeout, read_only=True))
         self.name, self._skipped = name, skipped
         self._cluster = cluster
-        self._awaited: Counter[str] = Counter()
+        self._log = cluster.directory / f"app-{name}.log"
+        self._awaited: dict[str, int] = {}  # the offset after each text's latest match
+        self._drained = 0
+        self._sizes: list[tuple[int, float]] = []  # of the output, and when it was first seen
 
     def __repr__(self) -> str:
         return f"<Program app:{self.name}>"
@@ -38,22 +44,47 @@ class Program(EventSource):
     @property
     def output(self) -> str:
         """Its standard output and standard error so far, while the cluster is running."""
-        return (self._cluster.directory / f"app-{self.name}.log").read_text("utf-8", "replace")
+        return self._log.read_text("utf-8", "replace")
 
     def wait_for_output(self, text: str, *, timeout: float | None = None) -> None:
         """Waits until the output contains this text. Each occurrence satisfies only one wait."""
-        earlier = self._awaited[text]
-        expected = f"the output {text!r}{' once more' if earlier else ''}"
+        start = max(self._awaited.get(text, 0), self._drained)
+        expected = f"the output {text!r}{' once more' if text in self._awaited else ''}"
+        if self._drained:
+            expected += " after drain()"
+        pattern = re.compile(re.escape(text.encode()).replace(b"\\\n", rb"(?:\r\n?|\n)"))
         timeout = current.limit(self._cluster.timeout if timeout is None else timeout)
         for _ in attempts(timeout):
             reason = self._cluster._exit_reason(self.name)
-            if self.output.count(text) > earlier:
-                self._awaited[text] += 1
+            if match := pattern.search(self._log.read_bytes(), start):
+                self._awaited[text] = match.end()
+                current.found(self._cluster.name, f"the output {text[:60]!r}",
+                              self._printed_by(match.end()), time.monotonic(), marked=False)
                 return
             if reason:
                 raise self._exited(expected, reason)
         raise Timeout(f"{self!r}: expected {expected} within {timeout:g} s; "
                       f"it ends with {self.output[-500:]!r}")
+
+    def drain(self) -> list[Event]:
+        """Returns the unread events, so that `wait_for` and `wait_for_output` see only what
+        follows."""
+        self._drained = self._note_output()
+        return super().drain()
+
+    def _note_output(self) -> int:
+        """Output has no timestamps, so its size is noted before each command."""
+        try:
+            size = self._log.stat().st_size
+        except OSError:  # the cluster has shut down
+            return 0
+        if not self._sizes or size > self._sizes[-1][0]:
+            self._sizes.append((size, time.monotonic()))
+        return size
+
+    def _printed_by(self, offset: int) -> float:
+        first = bisect_left(self._sizes, (offset, 0.0))
+        return self._sizes[first][1] if first < len(self._sizes) else time.monotonic()
 
     def _check(self, expected: object) -> None:
         reason = self._cluster._exit_reason(self.name)

@@ -13,7 +13,7 @@ from ._challenge import Challenge
 from ._schema import check_choice
 from ._test import current
 from .cluster import Cluster
-from .errors import Error
+from .errors import Error, RequestError
 
 SETTINGS = ("topology", "database", "speed", "timeout", "realistic", "strict", "nowarn")
 OUTPUT_MAX = 10_000
@@ -76,6 +76,7 @@ def pytest_runtest_makereport(item: pytest.Item,
     started = None if current.rerun else _running.get(item)
     if not report.failed or started is None:
         return
+    _explain(item, call, report)
     path = _report_path(item)
     failure = call.excinfo.exconly() if call.excinfo else str(report.longrepr)
     try:
@@ -89,6 +90,23 @@ def pytest_runtest_makereport(item: pytest.Item,
     for holder in (report, item):
         if ("rehome_report", str(path)) not in holder.user_properties:  # of an earlier subtest
             holder.user_properties.append(("rehome_report", str(path)))
+
+
+def _explain(item: pytest.Item, call: pytest.CallInfo[None], report: Any) -> None:
+    if not call.excinfo:
+        return
+    if isinstance(call.excinfo.value, RequestError):
+        report.sections.append(("Rehome", "If this refusal is intended, put the request inside "
+                                "`with cluster.expect_refused(REASON)`."))
+    # pytest gives an error without a traceback no line for --tb=line and the short summary.
+    if getattr(report.longrepr, "reprcrash", "") is None:
+        report.longrepr.reprcrash = _line_of(item, str(call.excinfo.value))
+
+
+def _line_of(item: pytest.Item, message: str) -> object:
+    """pytest does not export the class of the result."""
+    from _pytest._code.code import ReprFileLocation
+    return ReprFileLocation(str(item.path), (item.location[1] or 0) + 1, message)
 
 
 def _add_properties(started: Cluster, item: pytest.Item) -> None:
