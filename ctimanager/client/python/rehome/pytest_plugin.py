@@ -21,6 +21,7 @@ OUTPUT_MAX = 10_000
 _running: dict[pytest.Item, Cluster] = {}
 # Older versions of pluggy have no type annotations.
 _hook_wrapper: Callable[[Callable[..., object]], object] = pytest.hookimpl(hookwrapper=True)
+_last_hook: Callable[[Callable[..., object]], object] = pytest.hookimpl(trylast=True)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -59,7 +60,7 @@ def cluster(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> 
         started._release()
 
 
-@pytest.hookimpl(trylast=True)
+@_last_hook
 def pytest_runtest_call(item: pytest.Item) -> None:
     """Runs after the test and all its subtests, unless the test has raised an error."""
     try:
