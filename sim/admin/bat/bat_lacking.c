@@ -316,6 +316,9 @@ static const char *doubt_of_complete(struct bat *bat, const struct census *c,
 		return bat->knows_origins ? NULL : "it may have been added in Rehome";
 	if (bat->is_other_cluster)
 		return "the export seems to be of another cluster or site";
+	if (c->coverage != BAT_DAMAGED &&
+	    bat_is_unread(bat, 1ull << c->type->file | c->type->others))
+		return "its file seems to have been left out, emptied or saved in another format";
 	switch (c->coverage) {
 	case BAT_ABSENT:
 		return doubt_of_absent_file(bat, x);

@@ -168,6 +168,8 @@ struct bat {
 	size_t files_n, rows_n, invalid_n, bytes;
 	enum bat_coverage coverage[BAT_FILES];
 	uint64_t selected; /* a bit for each file that header.txt names */
+	uint64_t offered;  /* for each that the input has in any form */
+	uint64_t headed;   /* for each whose heading was read */
 	bool is_single_file;
 	bool skips_invalid, could_skip;
 	struct bat_place fault; /* these three are from the last bat_locate */

@@ -130,6 +130,8 @@ static int remove_skipped_patterns(struct bat *bat, struct db_error *e)
 			continue;
 		if (!bat->complete && bat->coverage[file] == BAT_ABSENT)
 			continue;
+		if (bat_is_unread(bat, 1ull << file) && !(bat->flags & BAT_REPLACE))
+			continue;
 		admin_key_text(&o, key, sizeof(key));
 		bat_removed(bat, o.kind->name, key);
 		rc = admin_unchecked_drop(bat->admin, o.kind->name, o.text[0], o.text[1], e);

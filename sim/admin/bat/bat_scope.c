@@ -68,6 +68,11 @@ bool bat_was_deselected(const struct bat *bat, enum bat_file file)
 	return bat->selected && !(bat->selected & 1ull << file);
 }
 
+bool bat_is_unread(const struct bat *bat, uint64_t files)
+{
+	return (bat->selected | bat->offered) & ~bat->headed & files;
+}
+
 static bool defines(const struct bat *bat, enum bat_file file)
 {
 	return bat->coverage[file] >= BAT_DEFINES;

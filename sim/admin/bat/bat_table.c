@@ -281,6 +281,7 @@ static int take_heading(struct reader *r, enum bat_file file, struct db_error *e
 				     .slots = sim_memory_alloc(memory, n * sizeof(*table->slots)),
 				     .bat = r->bat };
 	r->table = table;
+	r->bat->headed |= 1ull << file;
 	r->headings = sim_memory_alloc(memory, n * sizeof(*r->headings));
 	r->used = sim_memory_alloc(memory, n);
 	r->valued = sim_memory_alloc(memory, n);
@@ -513,6 +514,10 @@ static int read_gateways(struct reader *r, struct db_error *e)
 
 void bat_ignore(struct bat *bat, const char *name, const char *reason, bool expected)
 {
+	const char *why;
+
+	if (!expected)
+		bat->offered |= 1ull << bat_file_named(name, &why);
 	json_array_append_new(json_object_get(bat->input, "ignored_files"),
 			      json_pack("{s:o, s:n, s:s, s:b}", "file",
 					bat_string(name, strlen(name)), "rows", "reason", reason,
@@ -551,8 +556,10 @@ int bat_read(struct bat *bat, FILE *in, const char *name, const struct admin_kin
 		reason = "the heading is not recognized (see 'rehome import --headings')";
 		rc = 0;
 	}
-	if (!r.table) /* it is empty, or cannot be read */
+	if (!r.table) { /* it is empty, or cannot be read */
+		bat->offered |= 1ull << file;
 		bat_cover(bat, file, r.no_heading ? BAT_DAMAGED : BAT_DEFINES);
+	}
 	if (!rc && r.table && !has_sections)
 		rc = read_rows(&r, e);
 	if (!rc && r.table)

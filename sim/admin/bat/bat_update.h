@@ -18,6 +18,8 @@ enum bat_coverage bat_coverage_of(const struct bat_table *table);
 void bat_read_contents(struct bat *bat, FILE *in);
 /* Whether the export has a table of contents that omits the file. */
 bool bat_was_deselected(const struct bat *bat, enum bat_file file);
+/* Whether the input lists or has one of these files (a bit for each), but gave no table for it. */
+bool bat_is_unread(const struct bat *bat, uint64_t files);
 /* Whether the input is an export of a whole cluster. */
 bool bat_is_complete(const struct bat *bat);
 /* Whether a row replaces its object, so that lines and members without a column do not exist. */
