@@ -373,6 +373,14 @@ START_TEST(insert_files_and_invalid_rows_remove_nothing)
 }
 END_TEST
 
+#define LINES "SELECT count(*) FROM devicenumplanmap"
+
+static void check_refused(const char *input, const char *says)
+{
+	ck_assert_int_eq(bat_try(input), DB_EINPUT);
+	ck_assert_msg(strstr(bat_error.text, says), "%s", bat_error.text);
+}
+
 /* As after an import by an earlier release. */
 START_TEST(objects_of_unknown_origin_need_an_option)
 {
@@ -387,6 +395,21 @@ START_TEST(objects_of_unknown_origin_need_an_option)
 }
 END_TEST
 
+START_TEST(a_few_columns_of_stored_objects_are_an_update)
+{
+	bat_import(OLD);
+	bat_import("#Book1.csv\nDevice Name,Device Pool\nSEP1,Q\n");
+	bat_import("#Book1.csv\nROUTE PATTERN,GATEWAY/ROUTE LIST\n911,\n");
+	SELECTS(NAMES, "1001 1002 112 911 P Q SEP1 SEP2");
+	SELECTS("SELECT count(DISTINCT fkdevicepool) FROM device", "1");
+	check_refused("#Book1.csv\nDevice Name,Device Pool\nSEP1,Q\nSEP3,Q\n",
+		      "lacks 1 object. Use --merge");
+	bat_mode = BAT_REPLACE;
+	bat_import("#phone.csv\nDevice Name,Device Pool,CSS\nSEP1,P,\nSEP2,P,\n");
+	SELECTS(LINES, "2");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, set_up, bat_tear_down)
@@ -397,6 +420,7 @@ int main(int argc, char **argv)
 		CASE(what_was_added_in_rehome_stays_with_what_it_uses),
 		CASE(insert_files_and_invalid_rows_remove_nothing),
 		CASE(objects_of_unknown_origin_need_an_option),
+		CASE(a_few_columns_of_stored_objects_are_an_update),
 	};
 
 	cases[0].loop_to = 10;

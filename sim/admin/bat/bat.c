@@ -141,6 +141,8 @@ static int decide_scope(struct bat *bat, struct db_error *e)
 	bat->complete = (bat->flags & BAT_ASSUME) && bat_is_complete(bat);
 	bat->removes = (bat->flags & (BAT_ASSUME | BAT_MERGE)) == BAT_ASSUME;
 	bat->compares = bat->complete || (bat->had_objects && bat->removes);
+	if (bat->had_objects && !bat->complete && (bat->flags & BAT_ASSUME))
+		bat_find_updates(bat);
 	return 0;
 }
 

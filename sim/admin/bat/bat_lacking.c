@@ -93,6 +93,7 @@ struct census {
 	const struct bat_object_type *type;
 	enum bat_coverage coverage;
 	size_t listed[ORIGINS];
+	size_t at_stake;	     /* the lacking objects of all types */
 	struct bat_lacking *lacking; /* each is a struct candidate */
 };
 
@@ -342,13 +343,14 @@ static const char *doubt_of_partial(const struct bat *bat, const struct census *
 	return c->listed[x->origin] || !(c->type->how & BAT_INSERTED) ? why : NULL;
 }
 
-static int refuse(const struct candidate *x, const char *why, struct db_error *e)
+static int refuse(const struct candidate *x, const char *why, size_t at_stake, struct db_error *e)
 {
 	db_error_set(e, DB_EINPUT,
-		     "The database has the %s '%.150s', which the input lacks, but %s. Use "
-		     "--replace to remove what the input lacks, or --merge to keep it; --dry-run "
-		     "shows the effect.",
-		     bat_kind(x->object.type->file)->title, x->object.key, why);
+		     "The database has the %s '%.150s', which the input lacks, but %s. In all, the "
+		     "input lacks %zu object%s. Use --merge to keep what it lacks, or --replace to "
+		     "remove that; --dry-run shows the effect.",
+		     bat_kind(x->object.type->file)->title, x->object.key, why, at_stake,
+		     at_stake == 1 ? "" : "s");
 	return bat_ambiguous(e);
 }
 
@@ -366,7 +368,7 @@ static int decide(struct bat *bat, const struct census *c, const struct candidat
 	}
 	doubt = bat->complete ? doubt_of_complete(bat, c, x) : doubt_of_partial(bat, c, x);
 	if (doubt)
-		return refuse(x, doubt, e);
+		return refuse(x, doubt, c->at_stake, e);
 	*remove = bat->complete && x->origin != FROM_REHOME;
 	if (bat->complete && !*remove)
 		bat_kept(bat, bat_kind(c->type->file), x->object.key);
@@ -400,6 +402,17 @@ static bool is_other_cluster(const struct census *all, size_t n)
 	return lacks;
 }
 
+static void count_at_stake(struct census *all, size_t n)
+{
+	size_t count = 0;
+
+	for (const struct census *c = all; c < all + n; c++)
+		for (const struct bat_lacking *x = c->lacking; x; x = x->next)
+			count += !x->invented;
+	for (struct census *c = all; c < all + n; c++)
+		c->at_stake = count;
+}
+
 static int select_from(struct bat *bat, const struct census *c, struct bat_lacking ***end,
 		       struct db_error *e)
 {
@@ -431,6 +444,7 @@ int bat_find_lacking(struct bat *bat, bool late, struct bat_lacking **list, stru
 		if (late == (bool)(types[i].how & BAT_LATE) && is_covered(bat, &all[n]))
 			rc = take_census(bat, &all[n++], e);
 	}
+	count_at_stake(all, n);
 	if (!late)
 		bat->is_other_cluster = is_other_cluster(all, n);
 	for (size_t i = 0; !rc && bat->removes && i < n; i++)

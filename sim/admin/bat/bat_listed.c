@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "common/base/e164.h"
+#include "sim/admin/partial_key.h"
 #include "sim/base/blank.h"
 #include "sim/base/sheet.h"
 
@@ -189,6 +190,44 @@ void bat_list_rows(struct bat *bat)
 {
 	for (const struct bat_row *row = bat->first_read; row; row = row->next_read)
 		list_row(bat, row);
+}
+
+static bool has_keyed(struct bat *bat, const struct bat_row *row)
+{
+	const enum bat_file file = row->table->file;
+	struct admin_object o = { .kind = bat_kind(file),
+				  .text = { bat_own_name(bat, file,
+							 bat_get(row, keys[file].first, 0)) } };
+	struct db_error ignored; /* writing the row reports it */
+	char second[DB_NAME];
+
+	if (!keys[file].second)
+		return bat_has_object(bat, &o);
+	o.text[1] = bat_get(row, keys[file].second, 0);
+	if (o.text[1])
+		return bat_has_object(bat, &o);
+	return admin_stored_second_key(bat->admin, &o, second, &ignored) || bat_has_object(bat, &o);
+}
+
+bool bat_names_stored(struct bat *bat, const struct bat_row *row)
+{
+	const char *trunk = bat_get(row, BAT_F_TRUNK, 0);
+	char name[BAT_NAME_SIZE];
+
+	switch (row->table->file) {
+	case BAT_PHONE:
+	case BAT_PORT:
+	case BAT_ROUTE_POINT:
+	case BAT_VOICE_MAIL_PORT:
+		bat_device_name(row, name);
+		return bat_find(bat, ADMIN_REF_DEVICE, name) ||
+		       bat_is_stored(bat, row->table->file, name);
+	case BAT_GATEWAY:
+	case BAT_TRUNK:
+		return trunk && bat_find(bat, ADMIN_REF_WAYOUT, trunk);
+	default:
+		return keys[row->table->file].first && has_keyed(bat, row);
+	}
 }
 
 static void collect_references(struct bat *bat)

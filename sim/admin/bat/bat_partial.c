@@ -154,7 +154,7 @@ int bat_may_empty(struct bat_place at, const char *object, const char *part, str
 		return 0;
 	bat_fail(at, e,
 		 "the database has '%.100s' with %.100s, but the file has no column %.*s 1. Use "
-		 "--replace to remove what the input lacks, or --merge to keep it.",
+		 "--merge to keep what the input lacks, or --replace to remove it.",
 		 object, part, (int)strcspn(heading, "|"), heading);
 	return bat_ambiguous(e);
 }
@@ -218,6 +218,7 @@ static int keep_rest(struct bat *bat, const struct bat_draft *d, struct bat_plac
 	uint32_t count;
 	const uint32_t last = last_column(at.row->table, at.field, &count);
 	const bool adds = only_adds(at.row) && json_array_size(given);
+	const bool is_definition = bat->removes && at.row->table->coverage == BAT_DEFINES;
 	json_t *rest;
 	int rc = 0;
 
@@ -231,11 +232,13 @@ static int keep_rest(struct bat *bat, const struct bat_draft *d, struct bat_plac
 		rest = lacking_from(stored, 0, given);
 	else
 		rest = lacking_from(stored, last, given);
-	if (json_array_size(rest) && bat->removes && at.row->table->coverage == BAT_DEFINES) {
+	if (is_definition && (bat->flags & BAT_REPLACE)) {
+		json_array_clear(rest);
+	} else if (is_definition && json_array_size(rest)) {
 		bat_fail(
 			at, e,
 			"%s '%.100s' also has the member '%.100s', which the file has no column "
-			"for. Use --replace to remove what the input lacks, or --merge to keep it.",
+			"for. Use --merge to keep what the input lacks, or --replace to remove it.",
 			d->object.kind->title, d->name, json_string_value(json_array_get(rest, 0)));
 		rc = bat_ambiguous(e);
 	}

@@ -122,6 +122,7 @@ struct bat_table {
 	struct bat *bat;
 	const char *section; /* of gateway.csv, or NULL */
 	enum bat_coverage coverage;
+	bool is_narrow;	      /* it has so few columns that it may be an update */
 	bool has_empty_lists; /* its lists without columns have no members */
 };
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #define CONTENTS_LINES_MAX 2000
+#define UPDATE_COLUMNS_MAX 6
 
 /* The columns that any export of a type has. A file without one can only be an update. A file
  * that names its phones by their MAC addresses is an insert or update file. */
@@ -51,6 +52,36 @@ void bat_cover(struct bat *bat, enum bat_file file, enum bat_coverage coverage)
 		bat->coverage[file] = coverage;
 }
 
+/* Under the name that it has in an export, a file needs to be narrower: a key and one value. */
+bool bat_is_narrow(const struct bat_table *table, size_t columns)
+{
+	const size_t keys = has_field(table, BAT_F_ITS_PARTITION) ? 2 : 1;
+	const char *why;
+
+	if (bat_file_named(table->name, &why) == table->file)
+		return columns == keys + 1;
+	return columns > keys && columns <= UPDATE_COLUMNS_MAX;
+}
+
+static bool only_updates(struct bat *bat, enum bat_file file)
+{
+	for (const struct bat_row *row = bat->rows[file]; row; row = row->next)
+		if (!row->table->is_narrow || !bat_names_stored(bat, row))
+			return false;
+	return bat->rows[file];
+}
+
+void bat_find_updates(struct bat *bat)
+{
+	for (enum bat_file file = 0; file < BAT_FILES; file++) {
+		if (bat->coverage[file] != BAT_DEFINES || !only_updates(bat, file))
+			continue;
+		bat->coverage[file] = BAT_UPDATES;
+		for (const struct bat_row *row = bat->rows[file]; row; row = row->next)
+			((struct bat_table *)(uintptr_t)row->table)->coverage = BAT_UPDATES;
+	}
+}
+
 void bat_read_contents(struct bat *bat, FILE *in)
 {
 	char line[BAT_NAME_SIZE], name[BAT_KEY_SIZE];
@@ -93,7 +124,5 @@ bool bat_replaces(const struct bat_row *row)
 {
 	const struct bat *bat = row->table->bat;
 
-	if (!bat->removes || row->table->coverage != BAT_DEFINES)
-		return false;
-	return bat->complete || (bat->flags & BAT_REPLACE);
+	return bat->complete && bat->removes && row->table->coverage == BAT_DEFINES;
 }

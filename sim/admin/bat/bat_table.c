@@ -301,6 +301,7 @@ static int take_heading(struct reader *r, enum bat_file file, struct db_error *e
 	}
 	qsort(table->slots, table->n, sizeof(*table->slots), compare_slots);
 	table->coverage = bat_coverage_of(table);
+	table->is_narrow = bat_is_narrow(table, n);
 	bat_cover(r->bat, file, table->coverage);
 	return drop_duplicates(r, e);
 }

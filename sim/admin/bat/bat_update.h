@@ -14,6 +14,10 @@
 void bat_cover(struct bat *bat, enum bat_file file, enum bat_coverage coverage);
 /* BAT_UPDATES or BAT_DEFINES, by the table's columns. */
 enum bat_coverage bat_coverage_of(const struct bat_table *table);
+/* Whether a table with that many columns in all has few enough for an update file. */
+bool bat_is_narrow(const struct bat_table *table, size_t columns);
+/* Lowers the coverage of the types whose files are narrow and name only stored objects. */
+void bat_find_updates(struct bat *bat);
 /* Reads header.txt, which names the files that were selected for an export. */
 void bat_read_contents(struct bat *bat, FILE *in);
 /* Whether the export has a table of contents that omits the file. */
@@ -35,6 +39,8 @@ void bat_list_rows(struct bat *bat);
 void bat_list_object(struct bat *bat, const struct admin_object *o);
 void bat_list_name(struct bat *bat, enum bat_file file, const char *name);
 bool bat_lists(const struct bat *bat, const struct admin_object *o);
+/* Whether the database has the object that the key of a row names. */
+bool bat_names_stored(struct bat *bat, const struct bat_row *row);
 /* Whether any cell refers to an object of that name. */
 bool bat_refers_to(struct bat *bat, const char *name);
 
