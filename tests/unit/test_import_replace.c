@@ -410,6 +410,25 @@ START_TEST(a_few_columns_of_stored_objects_are_an_update)
 }
 END_TEST
 
+START_TEST(an_unknown_name_does_not_replace_a_stored_value)
+{
+	bat_import(OLD
+		   "#trunk.csv\nNAME,DEVICE POOL\nTRK,P\n#routegroup.csv\nNAME,DEVICE 1\nRG,TRK\n");
+	bat_import("#Book1.csv\nDevice Name,Owner User ID\nSEP1,ann\n");
+	bat_import("#Book1.csv\nROUTE PATTERN,GATEWAY/ROUTE LIST\n911,TRK\n");
+	check_refused("#Book1.csv\nDevice Name,Owner User ID\nSEP1,anne\n",
+		      "'anne' does not exist");
+	check_refused("#Book1.csv\nDevice Name,CSS\nSEP1,Alll\n", "did you mean 'All'?");
+	check_refused("#Book1.csv\nDevice Name,CSS\nSEP2,Other\n", "'Other' does not exist");
+	check_refused("#Book1.csv\nDevice Name,Partition 1\nSEP2,Other\n",
+		      "'Other' does not exist");
+	check_refused("#Book1.csv\nROUTE PATTERN,GATEWAY/ROUTE LIST\n911,TRX\n",
+		      "'TRX' does not exist");
+	check_refused("#routegroup.csv\nNAME,DEVICE 1\nRG,TRX\n", "'TRX' does not exist");
+	bat_import("#Book1.csv\nMAC ADDRESS,DEVICE POOL,CSS\n0000000000A1,P,Other\n");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, set_up, bat_tear_down)
@@ -421,6 +440,7 @@ int main(int argc, char **argv)
 		CASE(insert_files_and_invalid_rows_remove_nothing),
 		CASE(objects_of_unknown_origin_need_an_option),
 		CASE(a_few_columns_of_stored_objects_are_an_update),
+		CASE(an_unknown_name_does_not_replace_a_stored_value),
 	};
 
 	cases[0].loop_to = 10;

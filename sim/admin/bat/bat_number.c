@@ -162,7 +162,7 @@ static int set_pickup_group(struct bat *bat, const struct bat_number *number, st
 	if (!group) {
 		bat_skipped(bat, "memberships in pickup groups that the export does not define",
 			    given);
-		bat_suggest(bat, ADMIN_REF_PICKUP, given, d->at[0]);
+		bat_suggest(bat, ADMIN_REF_PICKUP, given, place(&number->first, BAT_F_DN_PICKUP));
 		return 0;
 	}
 	if (d->outcome != BAT_ADDED &&
@@ -438,6 +438,9 @@ static int remove_line(struct bat *bat, struct bat_row *row, const char *device,
 			return e->code;
 		bat_removed(bat, "line", bat_reason(bat, device, "line", position));
 	} else {
+		if (bat_may_replace(bat, (struct bat_place){ row, BAT_F_DN_PARTITION, index },
+				    device, e))
+			return e->code;
 		json_object_set_new(kept, position, json_object());
 		if (admin_bind_object(bat->admin, &line, e) ||
 		    admin_read(bat->admin, &line, take_line, json_object_get(kept, position), e))

@@ -240,9 +240,11 @@ static int set_first_lists(struct bat *bat, const struct admin_object *o, struct
 
 static int compare_with_stored(struct bat *bat, struct bat_draft *d, struct db_error *e)
 {
-	if (!d->lists || !bat->had_objects || d->first_lists)
+	if (!bat->had_objects || d->first_lists)
 		return 0;
-	return bat_complete_lists(bat, d, e);
+	if (bat_check_unknown(bat, d, e))
+		return e->code;
+	return d->lists ? bat_complete_lists(bat, d, e) : 0;
 }
 
 static bool has_only_lists(const struct bat_draft *d)

@@ -258,6 +258,8 @@ static int complete_list(struct bat *bat, struct bat_draft *d, size_t column, co
 	json_t *removed = lacking_from(stored, 0, given), *added = lacking_from(given, 0, stored);
 
 	if (!rc && json_array_size(removed))
+		rc = bat_may_replace(bat, d->at[column], d->name, e);
+	if (!rc && json_array_size(removed))
 		rc = bat_may_empty(d->at[column], d->name, "members", e);
 	for (size_t i = 0; i < json_array_size(removed); i++)
 		bat_removed(bat, "member",

@@ -56,6 +56,7 @@ void bat_suggest(struct bat *bat, enum admin_reference reference, const char *na
 	struct sentence s;
 	sqlite3_stmt *real;
 
+	bat_note_unknown(bat, at, NULL);
 	snprintf(text, sizeof(text), "unknown %d:%s", reference, name);
 	if (bat->comparisons > COMPARISONS_MAX || json_object_get(bat->seen, text))
 		return;
@@ -70,6 +71,7 @@ void bat_suggest(struct bat *bat, enum admin_reference reference, const char *na
 	sqlite3_reset(real);
 	if (!*near.best || near.distance > TYPO_MAX)
 		return;
+	bat_note_unknown(bat, at, near.best);
 	snprintf(text, sizeof(text), "'%.128s' (%.100s row %zu; did you mean '%s'?)", name,
 		 at.row->table->name, at.row->number, near.best);
 	bat_warn_as(bat, "placeholder", "these unknown names may be misspelled", text);

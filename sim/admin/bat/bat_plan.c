@@ -172,6 +172,8 @@ static const char *set_route(struct bat *bat, struct bat_draft *d, const struct 
 	if (given)
 		bat_set(d, "destination", target ? target : "",
 			(struct bat_place){ row, BAT_F_GATEWAY, 0 });
+	if (given && !target)
+		bat_note_unknown(bat, (struct bat_place){ row, BAT_F_GATEWAY, 0 }, NULL);
 	if (is_blocked(bat, d, row))
 		return NULL;
 	if (route && !given && !has_target(bat, d))
@@ -262,6 +264,8 @@ static int write_pattern(struct bat *bat, struct bat_row *row, struct db_error *
 		bat_count(bat, d.object.kind, BAT_SKIPPED);
 		return bat_unchecked(bat, &d, BAT_NEEDS_PLAN, e);
 	}
+	if (given && !discard)
+		bat_note_unknown(bat, at, NULL);
 	if (given)
 		bat_set(&d, "fkdigitdiscardinstruction", discard ? discard : "", at);
 	if (bat_is_older(bat, &older, e))

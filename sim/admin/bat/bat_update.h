@@ -116,6 +116,15 @@ int bat_complete_line(struct bat *bat, struct bat_place at, const char **dn, con
 bool bat_has_object(struct bat *bat, const struct admin_object *o);
 bool bat_is_stored(struct bat *bat, enum bat_file file, const char *name);
 
+/* ---- bat_unknown.c: names that do not exist ------------------------------------------ */
+
+/* Records that a cell has such a name. `nearest` is a correction, or NULL. */
+void bat_note_unknown(struct bat *bat, struct bat_place at, const char *nearest);
+/* Before a cell or list replaces a stored value of an object: fails if it has such a name. */
+int bat_may_replace(struct bat *bat, struct bat_place at, const char *object, struct db_error *e);
+/* The same for each single value that a draft changes. */
+int bat_check_unknown(struct bat *bat, const struct bat_draft *d, struct db_error *e);
+
 /* ---- bat_device.c, bat_trunk.c: the keys of rows -------------------------------------- */
 
 /* The name of a row's device or profile, or "" if it has none or an invalid one. */

@@ -122,14 +122,16 @@ static const char *groups_of(struct bat *bat, const struct bat_row *row)
 	for (const struct bat_cell *c = row->cells; c < row->cells + row->n; c++) {
 		if (c->slot->field != BAT_F_USER_GROUP || add_group(bat, set, c->text))
 			continue;
-		if (add_roles(bat, set, c->text))
+		if (add_roles(bat, set, c->text)) {
 			bat_warn(bat,
 				 "these user groups were replaced by the standard groups of their "
 				 "roles",
 				 c->text);
-		else
-			bat_skipped(bat, "memberships in user groups that Rehome does not have",
-				    c->text);
+			continue;
+		}
+		bat_note_unknown(bat, (struct bat_place){ row, BAT_F_USER_GROUP, c->slot->index },
+				 NULL);
+		bat_skipped(bat, "memberships in user groups that Rehome does not have", c->text);
 	}
 	return sorted(bat, set);
 }
@@ -145,11 +147,14 @@ static void add_device(struct bat *bat, json_t *set, const struct bat_row *row,
 	if (association &&
 	    (strcasestr(association, "digest") || strcasestr(association, "profile")))
 		return; /* see the phone's own row, and bat_write_user_profiles() */
-	if (stored)
+	if (stored) {
 		json_object_set_new_nocheck(set, stored, json_true());
-	else if (!json_object_get(bat->not_imported, lower))
+	} else if (!json_object_get(bat->not_imported, lower)) {
+		bat_note_unknown(
+			bat, (struct bat_place){ row, BAT_F_USER_DEVICE, cell->slot->index }, NULL);
 		bat_skipped(bat, "controlled devices that are not in the export or the database",
 			    cell->text);
+	}
 }
 
 /* Includes the devices whose own rows name the user. */
