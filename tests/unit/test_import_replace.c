@@ -429,6 +429,24 @@ START_TEST(an_unknown_name_does_not_replace_a_stored_value)
 }
 END_TEST
 
+START_TEST(an_update_file_is_recognized_or_told_what_to_be_called)
+{
+	const json_t *ignored;
+
+	bat_import(OLD "#trunk.csv\nNAME,DEVICE POOL\nTRK,P\n");
+	bat_import("#Book1.csv\nDEVICE NAME,DESTINATION ADDRESS 1\nTRK,127.0.0.9\n");
+	SELECTS("SELECT address FROM siptrunkdestination", "127.0.0.9");
+	check_refused("#Book1.csv\nDEVICE NAME,DESCRIPTION\nTRK,x\n", "a file named trunk.csv");
+	bat_import(USERS "#Book1.csv\nNAME,ROUTE PARTITION 1\nAll,X\n#changes.csv\nDevice "
+			 "Name,Description\nSEP1,x\n");
+	ignored = json_object_get(bat_summary, "ignored_files");
+	ck_assert_ptr_nonnull(
+		strstr(sim_json_string(json_array_get(ignored, 0), "reason"), "css.csv"));
+	ck_assert_ptr_nonnull(strstr(sim_json_string(json_array_get(ignored, 1), "reason"),
+				     "import it separately"));
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, set_up, bat_tear_down)
@@ -441,6 +459,7 @@ int main(int argc, char **argv)
 		CASE(objects_of_unknown_origin_need_an_option),
 		CASE(a_few_columns_of_stored_objects_are_an_update),
 		CASE(an_unknown_name_does_not_replace_a_stored_value),
+		CASE(an_update_file_is_recognized_or_told_what_to_be_called),
 	};
 
 	cases[0].loop_to = 10;

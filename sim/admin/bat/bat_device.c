@@ -333,6 +333,20 @@ static int write_rollover(struct bat *bat, struct bat_row *row, const struct bat
 			 "UPDATE device SET name = name WHERE name = ?1", 1, args, e);
 }
 
+/* Files of trunks and gateways can have the same headings as those of phones. */
+static int check_not_trunk(struct bat *bat, struct bat_place at, const char *name,
+			   struct db_error *e)
+{
+	if (!bat->had_objects || bat->complete || !bat_find(bat, ADMIN_REF_WAYOUT, name))
+		return 0;
+	return bat_fail(
+		at, e,
+		"'%.100s' is a trunk or gateway, but this is read as a file of %s. To update "
+		"it, put its row in a file named %s.",
+		name, bat_kind(at.row->table->file)->plural,
+		bat_is_stored(bat, BAT_GATEWAY, name) ? "gateway.csv" : "trunk.csv");
+}
+
 static int write_device(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
 	const struct bat_place at = name_place(row);
@@ -342,6 +356,8 @@ static int write_device(struct bat *bat, struct bat_row *row, struct db_error *e
 	struct bat_draft d;
 
 	if (name_of(row, name, e) || bat_unique(bat, "device", name, at, e))
+		return e->code;
+	if (check_not_trunk(bat, at, name, e))
 		return e->code;
 	check_mac(bat, row, name);
 	type = type_of(row, name);

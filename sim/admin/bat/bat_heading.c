@@ -361,6 +361,37 @@ enum bat_file bat_file_updated(char *const *cells, size_t n)
 	return known && 2 * known >= n - 1 ? file : BAT_FILES;
 }
 
+static bool fits(enum bat_file file, char *const *cells, size_t n)
+{
+	uint32_t index;
+
+	for (size_t i = 1; i < n; i++)
+		if (bat_field_of(file, cells[i], &index) == BAT_FIELDS)
+			return false;
+	return true;
+}
+
+uint64_t bat_files_fitting(char *const *cells, size_t n)
+{
+	uint64_t fitting = 0;
+
+	for (enum bat_file file = 0; n > 1 && file < BAT_FILES; file++)
+		if (bat_has_key(file, cells, 1) && fits(file, cells, n))
+			fitting |= 1ull << file;
+	return fitting;
+}
+
+void bat_file_names(uint64_t which, char *text, size_t size)
+{
+	size_t used = 0;
+
+	for (enum bat_file file = 0; file < BAT_FILES && used < size; file++)
+		if (which & 1ull << file)
+			used += (size_t)snprintf(
+				text + used, size - used, "%s%.*s.csv", used ? ", " : "",
+				(int)strcspn(files[file].names, "|"), files[file].names);
+}
+
 static bool is_missing(const char *key, const void *present)
 {
 	return !json_object_get(present, key);

@@ -21,8 +21,9 @@ struct reader {
 	size_t number; /* of the current row */
 	int got;       /* the result of csv_read for it */
 	const char *why;
-	bool typed;	/* the caller has given the type */
-	bool resembles; /* its name is that of a file that is not imported */
+	const char *advice; /* if it is not imported, but may be an update file */
+	bool typed;	    /* the caller has given the type */
+	bool resembles;	    /* its name is that of a file that is not imported */
 	bool short_rows, no_heading;
 };
 
@@ -312,6 +313,16 @@ static bool may_be_update(const struct reader *r)
 	return r->bat->is_single_file || !bat_is_cucm_name(r->name);
 }
 
+static enum bat_file only_fitting(const struct reader *r)
+{
+	const uint64_t fitting = bat_files_fitting(r->csv.cells, r->csv.n);
+	enum bat_file file = 0;
+
+	while (file < BAT_FILES && fitting != 1ull << file)
+		file++;
+	return file;
+}
+
 static enum bat_file guess(const struct reader *r)
 {
 	enum bat_file file;
@@ -321,8 +332,10 @@ static enum bat_file guess(const struct reader *r)
 		return file == BAT_PHONE || file == BAT_END_USER ? file : BAT_FILES;
 	}
 	file = bat_file_guessed(r->name, r->csv.cells, r->csv.n);
-	return file == BAT_FILES && may_be_update(r) ? bat_file_updated(r->csv.cells, r->csv.n)
-						     : file;
+	if (file != BAT_FILES || !may_be_update(r))
+		return file;
+	file = bat_file_updated(r->csv.cells, r->csv.n);
+	return file == BAT_FILES ? only_fitting(r) : file;
 }
 
 /* The name of an update file, such as users.csv, can be that of a type that lacks its key. */
@@ -364,6 +377,27 @@ static int start_table(struct reader *r, enum bat_file file, struct db_error *e)
 	return rc;
 }
 
+/* Looks at a row of a file whose type is not known. */
+static void advise(struct reader *r)
+{
+	const uint64_t fitting = bat_files_fitting(r->csv.cells, r->csv.n);
+	char names[480], advice[600];
+
+	if (!fitting || r->advice || r->resembles)
+		return;
+	if (!may_be_update(r)) {
+		if (bat_file_updated(r->csv.cells, r->csv.n) != BAT_FILES)
+			r->advice = "it looks like an update file; import it separately";
+		return;
+	}
+	bat_file_names(fitting, names, sizeof(names));
+	snprintf(advice, sizeof(advice), "its headings fit several types; rename it to one of %s",
+		 names);
+	r->advice = sim_memory_text(r->bat->memory, advice);
+	if (!r->bat->unrecognized.code)
+		db_error_set(&r->bat->unrecognized, DB_EINPUT, "%.60s: %.500s.", r->name, advice);
+}
+
 /* Skips titles. *file is BAT_FILES if it is not known yet, and stays so if there is no heading. */
 static int find_heading(struct reader *r, enum bat_file *file, struct db_error *e)
 {
@@ -379,6 +413,8 @@ static int find_heading(struct reader *r, enum bat_file *file, struct db_error *
 			*file = found;
 			return start_table(r, found, e);
 		}
+		if (*file == BAT_FILES)
+			advise(r);
 		csv_skip_title(&r->csv);
 	}
 	if (*file == BAT_FILES || (!got && !r->number))
@@ -449,14 +485,14 @@ static void report_file(struct reader *r)
 /* Counts the rows as far as they are CSV: nothing in such a file is an error. */
 static void ignore_rows(struct reader *r, const char *reason)
 {
-	const char *why;
+	const char *why, *unknown = r->advice ? r->advice : BAT_UNKNOWN_FILE;
 
 	while (csv_read(&r->csv, &why) > 0)
 		r->number++;
 	bat_feature_rows(r->bat, r->name, r->number > 1);
 	report(r, "ignored_files",
 	       json_pack("{s:I, s:s, s:b}", "rows", (json_int_t)(r->number - (r->number > 0)),
-			 "reason", reason ? reason : BAT_UNKNOWN_FILE, "expected",
+			 "reason", reason ? reason : unknown, "expected",
 			 r->number < 2 - (size_t)r->no_heading || (reason && !r->no_heading)));
 }
 
