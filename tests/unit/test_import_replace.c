@@ -447,6 +447,14 @@ START_TEST(an_update_file_is_recognized_or_told_what_to_be_called)
 }
 END_TEST
 
+START_TEST(a_copy_of_a_file_is_named_and_cannot_be_skipped)
+{
+	bat_skips = true;
+	check_refused("#routepattern - Copy.csv\nROUTE PATTERN,BLOCK\n911,t\n" OLD,
+		      "of another file, 'routepattern - Copy.csv'");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, set_up, bat_tear_down)
@@ -460,6 +468,7 @@ int main(int argc, char **argv)
 		CASE(a_few_columns_of_stored_objects_are_an_update),
 		CASE(an_unknown_name_does_not_replace_a_stored_value),
 		CASE(an_update_file_is_recognized_or_told_what_to_be_called),
+		CASE(a_copy_of_a_file_is_named_and_cannot_be_skipped),
 	};
 
 	cases[0].loop_to = 10;

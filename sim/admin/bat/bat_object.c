@@ -324,22 +324,37 @@ int bat_save(struct bat *bat, struct bat_draft *d, struct db_error *e)
 	return bat_note_settings(bat, d->at[0].row->table, d, e);
 }
 
+/* Of two files of a type, the first may be a stale copy, so skipping the second row is no remedy. */
+static int duplicate(struct bat_place at, const struct bat_row *first, const char *space,
+		     const char *key, struct db_error *e)
+{
+	const struct bat_table *other = first->table;
+
+	if (!at.row || other->name == at.row->table->name)
+		return bat_fail(at, e,
+				"the export already has the %s '%.100s', on line %zu; delete one "
+				"of the rows.",
+				space, key, first->line);
+	bat_fail(at, e,
+		 "the export already has the %s '%.100s', on line %zu of another file, '%.100s'; "
+		 "remove one of the files or rows.",
+		 space, key, first->line, other->name);
+	return other->file == at.row->table->file ? bat_ambiguous(e) : e->code;
+}
+
 int bat_unique(struct bat *bat, const char *space, const char *key, struct bat_place at,
 	       struct db_error *e)
 {
 	char text[BAT_NAME_SIZE], lower[BAT_NAME_SIZE];
-	json_int_t line;
+	const struct bat_row *first;
 
 	snprintf(text, sizeof(text), "%s:%s", space, key);
 	bat_lower(text, lower);
-	line = json_integer_value(json_object_get(bat->seen, lower));
-	if (line)
-		return bat_fail(at, e,
-				"the export already has the %s '%.100s', on line %lld; delete one "
-				"of the rows.",
-				space, key, line);
-	json_object_set_new_nocheck(bat->seen, lower,
-				    json_integer(at.row ? (json_int_t)at.row->line : 0));
+	first = (const struct bat_row *)(intptr_t)json_integer_value(
+		json_object_get(bat->seen, lower));
+	if (first)
+		return duplicate(at, first, space, key, e);
+	json_object_set_new_nocheck(bat->seen, lower, json_integer((intptr_t)at.row));
 	return 0;
 }
 
