@@ -424,6 +424,12 @@ START_TEST(an_unknown_name_does_not_replace_a_stored_value)
 		      "'Other' does not exist");
 	check_refused("#Book1.csv\nROUTE PATTERN,GATEWAY/ROUTE LIST\n911,TRX\n",
 		      "'TRX' does not exist");
+	check_refused("#Book1.csv\nDevice Name,Location\nSEP2,Other\n", "'Other' does not exist");
+	check_refused("#devicepool.csv\nNAME,LOCAL ROUTE GROUP 1,ROUTE GROUP 1\nP,Standard Local "
+		      "Route Group,RX\n",
+		      "'RX' does not exist");
+	bat_import("#linegroup.csv\nNAME,DN 1\nLG,1001\n");
+	check_refused("#linegroup.csv\nNAME,DN 1\nLG,1010\n", "'1010' does not exist");
 	check_refused("#routegroup.csv\nNAME,DEVICE 1\nRG,TRX\n", "'TRX' does not exist");
 	bat_import("#Book1.csv\nMAC ADDRESS,DEVICE POOL,CSS\n0000000000A1,P,Other\n");
 }

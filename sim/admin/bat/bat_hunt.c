@@ -79,10 +79,12 @@ static int find_number(struct bat *bat, struct bat_member *m, struct db_error *e
 	}
 	bat_number_name(bat_spelling(bat, m->given, partition), partition, number);
 	m->name = bat_find(bat, ADMIN_REF_NUMBER, number);
-	if (!m->name)
+	if (!m->name) {
+		bat_note_unknown(bat, m->at, NULL);
 		bat_skipped(bat, "line group members that are not imported numbers", number);
-	else if (bat_lacks_device(bat, m->name))
+	} else if (bat_lacks_device(bat, m->name)) {
 		m->unchecked = bat_reason(bat, "its member", m->given, "is on no imported device");
+	}
 	return 0;
 }
 

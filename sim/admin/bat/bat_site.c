@@ -28,6 +28,7 @@ static int write_row(struct bat *bat, struct bat_row *row, struct db_error *e)
 static int add_named(struct bat *bat, struct bat_draft *d, enum bat_file file, const char *name,
 		     struct bat_place at, struct db_error *e)
 {
+	bat_note_unknown(bat, at, NULL);
 	bat_draft(d, bat_kind(file));
 	d->invented = true;
 	bat_set(d, "name", name, at);
@@ -130,6 +131,11 @@ static int write_choice(struct bat *bat, const char *pool, const char *local, st
 	const char *group = bat_get(at.row, at.field, at.index);
 	struct bat_draft d;
 
+	if (at.row->table->coverage == BAT_UPDATES && !bat_find(bat, ADMIN_REF_FIXEDGROUP, group)) {
+		bat_note_unknown(bat, at, NULL);
+		if (bat_may_replace(bat, at, pool, e))
+			return e->code;
+	}
 	if (need_group(bat, BAT_LOCAL_GROUP, &local, at, e) ||
 	    need_group(bat, BAT_ROUTE_GROUP, &group, at, e) ||
 	    bat_unique(bat, "local route group", bat_reason(bat, local, "of", pool), at, e))
