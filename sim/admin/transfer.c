@@ -243,6 +243,25 @@ static int take_row(struct import *im, struct db_error *e)
 	return transfer_add(&w->admin, &row, o, e);
 }
 
+/* Users list their devices, and phones name their owners, so neither file can come first whole. */
+static void explain_order(const struct import *im, struct db_error *e)
+{
+	const struct admin_object *o = &im->w->object;
+	const struct db_error missing = *e;
+	int column;
+
+	if (e->code != DB_ENOTFOUND || o->kind != admin_kind("enduser"))
+		return;
+	column = admin_column(o->kind, "devices", strlen("devices"));
+	if (!o->text[column])
+		return;
+	db_error_set(
+		e, missing.code,
+		"%.300s If the devices are not imported yet, import this file without its column "
+		"'devices', then the devices, and then the whole file with --update.",
+		missing.text);
+}
+
 static int take_rows(struct import *im, struct db_error *e)
 {
 	const char *why = NULL;
@@ -270,8 +289,10 @@ static int take_rows(struct import *im, struct db_error *e)
 		if (!rc)
 			rc = take_row(im, e);
 		sim_progress_show(&im->progress, "%zu %s so far", im->row, im->w->kind->plural);
-		if (rc)
-			return bad_row(im, e, total ? sheet_total_message : NULL);
+		if (!rc)
+			continue;
+		explain_order(im, e);
+		return bad_row(im, e, total ? sheet_total_message : NULL);
 	}
 	return rc;
 }

@@ -107,6 +107,23 @@ START_TEST(enumerated_values_can_be_in_either_case)
 }
 END_TEST
 
+START_TEST(users_and_their_phones_can_be_imported_as_the_error_says)
+{
+	const char *users = "userid,lastname,devices\nzoe,Z,SEP90\n";
+
+	write_rows(users);
+	ck_assert_int_eq(ADMIN("import enduser %s", csv), 2);
+	rehome_says("without its column 'devices'");
+	write_rows("userid,lastname\nzoe,Z\n");
+	DONE("import enduser %s", csv);
+	write_rows("name,model,pool,owner\nSEP90,7960,devices,zoe\n");
+	DONE("import phone %s", csv);
+	write_rows(users);
+	DONE("import enduser %s --update", csv);
+	rehome_says("0 added, 1 changed");
+}
+END_TEST
+
 START_TEST(with_update_what_exists_is_changed)
 {
 	write_rows("name,model,devicepool,description\nSEP000000000001,7970,devices,new\n"
@@ -258,6 +275,7 @@ int main(int argc, char **argv)
 		CASE(a_file_can_have_the_fields_of_a_line_and_need_not_have_the_partition),
 		CASE(with_update_what_exists_is_changed),
 		CASE(enumerated_values_can_be_in_either_case),
+		CASE(users_and_their_phones_can_be_imported_as_the_error_says),
 		CASE(nobody_is_kept_from_writing_while_rows_come_through_a_pipe),
 		CASE(a_password_is_not_read_from_among_the_rows),
 		CASE(what_is_exported_makes_the_same_cluster_again),
