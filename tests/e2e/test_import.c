@@ -204,6 +204,17 @@ START_TEST(text_in_any_script_is_kept_whole_or_refused)
 }
 END_TEST
 
+START_TEST(files_that_are_not_read_are_named_and_delete_nothing)
+{
+	rehome_script(functions,
+		      "import export; chmod -R u+w export\n"
+		      "printf 'Device Name,Description\\nSEP1,x\\n' >export/changes.csv\n"
+		      "import export | grep 'import it separately: changes.csv'\n"
+		      "rm export/header.txt; mv export/routepattern.csv export/routepattern.xlsx\n"
+		      "refused '911.* saved in another format' import export\n");
+}
+END_TEST
+
 START_TEST(a_running_cluster_sees_an_import)
 {
 	rehome_script(functions,
@@ -228,6 +239,7 @@ int main(int argc, char **argv)
 		CASE(the_audit_does_not_judge_a_sip_profile_that_the_export_omits),
 		CASE(invalid_rows_are_skipped_on_request_and_the_summary_starts_with_the_result),
 		CASE(text_in_any_script_is_kept_whole_or_refused),
+		CASE(files_that_are_not_read_are_named_and_delete_nothing),
 		CASE(a_running_cluster_sees_an_import),
 	};
 

@@ -443,13 +443,10 @@ START_TEST(an_update_file_is_recognized_or_told_what_to_be_called)
 	bat_import("#Book1.csv\nDEVICE NAME,DESTINATION ADDRESS 1\nTRK,127.0.0.9\n");
 	SELECTS("SELECT address FROM siptrunkdestination", "127.0.0.9");
 	check_refused("#Book1.csv\nDEVICE NAME,DESCRIPTION\nTRK,x\n", "a file named trunk.csv");
-	bat_import(USERS "#Book1.csv\nNAME,ROUTE PARTITION 1\nAll,X\n#changes.csv\nDevice "
-			 "Name,Description\nSEP1,x\n");
+	bat_import(USERS "#Book1.csv\nNAME,ROUTE PARTITION 1\nAll,X\n");
 	ignored = json_object_get(bat_summary, "ignored_files");
 	ck_assert_ptr_nonnull(
 		strstr(sim_json_string(json_array_get(ignored, 0), "reason"), "css.csv"));
-	ck_assert_ptr_nonnull(strstr(sim_json_string(json_array_get(ignored, 1), "reason"),
-				     "import it separately"));
 }
 END_TEST
 

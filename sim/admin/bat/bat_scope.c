@@ -52,14 +52,23 @@ void bat_cover(struct bat *bat, enum bat_file file, enum bat_coverage coverage)
 		bat->coverage[file] = coverage;
 }
 
-/* Under the name that it has in an export, a file needs to be narrower: a key and one value. */
+static bool has_list(const struct bat_table *table)
+{
+	for (size_t i = 0; i < table->n; i++)
+		if (bat_columns[table->slots[i].field].part == BAT_PART_LIST)
+			return true;
+	return false;
+}
+
+/* Under the name that it has in an export, a file needs to be narrower: a key and one value. A list
+ * does not count as one, because an export has only as many columns for it as it needs. */
 bool bat_is_narrow(const struct bat_table *table, size_t columns)
 {
 	const size_t keys = has_field(table, BAT_F_ITS_PARTITION) ? 2 : 1;
 	const char *why;
 
 	if (bat_file_named(table->name, &why) == table->file)
-		return columns == keys + 1;
+		return columns == keys + 1 && !has_list(table);
 	return columns > keys && columns <= UPDATE_COLUMNS_MAX;
 }
 
@@ -73,6 +82,8 @@ static bool only_updates(struct bat *bat, enum bat_file file)
 
 void bat_find_updates(struct bat *bat)
 {
+	if (bat->last[BAT_CALLMANAGER]) /* only an export has that file */
+		return;
 	for (enum bat_file file = 0; file < BAT_FILES; file++) {
 		if (bat->coverage[file] != BAT_DEFINES || !only_updates(bat, file))
 			continue;
