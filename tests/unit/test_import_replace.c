@@ -442,6 +442,8 @@ START_TEST(an_update_file_is_recognized_or_told_what_to_be_called)
 	bat_import(OLD "#trunk.csv\nNAME,DEVICE POOL\nTRK,P\n");
 	bat_import("#Book1.csv\nDEVICE NAME,DESTINATION ADDRESS 1\nTRK,127.0.0.9\n");
 	SELECTS("SELECT address FROM siptrunkdestination", "127.0.0.9");
+	bat_import("#Book1.csv\nDESTINATION ADDRESS 1,DEVICE NAME\n127.0.0.8,TRK\n");
+	SELECTS("SELECT address FROM siptrunkdestination", "127.0.0.8");
 	check_refused("#Book1.csv\nDEVICE NAME,DESCRIPTION\nTRK,x\n", "a file named trunk.csv");
 	bat_import(USERS "#Book1.csv\nNAME,ROUTE PARTITION 1\nAll,X\n");
 	ignored = json_object_get(bat_summary, "ignored_files");

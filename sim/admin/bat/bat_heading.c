@@ -365,7 +365,7 @@ static bool fits(enum bat_file file, char *const *cells, size_t n)
 {
 	uint32_t index;
 
-	for (size_t i = 1; i < n; i++)
+	for (size_t i = 0; i < n; i++)
 		if (bat_field_of(file, cells[i], &index) == BAT_FIELDS)
 			return false;
 	return true;
@@ -376,7 +376,7 @@ uint64_t bat_files_fitting(char *const *cells, size_t n)
 	uint64_t fitting = 0;
 
 	for (enum bat_file file = 0; n > 1 && file < BAT_FILES; file++)
-		if (bat_has_key(file, cells, 1) && fits(file, cells, n))
+		if (fits(file, cells, n) && bat_has_key(file, cells, n))
 			fitting |= 1ull << file;
 	return fitting;
 }

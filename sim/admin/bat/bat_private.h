@@ -75,7 +75,7 @@ enum bat_file bat_file_named(const char *path, const char **why);
 enum bat_file bat_file_guessed(const char *path, char *const *cells, size_t n);
 /* The type of an update file, whose first column is a key that only one type has; or BAT_FILES. */
 enum bat_file bat_file_updated(char *const *cells, size_t n);
-/* A bit for each type that has all these columns, of which the first is its key. */
+/* A bit for each type that has all these columns, including its key. */
 uint64_t bat_files_fitting(char *const *cells, size_t n);
 /* Writes the names of such files, as "css.csv, phone.csv". */
 void bat_file_names(uint64_t which, char *text, size_t size);
