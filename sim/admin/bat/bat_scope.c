@@ -82,7 +82,7 @@ static bool only_updates(struct bat *bat, enum bat_file file)
 
 void bat_find_updates(struct bat *bat)
 {
-	if (bat->last[BAT_CALLMANAGER]) /* only an export has that file */
+	if (bat->last[BAT_GROUP] && bat->last[BAT_POOL]) /* these come together in an export */
 		return;
 	for (enum bat_file file = 0; file < BAT_FILES; file++) {
 		if (bat->coverage[file] != BAT_DEFINES || !only_updates(bat, file))
