@@ -1,5 +1,6 @@
 -- Causes each single failure of an audit in turn, and compares what the audit says with placed calls.
 -- test_audit_random.c defines `audit`, the JSON result, and `facts` from audit-random.lua.
+strict(false) -- Whether a random cluster refuses a conference is a result that is compared below.
 local c = cluster("lab.lua", { virtual = true })
 local compared, wrong, state = 0, {}, audit.healthy
 

@@ -35,7 +35,7 @@ static void write_scenario(struct audit *a, struct audit_finding *finding,
 	sim_lua_print(out,
 		      "})\n\nc:fail_wan \"$\"\nadvance \"$\"\n\n"
 		      "-- A phone without service refuses this, which fails the run.\n"
-		      "strict()\nc:phone(\"$\"):offhook()\n",
+		      "c:phone(\"$\"):offhook()\n",
 		      declared ? site->name : "isolated", d->is->sip ? "45s" : "15s", d->is->name);
 	fclose(out);
 }

@@ -190,7 +190,7 @@ void audit_scenario_device(struct audit *a, struct audit_finding *finding,
 	else
 		sim_lua_print(out,
 			      "-- A phone without service refuses this, which fails the run.\n"
-			      "strict()\nc:phone(\"$\"):offhook()\nadvance \"1s\"\n"
+			      "c:phone(\"$\"):offhook()\nadvance \"1s\"\n"
 			      "assert(c:node \"$\", \"$ is not registered\")\n",
 			      d->is->name, d->is->name, d->is->name);
 	end(finding, out, true);
