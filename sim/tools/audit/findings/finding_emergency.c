@@ -120,7 +120,7 @@ struct audit_outcome audit_check_access_code(struct audit *a, const struct audit
 	    audit_is_side_number(a, d.dial))
 		return audit_passed();
 	for (size_t i = 0; i < a->plan->dials_n; i++)
-		if (!strcmp(a->plan->dials[i].number, number + 1))
+		if (!strcmp(a->plan->dials[i].number, number + 1) && !a->plan->dials[i].implied)
 			return audit_passed();
 	if (audit_gap(a, NULL))
 		return audit_not_checked("no pattern has the number without its access code, but "

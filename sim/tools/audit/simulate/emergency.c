@@ -49,6 +49,32 @@ static void add(void *arg, const char *number, enum sim_certainty standing)
 	d->standing = standing > d->standing ? standing : d->standing;
 }
 
+static struct audit_dial *find_dial(struct audit_plan *plan, const char *number)
+{
+	for (size_t i = 0; i < plan->dials_n; i++)
+		if (!strcmp(plan->dials[i].number, number))
+			return &plan->dials[i];
+	return nullptr;
+}
+
+/* A caller in an emergency dials 911, although the dial plan has only 9.911. */
+static void add_without_access_code(struct audit *a, const struct audit_dial *coded)
+{
+	const char *number = bare(coded->number);
+	struct audit_dial *d = find_dial(a->plan, number);
+
+	if (coded->standing != SIM_CERTAIN || !audit_is_unambiguous(number))
+		return;
+	if (!strchr("908", *coded->number) || audit_gap(a, nullptr))
+		return;
+	if (d && (!d->required || d->standing != SIM_GUESSED))
+		return;
+	add(a, number, SIM_LITERAL);
+	d = find_dial(a->plan, number);
+	if (d)
+		d->implied = true;
+}
+
 /* Emergency Responder takes the calls at a route point. */
 void audit_add_emergency_numbers(struct audit *a)
 {
@@ -61,6 +87,8 @@ void audit_add_emergency_numbers(struct audit *a)
 							     p->description, p->translation,
 							     p->blocked, p->emergency },
 				      add, a);
+	for (size_t i = 0; i < a->plan->dials_n; i++)
+		add_without_access_code(a, &a->plan->dials[i]);
 }
 
 void audit_share_emergency_numbers(struct audit *a, const struct audit *other)
@@ -70,20 +98,12 @@ void audit_share_emergency_numbers(struct audit *a, const struct audit *other)
 			add(a, other->plan->dials[i].number, other->plan->dials[i].standing);
 }
 
-static bool is_dialed(const struct audit_plan *plan, const char *number)
-{
-	for (size_t i = 0; i < plan->dials_n; i++)
-		if (!strcmp(plan->dials[i].number, number))
-			return true;
-	return false;
-}
-
 void audit_add_baseline_numbers(struct audit *a, const json_t *baseline)
 {
 	AUDIT_EACH (dial, baseline, "dial") {
 		const char *number = audit_text(dial, "number");
 
-		if (!audit_flag(dial, "emergency") || is_dialed(a->plan, number))
+		if (!audit_flag(dial, "emergency") || find_dial(a->plan, number))
 			continue;
 		if (!*number || strlen(number) >= DB_DN || number[strspn(number, "0123456789*#+")])
 			continue;
@@ -190,6 +210,8 @@ static enum audit_need replacement(const struct audit *a, size_t dial, size_t ot
 
 	if (!d->emergency || d->required || !o->emergency || !strcmp(o->number + 1, d->number) ||
 	    (o->standing == SIM_GUESSED && d->standing != SIM_GUESSED))
+		return AUDIT_NEEDED;
+	if (d->implied && bare(o->number) != o->number)
 		return AUDIT_NEEDED;
 	if (o->standing == SIM_GUESSED)
 		return AUDIT_PERHAPS_REPLACED;

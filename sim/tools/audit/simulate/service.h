@@ -49,6 +49,7 @@ struct audit_dial {
 	const char *number;
 	enum sim_certainty standing;
 	bool emergency;
+	bool implied;  /* the dial plan has it only after an access code */
 	bool required; /* given with --dial; otherwise one working emergency number is enough */
 };
 
