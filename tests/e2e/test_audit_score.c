@@ -211,6 +211,26 @@ START_TEST(a_wan_failure_that_needs_an_assumed_server_is_not_checked)
 }
 END_TEST
 
+static const struct {
+	const char *topology, *reason;
+} unknowns[] = {
+	{ TWO ROUTE("'g1', 'g2'", "{ '991', route_list = 'l' }") PHONES(""), "routes 991, but no" },
+	{ TWO ROUTE("'g1', 'g2'", "{ '9.1XXXXXXXXXX', route_list = 'l' }") PHONES(""),
+	  "name it with --dial" },
+	{ TWO PHONES("{ 'SEP9', dn = '911', pool = 'p' }"), "to 911" },
+};
+
+START_TEST(an_audit_that_cannot_judge_does_not_pass)
+{
+	audit_topology(unknowns[_i].topology);
+	audit_json(3, "lab.lua --no-report --junit j.xml");
+	rehome_script("", "grep -q 'failures=\"0\" errors=\"1\"' j.xml\ngrep -q '<error' j.xml\n");
+	ck_assert_int_eq(rehome_run("audit lab.lua --no-report"), 3);
+	ck_assert_ptr_nonnull(strstr(rehome_output, "\nunknown: "));
+	ck_assert_ptr_nonnull(strstr(strstr(rehome_output, "\nunknown: "), unknowns[_i].reason));
+}
+END_TEST
+
 /* ---- baselines ---- */
 
 static const struct {
@@ -275,6 +295,7 @@ int main(int argc, char **argv)
 		LOOP(all_outputs_have_the_expected_count, COUNT(designs)),
 		LOOP(all_outputs_agree_on_a_random_cluster, 2 * seeds),
 		LOOP(a_wan_failure_that_needs_an_assumed_server_is_not_checked, 1),
+		LOOP(an_audit_that_cannot_judge_does_not_pass, COUNT(unknowns)),
 		LOOP(only_a_new_loss_fails_against_a_baseline, COUNT(changes)),
 	};
 	char tree[PATH_MAX];

@@ -31,14 +31,15 @@ void audit_lab(const char *fields)
 
 static void assert_verdict(const json_t *result, int status)
 {
+	static const char *const verdicts[] = { "passed", "failed", "", "unknown" };
 	const bool critical = audit_member(result, "findings", "severity", "critical");
 
 	ck_assert_int_eq(audit_number(result, "exit_status"), status);
-	ck_assert_str_eq(audit_text(result, "verdict"), status ? "failed" : "passed");
+	ck_assert_str_eq(audit_text(result, "verdict"), verdicts[status]);
 	if (json_object_get(result, "baseline") || *audit_text(result, "fail_on"))
 		return;
-	ck_assert_int_eq(audit_size(result, "losses") > 0, status);
-	ck_assert_msg(critical == status, "the severities contradict this: %.500s",
+	ck_assert_int_eq(audit_size(result, "losses") > 0, status == 1);
+	ck_assert_msg(critical == (status == 1), "the severities contradict this: %.500s",
 		      audit_text(result, "summary"));
 }
 
@@ -47,7 +48,7 @@ const json_t *audit_json(int status, const char *options)
 	static json_t *result;
 	const int actual = rehome_run("audit --json %s", options);
 
-	ck_assert_msg(actual == status || (status == AUDIT_ANY_VERDICT && actual <= 1),
+	ck_assert_msg(actual == status || (status == AUDIT_ANY_VERDICT && actual != 2),
 		      "audit %s: %.3000s", options, rehome_output);
 	json_decref(result);
 	result = json_loads(rehome_output, 0, NULL);

@@ -47,6 +47,16 @@ bool audit_score_fails(const struct audit_score *score)
 	return false;
 }
 
+const char *audit_score_doubt(const struct audit_score *score)
+{
+	if (score->doubt || audit_score_count(score, AUDIT_SURVIVED))
+		return score->doubt;
+	for (size_t i = 0; i < score->failures_n; i++)
+		if (audit_standing(score, &score->failures[i]) == AUDIT_UNCERTAIN)
+			return score->failures[i].doubt;
+	return nullptr;
+}
+
 static json_t *cell(const char *result, const char *word, const char *title, const char *text)
 {
 	return json_pack("{s:s, s:s, s:s, s:o}", "result", result, "word", word, "title", title,

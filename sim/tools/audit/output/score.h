@@ -30,6 +30,7 @@ struct audit_score {
 	struct audit_trial *steps; /* of --maintenance; they count only for the verdict */
 	size_t steps_n;
 	bool has_baseline;
+	const char *doubt; /* why the audit cannot pass, whatever the trials show; or NULL */
 };
 
 enum audit_standing {
@@ -58,6 +59,8 @@ size_t audit_score_count(const struct audit_score *score, enum audit_standing st
 /* Whether the trial fails the audit: it is not survived, and no baseline has accepted that. */
 bool audit_trial_fails(const struct audit_score *score, const struct audit_trial *t);
 bool audit_score_fails(const struct audit_score *score);
+/* Why an audit that does not fail has not passed either, or NULL. */
+const char *audit_score_doubt(const struct audit_score *score);
 
 /* The trial's cell in the last column of the survival table. */
 json_t *audit_trial_cell(const struct audit_score *score, const struct audit_trial *t);

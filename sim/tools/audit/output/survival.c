@@ -613,6 +613,7 @@ int audit_add_survival(struct audit *a, json_t *result, const json_t *baseline,
 		.steps = audit_alloc(a, a->steps_n, sizeof(*score->steps)),
 		.steps_n = a->steps_n,
 		.has_baseline = baseline != nullptr,
+		.doubt = audit_emergency_doubt(a),
 	};
 	for (size_t i = 0; i < a->plan->abilities_n; i++)
 		t.columns[i] = (struct column){ &a->plan->abilities[i],

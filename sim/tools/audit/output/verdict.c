@@ -119,6 +119,8 @@ static void summarize(json_t *result, const struct audit_score *score, size_t re
 		fprintf(out, " %s", score->healthy.loss);
 	else
 		say_failures(out, score);
+	if (audit_number(result, "exit_status") == SIM_UNKNOWN)
+		fprintf(out, " %s", audit_score_doubt(score));
 	if (score->steps_n)
 		say_steps(out, result, score);
 	fputs(audit_text(result, "summary"), out);
@@ -134,7 +136,7 @@ static void summarize(json_t *result, const struct audit_score *score, size_t re
 
 /* ---- the verdict --------------------------------------------------------------------- */
 
-static const char *outcome_of(const struct audit_score *score, bool failed)
+static const char *outcome_of(const struct audit_score *score, enum sim_exit status)
 {
 	bool lost = false, emergency = false;
 
@@ -142,7 +144,9 @@ static const char *outcome_of(const struct audit_score *score, bool failed)
 		lost |= audit_trial_has_loss(t);
 		emergency |= t->emergency_lost;
 	}
-	if (failed)
+	if (status == SIM_UNKNOWN)
+		return "unknown";
+	if (status == SIM_FAILED)
 		return emergency ? "failed, and emergency calls fail" : "failed";
 	if (emergency)
 		return "passed against the baseline, but emergency calls fail";
@@ -151,16 +155,22 @@ static const char *outcome_of(const struct audit_score *score, bool failed)
 
 void audit_conclude(json_t *result, const struct audit_score *score, const char *fail_on)
 {
+	static const char *const verdicts[] = {
+		[SIM_PASSED] = "passed", [SIM_FAILED] = "failed", [SIM_UNKNOWN] = "unknown"
+	};
+	enum sim_exit status = SIM_PASSED;
 	size_t reaching = 0;
-	bool failed;
 
 	AUDIT_EACH (k, result, "findings")
 		reaching += fail_on && reaches(k, fail_on);
-	failed = audit_score_fails(score) || reaching;
+	if (audit_score_fails(score) || reaching)
+		status = SIM_FAILED;
+	else if (audit_score_doubt(score))
+		status = SIM_UNKNOWN;
 	json_object_set_new(result, "fail_on", sim_json_text(fail_on));
-	json_object_set_new(result, "verdict", json_string(failed ? "failed" : "passed"));
-	json_object_set_new(result, "outcome", json_string(outcome_of(score, failed)));
-	json_object_set_new(result, "exit_status", json_integer(failed ? SIM_FAILED : SIM_PASSED));
+	json_object_set_new(result, "verdict", json_string(verdicts[status]));
+	json_object_set_new(result, "outcome", json_string(outcome_of(score, status)));
+	json_object_set_new(result, "exit_status", json_integer(status));
 	summarize(result, score, reaching);
 }
 
@@ -237,7 +247,7 @@ static bool finding_fails(const json_t *result, const json_t *finding)
 {
 	const char *fail_on = audit_text(result, "fail_on");
 
-	return audit_number(result, "exit_status") &&
+	return audit_is(result, "verdict", "failed") &&
 	       reaches(finding, *fail_on ? fail_on : "critical");
 }
 
@@ -247,7 +257,7 @@ static json_t *list_cases(const json_t *result, const struct audit_score *score)
 	json_t *cases = json_array();
 
 	if (audit_number(result, "exit_status"))
-		add_case(cases, json_string("verdict"), "failed", "verdict",
+		add_case(cases, json_string("verdict"), audit_text(result, "verdict"), "verdict",
 			 json_string(audit_text(result, "summary")));
 	else
 		add_case(cases, json_string("verdict"), "passed", "",
@@ -276,6 +286,13 @@ static json_t *list_cases(const json_t *result, const struct audit_score *score)
 	return cases;
 }
 
+static enum sim_exit status_of(const json_t *junit_case)
+{
+	if (audit_is(junit_case, "verdict", "unknown"))
+		return SIM_UNKNOWN;
+	return audit_is(junit_case, "verdict", "failed") ? SIM_FAILED : SIM_PASSED;
+}
+
 int audit_write_junit(const json_t *result, const struct audit_score *score, const char *path,
 		      int64_t began_ns, struct sim_error *err)
 {
@@ -292,7 +309,7 @@ int audit_write_junit(const json_t *result, const struct audit_score *score, con
 
 	json_array_foreach(cases, i, c)
 	{
-		enum sim_exit verdict = audit_is(c, "verdict", "failed") ? SIM_FAILED : SIM_PASSED;
+		enum sim_exit verdict = status_of(c);
 
 		s.items[i].path = (char *)(uintptr_t)audit_text(c, "name");
 		s.count[verdict]++;

@@ -155,6 +155,8 @@ static char *dial_words(const json_t *call)
 
 const char *audit_tone(const json_t *result)
 {
+	if (audit_is(result, "verdict", "unknown"))
+		return "warning";
 	if (audit_number(result, "exit_status") ||
 	    strstr(audit_text(result, "outcome"), "emergency"))
 		return "failed";

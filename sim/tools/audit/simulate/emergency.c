@@ -5,7 +5,8 @@
 
 #include "sim/tools/audit/output/view.h"
 
-#define GUESSES_MAX (AUDIT_DIALS_MAX * 3 / 4) /* with the numbers before them */
+#define GUESSES_MAX	(AUDIT_DIALS_MAX * 3 / 4) /* with the numbers before them */
+#define NATIONAL_DIGITS 10
 
 static bool ends_with(const char *text, const char *end)
 {
@@ -127,6 +128,31 @@ bool audit_is_side_number(const struct audit *a, const struct audit_dial *d)
 		if (a->plan->dials[i].standing == SIM_CERTAIN)
 			return true;
 	return false;
+}
+
+/* A short number, such as 991, or a national one. Tie lines, and the catch-all 9.! of a lab, are neither. */
+static bool is_public_route(struct audit *a, const struct audit_pattern *p)
+{
+	const size_t digits = strlen(audit_instance(a, p->pattern, 0));
+
+	if (p->translation || p->blocked || !*p->target)
+		return false;
+	return digits >= NATIONAL_DIGITS || (is_literal(p) && digits == 3);
+}
+
+const char *audit_emergency_doubt(struct audit *a)
+{
+	const struct audit_plan *plan = a->plan;
+
+	if (plan->dials_n || !plan->callers_n)
+		return nullptr;
+	for (size_t i = 0; i < plan->patterns_n; i++)
+		if (is_public_route(a, &plan->patterns[i]))
+			return audit_format(a,
+					    "The dial plan routes %s, but no known emergency "
+					    "number; add yours, or name it with --dial.",
+					    plan->patterns[i].pattern);
+	return nullptr;
 }
 
 /* ---- calls that only seem to work ---------------------------------------------------- */

@@ -162,6 +162,8 @@ void audit_add_baseline_numbers(struct audit *a, const json_t *baseline);
 bool audit_is_emergency_number(const struct audit *a, const char *number);
 /* Whether it is 911 or 112, with or without an access code. */
 bool audit_is_unambiguous(const char *number);
+/* Says that the dial plan should have an emergency number but has none; or NULL. */
+const char *audit_emergency_doubt(struct audit *a);
 /* Whether only a word or a wildcard suggests it, although the plan has other emergency numbers. */
 bool audit_is_side_number(const struct audit *a, const struct audit_dial *d);
 /* Sets `diverted` or `unchecked` if the call works, but not as an emergency call. */
