@@ -31,6 +31,15 @@
 	"ports = { { 'PORT', dn = '6001', pool = 'p' } }, users = { ivr = { application = true, "  \
 	"password = 'x', devices = { 'PORT' }, groups = { 'Standard CTI Enabled' } } }, "
 
+#define SPARE(members)                                                                             \
+	"nodes = { 'a', 'b', 'c', 'd' }, groups = { g = { 'a', 'b' }, h = { " members " } }, "     \
+	"pools = { p = 'g', q = 'h' }, search_spaces = { s = {} }, "                               \
+	"gateways = { { 'gw', protocol = 'MGCP', pool = 'q' } }, " PHONES("")
+#define IDLE_APP(nodes)                                                                            \
+	"users = { u = { application = true, password = 'x', "                                     \
+	"groups = { 'Standard CTI Enabled' } } }, apps = { u = { ctimanagers = { " nodes           \
+	" } } }, "
+
 /* ---- agreement ---- */
 
 struct counts {
@@ -150,6 +159,13 @@ static const struct {
 	/* Unused servers add nothing. */
 	{ SERVERS("'a', 'b', 'c', 'd'") TWO_WAYS PHONES(""), "",
 	  "Survives 3 of 3 single failures" },
+	/* Nor do those that only an unused gateway or application needs. */
+	{ SPARE("'c'"), "", "Survives 2 of 2 single failures" },
+	{ SPARE("'c', 'd'"), "", "Survives 2 of 2 single failures" },
+	{ SERVERS("'a', 'b', 'c', 'd'") PHONES("") IDLE_APP("'c', 'd'"), "",
+	  "Survives 2 of 2 single failures" },
+	{ SERVERS("'a', 'b', 'c', 'd'") PHONES("") IDLE_APP("'c'"), "",
+	  "Survives 2 of 2 single failures" },
 	{ TWO ONE_WAY PHONES(""), "", "Survives 2 of 3 single failures" },
 	{ TWO TWO_WAYS PHONES(LOBBY), "", "Survives 0 of 8 single failures" },
 	{ TWO FAR PHONES(BRANCH(1)), "", "Survives 2 of 3 single failures" },

@@ -31,6 +31,33 @@ struct loss {
 	struct audit_indexes devices;
 };
 
+/* Whether no route has the gateway or trunk, and outside callers do not depend on it. */
+static bool is_idle_way(const struct audit *a, const struct audit_way *way)
+{
+	const struct sim_topology *t = a->topology;
+
+	if (!way->needs || way->needs->state->changes_n || json_array_size(way->needs->inbound))
+		return false;
+	for (size_t i = 0; i < t->route_groups_n; i++)
+		for (size_t k = 0; k < t->route_groups[i].trunks_n; k++)
+			if (!strcmp(t->route_groups[i].trunks[k], way->name))
+				return false;
+	return true;
+}
+
+/* What happens to an unused gateway, trunk or application must not raise the score. */
+static bool is_about_unused(const struct audit *a, const struct audit_finding *k)
+{
+	const struct audit_way *way = audit_way(a, k->subject);
+
+	if (way)
+		return is_idle_way(a, way);
+	for (size_t i = 0; i < a->apps_n; i++)
+		if (!strcmp(a->apps[i].name, k->subject))
+			return !a->apps[i].devices_n;
+	return false;
+}
+
 struct audit_judge *audit_judge_new(struct audit *a, json_t *result, const json_t *baseline)
 {
 	struct audit_judge *j = audit_alloc(a, 1, sizeof(*j));
@@ -45,10 +72,13 @@ struct audit_judge *audit_judge_new(struct audit *a, json_t *result, const json_
 	};
 	for (size_t i = 0; i < a->plan->dials_n; i++)
 		j->always[i] = audit_alloc(a, a->devices_n, sizeof(bool));
-	for (const struct audit_finding *k = a->findings; k; k = k->next)
+	for (const struct audit_finding *k = a->findings; k; k = k->next) {
+		if (is_about_unused(a, k))
+			continue;
 		AUDIT_EACH_FAILURE (f, k->failures)
 			if (!f->step)
 				j->in_finding[f - a->failures] = true;
+	}
 	json_object_set_new(result, "losses", j->losses);
 	return j;
 }
@@ -308,10 +338,12 @@ static bool moves_something(const struct audit *a, const struct audit_failure *f
 	if (audit_is_local(f))
 		return false;
 	for (size_t i = 0; i < a->apps_n; i++)
-		if (f->state->apps[i].ctimanager != healthy->apps[i].ctimanager)
+		if (a->apps[i].devices_n &&
+		    f->state->apps[i].ctimanager != healthy->apps[i].ctimanager)
 			return true;
 	for (size_t i = 0; i < a->topology->gateways_n; i++)
-		if (audit_gateway_node(a, f, i) != audit_gateway_node(a, a->failures, i))
+		if (audit_gateway_node(a, f, i) != audit_gateway_node(a, a->failures, i) &&
+		    !is_idle_way(a, &a->ways[i]))
 			return true;
 	return false;
 }
