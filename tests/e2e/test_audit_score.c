@@ -227,6 +227,17 @@ START_TEST(a_wan_failure_that_needs_an_assumed_server_is_not_checked)
 }
 END_TEST
 
+START_TEST(the_legend_says_that_an_application_may_lose_its_own_devices)
+{
+	const char *rule = "own ports and route points stop with it";
+	const json_t *table;
+
+	audit_topology(_i ? TWO PHONES("") PORT : TWO PHONES(""));
+	table = json_object_get(audit_json(0, "lab.lua --no-report"), "survival");
+	ck_assert_int_eq(strstr(audit_text(table, "note"), rule) != nullptr, _i);
+}
+END_TEST
+
 static const struct {
 	const char *topology, *reason;
 } unknowns[] = {
@@ -312,6 +323,7 @@ int main(int argc, char **argv)
 		LOOP(all_outputs_agree_on_a_random_cluster, 2 * seeds),
 		LOOP(a_wan_failure_that_needs_an_assumed_server_is_not_checked, 1),
 		LOOP(an_audit_that_cannot_judge_does_not_pass, COUNT(unknowns)),
+		LOOP(the_legend_says_that_an_application_may_lose_its_own_devices, 2),
 		LOOP(only_a_new_loss_fails_against_a_baseline, COUNT(changes)),
 	};
 	char tree[PATH_MAX];

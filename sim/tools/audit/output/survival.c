@@ -544,6 +544,11 @@ static json_t *note(struct audit *a, const json_t *table, size_t unnamed)
 		"\u2713 works, \u25d0 reduced, \u2717 lost, \u2013 not checked, = not counted. "
 		"A failure is survived if no device loses service and no emergency call fails.";
 
+	if (audit_member(table, "failures", "kind", "application"))
+		text = audit_format(a,
+				    "%s An application's own ports and route points stop with it, "
+				    "so only its calls count.",
+				    text);
 	if (unnamed)
 		text = audit_format(
 			a, "%s The servers' rows include %s of only a CallManager or CTIManager.",
