@@ -160,6 +160,10 @@ static const struct {
 	{ SERVERS("'a', 'b', 'c', 'd'") TWO_WAYS PHONES(""), "",
 	  "Survives 3 of 3 single failures" },
 	/* Nor do those that only an unused gateway or application needs. */
+	{ "nodes = { 'a', 'b', 'c' }, groups = { g = { 'a', 'b' }, h = { 'c' } }, "
+	  "pools = { p = 'g', q = 'h' }, search_spaces = { s = {} }, sip_trunks = { { 't', "
+	  "pool = 'q', destinations = { '127.0.0.8', '127.0.0.9' }, ping = true } }, " PHONES(""),
+	  "", "Survives 2 of 2 single failures" },
 	{ SPARE("'c'"), "", "Survives 2 of 2 single failures" },
 	{ SPARE("'c', 'd'"), "", "Survives 2 of 2 single failures" },
 	{ SERVERS("'a', 'b', 'c', 'd'") PHONES("") IDLE_APP("'c', 'd'"), "",

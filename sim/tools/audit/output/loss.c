@@ -36,8 +36,11 @@ static bool is_idle_way(const struct audit *a, const struct audit_way *way)
 {
 	const struct sim_topology *t = a->topology;
 
-	if (!way->needs || way->needs->state->changes_n || json_array_size(way->needs->inbound))
+	if (way->needs && json_array_size(way->needs->inbound))
 		return false;
+	for (size_t i = 0; i < a->plan->patterns_n; i++)
+		if (!strcmp(a->plan->patterns[i].target, way->name))
+			return false;
 	for (size_t i = 0; i < t->route_groups_n; i++)
 		for (size_t k = 0; k < t->route_groups[i].trunks_n; k++)
 			if (!strcmp(t->route_groups[i].trunks[k], way->name))
