@@ -251,6 +251,11 @@ static void fix(struct audit *a, struct audit_finding *finding, const struct los
 	} else if (l->call->no_way_out) {
 		audit_fix_route(a, finding, l->failure, l->call, healthy, l->caller->pool);
 		finding->cause = audit_cause_of(a, l->failure, l->call, healthy);
+	} else if (a->plan->dials[l->dial].implied) {
+		finding->advice =
+			audit_format(a, "Add an urgent pattern %s that these phones can reach.",
+				     a->plan->dials[l->dial].number);
+		audit_fix_menu(a, finding, "routepattern", "Add New", NULL);
 	} else if (audit_is_mangled(l->call)) {
 		finding->advice = "Make the pattern send the whole number.";
 		audit_fix_menu(a, finding, "routepattern", audit_key(a, p->pattern, p->partition),

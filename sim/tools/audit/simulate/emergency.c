@@ -134,10 +134,12 @@ bool audit_is_side_number(const struct audit *a, const struct audit_dial *d)
 static bool is_public_route(struct audit *a, const struct audit_pattern *p)
 {
 	const size_t digits = strlen(audit_instance(a, p->pattern, 0));
+	const char *dot = strchr(p->pattern, '.');
 
 	if (p->translation || p->blocked || !*p->target)
 		return false;
-	return digits >= NATIONAL_DIGITS || (is_literal(p) && digits == 3);
+	return digits >= NATIONAL_DIGITS ||
+	       (is_literal(p) && strlen(dot ? dot + 1 : p->pattern) == 3);
 }
 
 const char *audit_emergency_doubt(struct audit *a)
