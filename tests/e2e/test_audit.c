@@ -99,7 +99,7 @@ START_TEST(a_user_with_the_cti_role_of_a_custom_group_is_an_application)
 		  "users = { rec = { application = true, password = 'x', devices = { 'P1' } } }");
 	runs(0, "admin --database lab.db add usergroup Apps --roles 'Standard CTI Enabled'", "");
 	runs(0, "admin --database lab.db add membership rec Apps", "");
-	audit_assert(audit_element(audit_json(0, "lab.db"), "applications", "name", "rec"),
+	audit_assert(audit_element(audit_json(3, "lab.db"), "applications", "name", "rec"),
 		     "devices", "1");
 }
 END_TEST
@@ -145,7 +145,7 @@ START_TEST(many_applications_are_simulated)
 		     "groups = { 'Standard CTI Enabled' }, devices = { 'P' .. i } } end\n"
 		     "return { " TWO
 		     "ports = { { 'P1001', count = 200, dn = '1001' } }, users = users }");
-	result = audit_json(0, "many.lua --no-report");
+	result = audit_json(3, "many.lua --no-report");
 	audit_assert(audit_element(failure(result, "a"), "load", "node", "b"), "cti_connections",
 		     "{'value':200,'limit':800}");
 }

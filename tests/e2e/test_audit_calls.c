@@ -264,7 +264,7 @@ static const char *const designs[] = {
 START_TEST(a_design_has_no_finding)
 {
 	write_lab(designs[_i], "");
-	audit_assert(audit_json(0, "lab.lua --no-report"), "findings", "[]");
+	audit_assert(audit_json(AUDIT_NO_LOSS, "lab.lua --no-report"), "findings", "[]");
 }
 END_TEST
 

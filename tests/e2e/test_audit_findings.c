@@ -162,7 +162,7 @@ START_TEST(a_finding_has_a_scenario_that_shows_it_and_commands_that_fix_it)
 	audit_set_up();
 	audit_lab(flaw->topology);
 	snprintf(options, sizeof(options), "--database lab.db %s", flaw->options);
-	result = audit_json(flaw->status, options);
+	result = audit_json(flaw->status ? flaw->status : AUDIT_NO_LOSS, options);
 	assert_findings(result, flaw->findings);
 	if (flaw->devices)
 		audit_assert(json_array_get(json_object_get(result, "findings"), 0), "devices",
@@ -177,7 +177,7 @@ START_TEST(a_finding_has_a_scenario_that_shows_it_and_commands_that_fix_it)
 	} else {
 		run_scenarios(result, 0);
 	}
-	assert_findings(audit_json(0, options), "");
+	assert_findings(audit_json(AUDIT_NO_LOSS, options), "");
 	ck_assert_int_ne(system("ls rehome-report/audit/finding-*.lua >/dev/null 2>&1"), 0);
 	rehome_tear_down();
 }

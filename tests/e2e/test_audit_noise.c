@@ -231,10 +231,14 @@ static bool is_critical(const struct weakness *w)
 	return false;
 }
 
-/* The phones that noise adds at the main site call 911 through the trunk. */
+/* The phones that noise adds at the main site call 911 through the trunk. A plan with only 9.911 loses
+ * calls to 911, unless noise gives the phones another emergency number. */
 static bool can_be_critical(const struct weakness *w)
 {
-	return is_critical(w) || (w->check && !strcmp(w->check, "trunk-nodes"));
+	if (!w->check)
+		return false;
+	return is_critical(w) || !strcmp(w->check, "trunk-nodes") ||
+	       !strcmp(w->check, "emergency-access-code");
 }
 
 static void try_seed(const struct weakness *w, uint64_t number)

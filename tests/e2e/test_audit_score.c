@@ -31,10 +31,11 @@
 	"ports = { { 'PORT', dn = '6001', pool = 'p' } }, users = { ivr = { application = true, "  \
 	"password = 'x', devices = { 'PORT' }, groups = { 'Standard CTI Enabled' } } }, "
 
+#define INBOUND "{ 'g1', protocol = 'H.323', pool = 'p' }"
 #define SPARE(members)                                                                             \
 	"nodes = { 'a', 'b', 'c', 'd' }, groups = { g = { 'a', 'b' }, h = { " members " } }, "     \
 	"pools = { p = 'g', q = 'h' }, search_spaces = { s = {} }, "                               \
-	"gateways = { { 'gw', protocol = 'MGCP', pool = 'q' } }, " PHONES("")
+	"gateways = { { 'gw', protocol = 'MGCP', pool = 'q' }, " INBOUND " }, " PHONES("")
 #define IDLE_APP(nodes)                                                                            \
 	"users = { u = { application = true, password = 'x', "                                     \
 	"groups = { 'Standard CTI Enabled' } } }, apps = { u = { ctimanagers = { " nodes           \
@@ -160,7 +161,8 @@ static const struct {
 	{ SERVERS("'a', 'b', 'c', 'd'") TWO_WAYS PHONES(""), "",
 	  "Survives 3 of 3 single failures" },
 	/* Nor do those that only an unused gateway or application needs. */
-	{ "nodes = { 'a', 'b', 'c' }, groups = { g = { 'a', 'b' }, h = { 'c' } }, "
+	{ "gateways = { " INBOUND " }, "
+	  "nodes = { 'a', 'b', 'c' }, groups = { g = { 'a', 'b' }, h = { 'c' } }, "
 	  "pools = { p = 'g', q = 'h' }, search_spaces = { s = {} }, sip_trunks = { { 't', "
 	  "pool = 'q', destinations = { '127.0.0.8', '127.0.0.9' }, ping = true } }, " PHONES(""),
 	  "", "Survives 2 of 2 single failures" },

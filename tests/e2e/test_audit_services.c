@@ -108,7 +108,7 @@ static const struct row {
 	  "!no-failure-forward:RP", "1 failure blocks emergency calls (application ivr)" },
 	{ PHONES "route_points = { { 'RP', pool = 'p', dn = '911' } }", "", 1,
 	  "!no-failure-forward:RP", "(application (no user))" },
-	{ PHONES SOUND_TRUNK ROUTES("{ '911', mask = '411', trunk = 't' }"), "", 0, "",
+	{ PHONES SOUND_TRUNK ROUTES("{ '911', mask = '411', trunk = 't' }"), "", 3, "",
 	  "Emergency calls were not checked" },
 	/* A failure is not blamed for a call that never works. */
 	{ PHONE("pool = 'p', css = 'Local'") GATEWAYS("p") SOUND_TRUNK LIST("'S0@gw', 't'")

@@ -43,13 +43,21 @@ static void assert_verdict(const json_t *result, int status)
 		      audit_text(result, "summary"));
 }
 
+static bool is_expected(int actual, int status)
+{
+	if (status == AUDIT_ANY_VERDICT)
+		return actual == 0 || actual == 1 || actual == 3;
+	if (status == AUDIT_NO_LOSS)
+		return actual == 0 || actual == 3;
+	return actual == status;
+}
+
 const json_t *audit_json(int status, const char *options)
 {
 	static json_t *result;
 	const int actual = rehome_run("audit --json %s", options);
 
-	ck_assert_msg(actual == status || (status == AUDIT_ANY_VERDICT && actual != 2),
-		      "audit %s: %.3000s", options, rehome_output);
+	ck_assert_msg(is_expected(actual, status), "audit %s: %.3000s", options, rehome_output);
 	json_decref(result);
 	result = json_loads(rehome_output, 0, NULL);
 	ck_assert_msg(result != NULL, "not JSON: %.2000s", rehome_output);

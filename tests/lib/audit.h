@@ -14,6 +14,7 @@ void audit_lab(const char *fields);
 /* Like audit_lab, but writes only lab.lua. */
 void audit_topology(const char *fields);
 #define AUDIT_ANY_VERDICT (-1)
+#define AUDIT_NO_LOSS	  (-2) /* passed, or unknown */
 /* Requires that exit status, a verdict that agrees with it and with the findings, and a CUCM menu in
  * every finding. The result is valid until the next call. */
 const json_t *audit_json(int status, const char *options);
