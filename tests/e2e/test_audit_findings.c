@@ -183,11 +183,31 @@ START_TEST(a_finding_has_a_scenario_that_shows_it_and_commands_that_fix_it)
 }
 END_TEST
 
+START_TEST(a_scenario_keeps_the_sites_that_the_topology_names)
+{
+	const json_t *result;
+
+	audit_set_up();
+	audit_topology(NODES REDUNDANT PHONES POINT(
+		"dn = '5000'") "sites = { far = { nodes = { 'c' } } }, "
+			       "directory_servers = { { 'l1' }, { 'l2', site = 'far' } }");
+	result = audit_json(AUDIT_NO_LOSS, "lab.lua");
+	ck_assert_int_eq(rehome_run("run --no-report %s",
+				    audit_text(audit_element(result, "findings", "kind",
+							     "no-failure-forward"),
+					       "scenario")),
+			 1);
+	ck_assert_ptr_nonnull(strstr(rehome_output, "APF-03: violated"));
+	rehome_tear_down();
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_LOOP(a_finding_has_a_scenario_that_shows_it_and_commands_that_fix_it, 0,
 			   sizeof(flaws) / sizeof(flaws[0])),
+		SUITE_LOOP(a_scenario_keeps_the_sites_that_the_topology_names, 0, 1),
 	};
 
 	return suite_main(argc, argv, "e2e/test_audit_findings", cases,

@@ -9,6 +9,7 @@
 #include "sim/base/json_text.h"
 #include "sim/tools/audit/simulate/ability.h"
 #include "sim/tools/audit/simulate/sites.h"
+#include "sim/topology/site.h"
 #include "sim/topology/trunk_place.h"
 
 #define APPS_MAX       32	  /* of a scenario */
@@ -67,12 +68,24 @@ FILE *audit_scenario_begin(struct audit *a, struct audit_finding *finding)
 	return out;
 }
 
+/* Other entries of a topology, such as directory servers, can name a site. */
+static void write_empty_sites(const struct audit *a, FILE *out)
+{
+	const struct sim_topology *t = a->topology;
+
+	fputs("\tsites = {", out);
+	for (size_t i = 0; !a->on_database && i < t->sites_n; i++)
+		if (*t->sites[i].id)
+			sim_lua_print(out, " [\"$\"] = {},", t->sites[i].id);
+	fputs("}, -- SRST would hide that the cluster has lost a phone.\n", out);
+}
+
 static FILE *begin(struct audit *a, struct audit_finding *finding)
 {
 	FILE *out = audit_scenario_begin(a, finding);
 
 	if (a->topology->sites_n)
-		fputs("\tsites = {}, -- SRST would hide that the cluster has lost a phone.\n", out);
+		write_empty_sites(a, out);
 	fputs("\t-- These only make the run shorter.\n", out);
 	if (a->topology->realistic)
 		fputs("\trealistic = false,\n", out);
