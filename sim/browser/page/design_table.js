@@ -37,8 +37,9 @@ async function checkDesign(requested) {
 	const { status, output, error, directory } = await process.result;
 	if (survival.process !== process)
 		return null;
-	Object.assign(survival, { process: null, error: status > 1 ? error : '' });
-	if (status > 1)
+	const unfinished = status > 1 && !(status === 3 && output?.trimEnd().endsWith('}')); // the verdict "unknown" has a table
+	Object.assign(survival, { process: null, error: unfinished ? error : '' });
+	if (unfinished)
 		return drawSurvival();
 	const audit = JSON.parse(output), adjacent = [design.past, design.future].some(entries => entries.at(-1)?.text === survival.text);
 	const before = survival.audit, rows = arrangeRows(audit, before, survival.rows);
