@@ -202,12 +202,35 @@ START_TEST(a_scenario_keeps_the_sites_that_the_topology_names)
 }
 END_TEST
 
+#define ATTENDANT(forward)                                                                         \
+	NODES REDUNDANT PHONES                                                                     \
+		"route_points = { { 'RP', dn = '5000', " forward                                   \
+		" } }, " USER("'RP', 'SEP1'") "apps = { ivr = { kind = 'attendant', ctimanagers "  \
+					      "= { 'a', 'b' }, "                                   \
+					      "config = { phone = 'SEP1', queue = 'RP' } } }"
+
+START_TEST(a_stand_in_replaces_the_configured_application)
+{
+	const char *run = "run --no-report rehome-report/audit/finding-1.lua";
+
+	audit_set_up();
+	audit_topology(ATTENDANT(""));
+	assert_findings(audit_json(0, "lab.lua"), "warning:no-failure-forward:RP");
+	ck_assert_int_eq(rehome_run("%s", run), 1);
+	ck_assert_ptr_nonnull(strstr(rehome_output, "APF-03: violated"));
+	audit_topology(ATTENDANT("cfna = '1002', cfof = '1002'"));
+	ck_assert_msg(rehome_run("%s", run) == 0, "%.3000s", rehome_output);
+	rehome_tear_down();
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_LOOP(a_finding_has_a_scenario_that_shows_it_and_commands_that_fix_it, 0,
 			   sizeof(flaws) / sizeof(flaws[0])),
 		SUITE_LOOP(a_scenario_keeps_the_sites_that_the_topology_names, 0, 1),
+		SUITE_LOOP(a_stand_in_replaces_the_configured_application, 0, 1),
 	};
 
 	return suite_main(argc, argv, "e2e/test_audit_findings", cases,

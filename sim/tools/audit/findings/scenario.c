@@ -119,11 +119,23 @@ static void write_user(FILE *out)
 			db_group_name(groups[i]));
 }
 
+/* Stops the configured application, or all if it is NULL. Two cannot terminate one device's media. */
+static void write_stop(const struct audit *a, FILE *out, const struct audit_app *only)
+{
+	for (const struct audit_app *app = a->apps; app < a->apps + a->topology->apps_n; app++)
+		if ((!only || app == only) && app->login == AUDIT_ADMITTED)
+			sim_lua_print(
+				out,
+				"c:kill \"app:$\" -- A stand-in replaces it.\nadvance \"5s\"\n",
+				app->name);
+}
+
 /* Defines the variable appN. An application without a list tries the first node. */
 static void write_app(struct audit *a, FILE *out, size_t number, const struct audit_app *app)
 {
 	fputc('\n', out);
 	write_comment(out, audit_format(a, "Application %s.", app->name));
+	write_stop(a, out, app);
 	fprintf(out,
 		"local app%zu = c:app(\"audit%zu\", { user = \"" AUDIT_NAME
 		"\", password = \"" AUDIT_NAME "\",\n\tctimanagers = {",
@@ -224,6 +236,7 @@ void audit_scenario_capacity(struct audit *a, struct audit_finding *finding,
 	if (all.devices_n && left) {
 		all.ctimanagers[0] = (uint8_t)__builtin_ctz(left);
 		write_user(out);
+		write_stop(a, out, nullptr);
 		write_app(a, out, 1, &all);
 		write_opens(out, 1, &all, false);
 		fputs("settle \"60s\"\n", out);
