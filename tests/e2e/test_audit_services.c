@@ -309,9 +309,9 @@ START_TEST(the_default_numbers_are_the_emergency_numbers_of_the_dial_plan)
 	    "}, " ROUTES("{ '9.[2-9]11', trunk = 't' }, { '0.112', trunk = 't' }, { '999', trunk = "
 			 "'t' }, "
 			 "{ '9XXX', trunk = 't' }, { '000', block = true }"));
-	audit_assert(audit_json(0, "lab.lua --no-report"), "dial",
+	audit_assert(audit_json(3, "lab.lua --no-report"), "dial",
 		     "[{'number':'0112','emergency':true},{'number':'9911','emergency':true},"
-		     "{'number':'999','emergency':true}]");
+		     "{'number':'999','emergency':true},{'number':'112','emergency':true}]");
 }
 END_TEST
 
@@ -331,7 +331,7 @@ START_TEST(what_the_import_could_not_represent_is_not_checked)
 			 "no-failure-forward:RP route-group-empty:G route-list-empty:L");
 	sql("insert into rehomeunchecked values ('routepattern', '9.@', '', 'it uses @'), "
 	    "('routegroup', 'G', '', 'a member is missing')");
-	result = audit_json(0, "--database lab.db --no-report");
+	result = audit_json(3, "--database lab.db --no-report");
 	ck_assert_str_eq(findings_of(result), "");
 	audit_assert(json_array_get(json_object_get(json_object_get(result, "healthy"), "dial"), 0),
 		     "result", "'not_checked'");
@@ -448,7 +448,7 @@ START_TEST(an_invalid_row_counts_by_its_type)
 			   "911,In,perhaps,t\n5555,In,f,t\n");
 	ck_assert_msg(rehome_run("import %s --database lab.db --skip-invalid", file) == 0, "%s",
 		      rehome_output);
-	ck_assert_str_eq(findings_of(audit_json(0, "--database lab.db --no-report")), "");
+	ck_assert_str_eq(findings_of(audit_json(3, "--database lab.db --no-report")), "");
 	rehome_run("audit --database lab.db --no-report");
 	rehome_says("mergency calls were not checked");
 	rehome_tear_down();
