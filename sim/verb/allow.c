@@ -49,7 +49,8 @@ size_t sim_blocked_each(const struct sim_host_options *cluster, const char *trun
 			if (!is_blocked(cluster, &one->destinations[k], &to))
 				continue;
 			snprintf(command, sizeof(command), "rehome allow %s --cluster %s",
-				 allow_entry_text(to, address), SHELL_WORD(name_of(cluster)));
+				 SHELL_WORD(allow_entry_text(to, address)),
+				 SHELL_WORD(name_of(cluster)));
 			each(arg, &(struct sim_blocked){ one->name, address, command });
 			n++;
 		}

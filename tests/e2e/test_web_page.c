@@ -470,8 +470,9 @@ START_TEST(a_link_stays_text_and_replaces_nothing)
 	says(RESULT, "lab.lua: the topology cannot be read");
 
 	/* An edited scenario keeps the link's topology, although the user has one of that name. */
-	browser_ask("location.hash = await linkFor([['c.lua', 'cluster \"lab.lua\"'], "
-		    "['lab.lua', contents.files['/sim/topologies/branch-office.lua']]], 0)");
+	browser_ask(
+		"location.hash = await linkFor([['c.lua', 'cluster \"lab.lua\" advance \"1s\"'], "
+		"['lab.lua', contents.files['/sim/topologies/branch-office.lua']]], 0)");
 	says(RESULT, "no expectations");
 	write_and_run("cluster('lab.lua'):fail_wan 'branch'\n");
 	browser_reload();
