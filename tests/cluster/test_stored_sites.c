@@ -401,7 +401,7 @@ START_TEST(the_invariants_know_the_rights_forwards_and_passwords_of_a_database)
 	admin(0, "change service ccm1 'Cisco WebDialer Web Service' --isactive t");
 	admin(0, "add enduser ada --password right");
 	admin(0, "add controlled ada SEP000000000002");
-	snprintf(text, sizeof(text), "%s\nadvance '2s'\nc:rest()", bugs[_i][2]);
+	snprintf(text, sizeof(text), "strict(false) %s\nadvance '2s'\nc:rest()", bugs[_i][2]);
 	snprintf(mutant, sizeof(mutant), "--mutant %s", bugs[_i][0]);
 	ck_assert_msg(run("", text) == 0, "%s", rehome_output);
 	ck_assert_msg(run(mutant, text) == 1, "%s", rehome_output);
