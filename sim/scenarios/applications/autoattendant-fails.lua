@@ -68,7 +68,7 @@ is_asked(a, m)
 
 say "The auto attendant fails: the operator takes the calls until it restarts."
 c:kill "app:aa"
-a:hangup()
+a:wait_for_state "IDLE"
 m = mark()
 b:call "5000"
 expect(operator, "StationCallState", { state = "RingIn" }, within "20s", from(m), clause "APF-04")

@@ -17,6 +17,7 @@ m = mark()
 sven:dial "5"
 expect(anna, "StationNotifyDtmfTone", { digits = "5" }, within "2s", from(m), clause "CAL-01")
 anna:dial "6"
+settle "3s"
 m = mark()
 sven:park()
 expect(anna, "StationCloseReceiveChannel", within "2s", from(m), clause "CAL-01")

@@ -1,5 +1,6 @@
 -- Two devices of a shared line answer at once: one has the call, the other is told so. Everybody who watches an
 -- appearance sees the same, and in the same order.
+strict(false) -- the answer that loses the race is refused
 local c    = cluster "dial-plan"
 local free = c:phone "SEP000000000005"
 local a    = c:phone "SEP000000000020"

@@ -15,7 +15,7 @@ return {
 		menus = { welcome = { say = "Order?" } },
 	} } },
 }
-]], { speed = 4 })
+]], { speed = 4, virtual = true })
 
 c:phone "SEP000000000003":call "5800"
 c:cut("ccm1:callmanager", "phones")
