@@ -90,8 +90,10 @@ START_TEST(names_may_be_added_later_or_be_unknown_on_purpose)
 	scenario_ends(CLUSTER
 		      "c:administer 'add node ccm4' seen(c, 'SDLLinkOOS', { RemoteNodeID = 9 })",
 		      SIM_USAGE, 2, "no node 9");
-	scenario_passes(CLUSTER "c:administer 'add port P9 --pool devices' c:administer 'remove "
-				"port P9' seen(c, 'DeviceRegistered', { DeviceName = 'P9' })");
+	scenario_passes(
+		CLUSTER
+		"c:administer 'add port P9 --pool devices' c:administer 'remove "
+		"port P9' never(c, 'DeviceRegistered', { DeviceName = 'P9' }, within '1s')");
 }
 END_TEST
 

@@ -103,7 +103,7 @@ START_TEST(what_is_written_out_is_checked_also_where_a_check_does_not_come_by)
 			 "no requirement 'CMF-99'");
 	/* What is not plain is left to the run. */
 	scenario_passes(CLUSTER
-			"assert(c)\n"
+			"strict(false)\n"
 			"local t = { c = { kil = function() end } }\n"
 			"local function f(c) c:kil() end\nf(t.c)\nt.c:kil()\n"
 			"local function g(n) c:kill(\"ccm\" .. n) end\n"
