@@ -181,7 +181,7 @@ START_TEST(a_removal_says_what_depends_on_it_and_a_name_stays_text)
 	browser_click("#undo");
 	browser_shows("designIsCurrent() && film.named.site.has('Boston')");
 
-	browser_click(".map .pool");
+	browser_click(".map .pool b");
 	browser_ask("$('object-name').select()");
 	browser_type("<i id=evil>");
 	browser_press("Enter");
