@@ -97,6 +97,21 @@ int bench_row_up(struct bench *bench, struct sim_error *err)
 	"},\n"                                                                                     \
 	"phones = { { 'SEP000000010000', count = %zu, dn = '10000' } } }\n"
 
+/* Reads the program's output, which can come line by line, until it has that text. */
+static bool says(const struct bench_external *program, const char *text, char *output, size_t size)
+{
+	size_t used = 0;
+
+	for (*output = '\0'; !strstr(output, text); output[used] = '\0') {
+		const ssize_t n = read(program->socket, output + used, size - 1 - used);
+
+		if (n <= 0)
+			return false;
+		used += (size_t)n;
+	}
+	return true;
+}
+
 static int sample_why(size_t phones, struct bench_samples *up_s, struct bench_samples *why_s,
 		      struct sim_error *err)
 {
@@ -127,8 +142,7 @@ static int sample_why(size_t phones, struct bench_samples *up_s, struct bench_sa
 	bench_sample(up_s, (double)(bench_now_ns() - began) / 1e6);
 	began = bench_now_ns();
 	result = result ? result : bench_external_start(&ask, why, err);
-	if (result == 0 && (read(ask.socket, output, sizeof(output) - 1) <= 0 ||
-			    !strstr(output, "Audio flows in both")))
+	if (result == 0 && !says(&ask, "Audio flows in both", output, sizeof(output)))
 		result = sim_fail(err, SIM_FAILED, "bench: the call was not followed. %s", output);
 	bench_sample(why_s, (double)(bench_now_ns() - began) / 1e6);
 	bench_external_stop(&ask);
