@@ -191,7 +191,7 @@ static uint32_t send_sip(struct sdl_process *self, const char *request, const ch
 		*why = "the request is longer than 255 bytes";
 		return CTIERR_INVALID_PARAMETER;
 	}
-	strcpy(peer->script.text, request);
+	snprintf(peer->script.text, sizeof(peer->script.text), "%s", request);
 	peer_script_send(self, false);
 	return CTIERR_SUCCESS;
 }

@@ -240,6 +240,10 @@ static char *with_a_swap(const char *text, unsigned *seed)
 {
 	static struct word words[WORDS_MAX];
 	const size_t n = find_words(text, rand_r(seed) % 2, words);
+
+	if (!n)
+		abort();
+
 	const size_t a = (size_t)rand_r(seed) % n, b = (size_t)rand_r(seed) % n;
 	const bool everywhere = rand_r(seed) % 4;
 	char *result;

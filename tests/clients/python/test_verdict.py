@@ -134,7 +134,8 @@ def test_request(cluster):
     pytester.runpytest(*PLUGIN, "--tb=line", "-rN", "-k", "without").stdout.fnmatch_lines(
         ["*test_it.py:1: expect_refused has checked nothing (test_it.py:2)*"])
     pytester.runpytest(*PLUGIN, "-k", "not without").stdout.fnmatch_lines(
-        ["*_ test_key _*", "E*use expect_refused*", "*_ test_request _*", "*expect_refused(REASON)*"])
+        ["*_ test_key _*", "E*use expect_refused*",
+         "*_ test_request _*", "*expect_refused(REASON)*"])
 
 
 def test_a_script_that_exits_early_is_judged():
