@@ -141,7 +141,7 @@ START_TEST(a_fault_that_is_cancelled_before_its_signal_was_never_injected)
 		"c:at('ccm1:callmanager', 'CcSetupReq', 'kill ccm1')",
 		"c:crash_at('ccm1:callmanager', 'CcSetupReq')",
 	};
-	static const char *const ends[] = { CHECK, "c:rest()", "c:clear_faults()" CHECK };
+	static const char *const ends[] = { CHECK, "c:rest()", ("c:clear_faults()" CHECK) };
 
 	for (size_t i = 0; i < 2 * 3; i++) {
 		char text[1000];
