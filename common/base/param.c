@@ -109,6 +109,19 @@ void param_set_defaults(struct param_set *set)
 	set->speed = 1;
 }
 
+const struct param_source *param_sources(size_t *n)
+{
+	enum { ASSUMED, DOCUMENTED };
+	static const struct param_source table[] = {
+#define SOURCE(id, basis, source) { PARAM_##id, (basis) == DOCUMENTED, source },
+#include "common/base/param_source.def"
+#undef SOURCE
+	};
+
+	*n = sizeof(table) / sizeof(table[0]);
+	return table;
+}
+
 const struct param_realistic *param_realistic_table(size_t *n)
 {
 	enum { ASSUMED, DOCUMENTED };

@@ -86,6 +86,14 @@ enum param_id param_stored(const char *service, const char *name);
 /* All defaults, speed 1. */
 void param_set_defaults(struct param_set *set);
 
+/* Where a default comes from: a row of param_source.def. */
+struct param_source {
+	enum param_id id;
+	bool documented; /* false: assumed */
+	const char *source;
+};
+const struct param_source *param_sources(size_t *n);
+
 /* A row of param_realistic.def. */
 struct param_realistic {
 	enum param_id id;
