@@ -1,6 +1,7 @@
 /* The RIS collector agrees with the servers after random faults, and after lost log entries. */
 #include "tests/lib/live.h"
 #include "sim/state/mesh.h"
+#include "tests/lib/short_timers.h"
 #include "tests/lib/suite.h"
 
 #include <stdlib.h>
@@ -94,6 +95,7 @@ static void up_without_management(const char *topology, size_t record_size)
 
 	live = calloc(1, sizeof(*live));
 	ck_assert_int_eq(sim_topology_load(&live->topology, topology, &err), 0);
+	short_timers_add(live->topology);
 	ck_assert_int_eq(db_memory(&live->db, &e), 0);
 	ck_assert_int_eq(sim_topology_fill(live->topology, live->db, &err), 0);
 	o.topology = live->topology;

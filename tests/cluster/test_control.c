@@ -1,6 +1,7 @@
 /* The control socket's requests: whatever is asked, there is one answer, and nothing breaks. */
 #include "sim/verb/control.h"
 #include "sim/state/mesh.h"
+#include "tests/lib/short_timers.h"
 #include "tests/lib/suite.h"
 
 #include <jansson.h>
@@ -20,6 +21,7 @@ static void set_up(void)
 	struct db_error e;
 
 	ck_assert_int_eq(sim_topology_generate(&topology, 2, &err), 0);
+	short_timers_add(topology);
 	ck_assert_int_eq(db_memory(&db, &e), 0);
 	ck_assert_msg(sim_topology_fill(topology, db, &err) == 0, "%s", err.text);
 	o.topology = topology;

@@ -1,6 +1,7 @@
 /* Each kind of recovery is interrupted at its signals, under all invariants. The test takes a sample
  * of the cases; REHOME_INTERRUPT_EVERY=1 runs all of them. */
 #include "sim/verify/explore/shrink.h"
+#include "tests/lib/short_timers.h"
 #include "tests/lib/suite.h"
 
 #include <stdio.h>
@@ -20,14 +21,14 @@ static const char topology[] =
 	"\tports = { { \"CTIP_6001\", dn = \"6001\" } },\n"
 	"\tusers = { user1 = { password = \"secret\", groups = { \"Standard CTI Enabled\" },\n"
 	"\t\tdevices = { \"SEP000000000001\", \"CTIP_6001\" } } },\n"
-	"\trealistic = %s,\n"
+	"\tparameters = { %s },\n"
 	"}\n";
 
 /* Only the signals after the last step are interrupted. */
 static const struct recovery {
 	const char *steps[4][2];
 	uint16_t signals[2]; /* that must be among them */
-	bool realistic;
+	bool default_timers;
 	int64_t wait_ms;
 } recoveries[] = {
 	{ .steps = { { "kill", "ccm1:callmanager" } },
@@ -46,7 +47,7 @@ static const struct recovery {
 	  .signals = { SIG_SdlLinkInService, SIG_CtiDeviceRehomeReq } },
 	{ .steps = { { "kill", "ccm1:callmanager" }, { "start", "ccm1:callmanager" } },
 	  .signals = { SIG_StationPollAck, SIG_StationRegisterTokenAck },
-	  .realistic = true,
+	  .default_timers = true,
 	  .wait_ms = 15000 },
 };
 
@@ -74,7 +75,8 @@ static void prepare(const struct recovery *r)
 					  .managers = { "ccm1", "ccm2", "ccm3" },
 					  .managers_n = 3,
 					  .heartbeat_s = 30 };
-	ck_assert_int_gt(asprintf(&plan.source, topology, r->realistic ? "true" : "false"), 0);
+	ck_assert_int_gt(
+		asprintf(&plan.source, topology, r->default_timers ? "" : short_timers_lua), 0);
 	ck_assert_msg(sim_topology_parse(&plan.topology, "test", plan.source, &err) == 0, "%s",
 		      err.text);
 	add(SIM_ON_APP, "open", "CTIP_6001", 500);

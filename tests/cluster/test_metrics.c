@@ -2,6 +2,7 @@
  * number is the program's own. */
 #include "sim/verb/show/metrics.h"
 #include "sim/state/mesh.h"
+#include "tests/lib/short_timers.h"
 #include "tests/lib/suite.h"
 
 #include <stdio.h>
@@ -21,6 +22,7 @@ static void begin(void)
 	struct sim_error err;
 	struct db_error e;
 
+	short_timers_add(topology);
 	ck_assert_int_eq(db_memory(&db, &e), 0);
 	ck_assert_msg(sim_topology_fill(topology, db, &err) == 0, "%s", err.text);
 	o.topology = topology;

@@ -62,7 +62,7 @@ static void act(enum sim_subject subject, const char *verb, const char *a, const
 	ck_assert_msg(sim_verb_run(&call) == 0, "%s: %s", verb, err.text);
 }
 
-static void up(bool realistic, struct mutant_set mutants)
+static void up(struct mutant_set mutants)
 {
 	const char *managers[] = { "ccm1", "ccm2" };
 	const struct sim_app_spec app = {
@@ -74,7 +74,6 @@ static void up(bool realistic, struct mutant_set mutants)
 	struct sim_program *program;
 
 	ck_assert_msg(sim_topology_load(&k.topology, "branch-office", &err) == 0, "%s", err.text);
-	k.topology->realistic = realistic;
 	k.topology->parameters = &k.limit;
 	k.topology->parameters_n = k.limit.name != NULL;
 	ck_assert_int_eq(db_memory(&k.db, &why), 0);
@@ -129,14 +128,14 @@ static void assert_broken(enum watch_rule rule)
 }
 
 /* The last wait is just long enough for the deadline, so it also shows how tight that is. */
-static void compare(enum watch_rule rule, bool realistic, struct mutant_set mutants,
-		    uint16_t lost_timer, const char *steps)
+static void compare(enum watch_rule rule, struct mutant_set mutants, uint16_t lost_timer,
+		    const char *steps)
 {
-	up(realistic, MUTANTS_NONE);
+	up(MUTANTS_NONE);
 	perform(steps);
 	assert_holds();
 	down();
-	up(realistic, mutants);
+	up(mutants);
 	k.lost_timer = lost_timer;
 	perform(steps);
 	assert_broken(rule);
@@ -145,17 +144,17 @@ static void compare(enum watch_rule rule, bool realistic, struct mutant_set muta
 
 static void with_mutant(enum watch_rule rule, enum mutant_id mutant, const char *steps)
 {
-	compare(rule, false, mutants_only(mutant), SIG_NONE, steps);
+	compare(rule, mutants_only(mutant), SIG_NONE, steps);
 }
 
-static void without_timer(enum watch_rule rule, bool realistic, uint16_t timer, const char *steps)
+static void without_timer(enum watch_rule rule, uint16_t timer, const char *steps)
 {
-	compare(rule, realistic, MUTANTS_NONE, timer, steps);
+	compare(rule, MUTANTS_NONE, timer, steps);
 }
 
 START_TEST(mgr_12_a_link_that_stays_down_on_a_working_path_is_found)
 {
-	up(false, MUTANTS_NONE);
+	up(MUTANTS_NONE);
 	perform("cut ccm1:callmanager ccm2:callmanager,5,heal ccm1:callmanager ccm2:callmanager,5");
 	assert_holds();
 	sdl_program_cut(sim_host_running(k.host, sim_host_program(k.host, "ccm1:callmanager")), 2,
@@ -183,7 +182,7 @@ END_TEST
 START_TEST(ctf_02_a_provider_that_waits_for_a_silent_backup_is_found)
 {
 	without_timer(
-		WATCH_PROVIDER_RETURNS, false, SIG_ClientConnectTimer,
+		WATCH_PROVIDER_RETURNS, SIG_ClientConnectTimer,
 		"cut app:ivr ccm2:ctimanager,kill ccm1:ctimanager,1,start ccm1:ctimanager,121");
 }
 END_TEST
@@ -197,7 +196,7 @@ START_TEST(ctf_02_a_provider_that_does_not_retry_after_a_connection_limit_is_fou
 	struct sim_program *program;
 
 	k.limit = (struct sim_parameter){ "Maximum CTI Connections", "1" };
-	up(false, MUTANTS_NONE);
+	up(MUTANTS_NONE);
 	ck_assert_int_eq(sim_host_app(k.host, &other, &program, &(struct sim_error){ 0 }), 0);
 	perform("1,kill ccm1:ctimanager,100");
 	assert_holds();
@@ -211,14 +210,13 @@ END_TEST
 
 START_TEST(mgr_13_a_provider_that_stays_with_a_frozen_ctimanager_is_found)
 {
-	without_timer(WATCH_PROVIDER_LEAVES, false, SIG_ClientHeartbeatTimer,
-		      "freeze ccm1:ctimanager,99");
+	without_timer(WATCH_PROVIDER_LEAVES, SIG_ClientHeartbeatTimer, "freeze ccm1:ctimanager,99");
 }
 END_TEST
 
 START_TEST(mgr_14_a_request_that_does_not_time_out_is_found)
 {
-	without_timer(WATCH_ANSWER_DUE, false, SIG_ClientRequestTimer,
+	without_timer(WATCH_ANSWER_DUE, SIG_ClientRequestTimer,
 		      "freeze ccm1:ctimanager,forwarded CTIP_6001,31");
 }
 END_TEST
@@ -255,14 +253,13 @@ END_TEST
 
 START_TEST(phn_01_a_phone_that_does_not_register_after_booting_is_found)
 {
-	without_timer(WATCH_PHONE_REGISTERS, false, SIG_StationRetryTimer,
-		      "reset SEP000000001001,4");
+	without_timer(WATCH_PHONE_REGISTERS, SIG_StationRetryTimer, "reset SEP000000001001,4");
 }
 END_TEST
 
 START_TEST(phn_05_a_phone_that_does_not_poll_its_standby_is_found)
 {
-	without_timer(WATCH_PHONE_STANDBY, true, SIG_StationPollTimer, "70");
+	without_timer(WATCH_PHONE_STANDBY, SIG_StationPollTimer, "70");
 }
 END_TEST
 
@@ -275,14 +272,14 @@ END_TEST
 
 START_TEST(wan_05_a_phone_that_does_not_enter_srst_is_found)
 {
-	without_timer(WATCH_SRST_ENTERS, true, SIG_StationSrstTimer,
+	without_timer(WATCH_SRST_ENTERS, SIG_StationSrstTimer,
 		      "kill ccm2:callmanager,kill ccm1:callmanager,30");
 }
 END_TEST
 
 START_TEST(wan_08_a_phone_that_does_not_leave_srst_is_found)
 {
-	without_timer(WATCH_SRST_LEAVES, false, SIG_StationPollTimer,
+	without_timer(WATCH_SRST_LEAVES, SIG_StationPollTimer,
 		      "kill ccm2:callmanager,kill ccm1:callmanager,1,start ccm1:callmanager,126");
 }
 END_TEST
@@ -306,7 +303,7 @@ static void route(DaResult result)
 
 START_TEST(cal_07_a_registered_line_that_another_node_does_not_know_is_found)
 {
-	up(false, MUTANTS_NONE);
+	up(MUTANTS_NONE);
 	route(DA_RESULT__DA_ROUTE);
 	assert_holds();
 	route(DA_RESULT__DA_NONE);
@@ -318,7 +315,7 @@ END_TEST
 /* The checker is told of a fault that did not happen, so that the two disagree. */
 START_TEST(an_explanation_that_contradicts_the_checker_is_found)
 {
-	up(false, MUTANTS_NONE);
+	up(MUTANTS_NONE);
 	watch_why(k.watch);
 	assert_holds();
 	sim_fault_log(k.host, FAULT_KILL, .a = "ccm1:callmanager");
@@ -334,7 +331,7 @@ START_TEST(a_change_by_another_process_is_no_violation_once_it_is_announced)
 	struct sim_error err = { 0 };
 
 	for (int announced = 0; announced <= 1; announced++) {
-		up(false, MUTANTS_NONE);
+		up(MUTANTS_NONE);
 		ck_assert_msg(
 			!sim_admin_line(k.db, "add group other ccm2,ccm1", &err) &&
 				!sim_admin_line(
@@ -364,7 +361,7 @@ START_TEST(the_checker_follows_changes_in_any_spelling_and_the_log_keeps_its_tex
 	size_t size;
 	FILE *out = checked_memstream(&text, &size);
 
-	up(false, MUTANTS_NONE);
+	up(MUTANTS_NONE);
 	ivr = sim_topology_user(k.topology, "ivr");
 	act(SIM_ON_CLUSTER, "administer", "add port --pool Default 'NEW' --dn 6999", NULL);
 	watch_look(k.watch);

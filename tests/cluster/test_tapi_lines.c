@@ -484,12 +484,6 @@ START_TEST(grp_10_a_phone_is_listed_while_the_user_is_in_its_group)
 {
 	uint32_t line;
 
-	tsp_do("admin change parameter ctimanager 'Strict Phone Rights' --paramvalue true");
-	tsp_do("kill ccm3:ctimanager");
-	tsp_do("start ccm3:ctimanager");
-	tsp_advance(5000);
-	tsp_new("strict", "ivr", "ccm3");
-	tsp_initialize();
 	ck_assert_uint_eq(tsp_line_id("1301"), UINT32_MAX);
 	tsp_do("join-group ivr " CONNECTED_XFER);
 	tsp_take_one(0, LINE_CREATE);

@@ -6,6 +6,7 @@
 
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
+#include "tests/lib/short_timers.h"
 
 #define PROGRAMS_MAX 64
 
@@ -45,6 +46,7 @@ struct cluster *cluster_new_queue(uint64_t seed, uint32_t queue_max)
 
 	ck_assert_ptr_nonnull(c);
 	param_set_defaults(&c->params);
+	short_timers_set(&c->params);
 	c->virt = sdl_virt_new(&options);
 	return c;
 }

@@ -32,7 +32,8 @@ void cluster_allow_unexpected(struct cluster *c);
 
 /* name has to be unique. params, cluster_id and token get defaults when NULL. */
 void cluster_add(struct cluster *c, const struct sdl_virt_program *spec);
-/* The parameters that programs added later get; change before cluster_add. */
+/* The parameters that programs added later get, at first those of short_timers.h; change them
+ * before cluster_add. */
 struct param_set *cluster_params(struct cluster *c);
 
 void cluster_start(struct cluster *c, const char *name);

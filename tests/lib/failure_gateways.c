@@ -3,7 +3,7 @@
 #include <stdbool.h>
 #include <stdlib.h>
 
-enum { FAULTS = 6, VARIANTS = 4 }; /* inbound or outbound, default or realistic */
+enum { FAULTS = 6, VARIANTS = 2 }; /* inbound or outbound */
 enum outcome { DROPPED, PRESERVED };
 
 static const struct {
@@ -62,8 +62,7 @@ static const char scenario[] =
 	" phones = { { 'SEP1', dn = '1001', pool = 'p' } }, gateways = { { 'gw', pool = 'g', %s } "
 	"},\n"
 	" route_patterns = { { '9XXX', gateway = 'gw' } },\n"
-	" parameters = { ['Allow Peer to Preserve H.323 Calls'] = %d } } ]], { realistic = %d == 1 "
-	"})\n"
+	" parameters = { ['Allow Peer to Preserve H.323 Calls'] = %d } } ]])\n"
 	"local gw, phone, state, call = c:gateway 'gw', c:phone '1001', '%s', nil\n"
 	"local a, b, number = gw, phone, '1001'\n"
 	"if %d == 1 then a, b, number = phone, gw, '9123' end\n"
@@ -84,8 +83,8 @@ char *failure_gateway_scenario(int cell)
 	const int fault = cell / VARIANTS % FAULTS;
 	char *text;
 
-	if (asprintf(&text, scenario, row->settings, row->allowed, cell % 2, row->state,
-		     cell / 2 % 2, faults[fault].command, row->outcomes[fault] == PRESERVED) < 0)
+	if (asprintf(&text, scenario, row->settings, row->allowed, row->state, cell % 2,
+		     faults[fault].command, row->outcomes[fault] == PRESERVED) < 0)
 		abort();
 	return text;
 }
@@ -96,13 +95,12 @@ void failure_gateway_document(FILE *out)
 	      "A [gateway](../reference/gateways.md) and a phone are at one site with SRST, and "
 	      "use different "
 	      "nodes at\n"
-	      "the main site. The outcome applies to both parties, to inbound and outbound calls, "
-	      "and in\n"
-	      "the default and realistic modes. For H.323, the settings are the gateway's "
-	      "`preserve` and\n"
-	      "the parameter Allow Peer to Preserve H.323 Calls. If only the gateway is lost, a "
-	      "route list\n"
-	      "offers a ringing outbound call to its next member.\n\n| Call state | Gateway |",
+	      "the main site. The outcome applies to both parties, and to inbound and outbound "
+	      "calls. For\n"
+	      "H.323, the settings are the gateway's `preserve` and the parameter Allow Peer to "
+	      "Preserve H.323\n"
+	      "Calls. If only the gateway is lost, a route list offers a ringing outbound call to "
+	      "its next member.\n\n| Call state | Gateway |",
 	      out);
 	for (int f = 0; f < FAULTS; f++)
 		fprintf(out, " %s |", faults[f].title);

@@ -16,6 +16,7 @@
 #include "sim/state/mesh.h"
 #include "sim/topology/topology.h"
 #include "sim/verb/control.h"
+#include "tests/lib/short_timers.h"
 
 static char *ask(void *arg, const char *line)
 {
@@ -43,6 +44,7 @@ struct managed *managed_new(const char *topology)
 		      "%s", err.text);
 	for (size_t i = 0; i < m->topology->nodes_n; i++)
 		m->topology->nodes[i].management = true;
+	short_timers_add(m->topology);
 	ck_assert_int_eq(db_memory(&m->db, &e), 0);
 	ck_assert_msg(sim_topology_fill(m->topology, m->db, &err) == 0, "%s", err.text);
 	o.topology = m->topology;

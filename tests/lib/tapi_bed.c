@@ -12,6 +12,7 @@
 #include "sim/state/mesh.h"
 #include "sim/topology/topology.h"
 #include "sim/verb/verb.h"
+#include "tests/lib/short_timers.h"
 
 #define MS 1000000LL
 /* Longer than any chain of signals, and shorter than any timer. */
@@ -339,6 +340,7 @@ void tsp_up(void)
 	ck_assert_int_eq(db_memory(&bed.db, &db_error), 0);
 	if (sim_topology_parse(&bed.topology, "tapi", topology, &bed.err) < 0)
 		ck_abort_msg("%s", bed.err.text);
+	short_timers_add(bed.topology);
 	options.topology = bed.topology;
 	options.db = bed.db;
 	if (sim_topology_fill(bed.topology, bed.db, &bed.err) < 0 ||

@@ -11,6 +11,7 @@
 #include "common/msg/messages.h"
 #include "sim/state/mesh.h"
 #include "sim/topology/topology.h"
+#include "tests/lib/short_timers.h"
 #include "tests/lib/suite.h"
 
 #define PATIENCE MS(8000)
@@ -147,6 +148,7 @@ static void fill(const char *text)
 
 	ck_assert_msg(sim_topology_parse(&topology, "bad-requests", text, &err) == 0, "%s",
 		      err.text);
+	short_timers_add(topology);
 	ck_assert_int_eq(db_memory(&db, &why), 0);
 	db_seed(db, 1);
 	ck_assert_msg(sim_topology_fill(topology, db, &err) == 0, "%s", err.text);
