@@ -64,8 +64,7 @@ static const struct fault {
 
 struct setting {
 	int64_t gap_ms; /* between the faults */
-	bool realistic;
-	bool ringing; /* one call rings; otherwise several are answered */
+	bool ringing;	/* one call rings; otherwise several are answered */
 };
 
 /* "5 phones moved to ccm1 in 4 ms" has the count 5, the words "phone moved to ccm1", and a time. */
@@ -147,7 +146,6 @@ static void start(const struct setting *s)
 		{ "SEPF4", "911", NULL },
 	};
 
-	verbs.realistic = s->realistic;
 	verbs_up_as(topology);
 	verbs_advance(5);
 	ck_assert_int_eq(verb_do(SIM_ON_APP, "open", "ivr", "PORT", NULL), 0);
@@ -232,12 +230,11 @@ static void compare(const struct fault *a, const struct fault *b, const struct s
 	ck_assert(run((const struct fault *[]){ NULL, b }, s, alone));
 	for (size_t own = 0; own < 2; own++)
 		ck_assert_msg(!misplaced(both, alone, own),
-			      "faults[%td], faults[%td] after %d ms%s: '%s' is misplaced\n"
+			      "faults[%td], faults[%td] after %d ms: '%s' is misplaced\n"
 			      "%s: %.300s\n  alone: %.300s\n%s: %.300s\n  alone: %.300s",
 			      a - faults, b - faults, (int)s->gap_ms,
-			      s->realistic ? " (realistic)" : "", misplaced(both, alone, own) + 1,
-			      a->command, both[0].text, alone[0].text, b->command, both[1].text,
-			      alone[1].text);
+			      misplaced(both, alone, own) + 1, a->command, both[0].text,
+			      alone[0].text, b->command, both[1].text, alone[1].text);
 }
 
 START_TEST(an_effect_does_not_occur_without_the_fault_that_it_is_charged_to)
@@ -246,8 +243,7 @@ START_TEST(an_effect_does_not_occur_without_the_fault_that_it_is_charged_to)
 	const uint64_t random = hash64_text((uint64_t)_i, "two faults");
 	const struct fault *a = &faults[(size_t)_i % N(faults)],
 			   *b = &faults[(random >> 8) % N(faults)];
-	const struct setting s = { gaps_ms[(random >> 24) % N(gaps_ms)], random >> 40 & 1,
-				   random >> 50 & 1 };
+	const struct setting s = { gaps_ms[(random >> 24) % N(gaps_ms)], random >> 50 & 1 };
 
 	compare(a, b, &s);
 	compare(b, a, &s);

@@ -14,17 +14,17 @@ static struct sim_reader *reader;
 static json_t *data;
 
 /* Phones at headquarters, and two at a branch with SRST. */
-static void up(bool realistic, int phones)
+static void up(int phones)
 {
 	char text[600];
 
 	snprintf(text, sizeof(text),
-		 "return { realistic = %s, nodes = { 'ccm1', 'ccm2' },"
+		 "return { nodes = { 'ccm1', 'ccm2' },"
 		 "groups = { all = { 'ccm1', 'ccm2' } }, pools = { hq = 'all', far = 'all' },"
 		 "sites = { branch = { pools = { { 'far', srst = true } } } }, phones = {"
 		 "{ 'SEP000000010000', count = %d, dn = '10000', pool = 'hq' },"
 		 "{ 'SEP000000020000', count = 2, dn = '20000', pool = 'far' } } }",
-		 realistic ? "true" : "false", phones);
+		 phones);
 	verbs_up_as(text);
 	chart = report_chart_new();
 	reader = sim_reader_new(verbs.host);
@@ -76,7 +76,7 @@ static void last_is(const char *list, const char *expected)
 
 START_TEST(a_power_loss_empties_its_node_long_before_the_phones_move)
 {
-	up(true, 3);
+	up(3);
 	after(NULL, NULL, 1);
 	last_is("samples", "[5,0,0]");
 	after("power_off", "ccm1", 20);
@@ -100,7 +100,7 @@ START_TEST(a_router_is_a_node_and_no_phone_counts_twice)
 	const json_t *sample;
 	size_t i;
 
-	up(true, 3);
+	up(3);
 	after(NULL, NULL, 1);
 	after("fail_wan", "branch", 150);
 	last_is("nodes", "[\"branch:srst\"]");
@@ -147,7 +147,7 @@ START_TEST(a_port_that_two_nodes_register_counts_once_until_both_release_it)
 
 	registration.device = removal.device = (char *)"CTIP_6001";
 	registration.kind = DEVICE_KIND__DEVICE_CTI_PORT;
-	up(false, 3);
+	up(3);
 	after(NULL, NULL, 1);
 	cti_port(SIG_DaRegisterReq, 1, &registration);
 	last_is("samples", "[6,0,0]");
@@ -167,7 +167,7 @@ START_TEST(merged_samples_keep_the_shortest_outage)
 	bool found = false;
 	size_t i;
 
-	up(false, 3);
+	up(3);
 	after(NULL, NULL, 1);
 	ck_assert_int_eq(verb_do(SIM_ON_CLUSTER, "fail_wan", "", "branch", NULL), 0);
 	after(NULL, NULL, 200);
@@ -203,7 +203,7 @@ START_TEST(after_lost_entries_the_chart_starts_again_from_the_status)
 {
 	json_t *status;
 
-	up(false, 3);
+	up(3);
 	verbs_advance(1);
 	sim_reader_read(reader, skip, NULL);
 	report_chart_lose(chart);
@@ -223,7 +223,7 @@ END_TEST
 
 START_TEST(a_chart_says_when_it_omits_faults)
 {
-	up(false, 1);
+	up(1);
 	for (int i = 0; i < REPORT_CHART_FAULTS_MAX; i++)
 		report_chart_fault(chart, i, "heal");
 	update();

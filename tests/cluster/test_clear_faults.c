@@ -27,15 +27,15 @@ static const char *const faults[] = {
 };
 
 /* Afterward a call across the WAN works at once, on the primary CallManager, and nothing moves. */
-START_TEST(every_fault_and_every_call_ends_in_both_modes)
+START_TEST(every_fault_and_every_call_ends)
 {
 	char text[2000];
 
-	for (size_t i = 0; i < 2 * sizeof(faults) / sizeof(faults[0]); i++) {
+	for (size_t i = 0; i < sizeof(faults) / sizeof(faults[0]); i++) {
 		if (!sweep_takes(i))
 			continue;
 		snprintf(text, sizeof(text),
-			 "strict(false) local c = cluster('branch-office', { realistic = %s })\n"
+			 "strict(false) local c = cluster 'branch-office'\n"
 			 "local a, b = c:phone '1001', c:phone '2001'\n"
 			 "local app = c:app('ivr', { ctimanagers = { 'ccm2' } })\n"
 			 "app:open 'CTIP_6001'\n"
@@ -53,7 +53,7 @@ START_TEST(every_fault_and_every_call_ends_in_both_modes)
 			 "assert(seen(b, 'StationRegisterAck', from(m)) == 0)\n"
 			 "c:set_line('CTIP_6001', { ring = 9 })\n"
 			 "c:rest()\n",
-			 i % 2 ? "true" : "false", faults[i / 2]);
+			 faults[i]);
 		scenario_passes(text);
 	}
 }
@@ -83,7 +83,7 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		SUITE_CASE_WITH(every_fault_and_every_call_ends_in_both_modes, scenario_set_up,
+		SUITE_CASE_WITH(every_fault_and_every_call_ends, scenario_set_up,
 				scenario_tear_down),
 		SUITE_CASE_WITH(a_call_between_applications_ends_with_its_callmanager,
 				scenario_set_up, scenario_tear_down),

@@ -88,7 +88,7 @@ START_TEST(the_report_draws_the_fault_at_its_target)
 	struct report_model m;
 	unsigned drawn = 0;
 
-	fault_cluster_up(false);
+	fault_cluster_up();
 	fault_inject(fault_row(_i));
 	verbs_advance(40);
 	all = sim_host_programs(verbs.host, &report.programs_n);
@@ -129,7 +129,7 @@ START_TEST(the_fault_can_be_placed_at_a_signal)
 	const bool possible =
 		kind != FAULT_CRASH && !(sim_fault_def(kind)->properties & FAULT_CONFIGURES);
 
-	fault_cluster_up(false);
+	fault_cluster_up();
 	ck_assert_msg((fault_run(&at) == 0) == possible, "%s: %s", at.args[2], verbs.err.text);
 	if (possible) {
 		ck_assert_uint_eq(entries(kind), 0);
@@ -167,7 +167,7 @@ START_TEST(clear_faults_ends_the_fault_unless_it_is_a_configuration_change)
 	const struct sim_fault_def *def = sim_fault_def(kind);
 	const struct fault_injection again = fault_injection(kind);
 
-	fault_cluster_up(false);
+	fault_cluster_up();
 	fault_inject(kind);
 	verbs_advance(40);
 	ck_assert_msg(entries(kind), "%s was not logged", def->name);
@@ -445,7 +445,7 @@ START_TEST(all_views_agree_after_the_fault_except_where_they_are_meant_to_differ
 {
 	static const int seconds[] = { 1, 11, 139 };
 
-	fault_cluster_up(false);
+	fault_cluster_up();
 	fault_inject(fault_row(_i));
 	for (size_t i = 0; i < N(seconds); i++) {
 		verbs_advance(seconds[i]);
@@ -457,7 +457,7 @@ END_TEST
 
 START_TEST(ctf_09_all_views_agree_while_a_port_waits_for_its_lost_ctimanager)
 {
-	fault_cluster_up(false);
+	fault_cluster_up();
 	ask("kill", "ccm1:ctimanager", NULL);
 	ask("kill", "ccm3:ctimanager", NULL);
 	verbs_advance(1);
@@ -484,7 +484,7 @@ START_TEST(the_log_gives_the_state_at_any_time_and_the_changes_between_two_times
 	size_t size;
 	FILE *f = checked_memstream(&changes, &size);
 
-	fault_cluster_up(false);
+	fault_cluster_up();
 	for (int i = 0; i < 3; i++) {
 		at[i] = sim_host_now(verbs.host);
 		verbs_advance(1);

@@ -127,9 +127,9 @@ static void administer(const char *line)
 	verbs_advance(5);
 }
 
-static void up(bool realistic)
+static void up(void)
 {
-	fault_cluster_up(realistic);
+	fault_cluster_up();
 	sim_film(verbs.host, true);
 	add_part(&reel);
 }
@@ -148,7 +148,7 @@ START_TEST(recording_does_not_change_the_simulation)
 	int64_t ends[2];
 
 	for (int filmed = 0; filmed < 2; filmed++) {
-		fault_cluster_up(_i % 2);
+		fault_cluster_up();
 		if (filmed)
 			sim_film(verbs.host, true);
 		fault_inject(fault_row(_i));
@@ -180,7 +180,7 @@ START_TEST(the_parts_add_up_to_the_whole)
 	};
 	struct reel whole = { 0 };
 
-	up(false);
+	up();
 	for (size_t i = 0; i < N(steps); i++) {
 		does(steps[i][0], steps[i][1], NULL);
 		add_part(&reel);
@@ -209,7 +209,7 @@ START_TEST(old_changes_are_merged_to_bound_the_size)
 	size_t later = 0, moves = 0;
 	char last[30];
 
-	up(false);
+	up();
 	does("kill", "ccm2:callmanager", NULL);
 	verbs_advance(5);
 	for (int i = 1; i <= made; i++) {
@@ -247,7 +247,7 @@ END_TEST
 START_TEST(a_log_that_has_wrapped_is_corrected_from_the_programs)
 {
 	verbs.record_size = 1 << 18;
-	fault_cluster_up(false);
+	fault_cluster_up();
 	verbs.record_size = 0;
 	HAS("phone", "SEPF", "'at':2");
 	ck_assert(number(reel.part, "lost") == 0);
@@ -279,27 +279,25 @@ END_TEST
 /* ---- countdowns ---- */
 
 static const struct {
-	bool realistic;
 	const char *fault, *target, *other, *repair;
 	const char *who, *brief;
 	const char *kind,
 		*before;       /* the thing, and the part of its value that the countdown ends */
 	int early_ms, late_ms; /* by which the change may miss the countdown's end */
 } countdowns[] = {
-	{ true, "freeze", "ccm2", NULL, NULL, "SEPF", "gives up", "phone", "'at':2,", 1, 100 },
-	{ false, "freeze", "ccm2", NULL, NULL, "SEPF", "gives up", "phone", "'at':2,", 1000, 1000 },
-	{ false, "cut", "ccm2:callmanager", "phones", NULL, "SEPF", "gives up", "phone", "'at':2,",
+	{ "freeze", "ccm2", NULL, NULL, "SEPF", "gives up", "phone", "'at':2,", 1, 100 },
+	{ "cut", "ccm2:callmanager", "phones", NULL, "SEPF", "gives up", "phone", "'at':2,", 1000,
+	  1000 },
+	{ "fail_wan", "branch", NULL, "restore_wan", "SEPF", "returns", "phone", "'at':21,", 1,
+	  100 },
+	{ "power_off", "ccm2", NULL, "start", "ccm2:callmanager", "ready", "program", "'starting'",
+	  1, 1000 },
+	{ "freeze", "app:ivr", NULL, NULL, "app:ivr", "times out", "provider", "'listed':[1]", 1000,
+	  1000 },
+	{ "freeze", "ccm1:ctimanager", NULL, NULL, "app:ivr", "gives up", "provider", "'at':1,",
 	  1000, 1000 },
-	{ true, "fail_wan", "branch", NULL, "restore_wan", "SEPF", "returns", "phone", "'at':21,",
-	  1, 100 },
-	{ true, "power_off", "ccm2", NULL, "start", "ccm2:callmanager", "ready", "program",
-	  "'starting'", 1, 1000 },
-	{ false, "freeze", "app:ivr", NULL, NULL, "app:ivr", "times out", "provider",
-	  "'listed':[1]", 1000, 1000 },
-	{ false, "freeze", "ccm1:ctimanager", NULL, NULL, "app:ivr", "gives up", "provider",
-	  "'at':1,", 1000, 1000 },
-	{ true, "freeze", "ccm2:callmanager", NULL, NULL, "ccm1:callmanager", "link times out",
-	  "link", "'up':true", 10000, 1000 },
+	{ "freeze", "ccm2:callmanager", NULL, NULL, "ccm1:callmanager", "link times out", "link",
+	  "'up':true", 10000, 1000 },
 };
 
 START_TEST(a_countdown_ends_when_the_awaited_change_happens)
@@ -308,7 +306,7 @@ START_TEST(a_countdown_ends_when_the_awaited_change_happens)
 	double first = 0, until = 0, changed;
 	int shown_s = 0;
 
-	up(countdowns[_i].realistic);
+	up();
 	does(countdowns[_i].fault, countdowns[_i].target, countdowns[_i].other);
 	if (countdowns[_i].repair) {
 		verbs_advance(300);
@@ -342,7 +340,7 @@ START_TEST(a_healthy_cluster_waits_for_nothing_and_records_nothing)
 {
 	uint64_t events;
 
-	up(_i);
+	up();
 	verbs_advance(10);
 	add_part(&reel);
 	events = sim_film_events(sim_film(verbs.host, true));
@@ -360,7 +358,7 @@ END_TEST
 
 START_TEST(devices_and_pools_are_added_changed_renamed_and_removed)
 {
-	up(false);
+	up();
 	administer("add group other ccm3,ccm1");
 	administer("add devicepool new other");
 	HAS("pool", "new", "'group':[3,1]"); /* although it has no devices */
@@ -394,7 +392,7 @@ END_TEST
 
 START_TEST(nodes_are_added_renamed_and_removed)
 {
-	up(false);
+	up();
 	administer("add node ccm5");
 	HAS("node", "ccm5", "['node','ccm5',5] {");
 	administer("change node spare --name extra");
@@ -414,7 +412,7 @@ END_TEST
 
 START_TEST(cal_04_a_call_is_preserved_until_its_phones_hang_up)
 {
-	up(false);
+	up();
 	HAS("calls", "SEPA", "'CONNECTED','1001','1002']]");
 	presses("SEPF", "call", "1003");
 	HAS("calls", "SEPF", "'RINGBACK','2001','1003']]");
@@ -474,7 +472,7 @@ int main(int argc, char **argv)
 		SUITE_LOOP(old_changes_are_merged_to_bound_the_size, 0, 2),
 		SUITE_CASE(a_log_that_has_wrapped_is_corrected_from_the_programs),
 		SUITE_LOOP(a_countdown_ends_when_the_awaited_change_happens, 0, N(countdowns)),
-		SUITE_LOOP(a_healthy_cluster_waits_for_nothing_and_records_nothing, 0, 2),
+		SUITE_CASE(a_healthy_cluster_waits_for_nothing_and_records_nothing),
 		SUITE_CASE(devices_and_pools_are_added_changed_renamed_and_removed),
 		SUITE_CASE(nodes_are_added_renamed_and_removed),
 		SUITE_CASE(cal_04_a_call_is_preserved_until_its_phones_hang_up),

@@ -7,7 +7,6 @@
 	"local a, b = c:phone '1001', c:phone '1002'\n"
 #define WITH(options) "local c = cluster('gateways', { " options " }) " ACTORS
 #define GATEWAYS      WITH("")
-#define REALISTIC     WITH("realistic = true")
 
 START_TEST(gwy_08_an_application_sees_an_external_party_and_can_redirect_it)
 {
@@ -96,24 +95,22 @@ START_TEST(rte_05_a_listed_cause_stops_the_route_and_why_names_the_parameter)
 }
 END_TEST
 
-START_TEST(gwy_05_gwy_09_a_call_waits_for_an_unplugged_gateway_only_in_realistic_mode)
+START_TEST(gwy_05_gwy_09_a_call_waits_for_an_unplugged_gateway)
 {
 	scenario_passes(GATEWAYS "h323:unplug() c:phone('2001'):call '95550001'\n"
-				 "mgcp:wait_for_state('RINGING', within '500ms')\n");
-	scenario_passes(REALISTIC "h323:unplug() c:phone('2001'):call '95550001'\n"
-				  "never(mgcp, 'GatewayCall', within '4900ms') "
-				  "mgcp:wait_for_state('RINGING', within '500ms')\n"
-				  "mgcp:unplug() never(c, 'MGCPGatewayLostComm', within '15s')\n"
-				  "expect(c, 'MGCPGatewayLostComm', within '15s')\n"
-				  "mgcp:plug() never(mgcp, 'GatewayRegistered', within '59s') "
-				  "mgcp:wait_for_node('ccm1', within '2s')\n"
-				  "c:rest { why = true }\n");
+				 "never(mgcp, 'GatewayCall', within '4900ms') "
+				 "mgcp:wait_for_state('RINGING', within '500ms')\n"
+				 "mgcp:unplug() never(c, 'MGCPGatewayLostComm', within '15s')\n"
+				 "expect(c, 'MGCPGatewayLostComm', within '15s')\n"
+				 "mgcp:plug() never(mgcp, 'GatewayRegistered', within '59s') "
+				 "mgcp:wait_for_node('ccm1', within '2s')\n"
+				 "c:rest { why = true }\n");
 }
 END_TEST
 
 START_TEST(gwy_01_gwy_05_a_node_that_wakes_up_has_no_stale_registration_or_call)
 {
-	scenario_passes(REALISTIC
+	scenario_passes(GATEWAYS
 			"c:freeze 'ccm1' h323:call '1001' c:phone('1003'):wait_for_node 'ccm2'\n"
 			"a:wait_for_node 'ccm2' c:freeze 'ccm2' expect(mgcp, "
 			"'GatewayUnregistered', within '31s') advance '10s'\n"
@@ -198,8 +195,8 @@ START_TEST(a_check_of_a_gateway_call_cannot_pass_by_mistake)
 	scenario_ends(GATEWAYS "local call = c:talk(h323, '2001') c:kill 'ccm1'\n"
 			       "call:expect_preserved(within '5s')\n",
 		      SIM_FAILED, 3, "it was dropped after 'kill ccm1'");
-	scenario_ends(REALISTIC "local call = c:talk(h323, '2001') c:cut('branch-gw', 'ccm1')\n"
-				"call:expect_preserved(within '30s')\n",
+	scenario_ends(GATEWAYS "local call = c:talk(h323, '2001') c:cut('branch-gw', 'ccm1')\n"
+			       "call:expect_preserved(within '30s')\n",
 		      SIM_FAILED, 3, "have not detected");
 	scenario_ends(GATEWAYS "local call = c:talk(mgcp, '1001') c:kill 'ccm2'\n"
 			       "call:expect_preserved(within '5s')\n",
@@ -217,8 +214,8 @@ START_TEST(a_check_of_a_gateway_call_cannot_pass_by_mistake)
 END_TEST
 
 #define BRANCH_PRI                                                                                 \
-	REALISTIC "c:administer 'change gateway hq-gw --pool branch "                              \
-		  "--gatewaysrstpatterns 8.[2-9]XX' advance '1m' "
+	GATEWAYS "c:administer 'change gateway hq-gw --pool branch "                               \
+		 "--gatewaysrstpatterns 8.[2-9]XX' advance '1m' "
 
 START_TEST(gwy_04_checks_follow_a_gateway_into_fallback_and_back)
 {
@@ -294,7 +291,7 @@ int main(int argc, char **argv)
 		CASE(gwy_08_a_full_gateway_overflows_and_refuses_inbound_calls),
 		CASE(rte_05_each_stop_routing_flag_decides_its_own_cause),
 		CASE(rte_05_a_listed_cause_stops_the_route_and_why_names_the_parameter),
-		CASE(gwy_05_gwy_09_a_call_waits_for_an_unplugged_gateway_only_in_realistic_mode),
+		CASE(gwy_05_gwy_09_a_call_waits_for_an_unplugged_gateway),
 		CASE(gwy_01_gwy_05_a_node_that_wakes_up_has_no_stale_registration_or_call),
 		CASE(gwy_05_ovl_02_an_h323_call_skips_a_node_in_code_yellow),
 		CASE(gwy_07_sites_that_share_a_router_use_only_their_own_gateways),

@@ -17,7 +17,6 @@ SCENARIO(phn_02_phn_06_phn_07_a_crash_moves_phones_at_the_rate_and_they_poll_to_
 SCENARIO(phn_04_phn_08_a_short_cut_loses_nothing_and_a_long_one_moves_phones, "cut")
 SCENARIO(phn_05_a_dead_backup_costs_time_unless_polls_have_shown_it, "backup")
 SCENARIO(phn_08_phn_09_an_unplugged_phone_is_missed_by_its_keepalives, "unplug")
-SCENARIO(phn_08_phn_09_the_same_with_independent_keepalives, "unplug-realistic")
 SCENARIO(phn_02_phones_notice_a_connection_that_only_one_side_has_closed, "half-open")
 SCENARIO(an_independent_phone_moves_to_its_new_group_when_it_is_opened, "regrouped")
 
@@ -25,7 +24,7 @@ SCENARIO(an_independent_phone_moves_to_its_new_group_when_it_is_opened, "regroup
 START_TEST(phn_07_the_first_start_is_immediate_whichever_node_is_ready_first)
 {
 	scenario_passes(
-		"local c = cluster [[ return { realistic = true, nodes = { 'ccm1', 'ccm2' },\n"
+		"local c = cluster [[ return { nodes = { 'ccm1', 'ccm2' },\n"
 		"groups = { a = { 'ccm1', 'ccm2' }, b = { 'ccm2', 'ccm1' } },\n"
 		"pools = { a = 'a', b = 'b' }, phones = {\n"
 		"{ 'SEP000000001001', count = 200, dn = '1001', pool = 'a' },\n"
@@ -37,15 +36,14 @@ START_TEST(phn_07_the_first_start_is_immediate_whichever_node_is_ready_first)
 }
 END_TEST
 
-static void call_unreachable(const char *name, const char *fault, bool realistic)
+static void call_unreachable(const char *name, const char *fault)
 {
 	for (int sip = 0; sip < 2; sip++) {
 		FILE *file = fopen("tests/cluster/keepalive/unreachable.lua", "r");
 		char text[8000] = "";
-		const int n = snprintf(
-			text, sizeof(text),
-			"strict(false) local CASE, FAULT, SIP, REALISTIC = '%s', '%s', %s, %s ",
-			name, fault, sip ? "true" : "false", realistic ? "true" : "false");
+		const int n = snprintf(text, sizeof(text),
+				       "strict(false) local CASE, FAULT, SIP = '%s', '%s', %s ",
+				       name, fault, sip ? "true" : "false");
 
 		ck_assert(file && fread(text + n, 1, sizeof(text) - (size_t)n - 1, file) &&
 			  feof(file));
@@ -60,21 +58,17 @@ START_TEST(phn_13_phn_14_an_unreachable_phone_does_not_ring_and_is_unregistered)
 					     "hunt",	     "reorder",	  "transfer" };
 
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-		call_unreachable(names[i], "cut", true);
-		for (int realistic = 0; realistic < 2; realistic++) {
-			call_unreachable(names[i], "unplug", realistic);
-			call_unreachable(names[i], "wan", realistic);
-		}
+		call_unreachable(names[i], "cut");
+		call_unreachable(names[i], "unplug");
+		call_unreachable(names[i], "wan");
 	}
 }
 END_TEST
 
 START_TEST(phn_13_a_call_rings_when_the_path_returns_in_time)
 {
-	for (int realistic = 0; realistic < 2; realistic++) {
-		call_unreachable("short", "cut", realistic);
-		call_unreachable("short", "wan", realistic);
-	}
+	call_unreachable("short", "cut");
+	call_unreachable("short", "wan");
 }
 END_TEST
 
@@ -133,7 +127,6 @@ int main(int argc, char **argv)
 		IN_LUA(phn_04_phn_08_a_short_cut_loses_nothing_and_a_long_one_moves_phones),
 		IN_LUA(phn_05_a_dead_backup_costs_time_unless_polls_have_shown_it),
 		IN_LUA(phn_08_phn_09_an_unplugged_phone_is_missed_by_its_keepalives),
-		IN_LUA(phn_08_phn_09_the_same_with_independent_keepalives),
 		IN_LUA(phn_02_phones_notice_a_connection_that_only_one_side_has_closed),
 		IN_LUA(phn_13_phn_14_an_unreachable_phone_does_not_ring_and_is_unregistered),
 		IN_LUA(phn_13_a_call_rings_when_the_path_returns_in_time),

@@ -17,7 +17,7 @@
 	"}, " options "}) "
 #define DESK "local c = cluster 'softphones' settle '9s' local d = c:app 'ada' "
 #define BRANCH                                                                                     \
-	"local c = cluster('branch-office', { realistic = true }) "                                \
+	"local c = cluster 'branch-office' "                                                       \
 	"local a, s = c:phone '2001', c:phone '2003' "
 #define CHECK "never(c, 'SDLLinkOOS', within '1s')\n"
 

@@ -8,7 +8,7 @@
 #include "tests/lib/suite.h"
 #include "tests/lib/verbs.h"
 
-#define TOPOLOGY(parameters)                                                                       \
+#define TOPOLOGY                                                                                   \
 	"return { nodes = { 'pub', 'sub', 'far' }, "                                               \
 	"groups = { p = { 'pub' }, s = { 'sub' }, f = { 'far' } }, "                               \
 	"pools = { p = 'p', s = 's', f = 'f' }, phones = { "                                       \
@@ -16,11 +16,9 @@
 	"{ 'SEP000000000011', count = 3, dn = '2001', pool = 's' }, "                              \
 	"{ 'SEP000000000021', count = 3, dn = '3001', pool = 'f' } }, "                            \
 	"users = { u = { application = true, password = 'u', "                                     \
-	"groups = { 'Standard CTI Enabled' } } }, parameters = { " parameters " } }"
-#define SIMULATED                                                                                  \
-	TOPOLOGY("['Simulate Database Replication'] = true, ['Replication Catch-Up Time'] = 10")
+	"groups = { 'Standard CTI Enabled' } } } }"
 #define SPLIT_LAB                                                                                  \
-	"local c = cluster [[ " SIMULATED " ]]\n"                                                  \
+	"local c = cluster [[ " TOPOLOGY " ]]\n"                                                   \
 	"local function rings(a, number, b) local m = mark() c:phone(a):call(number) "             \
 	"expect(c:phone(b), 'StationCallState', { state = 'RingIn' }, within '1s', from(m)) "      \
 	"c:phone(a):hangup() advance '100ms' end\n"                                                \
@@ -83,7 +81,7 @@ START_TEST(rep_01_a_stale_node_restarts_with_its_old_parameters)
 {
 	struct param_set params;
 
-	verbs_up_as(SIMULATED);
+	verbs_up_as(TOPOLOGY);
 	run("break_replication", "sub", NULL);
 	run("administer", "add parameter 'Cisco CallManager' 'T302 Timer' --paramvalue 4000", NULL);
 	sim_host_params(verbs.host, 2, &params);
@@ -122,7 +120,7 @@ static void has_forward(uint8_t node, const char *expected)
 
 START_TEST(rep_04_a_forward_reaches_only_connected_nodes)
 {
-	verbs_up_as(SIMULATED);
+	verbs_up_as(TOPOLOGY);
 	verbs_advance(5);
 	run("freeze", "pub", NULL);
 	run("cut", "sub", "far");
@@ -143,20 +141,19 @@ END_TEST
 
 START_TEST(usr_02_other_nodes_learn_a_forward_whose_node_has_crashed_after_writing_it)
 {
-	scenario_passes("local c = cluster [[ " TOPOLOGY(
-		"") " ]]\n"
-		    "c:at('sub:callmanager', 'DbForwardRes', 'kill sub:callmanager', "
-		    "{ moment = 'before_handled' })\n"
-		    "c:phone('2001'):forward('1002') advance '5s'\n"
-		    "c:phone('1001'):call('2001')\n"
-		    "expect(c:phone('1002'), 'StationCallState', { state = 'RingIn' }, within "
-		    "'1s')");
+	scenario_passes("local c = cluster [[ " TOPOLOGY " ]]\n"
+			"c:at('sub:callmanager', 'DbForwardRes', 'kill sub:callmanager', "
+			"{ moment = 'before_handled' })\n"
+			"c:phone('2001'):forward('1002') advance '5s'\n"
+			"c:phone('1001'):call('2001')\n"
+			"expect(c:phone('1002'), 'StationCallState', { state = 'RingIn' }, within "
+			"'1s')");
 }
 END_TEST
 
 START_TEST(rep_04_replicas_that_were_made_together_are_independent)
 {
-	verbs_up_as(SIMULATED);
+	verbs_up_as(TOPOLOGY);
 	verbs_advance(5);
 	run("cut", "sub", "far");
 	run("power_off", "pub", NULL);
@@ -175,8 +172,7 @@ END_TEST
 START_TEST(rep_01_rep_02_a_node_is_stale_while_its_wan_is_down)
 {
 	verbs_up_as(
-		"return { nodes = { 'pub', 'sub' }, sites = { branch = { nodes = { 'sub' } } }, "
-		"realistic = true }");
+		"return { nodes = { 'pub', 'sub' }, sites = { branch = { nodes = { 'sub' } } } }");
 	run("fail_wan", "branch", NULL);
 	run("administer", "add partition Missed", NULL);
 	shows("sub", COUNT_MISSED, "0");
@@ -192,7 +188,7 @@ END_TEST
 
 START_TEST(rep_05_a_removed_node_leaves_no_replica)
 {
-	verbs_up_as(SIMULATED);
+	verbs_up_as(TOPOLOGY);
 	run("administer", "add node old", NULL);
 	run("break_replication", "old", NULL);
 	run("kill", "old", NULL);
@@ -208,7 +204,7 @@ END_TEST
 
 START_TEST(rep_05_a_break_that_cannot_copy_the_database_has_no_effect)
 {
-	verbs_up_as(SIMULATED);
+	verbs_up_as(TOPOLOGY);
 	run("predicted", "REPLICATED", "no-files ;break_replication;sub");
 	verbs_advance(1);
 	ck_assert(!sim_host_has_replicas(verbs.host));
@@ -230,7 +226,7 @@ END_TEST
 
 static void forward_at_a_stale_node(void)
 {
-	verbs_up_as(SIMULATED);
+	verbs_up_as(TOPOLOGY);
 	verbs_advance(5);
 	run("platform", "pub", "run sql delete from callforwarddynamic");
 	run("break_replication", "sub", NULL);
@@ -272,7 +268,7 @@ END_TEST
 
 START_TEST(rep_03_changes_need_the_publisher)
 {
-	verbs_up_as(SIMULATED);
+	verbs_up_as(TOPOLOGY);
 	run("cut", "pub", "sub");
 	run("administer", "add phone SEP000000000019 --pool s --model 7960", NULL);
 	shows("sub", COUNT_PHONES, "9");
@@ -298,8 +294,7 @@ END_TEST
 START_TEST(rep_03_a_publisher_without_services_can_lose_power)
 {
 	verbs_up_as(
-		"return { nodes = { { 'pub', callmanager = false, ctimanager = false }, 'sub' }, "
-		"parameters = { ['Simulate Database Replication'] = true } }");
+		"return { nodes = { { 'pub', callmanager = false, ctimanager = false }, 'sub' } }");
 	run("administer", "add partition P", NULL);
 	run("power_off", "pub", NULL);
 	refused("administer", "add partition Q", NULL, SIM_FAILED, "the publisher pub is down");
@@ -308,21 +303,9 @@ START_TEST(rep_03_a_publisher_without_services_can_lose_power)
 }
 END_TEST
 
-START_TEST(rep_03_by_default_no_node_is_stale_and_commands_need_no_publisher)
-{
-	verbs_up_as(TOPOLOGY(""));
-	run("kill", "pub", NULL);
-	run("administer", "add phone SEP000000000019 --pool s --model 7960", NULL);
-	shows("sub", COUNT_PHONES, "10");
-	shows("sub", UPDATE, "Rows: 1");
-	ck_assert(!sim_host_has_replicas(verbs.host));
-	verbs_down();
-}
-END_TEST
-
 START_TEST(rep_05_rep_06_broken_replication_is_visible)
 {
-	verbs_up_as(TOPOLOGY(""));
+	verbs_up_as(TOPOLOGY);
 	shows("far", STATE, "ReplicateCount  -> Replicate_State                = 2");
 	shows("pub", "utils dbreplication runtimestate", "(g_4)          (2) Setup Completed");
 	verb_says("Server Time: Wed Jan  1 10:00:");
@@ -393,7 +376,6 @@ int main(int argc, char **argv)
 		SUITE_CASE(the_keys_that_a_replica_generates_depend_only_on_the_seed),
 		SUITE_CASE(rep_03_changes_need_the_publisher),
 		SUITE_CASE(rep_03_a_publisher_without_services_can_lose_power),
-		SUITE_CASE(rep_03_by_default_no_node_is_stale_and_commands_need_no_publisher),
 		SUITE_CASE(rep_05_rep_06_broken_replication_is_visible),
 		SUITE_CASE(rep_06_perfmon_has_the_replication_state),
 	};

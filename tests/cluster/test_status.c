@@ -77,9 +77,7 @@ END_TEST
 
 START_TEST(a_wan_failure_shows_before_any_phone_has_noticed_it)
 {
-	verbs.realistic = true;
 	up();
-	verbs.realistic = false;
 	verbs_advance(120);
 	command("fail_wan", "depot", NULL);
 	STATUS("height", "24", NULL);

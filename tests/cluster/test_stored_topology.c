@@ -116,7 +116,6 @@ static void same_users_and_apps(const struct sim_topology *a, const struct sim_t
 /* What the harness takes from a topology. The servers read only the database. */
 static void same_for_the_harness(const struct sim_topology *a, const struct sim_topology *b)
 {
-	SAME(a, b, realistic);
 	SAME(a, b, auto_restart);
 	SAME(a, b, nodes_n);
 	for (size_t i = 0; i < a->nodes_n; i++) {

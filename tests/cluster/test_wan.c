@@ -1,4 +1,4 @@
-/* Sites, WAN failures and SRST. The scenarios in wan/ run in both modes. */
+/* Sites, WAN failures and SRST. The scenarios are in wan/. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -9,27 +9,10 @@
 #include "tests/lib/suite.h"
 #include "tests/lib/verbs.h"
 
-static void passes_in_both_modes(const char *path)
-{
-	struct sim_error err;
-	char *setup = sim_data_file("tests/cluster/wan/setup.lua", "scenario", &err);
-	char *body = sim_data_file(path, "scenario", &err);
-	char text[8192];
-
-	ck_assert_msg(setup && body, "%s", err.text);
-	for (int realistic = 0; realistic < 2; realistic++) {
-		snprintf(text, sizeof(text), "local realistic = %s %s%s",
-			 realistic ? "true" : "false", setup, body);
-		scenario_passes(text);
-	}
-	free(setup);
-	free(body);
-}
-
 #define SCENARIO(name, file)                                                                       \
 	START_TEST(name)                                                                           \
 	{                                                                                          \
-		passes_in_both_modes("tests/cluster/wan/" file ".lua");                            \
+		scenario_passes_after_setup("tests/cluster/wan", file);                            \
 	}                                                                                          \
 	END_TEST
 
@@ -70,26 +53,25 @@ END_TEST
 
 START_TEST(wan_02_rep_01_a_node_stays_isolated_and_stale_through_a_power_loss)
 {
-	scenario_passes(
-		"local c = cluster [[ return { realistic = true, nodes = { 'pub', 'sub' },\n"
-		"  groups = { g = { 'sub' } }, pools = { far = 'g' },\n"
-		"  sites = { far = { nodes = { 'sub' }, pools = { 'far' } } },\n"
-		"  phones = { { 'SEP000000000001', count = 3, dn = '1001' } } } ]]\n"
-		"local a, b, other = c:phone '1001', c:phone '1002', c:phone '1003'\n"
-		"c:fail_wan 'far'\n"
-		"c:set_line('SEP000000000002', { cfa = '1003' })\n"
-		"c:power_off 'sub'\n"
-		"local m = mark()\n"
-		"c:start 'sub'\n"
-		"advance '10m'\n"
-		"assert(seen(c, 'SDLLinkISV', { NodeID = 'pub' }, from(m)) == 0)\n"
-		"a:call '1002'\n"
-		"expect(b, 'StationCallState', { state = 'RingIn' }, within '1s')\n"
-		"a:hangup()\n"
-		"c:restore_wan 'far'\n"
-		"advance '1m'\n"
-		"a:call '1002'\n"
-		"expect(other, 'StationCallState', { state = 'RingIn' }, within '1s')\n");
+	scenario_passes("local c = cluster [[ return { nodes = { 'pub', 'sub' },\n"
+			"  groups = { g = { 'sub' } }, pools = { far = 'g' },\n"
+			"  sites = { far = { nodes = { 'sub' }, pools = { 'far' } } },\n"
+			"  phones = { { 'SEP000000000001', count = 3, dn = '1001' } } } ]]\n"
+			"local a, b, other = c:phone '1001', c:phone '1002', c:phone '1003'\n"
+			"c:fail_wan 'far'\n"
+			"c:set_line('SEP000000000002', { cfa = '1003' })\n"
+			"c:power_off 'sub'\n"
+			"local m = mark()\n"
+			"c:start 'sub'\n"
+			"advance '10m'\n"
+			"assert(seen(c, 'SDLLinkISV', { NodeID = 'pub' }, from(m)) == 0)\n"
+			"a:call '1002'\n"
+			"expect(b, 'StationCallState', { state = 'RingIn' }, within '1s')\n"
+			"a:hangup()\n"
+			"c:restore_wan 'far'\n"
+			"advance '1m'\n"
+			"a:call '1002'\n"
+			"expect(other, 'StationCallState', { state = 'RingIn' }, within '1s')\n");
 }
 END_TEST
 

@@ -72,7 +72,7 @@ END_TEST
 
 START_TEST(why_gives_the_boot_time_of_a_gateway_and_no_unrelated_cause)
 {
-	up_with("sites = { far = { pools = { { 'p', srst = true } } } }, realistic = true,"
+	up_with("sites = { far = { pools = { { 'p', srst = true } } } },"
 		" gateways = { { 'gw', protocol = 'MGCP', pool = 'p' } },");
 	done(SIM_ON_CLUSTER, "why", "", "gw");
 	verb_explains("It has no SRST patterns");
@@ -113,7 +113,7 @@ START_TEST(why_tells_gateways_that_serve_a_router_from_those_that_are_off)
 		" { 'gw2', protocol = 'MGCP', pool = 'p', srst_patterns = { '911' } } },"
 		" route_groups = { { 'rg', trunks = { 'gw1', 'gw2' } } },"
 		" route_lists = { { 'rl', route_groups = { 'rg' }, group = 'g' } },"
-		" route_patterns = { { '911', route_list = 'rl' } }, realistic = true,");
+		" route_patterns = { { '911', route_list = 'rl' } },");
 	done(SIM_ON_CLUSTER, "fail-wan", "", "far");
 	verbs_advance(100);
 	done(SIM_ON_CLUSTER, "why", "", "911");

@@ -218,10 +218,10 @@ static void does(const char *command, const char *first, const char *second)
 		      verbs.err.text);
 }
 
-static void begin_row(const char *name, const char *target, bool realistic)
+static void begin_row(const char *name, const char *target)
 {
-	snprintf(row, sizeof(row), "%s %s%s", name, target, realistic ? " (realistic)" : "");
-	fault_cluster_up(realistic);
+	snprintf(row, sizeof(row), "%s %s", name, target);
+	fault_cluster_up();
 	does("administer", "add gateway mgcp MGCP --pool hq", NULL);
 	does("administer", "add gateway h323 H.323 --pool far", NULL);
 	verbs_advance(5);
@@ -247,9 +247,9 @@ static void end_row(enum sim_fault_kind logged)
 	verbs_down();
 }
 
-static void play(enum sim_fault_kind kind, bool realistic)
+static void play(enum sim_fault_kind kind)
 {
-	begin_row(sim_fault_def(kind)->name, "", realistic);
+	begin_row(sim_fault_def(kind)->name, "");
 	fault_inject(kind);
 	compare_over_time("fault");
 	if (repair(kind))
@@ -258,7 +258,7 @@ static void play(enum sim_fault_kind kind, bool realistic)
 }
 
 /* The rows of the table strike a CallManager. These strike the application's side. */
-static void play_other_targets(bool realistic)
+static void play_other_targets(void)
 {
 	static const struct {
 		enum sim_fault_kind kind;
@@ -270,7 +270,7 @@ static void play_other_targets(bool realistic)
 	};
 
 	for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++) {
-		begin_row(sim_fault_def(others[i].kind)->name, others[i].target, realistic);
+		begin_row(sim_fault_def(others[i].kind)->name, others[i].target);
 		does(sim_fault_command(others[i].kind), others[i].target, others[i].peer);
 		compare_over_time("fault");
 		end_row(others[i].kind);
@@ -316,8 +316,8 @@ START_TEST(the_map_equals_the_programs_after_each_fault_and_its_repair)
 	browser_ask("document.querySelector('main').remove()");
 	ck_assert(fault_row(0));
 	for (int i = 0; fault_row(i); i++)
-		play(fault_row(i), _i);
-	play_other_targets(_i);
+		play(fault_row(i));
+	play_other_targets();
 	problems = browser_ask("problems");
 	fputs(problems, stdout);
 	ck_assert_msg(!*problems, "%.3000s", problems);
@@ -327,9 +327,8 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		{ "the_map_equals_the_programs_after_each_fault_and_its_repair",
-		  the_map_equals_the_programs_after_each_fault_and_its_repair, console_page_set_up,
-		  console_page_tear_down, .loop_to = 2 },
+		SUITE_CASE_WITH(the_map_equals_the_programs_after_each_fault_and_its_repair,
+				console_page_set_up, console_page_tear_down),
 	};
 
 	browser_share();

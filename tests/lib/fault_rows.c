@@ -110,9 +110,8 @@ int fault_run(const struct fault_injection *j)
 	return sim_verb_run(&call);
 }
 
-void fault_cluster_up(bool realistic)
+void fault_cluster_up(void)
 {
-	verbs.realistic = realistic;
 	verbs_up_as(fault_topology);
 	verbs_advance(1);
 	ck_assert_int_eq(verb_do(SIM_ON_APP, "open", "ivr", "PORT", NULL), 0);

@@ -18,7 +18,7 @@ struct fault_injection {
 extern const char fault_topology[];
 
 /* Starts that cluster. The application ivr has PORT and SEPC open, and SEPA is in a call with SEPB. */
-void fault_cluster_up(bool realistic);
+void fault_cluster_up(void);
 
 /* The nth row that begins a fault; FAULT_NONE after the last. */
 enum sim_fault_kind fault_row(int n);

@@ -9,6 +9,7 @@
 #include "common/db/db.h"
 #include "common/db/db_recycle.h"
 #include "sim/state/mesh.h"
+#include "tests/lib/short_timers.h"
 
 struct verbs verbs;
 
@@ -17,11 +18,10 @@ static struct db *db;
 
 static void up(void)
 {
-	struct sim_host_options o = { .seed = 1,
-				      .speed = 1,
-				      .realistic = verbs.realistic,
-				      .record_size = verbs.record_size };
+	struct sim_host_options o = { .seed = 1, .speed = 1, .record_size = verbs.record_size };
 
+	if (verbs.short_timers)
+		short_timers_add(topology);
 	ck_assert_msg(sim_topology_scratch(topology, 1, &db, &verbs.err) == 0 &&
 			      (!topology->from_database ||
 			       sim_topology_read_details(topology, db, &verbs.err) == 0),
@@ -60,6 +60,7 @@ void verbs_down(void)
 	sim_topology_destroy(&topology);
 	free(verbs.text);
 	verbs.text = NULL;
+	verbs.short_timers = false;
 }
 
 static int run(struct sim_call *call)

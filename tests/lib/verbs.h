@@ -15,9 +15,9 @@ struct verbs {
 	struct sim_host *host;
 	char *text; /* of the last verb */
 	struct sim_error err;
-	/* These may be set before the cluster is started; see struct sim_host_options. */
-	bool realistic;
-	size_t record_size;
+	/* These may be set before the cluster is started. */
+	bool short_timers;  /* see short_timers.h; verbs_down resets it */
+	size_t record_size; /* see struct sim_host_options */
 };
 
 extern struct verbs verbs;

@@ -1,4 +1,4 @@
-start { realistic = true, parameters = { ["Station Standby KeepAlive Interval"] = 1000 } }
+start { parameters = { ["Station Standby KeepAlive Interval"] = 1000 } }
 local m = mark()
 c:power_off "ccm1"
 c:power_off "ccm2"

@@ -1,4 +1,4 @@
-start { realistic = true, parameters = { ["Station Registration Rate"] = 2 } }
+start { parameters = { ["Station Registration Rate"] = 2 } }
 local first = expect(sip[4], "SipRegisterOk", within "1ms")
 assert(first.at < 1e8)
 local m = mark()

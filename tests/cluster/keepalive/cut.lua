@@ -1,4 +1,4 @@
-start { realistic = true }
+start()
 local app = watch()
 local m = mark()
 c:cut("phones", "ccm1")

@@ -1,4 +1,4 @@
-start { realistic = true }
+start()
 for _, sides in ipairs { { "ccm1:callmanager", "phones" }, { "phones", "ccm1:callmanager" } } do
 	local m = mark()
 	c:drop_link(sides[1], sides[2], { one_way = true })

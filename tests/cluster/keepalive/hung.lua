@@ -1,4 +1,4 @@
-start { realistic = true }
+start()
 local m = mark()
 c:freeze("ccm1", "callmanager")
 sccp[1]:call "3001"

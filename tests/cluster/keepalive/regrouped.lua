@@ -1,4 +1,4 @@
-start { realistic = true }
+start()
 local m = mark()
 c:set_device("SEP000000000001", { pool = "other" })
 local app = c:app("watcher", { user = "watcher", ctimanagers = { "ccm4" } })

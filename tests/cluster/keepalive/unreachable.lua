@@ -1,4 +1,4 @@
--- Calls to the phones of a branch that cannot be reached. The test sets CASE, FAULT, SIP and REALISTIC.
+-- Calls to the phones of a branch that cannot be reached. The test sets CASE, FAULT and SIP.
 local TOPOLOGY = [[ return {
 	nodes = { "ccm1", "ccm2" },
 	groups = { main = { "ccm1" }, branch = { "ccm2" } },
@@ -16,7 +16,7 @@ local TOPOLOGY = [[ return {
 	hunt_lists = { { "desks", group = "main", line_groups = { "desks" } } },
 	hunt_pilots = { { "7000", hunt_list = "desks" } },
 } ]]
-local c = cluster(TOPOLOGY:gsub("MODEL", SIP and 8841 or 7960), { realistic = REALISTIC })
+local c = cluster((TOPOLOGY:gsub("MODEL", SIP and 8841 or 7960)))
 local caller, operator, third = c:phone "1001", c:phone "1002", c:phone "1003"
 local RETRIES = SIP and 32 or 22
 

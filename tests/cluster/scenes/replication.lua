@@ -9,7 +9,7 @@ local function setup()
 		users = { a = {
 			application = true, password = "a", devices = { ccm2.phone }, groups = { "Standard CTI Enabled" },
 		} },
-		parameters = { ["Simulate Database Replication"] = true, ["Replication Catch-Up Time"] = 6 },
+		parameters = { ["Replication Catch-Up Time"] = 6 },
 	}
 	-- Without these rows, each replica must generate keys of its own.
 	sqlite "delete from callforwarddynamic where cfadestination is null"

@@ -27,7 +27,7 @@ local function digits() return maybe(one { "1001", "\\+14085550100", "+140855501
 
 local t = { nodes = {}, groups = {}, pools = {}, sites = {}, search_spaces = {}, users = {}, apps = {},
             dial_rules = { short = maybe(some({ "8,.... 0", "9*", ".... 3" }, 1, 3), 2) },
-            realistic = maybe(true, 5), assumed_sites = maybe(true, 5),
+            assumed_sites = maybe(true, 5),
             parameters = { ["T302 Timer"] = maybe(3000 + below(2)), ProviderRetryInterval = maybe(7) } }
 local function add(key, entry)
 	t[key] = t[key] or {}

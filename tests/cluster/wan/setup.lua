@@ -1,5 +1,5 @@
--- Shared by the SRST scenarios. The test sets `realistic` before this.
-local c = cluster("branch-office", { realistic = realistic })
+-- Shared by the SRST scenarios.
+local c = cluster "branch-office"
 local operator, caller = c:phone "1001", c:phone "1002"
 local a, b, sip_a, sip_b = c:phone "2001", c:phone "2002", c:phone "2003", c:phone "2004"
 local ROUTER = { node = "branch:srst" }
