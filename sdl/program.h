@@ -182,6 +182,9 @@ int64_t sdl_skewed(const struct sdl_skew *skew, int64_t true_ns);
 
 /* Looks from outside (tests, the door, benchmarks). */
 const struct sdl_config *sdl_program_config(const struct sdl_program *p);
+/* Changes a numeric parameter while the program runs. The event log does not have the change, so the
+ * run cannot be replayed. */
+void sdl_program_set_param(struct sdl_program *p, enum param_id id, int64_t value);
 uint64_t sdl_program_signals(const struct sdl_program *p);    /* handled so far */
 uint64_t sdl_program_unexpected(const struct sdl_program *p); /* discarded for want of a row */
 int64_t sdl_program_counter(const struct sdl_program *p, enum counter_id counter);

@@ -453,6 +453,11 @@ uint64_t sdl_program_unexpected(const struct sdl_program *p)
 	return p->unexpected;
 }
 
+void sdl_program_set_param(struct sdl_program *p, enum param_id id, int64_t value)
+{
+	p->params.value[id] = value;
+}
+
 int64_t sdl_program_counter(const struct sdl_program *p, enum counter_id counter)
 {
 	int64_t total = 0;

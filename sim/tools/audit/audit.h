@@ -182,13 +182,13 @@ struct audit_state {
 	bool *srst;
 	const struct audit_site
 		*branch; /* if set, all but its phones are as on the healthy cluster */
-	struct audit_recovery *recovery, *power_loss; /* by pool; only in realistic mode */
+	struct audit_recovery *recovery, *power_loss; /* by pool, or NULL; see `branch` */
 	struct audit_app_state *apps;
 	struct audit_change
 		*changes; /* the calls that differ from the healthy state, which has all */
 	size_t changes_n;
 	struct audit_load load[AUDIT_NODES];
-	int64_t recovery_s; /* realistic mode: until the last device came back; 0 if none moved */
+	int64_t recovery_s; /* until the last device came back; 0 if none moved */
 	/* After a step of --maintenance, from its shutdown: until its services were ready, and until the
 	 * devices without service were back (-1 = never). */
 	int64_t ready_s, outage_s;

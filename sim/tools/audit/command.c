@@ -99,10 +99,6 @@ static int read_options(struct audit *a, const struct sim_command *c, struct sim
 	}
 	audit_list_callers(a);
 	audit_list_services(a);
-	if (sim_command_value(c, "realistic")) {
-		a->topology->realistic = true;
-		a->command = audit_format(a, "%s --realistic", a->command);
-	}
 	if (sim_command_value(c, "pairs"))
 		audit_add_pairs(a);
 	if (sim_command_nth(c, "maintenance", 1))

@@ -44,10 +44,9 @@ static struct audit_finding *check_devices(struct audit *a, const struct audit_s
 	finding->summary =
 		audit_format(a, "The restart of %s leaves %s without service%s.", s->name,
 			     audit_count(a, json_array_size(finding->devices), "device"),
-			     s->after->outage_s < 0   ? ", and not all of them return"
-			     : a->topology->realistic ? audit_format(a, " for up to %lld s",
-								     (long long)s->after->outage_s)
-						      : "");
+			     s->after->outage_s < 0 ? ", and not all of them return"
+						    : audit_format(a, " for up to %lld s",
+								   (long long)s->after->outage_s));
 	audit_mention_srst(a, finding, &s->down);
 	finding->advice =
 		!avoidable ? "No order avoids this. Fix the other findings about these devices "

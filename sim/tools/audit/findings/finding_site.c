@@ -17,11 +17,6 @@ static void write_scenario(struct audit *a, struct audit_finding *finding,
 	const struct audit_device *d = audit_nth_device(a, finding, 0);
 	FILE *out = audit_scenario_begin(a, finding);
 
-	fputs("\t-- These only make the run shorter.\n\trealistic = false,\n"
-	      "\tparameters = { [\"Station KeepAlive Interval\"] = 5, [\"Station TCP Retry Time\"] "
-	      "= 2,\n"
-	      "\t\t[\"SIP Station KeepAlive Interval\"] = 5 },\n",
-	      out);
 	if (!declared) {
 		fputs("\t-- This replaces the sites of the database. If SRST is the fix, set it "
 		      "here.\n"
@@ -33,10 +28,10 @@ static void write_scenario(struct audit *a, struct audit_finding *finding,
 		sim_lua_print(out, " }, pools = { { \"$\", srst = false } } } },\n", d->pool->name);
 	}
 	sim_lua_print(out,
-		      "})\n\nc:fail_wan \"$\"\nadvance \"$\"\n\n"
+		      "})\n\nc:fail_wan \"$\"\nadvance \"5m\"\n\n"
 		      "-- A phone without service refuses this, which fails the run.\n"
 		      "c:phone(\"$\"):offhook()\n",
-		      declared ? site->name : "isolated", d->is->sip ? "45s" : "15s", d->is->name);
+		      declared ? site->name : "isolated", d->is->name);
 	fclose(out);
 }
 

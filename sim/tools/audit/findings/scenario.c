@@ -86,11 +86,8 @@ static FILE *begin(struct audit *a, struct audit_finding *finding)
 
 	if (a->topology->sites_n)
 		write_empty_sites(a, out);
-	fputs("\t-- These only make the run shorter.\n", out);
-	if (a->topology->realistic)
-		fputs("\trealistic = false,\n", out);
-	fputs("\tparameters = { [\"Owner Alive Timer\"] = 2, [\"Password Hash Memory\"] = 8 "
-	      "},\n})\n",
+	fputs("\t-- This only makes the run shorter.\n"
+	      "\tparameters = { [\"Password Hash Memory\"] = 8 },\n})\n",
 	      out);
 	return out;
 }
@@ -422,7 +419,7 @@ static FILE *begin_with_sites(struct audit *a, struct audit_finding *finding)
 {
 	FILE *out = audit_scenario_begin(a, finding);
 
-	fputs("\trealistic = false, -- This only makes the run shorter.\n})\n", out);
+	fputs("})\n", out);
 	return out;
 }
 

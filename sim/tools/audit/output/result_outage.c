@@ -23,11 +23,12 @@ static json_t *seconds_json(int64_t seconds)
 
 /* ---- one state ----------------------------------------------------------------------- */
 
+/* All branches share their times, so `branch` selects the pools of one. NULL selects all. */
 static void add_recovery(const struct audit *a, json_t *list, const char *fault,
-			 const struct audit_recovery *pools)
+			 const struct audit_recovery *pools, const struct audit_site *branch)
 {
 	for (const struct audit_recovery *r = pools; r && r < pools + a->pools_n; r++)
-		if (r->devices)
+		if (r->devices && (!branch || a->pools[r - pools].place->site == branch))
 			json_array_append_new(
 				list,
 				json_pack("{s:s, s:o, s:i, s:i, s:i, s:o, s:o}", "fault", fault,
@@ -40,7 +41,9 @@ static void add_recovery(const struct audit *a, json_t *list, const char *fault,
 static json_t *step_json(const struct audit *a, const struct audit_step *s)
 {
 	const struct audit_state *after = s->after, *healthy = audit_healthy(a);
-	json_t *devices = json_array(), *apps = json_array(), *json;
+	json_t *devices = json_array(), *apps = json_array();
+	const int64_t wait_s =
+		after->recovery_s > after->ready_s ? after->recovery_s : after->ready_s;
 
 	for (size_t i = 0; i < a->devices_n; i++)
 		if (healthy->at[i] && after->at[i] != healthy->at[i])
@@ -48,18 +51,26 @@ static json_t *step_json(const struct audit *a, const struct audit_step *s)
 	for (size_t i = 0; i < a->apps_n; i++)
 		if (after->apps[i].ctimanager != healthy->apps[i].ctimanager)
 			json_array_append_new(apps, sim_json_text(a->apps[i].name));
-	json = json_pack("{s:i, s:o, s:b, s:o, s:o}", "number", (int)(s - a->steps) + 1, "nodes",
-			 nodes_json(a, s->nodes), "restored",
+	return json_pack("{s:i, s:o, s:b, s:o, s:o, s:I, s:o, s:I}", "number",
+			 (int)(s - a->steps) + 1, "nodes", nodes_json(a, s->nodes), "restored",
 			 !json_array_size(devices) && !json_array_size(apps),
-			 "devices_not_returned", devices, "applications_not_returned", apps);
-	if (a->topology->realistic)
-		json_object_update_new(
-			json, json_pack("{s:I, s:o, s:I}", "ready_s", (json_int_t)after->ready_s,
-					"outage_s", seconds_json(after->outage_s), "wait_s",
-					(json_int_t)(after->recovery_s > after->ready_s
-							     ? after->recovery_s
-							     : after->ready_s)));
-	return json;
+			 "devices_not_returned", devices, "applications_not_returned", apps,
+			 "ready_s", (json_int_t)after->ready_s, "outage_s",
+			 seconds_json(after->outage_s), "wait_s", (json_int_t)wait_s);
+}
+
+static const char *fault_of(const struct audit_failure *f)
+{
+	if (f->wan)
+		return "wan";
+	return f->step ? "shutdown" : "crash";
+}
+
+static const char *site_of(const struct audit_failure *f)
+{
+	if (f->wan)
+		return f->wan->name;
+	return f->host ? f->host_site->name : NULL;
 }
 
 void audit_describe_outage(struct audit *a, const struct audit_failure *f, json_t *state)
@@ -70,19 +81,16 @@ void audit_describe_outage(struct audit *a, const struct audit_failure *f, json_
 		if (audit_in_srst(a, f->state, i))
 			json_array_append(list, a->devices[i].name);
 	json_object_set_new(state, "in_srst", list);
-	json_object_set_new(state, "site",
-			    sim_json_text(f->wan    ? f->wan->name
-					  : f->host ? f->host_site->name
-						    : NULL));
+	json_object_set_new(state, "site", sim_json_text(site_of(f)));
 	if (f->step)
 		json_object_set_new(state, "step", step_json(a, f->step));
 	else
 		json_object_set_new(state, "gateway_moves", audit_gateway_moves_json(a, f));
-	if (!a->topology->realistic || f->scope == AUDIT_HEALTHY)
+	if (f->scope == AUDIT_HEALTHY)
 		return;
 	list = json_array();
-	add_recovery(a, list, f->wan ? "wan" : f->step ? "shutdown" : "crash", f->state->recovery);
-	add_recovery(a, list, "power_loss", f->state->power_loss);
+	add_recovery(a, list, fault_of(f), f->state->recovery, f->state->branch);
+	add_recovery(a, list, "power_loss", f->state->power_loss, NULL);
 	json_object_set_new(state, "recovery", list);
 }
 
@@ -169,28 +177,34 @@ static bool affects_times(const struct audit *a, enum param_id id)
 	       id != PARAM_REPLICATION_CATCH_UP_TIME;
 }
 
+static const char *unit_of(enum param_id id)
+{
+	if (param_def(id)->unit == PARAM_SECONDS)
+		return " s";
+	if (param_def(id)->unit == PARAM_MS)
+		return " ms";
+	return id == PARAM_STATION_REGISTRATION_RATE ? " per second" : "";
+}
+
 /* A value that the configuration sets is not an assumption of the audit. */
 static void assume_values(struct audit *a, json_t *result)
 {
 	size_t n, set;
-	const struct param_realistic *table = param_realistic_table(&n);
+	const struct param_source *table = param_sources(&n);
 	json_t *list = json_array();
 	const char *text = "";
 
-	for (const struct param_realistic *r = table; r < table + n; r++) {
+	for (const struct param_source *r = table; r < table + n; r++) {
 		const struct param_def *def = param_def(r->id);
-		const char *unit = def->unit == PARAM_SECONDS		      ? " s"
-				   : def->unit == PARAM_MS		      ? " ms"
-				   : r->id == PARAM_STATION_REGISTRATION_RATE ? " per second"
-									      : "";
+		const char *unit = unit_of(r->id);
 
 		audit_query(a, "SELECT 1 FROM processconfig WHERE paramname = ?1", def->name, &set);
 		if (r->documented || set || !affects_times(a, r->id))
 			continue;
 		text = audit_format(a, "%s%s%s %lld%s", text, *text ? ", " : "", def->name,
-				    (long long)r->value, unit);
+				    (long long)def->value, unit);
 		json_array_append_new(list, json_pack("{s:s, s:I, s:s}", "name", def->name, "value",
-						      (json_int_t)r->value, "unit",
+						      (json_int_t)def->value, "unit",
 						      unit + (*unit == ' ')));
 	}
 	json_object_set_new(result, "assumed_values", list);
@@ -231,8 +245,7 @@ void audit_describe_sites(struct audit *a, json_t *result)
 	json_object_set_new(result, "gateways", audit_gateways_json(a));
 	json_object_set(result, "site_commands", a->site_commands);
 	assume_sites(a, result);
-	if (a->topology->realistic)
-		assume_values(a, result);
+	assume_values(a, result);
 	if (a->steps_n)
 		json_object_set_new(result, "maintenance", maintenance_json(a));
 	assume(result, a->steps_n > 0,

@@ -5,6 +5,7 @@
 
 #include "common/base/srst.h"
 #include "common/base/station_timer.h"
+#include "common/db/db_snapshot.h"
 #include "common/msg/address.h"
 #include "sim/state/film.h"
 #include "sim/state/state.h"
@@ -28,23 +29,6 @@ int audit_cluster_advance(struct audit_cluster *c, int64_t ns, struct sim_error 
 }
 
 /* ---- starting ------------------------------------------------------------------------ */
-
-/* A replica would lack the audit's uncommitted rows. Nothing changes during a failure, so replication
- * cannot affect the result. */
-static int share_database(struct audit *a, struct db_error *why)
-{
-	return db_set_parameter(a->db, DB_SERVICE_ENTERPRISE, param_def(PARAM_REPLICATION)->name,
-				"False", NULL, why);
-}
-
-/* The phones of one branch after another are unplugged, and all others would send keepalives meanwhile. */
-static int boot_at_once(struct audit *a, struct db_error *why)
-{
-	return a->topology->realistic
-		       ? 0
-		       : db_set_parameter(a->db, DB_SERVICE_CALLMANAGER,
-					  param_def(PARAM_STATION_BOOT_TIME)->name, "0", NULL, why);
-}
 
 /* The audit assumes that far ends answer, but none is simulated. A trunk stays in service if it has a
  * loopback destination that it does not ping. */
@@ -74,9 +58,8 @@ static int configure(struct audit_cluster *c, struct sim_error *err)
 	if (!c->for_map)
 		audit_wan_configure(c);
 	db_seed(a->db, 1);
-	if (db_begin(a->db, &why) < 0 || audit_stand_ins_configure(a, &why) < 0 ||
-	    (!c->for_map && audit_callers_configure(a, &why) < 0) || share_database(a, &why) < 0 ||
-	    boot_at_once(a, &why) < 0)
+	if (audit_stand_ins_configure(a, &why) < 0 ||
+	    (!c->for_map && audit_callers_configure(a, &why) < 0))
 		return sim_fail(err, SIM_USAGE,
 				"audit: %s\nThe audit needs the names that start with " AUDIT_NAME
 				" for its test calls.",
@@ -131,9 +114,10 @@ static void start_film(struct audit_cluster *c)
 int audit_cluster_start(struct audit_cluster *c, struct audit *a, bool for_map,
 			struct sim_error *err)
 {
-	const struct sim_host_options options = {
+	struct db_error why = { 0 };
+	struct db *copy;
+	struct sim_host_options options = {
 		.topology = &c->topology,
-		.db = a->db,
 		.seed = 1,
 		.record_size = for_map ? MAP_RECORD_SIZE : RECORD_SIZE,
 		.watch = &c->watch,
@@ -143,6 +127,10 @@ int audit_cluster_start(struct audit_cluster *c, struct audit *a, bool for_map,
 				     .for_map = for_map,
 				     .failure = a->failures,
 				     .watch = { audit_call_follow, c } };
+	if (db_copy_to_memory(&copy, a->db, &why) < 0)
+		return sim_fail(err, SIM_UNKNOWN, "audit: %s", why.text);
+	c->original = a->db;
+	a->db = options.db = copy;
 	if (configure(c, err) < 0 || sim_host_virtual(&c->host, &options, err) < 0)
 		return -1;
 	c->topology.devices_n = 0; /* the host has its phones program, and plug_phones fills it */
@@ -162,8 +150,11 @@ int audit_cluster_start(struct audit_cluster *c, struct audit *a, bool for_map,
 void audit_cluster_stop(struct audit_cluster *c)
 {
 	sim_host_destroy(&c->host);
-	if (c->audit)
-		db_rollback(c->audit->db);
+	if (!c->original)
+		return;
+	db_close(&c->audit->db);
+	c->audit->db = c->original;
+	c->original = NULL;
 }
 
 /* ---- reading the state --------------------------------------------------------------- */
@@ -265,14 +256,13 @@ int64_t audit_cluster_silence_ns(const struct audit_cluster *c)
 {
 	const struct audit *a = c->audit;
 	struct param_set params;
-	int64_t longest, sccp_ns, sip_ns, tries;
+	int64_t longest, sccp_ns, sip_ns;
 
 	sim_host_params(c->host, 0, &params);
-	tries = param_value(&params, PARAM_STATION_OWN_KEEPALIVES) ? SIM_TOPOLOGY_MEMBERS : 1;
 	sccp_ns = param_ns(&params, PARAM_STATION_KEEPALIVE_INTERVAL) +
-		  tries * param_ns(&params, PARAM_STATION_TCP_RETRY_TIME);
+		  SIM_TOPOLOGY_MEMBERS * param_ns(&params, PARAM_STATION_TCP_RETRY_TIME);
 	sip_ns = param_ns(&params, PARAM_SIP_STATION_KEEPALIVE_INTERVAL) +
-		 tries * STATION_SIP_TRANSACTION_S * AUDIT_SECOND_NS;
+		 SIM_TOPOLOGY_MEMBERS * STATION_SIP_TRANSACTION_S * AUDIT_SECOND_NS;
 	longest = param_ns(&params, PARAM_DESIRED_SERVER_HEARTBEAT_INTERVAL);
 	if (longest < param_ns(&params, PARAM_HEARTBEAT_MIN))
 		longest = param_ns(&params, PARAM_HEARTBEAT_MIN);
@@ -354,7 +344,7 @@ int audit_cluster_fail(struct audit_cluster *c, const struct audit_failure *f,
 	if (audit_cluster_inject(c, f, err) < 0 ||
 	    audit_cluster_settle(c, AUDIT_SECOND_NS, f->state, err) < 0)
 		return -1;
-	if (c->topology.realistic && f->scope != AUDIT_HEALTHY)
+	if (f->scope != AUDIT_HEALTHY)
 		f->state->recovery_s = audit_measure(c, began_ns, f->state, f->state->recovery);
 	return audit_call_all(c, f->state, err);
 }

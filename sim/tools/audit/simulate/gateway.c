@@ -27,7 +27,7 @@ int audit_gateway_wait_s(const struct audit *a, size_t gateway, unsigned node)
 {
 	const struct param_set *params = &a->params[node];
 
-	if (db_gateway_is_mgcp(&a->topology->gateways[gateway]) || !gateway_is_timed(params))
+	if (db_gateway_is_mgcp(&a->topology->gateways[gateway]))
 		return 0;
 	return audit_seconds_after(0, gateway_timeout_ns(params, PARAM_H225_TCP_TIMER));
 }
@@ -128,9 +128,7 @@ static void add_move(const struct audit *a, const struct audit_failure *f, size_
 			      json_pack("{s:o, s:o, s:o, s:b, s:o*}", "name",
 					sim_json_text(a->ways[i].name), "from", node_json(a, from),
 					"to", node_json(a, to), "fallback", fallback, "outage_s",
-					(to || fallback) && gateway_is_timed(a->params)
-						? json_integer(seconds)
-						: NULL));
+					to || fallback ? json_integer(seconds) : NULL));
 }
 
 json_t *audit_gateway_moves_json(const struct audit *a, const struct audit_failure *f)

@@ -172,17 +172,14 @@ static int64_t return_ns(const struct audit_cluster *c, const struct audit_state
 	       param_ns(&params, PARAM_STATION_STANDBY_KEEPALIVE_INTERVAL);
 }
 
-/* By default a node boots at once, so it is kept down until its calls have been made. In realistic
- * mode that would distort the times, and a fork makes the calls instead. */
+/* Keeping the nodes down for the test calls would distort the times, so a fork makes the calls. */
 static int restart(struct audit_cluster *c, const struct audit_step *step, struct sim_error *err)
 {
 	const struct audit *a = c->audit;
 	const int64_t began_ns = sim_host_now(c->host);
 	struct audit_state *after = step->after;
 
-	if (c->topology.realistic ? audit_fork_failure(c, &step->down, err) < 0 ||
-					    audit_shut_down(c, step, err) < 0
-				  : audit_cluster_fail(c, &step->down, err) < 0)
+	if (audit_fork_failure(c, &step->down, err) < 0 || audit_shut_down(c, step, err) < 0)
 		return -1;
 	for (uint8_t node = 1; node < AUDIT_NODES; node++)
 		if (audit_has(step->nodes, node) && sim_host_boot(c->host, node, err) < 0)

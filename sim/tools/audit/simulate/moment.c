@@ -79,15 +79,13 @@ static int record(void *arg)
 {
 	const struct take *t = arg;
 	struct audit_cluster *c = t->cluster;
-	const bool slow = t->failure->wan || c->topology.realistic;
 	struct audit_state state = new_state(c->audit);
 	struct sim_error err = { 0 };
 	char *film;
 
 	sim_film_mark(c->host, json_pack("{s:b}", "ready", true));
 	if (audit_cluster_advance(c, AUDIT_SECOND_NS, &err) < 0 || inject(c, t, &err) < 0 ||
-	    audit_cluster_settle(c, slow ? audit_cluster_silence_ns(c) : AUDIT_SECOND_NS, &state,
-				 &err) < 0 ||
+	    audit_cluster_settle(c, audit_cluster_silence_ns(c), &state, &err) < 0 ||
 	    (!t->app && !agrees(c->audit, &state, t->failure->state)))
 		return SIM_UNKNOWN;
 	film = sim_film_json(sim_film(c->host, true), 0);

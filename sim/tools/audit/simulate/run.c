@@ -74,9 +74,9 @@ static struct audit_state *take_state(const struct audit *a, struct audit_state 
 	return shared;
 }
 
-static bool is_brief(const struct audit *a, const struct audit_failure *f)
+static bool is_brief(const struct audit_failure *f)
 {
-	return f->host || (f->branch && !a->topology->realistic);
+	return f->host || f->branch;
 }
 
 /* Returns the size needed; with a base, also sets the pointers. */
@@ -94,11 +94,12 @@ static size_t lay_out(struct run *r, char *base)
 		const struct audit_state shared = {
 			.at = healthy->at,
 			.srst = f->branch && base ? r->branches->srst : healthy->srst,
+			.recovery = f->branch && base ? r->branches->recovery : NULL,
 			.branch = f->wan,
 			.apps = f->host ? healthy->apps : NULL,
 		};
 
-		f->state = take_state(a, is_brief(a, f) ? shared : own,
+		f->state = take_state(a, is_brief(f) ? shared : own,
 				      audit_is_local(f) ? f->calls.n : calls, base, &used);
 	}
 	for (const struct audit_app *app = a->apps; app < a->apps + a->apps_n; app++) {
@@ -143,7 +144,7 @@ static void add_failures(struct run *r)
 	bool branches = false;
 
 	for (const struct audit_failure *f = a->failures + 1; f < a->failures + a->failures_n; f++)
-		if (!is_brief(a, f))
+		if (!is_brief(f))
 			r->tasks[r->tasks_n++].failure = f;
 		else
 			branches = branches || f->branch;
@@ -151,7 +152,7 @@ static void add_failures(struct run *r)
 		r->tasks[r->tasks_n++] = (struct task){ BRANCHES, .branches = r->branches };
 	for (const struct audit_failure *f = a->failures + 1; f < a->failures + a->failures_n;
 	     f++) {
-		if (!is_brief(a, f))
+		if (!is_brief(f))
 			continue;
 		if (!t)
 			*(t = &r->tasks[r->tasks_n++]) = (struct task){ BRIEF, .failure = f };
@@ -176,7 +177,7 @@ static int plan(struct run *r, struct sim_error *err)
 	if (a->steps_n) /* the longest task starts first */
 		r->tasks[r->tasks_n++].kind = MAINTENANCE;
 	add_failures(r);
-	for (size_t i = 1; a->topology->realistic && i < a->failures_n; i++)
+	for (size_t i = 1; i < a->failures_n; i++)
 		if (!strcmp(a->failures[i].kind, "node"))
 			r->tasks[r->tasks_n++] =
 				(struct task){ POWER_LOSS, .failure = &a->failures[i] };

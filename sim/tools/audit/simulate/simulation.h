@@ -16,6 +16,7 @@
 struct audit_cluster {
 	struct audit *audit;
 	struct sim_topology topology; /* borrows from the audit's, but has no devices */
+	struct db *original;	      /* the audit's database, while a copy takes its place */
 	bool for_map; /* it is filmed, with its own sites, gateways and a program per application */
 	struct sim_host *host;
 	struct sim_watch watch;
@@ -30,7 +31,8 @@ struct audit_cluster {
 
 /* ---- cluster.c ----------------------------------------------------------------------- */
 
-/* The audit's own objects are in its database until audit_cluster_stop, which must follow in any case. */
+/* Until audit_cluster_stop, which must follow in any case, the audit's database is a copy that also has
+ * the audit's own objects. */
 int audit_cluster_start(struct audit_cluster *c, struct audit *a, bool for_map,
 			struct sim_error *err);
 void audit_cluster_stop(struct audit_cluster *c);
@@ -58,7 +60,7 @@ void audit_wan_configure(struct audit_cluster *c);
 /* Isolates the site, and waits until its phones and applications have noticed. A process can do so only
  * once. */
 int audit_wan_fail(struct audit_cluster *c, const struct audit_site *site, struct sim_error *err);
-/* Isolates all branches at once, and fills in which of their phones fall back to SRST. */
+/* Isolates all branches at once, and fills in which of their phones fall back to SRST, and when. */
 int audit_wan_fail_branches(struct audit_cluster *c, struct audit_state *state,
 			    struct sim_error *err);
 /* Makes the calls of a local failure, with the phones of its branch unplugged. With `undo`, the cluster

@@ -1,7 +1,9 @@
 /* The sites of the simulated cluster, and their WAN failures. Site i of the audit has the number i + 1,
  * so that the main site has a link too. All sites share one SRST router. Branches do not affect each
- * other, so all are behind one further link, unless their realistic times are needed. */
+ * other, so all are behind one further link. */
 #include "sim/tools/audit/simulate/simulation.h"
+
+#include <stdlib.h>
 
 #include "common/base/srst.h"
 #include "common/msg/address.h"
@@ -16,8 +18,7 @@
 
 static size_t index_of(const struct audit *a, const struct audit_site *site)
 {
-	return audit_is_branch(site) && !a->topology->realistic ? a->sites_n
-								: (size_t)(site - a->sites);
+	return audit_is_branch(site) ? a->sites_n : (size_t)(site - a->sites);
 }
 
 void audit_wan_configure(struct audit_cluster *c)
@@ -98,28 +99,60 @@ int audit_wan_fail(struct audit_cluster *c, const struct audit_site *site, struc
 	return audit_cluster_advance(c, audit_cluster_silence_ns(c), err);
 }
 
-/* No times are reported, so it does not matter when the phones notice. */
+/* ---- all branches at once ------------------------------------------------------------ */
+
+/* Changes a parameter of the phones for the rest of this fork. */
+static void set_for_phones(struct audit_cluster *c, enum param_id id, int64_t value)
+{
+	const struct sim_program *phones = sim_host_program(c->host, "phones");
+
+	if (phones)
+		sdl_program_set_param(sim_host_running(c->host, phones), id, value);
+}
+
+static int by_time(const void *left, const void *right)
+{
+	const int64_t l = **(int64_t *const *)left, r = **(int64_t *const *)right;
+
+	return (l > r) - (l < r);
+}
+
+/* Delays the registrations in SRST as the queue of the site's own router would. */
+static void apply_rate(struct audit_cluster *c, const struct audit_site *site,
+		       const struct audit_state *state, int64_t rate)
+{
+	int64_t **times = (int64_t **)audit_alloc(c->audit, site->phones.n, sizeof(*times));
+	const int64_t gap_ns = AUDIT_SECOND_NS / rate;
+	size_t n = 0;
+
+	AUDIT_EACH_INDEX (i, &site->phones)
+		if (state->srst[i])
+			times[n++] = &c->since_ns[i];
+	qsort((void *)times, n, sizeof(*times), by_time);
+	for (size_t i = 1; i < n; i++)
+		if (*times[i] < *times[i - 1] + gap_ns)
+			*times[i] = *times[i - 1] + gap_ns;
+}
+
+/* The shared router would make the phones of all branches wait in one queue. It therefore registers
+ * them without delay, and the rate is applied to each branch afterward. */
 int audit_wan_fail_branches(struct audit_cluster *c, struct audit_state *state,
 			    struct sim_error *err)
 {
 	const struct audit *a = c->audit;
-	struct param_set params;
-	bool at_once;
+	const int64_t began_ns = sim_host_now(c->host);
+	const int64_t rate = param_value(a->params, PARAM_STATION_REGISTRATION_RATE);
 
-	sim_host_params(c->host, 0, &params);
-	at_once = !param_value(&params, PARAM_STATION_OWN_KEEPALIVES);
 	c->all_branches = true;
-	for (const struct audit_site *s = a->sites; at_once && s < a->sites + a->sites_n; s++)
-		if (audit_is_branch(s) &&
-		    (set_plugs(c, s, true, err) < 0 || set_plugs(c, s, false, err) < 0))
-			return -1;
-	if (sim_wan_set(c->host, (unsigned)a->sites_n + 1, true, err) < 0)
+	set_for_phones(c, PARAM_STATION_REGISTRATION_RATE, 0);
+	if (sim_wan_set(c->host, (unsigned)a->sites_n + 1, true, err) < 0 ||
+	    audit_cluster_settle(c, audit_cluster_silence_ns(c), state, err) < 0)
 		return -1;
-	return audit_cluster_settle(c,
-				    AUDIT_SECOND_NS +
-					    (at_once ? param_ns(&params, PARAM_STATION_BOOT_TIME)
-						     : audit_cluster_silence_ns(c)),
-				    state, err);
+	for (const struct audit_site *s = a->sites; rate && s < a->sites + a->sites_n; s++)
+		if (audit_is_branch(s))
+			apply_rate(c, s, state, rate);
+	audit_measure(c, began_ns, state, state->recovery);
+	return 0;
 }
 
 /* ---- one local failure after another ------------------------------------------------- */
@@ -154,6 +187,15 @@ static int await_return(struct audit_cluster *c, int64_t n, struct sim_error *er
 	return sim_fail(err, SIM_UNKNOWN, "the phones of %s do not return", c->isolated->name);
 }
 
+/* The return is not part of any result, and waiting for it would cost keepalives from all other phones. */
+static int plug_in_again(struct audit_cluster *c, const struct audit_site *site, int64_t before,
+			 struct sim_error *err)
+{
+	set_for_phones(c, PARAM_STATION_BOOT_TIME, 0);
+	set_for_phones(c, PARAM_STATION_REGISTRATION_RATE, 0);
+	return set_plugs(c, site, false, err) < 0 ? -1 : await_return(c, before, err);
+}
+
 int audit_fail_briefly(struct audit_cluster *c, const struct audit_failure *f, bool undo,
 		       struct sim_error *err)
 {
@@ -173,7 +215,5 @@ int audit_fail_briefly(struct audit_cluster *c, const struct audit_failure *f, b
 		f->state->apps[i] = audit_stand_in_state(c, i);
 	if (audit_call_all(c, f->state, err) < 0)
 		return -1;
-	if (undo && (set_plugs(c, f->wan, false, err) < 0 || await_return(c, before, err) < 0))
-		return -1;
-	return 0;
+	return undo ? plug_in_again(c, f->wan, before, err) : 0;
 }
