@@ -124,7 +124,7 @@ START_TEST(a_gateway_that_boots_is_not_expected_to_carry_calls)
 	assert_services_work(
 		"local c = cluster [[return { nodes = { 'ccm1' }, groups = { g = { 'ccm1' } },\n"
 		"pools = { p = 'g' }, phones = { { 'SEP000000000001', dn = '1001' } },\n"
-		"gateways = { { 'gw', protocol = 'H.323' } }, realistic = true }]]\n"
+		"gateways = { { 'gw', protocol = 'H.323' } } }]]\n"
 		"c:unplug 'gw' c:plug 'gw'",
 		&o);
 }
@@ -135,16 +135,15 @@ START_TEST(a_gateway_is_not_expected_to_carry_calls_while_two_nodes_have_it)
 {
 	const struct sim_run_options o = { .seed = 29796, .speed = 20, .quiet = true };
 
-	assert_services_work(
-		"local c = cluster [[return { nodes = { 'ccm1', 'ccm2' },\n"
-		"groups = { g = { 'ccm2', 'ccm1' } }, pools = { p = 'g' },\n"
-		"sites = { branch = { pools = { { 'p' } } } },\n"
-		"phones = { { 'SEP000000000001', dn = '1001', pool = 'p' } },\n"
-		"gateways = { { 'gw', pool = 'p', protocol = 'MGCP' } },\n"
-		"route_patterns = { { '911', gateway = 'gw' } }, realistic = true }]]\n"
-		"c:fail_wan 'branch' advance '500ms' c:restore_wan 'branch'\n"
-		"c:cut('gw', 'ccm2:callmanager')",
-		&o);
+	assert_services_work("local c = cluster [[return { nodes = { 'ccm1', 'ccm2' },\n"
+			     "groups = { g = { 'ccm2', 'ccm1' } }, pools = { p = 'g' },\n"
+			     "sites = { branch = { pools = { { 'p' } } } },\n"
+			     "phones = { { 'SEP000000000001', dn = '1001', pool = 'p' } },\n"
+			     "gateways = { { 'gw', pool = 'p', protocol = 'MGCP' } },\n"
+			     "route_patterns = { { '911', gateway = 'gw' } } }]]\n"
+			     "c:fail_wan 'branch' advance '500ms' c:restore_wan 'branch'\n"
+			     "c:cut('gw', 'ccm2:callmanager')",
+			     &o);
 }
 END_TEST
 

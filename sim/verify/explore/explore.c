@@ -107,7 +107,7 @@ static int read_command(struct explore *x, const struct sim_command *c, struct s
 	x->bundles = bundles ? bundles : "rehome-explore";
 	x->leaves = sim_command_value(c, "mutant") != NULL;
 	x->outside_only = sim_command_value(c, "outside") != NULL;
-	x->realistic_only = sim_command_value(c, "realistic") != NULL;
+	x->default_timers_only = sim_command_value(c, "realistic") != NULL;
 	if (model && plan_model_named(model, &x->model, err) < 0)
 		return -1;
 	x->steer = sim_command_value(c, "steer") != NULL;
@@ -122,7 +122,7 @@ static const char *filter_of(const struct explore *x)
 		return "model";
 	if (x->outside_only)
 		return "outside";
-	return x->realistic_only ? "realistic" : NULL;
+	return x->default_timers_only ? "realistic" : NULL;
 }
 
 /* ---- workers ------------------------------------------------------------------------- */

@@ -53,7 +53,7 @@ struct explore {
 	size_t known_n, known_failed;
 	const char *resumed; /* the file that they come from, or NULL */
 	size_t foreign_n;    /* its results of other commits */
-	bool outside_only, realistic_only;
+	bool outside_only, default_timers_only;
 	enum plan_model model; /* the only one to run, if any */
 	bool steer;
 	bool torn; /* the last line of the results has no end */

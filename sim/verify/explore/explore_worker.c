@@ -223,7 +223,7 @@ void explore_worker(struct explore *x, unsigned number)
 		    (x->outside_only && !plan_seed_has_outside(seed) &&
 		     plan_seed_model(seed) != PLAN_REGISTRATION) ||
 		    (x->model && plan_seed_model(seed) != x->model) ||
-		    (x->realistic_only && !plan_seed_is_realistic(seed)))
+		    (x->default_timers_only && !plan_seed_has_default_timers(seed)))
 			continue;
 		if (explore_known(x, seed)) {
 			atomic_fetch_add(&s->resumed, 1);

@@ -18,12 +18,11 @@
 #include "sim/verify/invariants/rest.h"
 #include "sim/verify/invariants/watch_private.h"
 
-#define TRIAL_S	   120 /* of CPU time; a run takes milliseconds */
-#define WHY_EVERY  32  /* steps between two checks of rehome why */
-#define UP_NS	   30000000000LL
-#define EVENTS_MAX 20000 /* at one instant: many times what so small a cluster has */
-/* The same in realistic mode, where a frozen program can collect many minutes of media. */
-#define BACKLOG_MAX 400000
+#define TRIAL_S	  120 /* of CPU time; a run takes milliseconds */
+#define WHY_EVERY 32  /* steps between two checks of rehome why */
+#define UP_NS	  30000000000LL
+/* At one instant. A frozen program can collect many minutes of media. */
+#define EVENTS_MAX 400000
 
 struct running {
 	struct trial *trial;
@@ -66,8 +65,7 @@ static int up(struct running *r, struct sim_error *err)
 				      .speed = p->speed,
 				      .mutants = r->trial->mutants,
 				      .asked = r->trial->asked,
-				      .events_max =
-					      p->topology->realistic ? BACKLOG_MAX : EVENTS_MAX,
+				      .events_max = EVENTS_MAX,
 				      .record_size = TRIAL_RECORD_SIZE };
 	struct db_error why = { 0 };
 	int rc;

@@ -118,7 +118,7 @@ static void check_link(struct watch *w, const struct sim_program *p, const struc
 	const int64_t retry_ns = progress_timer(w, PARAM_SDL_LINK_TCP_RETRY_TIME);
 	int64_t timers_ns = path == PROGRESS_SILENT || w->split ? detection_ns(w) : 0;
 
-	if (path == PROGRESS_SILENT && watch_link_outlasts_silence(w, p->app, peer->app))
+	if (path == PROGRESS_SILENT && watch_link_outlasts_silence(p->app, peer->app))
 		return;
 	g->settled &= met && path != PROGRESS_UNSURE;
 	/* A hello may have been lost, or the peer may not have noticed yet that the link is broken. */

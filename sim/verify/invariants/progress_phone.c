@@ -20,7 +20,7 @@ struct subject {
 	struct sdl_process *process;
 	const struct sim_phone *phone;
 	const struct progress_phone *times;
-	bool independent, sip;
+	bool sip;
 	uint8_t best; /* the first member that it can reach; 0 = none */
 	int64_t since_ns;
 };
@@ -84,8 +84,6 @@ static int64_t retry_ns(const struct subject *s)
 
 static int64_t poll_ns(const struct subject *s)
 {
-	if (!s->independent)
-		return retry_ns(s);
 	return MAX(retry_ns(s),
 		   s->sip ? MIN(progress_timer(s->w, PARAM_SIP_STATION_KEEPALIVE_INTERVAL),
 				scaled_ns(s, SIP_POLL_MAX_S))
@@ -155,10 +153,8 @@ static void check_fallback(const struct subject *s)
 	const bool met = sim_place_rank(&phone->place, phone->place.at) <=
 			 sim_place_rank(&phone->place, s->best);
 	const bool srst = srst_is_router(phone->place.at);
-	int64_t timers_ns = MAX(0, avoid_ns(s));
+	int64_t timers_ns = MAX(0, avoid_ns(s)) + poll_ns(s);
 
-	if (s->independent || srst || avoid_ns(s) > -poll_ns(s) || phone->connection.down)
-		timers_ns += poll_ns(s);
 	/* A poll may have started it. */
 	if (sdl_timer_running(s->process, SIG_StationTokenTimer))
 		timers_ns += 2 * retry_ns(s);
@@ -193,7 +189,7 @@ static void check_registered(const struct subject *s)
 	       path_to(s, place->at) != PROGRESS_REFUSED, 0);
 	if (s->best && s->phone->protocol->idle(s->process))
 		check_fallback(s);
-	for (unsigned i = 0; s->independent && i < place->group_n; i++)
+	for (unsigned i = 0; i < place->group_n; i++)
 		if (place->group[i] != place->at && path_to(s, place->group[i]) == PROGRESS_WORKS)
 			check_standby(s, place->group[i]);
 }
@@ -208,7 +204,6 @@ static void check_phone(void *arg, struct sdl_process *process)
 	if (!place)
 		return;
 	s.times = &w->progress->phones[place - w->places];
-	s.independent = sim_phones_independent(process);
 	s.sip = pid.type == PHONES_SIP_PHONE;
 	s.since_ns = MAX(w->progress->settled_ns, s.times->step_ns);
 	for (unsigned i = 0; i < s.phone->place.group_n && !s.best; i++)

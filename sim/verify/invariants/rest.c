@@ -35,25 +35,18 @@ int64_t rest_bound(int speed)
 	return TIMERS_NS / (speed > 1 ? speed : 1) + FIXED_NS;
 }
 
-/* How much longer the recovery may take than with the default parameters. */
+/* How much longer the recovery may take for the timers of an outage. */
 static int64_t outage_ns(const struct sim_host *host)
 {
-	struct param_set own, defaults;
+	struct param_set params;
 	size_t n;
-	const struct param_realistic *rows = param_realistic_table(&n);
+	const struct param_source *rows = param_sources(&n);
 	int64_t sum_ns = 0;
 
-	sim_host_params(host, 0, &own);
-	param_set_defaults(&defaults);
-	defaults.speed = own.speed;
-	for (size_t i = 0; i < n; i++) {
-		enum param_id id = rows[i].id;
-		bool timer =
-			param_def(id)->unit != PARAM_COUNT && param_def(id)->unit != PARAM_BOOL;
-
-		if (timer && param_ns(&own, id) > param_ns(&defaults, id))
-			sum_ns += param_ns(&own, id) - param_ns(&defaults, id);
-	}
+	sim_host_params(host, 0, &params);
+	for (size_t i = 0; i < n; i++)
+		if (param_def(rows[i].id)->unit != PARAM_COUNT)
+			sum_ns += param_ns(&params, rows[i].id);
 	return sum_ns;
 }
 

@@ -16,14 +16,9 @@
 #define SIP_POLL_MAX_NS (300000 * NS_PER_MS)
 #define SLACK_NS	(100 * NS_PER_MS)
 
-static bool is_independent(const struct watch *w)
+bool watch_link_outlasts_silence(uint16_t app, uint16_t peer_app)
 {
-	return param_value(&w->phone_params, PARAM_STATION_OWN_KEEPALIVES) != 0;
-}
-
-bool watch_link_outlasts_silence(const struct watch *w, uint16_t app, uint16_t peer_app)
-{
-	return is_independent(w) && (app == SDL_APP_PHONES || peer_app == SDL_APP_PHONES);
+	return app == SDL_APP_PHONES || peer_app == SDL_APP_PHONES;
 }
 
 static int64_t interval_ns(const struct watch *w, const struct watch_keepalive *k)
@@ -43,8 +38,6 @@ static int64_t patience_ns(const struct watch *w, const struct watch_keepalive *
 {
 	const int64_t most = param_value(&w->phone_params, PARAM_STATION_KEEPALIVES_MISSED_MAX);
 
-	if (!is_independent(w))
-		return most * interval_ns(w, k);
 	return k->sip ? retransmit_ns(w, k) : (most > 1 ? most - 1 : 1) * interval_ns(w, k);
 }
 
@@ -136,7 +129,7 @@ static void handles(struct watch *w, const struct sdl_record_entry *e, struct wa
 		       interval_ns(w, k) - k->sip * MIN(delta_ns, interval_ns(w, k) / 2));
 		break;
 	case SIG_StationPollTimer:
-		if (is_independent(w) && p->node && !srst_is_router(p->node))
+		if (p->node && !srst_is_router(p->node))
 			recurs(w, e, &k->polled_ns,
 			       k->sip ? MIN(interval_ns(w, k),
 					    SIP_POLL_MAX_NS / w->phone_params.speed)
@@ -164,7 +157,7 @@ static void sends(struct watch *w, const struct sdl_record_entry *e, struct watc
 		    name_of(w, p), signal_def(e->number)->name);
 	if (e->number != SIG_StationRegisterTokenReq && e->number != SIG_SipToken)
 		return;
-	watch_check(w, WATCH_PHONE_RETURNS, !is_independent(w) || !(k->lost >> e->to.node & 1),
+	watch_check(w, WATCH_PHONE_RETURNS, !(k->lost >> e->to.node & 1),
 		    "%s returns to node %u, which has not answered a poll", name_of(w, p),
 		    e->to.node);
 	watch_check(w, WATCH_PHONE_RETURNS,

@@ -34,7 +34,7 @@ void watch_keepalive_station_entry(struct watch *w, const struct sdl_record_entr
 /* Checks the deadlines. */
 void watch_keepalive_look(struct watch *w);
 /* Whether the link between programs of these kinds stays up however long it is silent. */
-bool watch_link_outlasts_silence(const struct watch *w, uint16_t app, uint16_t peer_app);
+bool watch_link_outlasts_silence(uint16_t app, uint16_t peer_app);
 /* Whether a CallManager still has a phone that has left it or lost power. */
 bool watch_phones_astray(const struct watch *w);
 

@@ -152,7 +152,7 @@ static void was_silent(struct watch *w, const struct program *p)
 		const struct program *q;
 
 		if (k->peer_node != p->node || k->peer_app != p->app ||
-		    watch_link_outlasts_silence(w, k->app, k->peer_app))
+		    watch_link_outlasts_silence(k->app, k->peer_app))
 			continue;
 		q = program_at(l, k->node, k->app);
 		if (q->frozen_ns || q->runs_ns > w->now_ns - limit_ns)

@@ -244,11 +244,10 @@ static bool needs_announcement(const struct watch *w, const struct sdl_record_en
 		return e->kind == SDL_REC_STOPPED ? cause != SIG_SdlConnDown : e->state == READY;
 	if (cause != SIG_StationKeepAliveTimer)
 		return cause == SIG_StationRetransmitTimer || cause == SIG_GatewaySilenceTimer;
-	/* Only an independent phone has a connection of its own. */
+	/* An outside phone is not told. */
 	for (size_t i = 0; i < w->stations_n; i++)
 		if (sdl_pid_equal(w->stations[i].pid, e->to) && w->stations[i].device)
-			return sim_device_simulated(w->stations[i].device) &&
-			       param_value(&w->phone_params, PARAM_STATION_OWN_KEEPALIVES);
+			return sim_device_simulated(w->stations[i].device);
 	return false;
 }
 

@@ -88,15 +88,12 @@ void watch_replica_entry(struct watch *w, const struct sdl_record_entry *e)
 void watch_replica_isolation(struct watch *w)
 {
 	const uint8_t publisher = sim_host_publisher(w->host);
-	struct param_set params;
 	struct sim_error refusal;
 
-	sim_host_params(w->host, 0, &params);
 	for (uint8_t node = 1; node <= (uint8_t)w->topology->nodes_n; node++) {
 		const bool refuses = sim_host_may_configure(w->host, node, "", &refusal) < 0;
 		const bool current = sim_host_replica(w->host, node).state == SIM_REPLICA_CURRENT;
-		const bool cut_off = param_value(&params, PARAM_REPLICATION) &&
-				     !sim_host_nodes_connected(w->host, node, publisher) &&
+		const bool cut_off = !sim_host_nodes_connected(w->host, node, publisher) &&
 				     *w->topology->nodes[node - 1].name;
 
 		watch_check(w, WATCH_READ_ONLY,

@@ -183,13 +183,9 @@ static void check_return(struct watch *w, const struct sdl_record_entry *e,
 			 const struct phone *phone)
 {
 	const unsigned sites[] = { phone->site, sim_wan_site_of(w->host, e->to.node) };
-	const int64_t up_for_ns = watch_up_for(w, e->to.node, SDL_APP_CALLMANAGER);
 	int64_t since_ns = phone->in_srst_ns;
 
-	/* A restart of the member begins the wait again, but an independent phone may not notice it. */
-	if (up_for_ns && !param_value(&w->phone_params, PARAM_STATION_OWN_KEEPALIVES) &&
-	    w->now_ns - up_for_ns > since_ns)
-		since_ns = w->now_ns - up_for_ns;
+	/* A restart of the member does not count, because the phone may not notice it. */
 	for (size_t i = 0; i < 2 && sites[0] != sites[1]; i++)
 		if (link_of(w, sites[i])->long_outage_ended_ns > since_ns)
 			since_ns = link_of(w, sites[i])->long_outage_ended_ns;

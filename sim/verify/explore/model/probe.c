@@ -35,7 +35,7 @@ enum plan_model plan_seed_model(uint64_t seed)
 	enum plan_model model = PLAN_MODELS - 1;
 	struct prng dice;
 
-	if (plan_seed_has_outside(seed) || plan_seed_is_realistic(seed))
+	if (plan_seed_has_outside(seed) || plan_seed_has_default_timers(seed))
 		return PLAN_NO_MODEL;
 	prng_key(&dice, seed, "explore", "model");
 	for (unsigned roll = plan_roll(&dice, 1000); model && roll >= models[model].share; model--)

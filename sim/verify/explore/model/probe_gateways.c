@@ -6,7 +6,7 @@
 #include "common/base/cause.h"
 #include "common/base/srst.h"
 
-/* With real timing, silence is noticed between EARLY_MS and LATE_MS later. */
+/* Silence is noticed between EARLY_MS and LATE_MS later. */
 enum { AT_ONCE_MS = 300, EARLY_MS = 3000, LATE_MS = 3500, START_MS = 2500, STEPS = 190 };
 enum { ROUTER = SRST_NODE_FIRST };
 enum fault { NONE, BLIP, PEER, UNPLUG, CRASH, CUT, ALL, FAULTS };
@@ -15,7 +15,7 @@ enum switchback { GRACEFUL, IMMEDIATE, DELAYED, NEVER };
 
 struct model {
 	struct probe *p;
-	bool mgcp, timed, isdn, allowed, preserves, inbound;
+	bool mgcp, isdn, allowed, preserves, inbound;
 	unsigned a, b, c, channels;
 	enum switchback switchback;
 	enum stage stage;
@@ -180,13 +180,12 @@ static void node_loses_gateway(struct model *m, enum stage stage)
 
 static void await_silence(struct model *m)
 {
-	if (m->timed)
-		probe_check(m->p, WATCH_GATEWAY_MOVES, EARLY_MS);
+	probe_check(m->p, WATCH_GATEWAY_MOVES, EARLY_MS);
 }
 
 static void check_outcome(struct model *m)
 {
-	probe_check(m->p, WATCH_GATEWAY_MOVES, m->timed ? LATE_MS : AT_ONCE_MS);
+	probe_check(m->p, WATCH_GATEWAY_MOVES, LATE_MS);
 }
 
 /* The gateway is at b, and a has just been repaired. */
@@ -225,7 +224,7 @@ static void lose_node(struct model *m, bool crash)
 	moves(m, m->a, m->b);
 	check_outcome(m);
 	count(m, m->b, m->mgcp && m->stage == PRESERVED);
-	probe(m, m->b, m->timed && !m->mgcp && !crash ? 5000 : 0);
+	probe(m, m->b, !m->mgcp && !crash ? 5000 : 0);
 	CLUSTER(m, crash ? "start" : "heal", crash ? "ccm%u:callmanager" : "gw|ccm%u", m->a);
 	switch_back(m);
 }
@@ -291,7 +290,7 @@ static void blip(struct model *m)
 
 static void inject(struct model *m, enum fault fault)
 {
-	if (fault == BLIP && m->timed) {
+	if (fault == BLIP) {
 		blip(m);
 	} else if (fault == PEER) {
 		CLUSTER(m, "restart", "ccm%u:callmanager", m->c);
@@ -315,7 +314,7 @@ static const char tables[] =
 	"\troute_groups = { { 'rg', trunks = { 'gw' } } },\n"
 	"\troute_lists = { { 'rl', route_groups = { 'rg' }, group = 'g3' } },\n"
 	"\troute_patterns = { { '9.[0-9]XX', route_list = 'rl', discard = 'PreDot' } },\n"
-	"\tparameters = { ['Station Independent KeepAlives'] = %d, ['Station Boot Time'] = 10,\n"
+	"\tparameters = { ['Station Boot Time'] = 10,\n"
 	"\t\t['Allow Peer to Preserve H.323 Calls'] = %d },\n";
 
 void probe_gateways(struct probe *p, FILE *topology)
@@ -326,7 +325,6 @@ void probe_gateways(struct probe *p, FILE *topology)
 	struct model m = { p, .a = g1->at[0] + 1, .b = g1->at[1] + 1, .c = g1->at[2] + 1 };
 
 	m.mgcp = probe_roll(p, 5) < 3;
-	m.timed = probe_roll(p, 2);
 	m.isdn = probe_roll(p, 2) && m.mgcp;
 	m.allowed = probe_roll(p, 3);
 	m.preserves = m.mgcp || (preserve && m.allowed);
@@ -335,7 +333,7 @@ void probe_gateways(struct probe *p, FILE *topology)
 	fprintf(topology, tables, m.mgcp ? "MGCP" : "H.323", m.c, m.channels,
 		m.isdn ? "isdn" : "cas", preserve && !m.mgcp ? "true" : "false",
 		switchbacks[m.mgcp ? m.switchback : 0], m.mgcp && m.switchback == DELAYED ? 1 : 10,
-		m.timed, m.allowed);
+		m.allowed);
 	CLUSTER(&m, "set_group", "g1|ccm%u", m.a);
 	probe_expect(p, "watch only|watch GatewayCall state node cause channel calling called");
 	probe_expect(p, "watch GatewayRegistered node|watch GatewayUnregistered node");

@@ -5,7 +5,7 @@
 static void return_late(struct phones *m, unsigned from, unsigned to)
 {
 	static const char *const faults[] = { "freeze", "slow", "cut", "thaw", "slow", "heal" };
-	const unsigned how = probe_roll(m->p, 2 + m->independent);
+	const unsigned how = probe_roll(m->p, 3);
 	const unsigned delay_ms = how == 1 ? m->answer_ms * 3 / 5 : 0;
 	const char *peer = how ? "phones" : "", *unit = delay_ms ? "ms" : "";
 
@@ -84,8 +84,8 @@ static void crash(struct phones *m)
 
 	if (talks)
 		talk(m);
-	if (hidden) { /* WAN-02; an independent phone would also lose its polls with the WAN */
-		isolate(m, !m->independent, true);
+	if (hidden) { /* WAN-02; with the whole WAN, a phone would also lose its polls */
+		isolate(m, false, true);
 		m->p->wait_ms = 100;
 	}
 	if (hung) {
@@ -95,12 +95,10 @@ static void crash(struct phones *m)
 	fault(m, hidden || hung || probe_roll(m->p, 2) ? "kill" : "term", A);
 	if (hidden) {
 		check(m, 1000);
-		isolate(m, !m->independent, false);
+		isolate(m, false, false);
 	}
 	probe_expect(m->p, "%s DaElsewhereInd *2002 %u", program(m, C), m->group.at[B] + 1);
-	know_down(m, m->independent ? m->n : 0, "", A);
-	if (!m->independent && !hidden) /* they follow the link instead */
-		probe_expect(m->p, "*200? *known;");
+	know_down(m, m->n, "", A);
 	check(m, all_enter(m, B, talks, 0) - MARGIN_MS);
 	if (talks) { /* CMF-14 */
 		const bool itself = probe_roll(m->p, 2);
@@ -119,17 +117,17 @@ static void crash(struct phones *m)
 static void skip_backup(struct phones *m)
 {
 	const bool dead = !crowded(m) && !probe_roll(m->p, 3);
-	const bool known = dead || (!crowded(m) && m->independent && probe_roll(m->p, 2));
+	const bool known = dead || (!crowded(m) && probe_roll(m->p, 2));
 	const unsigned timeout_ms = known ? 0 : m->answer_ms;
 
 	fault(m, dead ? "kill" : "freeze", B);
 	m->p->wait_ms = known && !dead ? 2 * m->poll_ms + MARGIN_MS : 100;
 	fault(m, "kill", A);
 	m->p->wait_ms = 100;
-	if (!known && (m->independent || m->gap_ms)) /* keys do not work meanwhile */
+	if (!known) /* keys do not work meanwhile */
 		press(m, 0, "offhook");
 	m->p->wait_ms += timeout_ms; /* the first timeout also empties the queue */
-	know_down(m, !known ? timed_out(m) : m->independent ? m->n : 0, "*ed: ", B);
+	know_down(m, known ? m->n : timed_out(m), "*ed: ", B);
 	check(m, all_enter(m, C, 0, (int)timeout_ms) - timeout_ms);
 	fall_back(m, dead ? "start" : "thaw", C, B);
 	fall_back(m, "start", B, A);
@@ -170,14 +168,14 @@ static void lose_network(struct phones *m)
 		m->limit_ms - m->early_ms > m->period_ms + m->resend_ms + m->n * m->gap_ms;
 	const bool own = probe_roll(m->p, 2);
 
-	isolate(m, !m->independent, true);
-	if (!m->independent || probe_roll(m->p, 2)) {
+	isolate(m, false, true);
+	if (probe_roll(m->p, 2)) {
 		m->p->wait_ms = 100;
 		probe_do(m->p, own ? FIRST : "SEP000000001002", "call", own ? "2002#" : "2002");
 		check(m, 2500);
 		inspect_phones(m); /* the call has not reached it */
 		probe_expect(m->p, "*2002 *target 0;srst*unreachable yes*");
-		isolate(m, !m->independent, false);
+		isolate(m, false, false);
 		answer(m, DN + 1);
 		press(m, 1, "hangup");
 		return;
@@ -239,8 +237,7 @@ static void srst(struct phones *m)
 	check(m, m->monitor_ms - MARGIN_MS);
 	start_clock(m);
 	if (probe_roll(m->p, 3)) {
-		check(m, START_MS + all_return(m, ROUTER, A, 0,
-					       wan && !m->independent ? MARGIN_MS : ANY_TIME));
+		check(m, START_MS + all_return(m, ROUTER, A, 0, ANY_TIME));
 	} else { /* WAN-06 */
 		fault(m, "kill", ROUTER);
 		check(m, all_enter(m, A, 0, 0));
@@ -280,13 +277,14 @@ static void fill_backup(struct phones *m)
 #define PARAMETERS                                                                                 \
 	"\tparameters = { ['%sStation KeepAlive Interval'] = %u,\n"                                \
 	"['Station KeepAlives Missed'] = %u,\n"                                                    \
-	"['SIP Station KeepAlive Delta'] = %u, ['Station Independent KeepAlives'] = %s,\n"         \
+	"['SIP Station KeepAlive Delta'] = %u,\n"                                                  \
 	"['Station Registration Retry Interval'] = %u, ['Station TCP Retry Time'] = 3,\n"          \
 	"['Station Standby KeepAlive Interval'] = 2, ['Station Boot Time'] = 2,\n"                 \
 	"['Station Failed Node Avoid Time'] = %u, ['Station Registration Rate'] = %u,\n"           \
 	"MaxPhonesFallBackQueueDepth = %u, ['Maximum Number of Registered Devices'] = %u,\n"       \
 	"['SRST Registration Time'] = %u, ['Connection Monitor Duration'] = %u,\n"                 \
-	"['SDL Link KeepAlive Interval'] = 60000, ['SDL Link KeepAlive Timeout'] = 300000 },\n"
+	"['SDL Link KeepAlive Interval'] = 60000, ['SDL Link KeepAlive Timeout'] = 300000,\n"      \
+	"['SDL Link TCP Retry Time'] = 0 },\n"
 
 static void draw_timers(struct phones *m, FILE *f)
 {
@@ -297,20 +295,18 @@ static void draw_timers(struct phones *m, FILE *f)
 
 	m->period_ms = 1000 * (interval - delta);
 	m->retry_ms = 1000 * retry;
-	m->poll_ms = !m->independent ? m->retry_ms : m->sip ? 1000 * interval : 2000;
+	m->poll_ms = m->sip ? 1000 * interval : 2000;
 	m->avoid_ms = m->sip ? 0 : 1000 * avoid;
 	m->srst_ms = 3000 * probe_roll(m->p, 2);
 	m->monitor_ms = m->poll_ms + 5000;
 	m->return_ms = m->gap_ms ? m->gap_ms : depth == 1 ? m->retry_ms : 0;
 	m->resend_ms = m->sip ? 32000 : 3000;
 	m->answer_ms = MAX(m->resend_ms, 5000);
-	m->hang_ms =
-		m->independent && m->sip ? m->resend_ms : (missed - m->independent) * m->period_ms;
-	m->limit_ms = 1000 * interval + (m->independent ? m->hang_ms : 1000 * missed * interval);
-	m->early_ms = m->independent && m->sip ? m->hang_ms - 10000 : 0;
-	fprintf(f, PARAMETERS, m->sip ? "SIP " : "", interval, missed, delta,
-		m->independent ? "true" : "false", retry, avoid, m->gap_ms / 1000, depth, m->n + 2,
-		m->srst_ms / 1000, m->monitor_ms / 1000);
+	m->hang_ms = m->sip ? m->resend_ms : (missed - 1) * m->period_ms;
+	m->limit_ms = 1000 * interval + m->hang_ms;
+	m->early_ms = m->sip ? m->hang_ms - 10000 : 0;
+	fprintf(f, PARAMETERS, m->sip ? "SIP " : "", interval, missed, delta, retry, avoid,
+		m->gap_ms / 1000, depth, m->n + 2, m->srst_ms / 1000, m->monitor_ms / 1000);
 }
 
 void probe_phones(struct probe *p, FILE *topology)
@@ -325,7 +321,6 @@ void probe_phones(struct probe *p, FILE *topology)
 
 	p->steps.d->plan->speed = 1;
 	m.sip = !probe_roll(p, 3);
-	m.independent = probe_roll(p, 3);
 	m.gap_ms = 1000 * probe_roll(p, 2);
 	m.n = m.sip || probe_roll(p, m.gap_ms ? 2 : 6) ? 4 : 7;
 	for (unsigned i = 0; i < m.n; i++)

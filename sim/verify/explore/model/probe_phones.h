@@ -20,7 +20,7 @@ struct phones {
 	struct probe_order group;
 	enum watch_rule rule; /* of the scene */
 	unsigned n;
-	bool sip, independent;
+	bool sip;
 	bool last; /* this is the last scene */
 	unsigned period_ms, retry_ms, poll_ms, avoid_ms, srst_ms, monitor_ms;
 	unsigned gap_ms;    /* between registrations */

@@ -18,7 +18,6 @@ struct replication {
 	} nodes[PROBE_NODES];
 	struct probe *p;
 	unsigned number, catch_up_ms;
-	bool simulated;
 };
 
 static bool reaches(const struct replication *r, unsigned a, unsigned b)
@@ -88,7 +87,7 @@ static void change(struct replication *r, struct probe *p, bool locked)
 		probe_run(p, "* uses its *;status");
 	for (struct node *node = r->nodes + 1; node < r->nodes + PROBE_NODES; node++) {
 		const unsigned n = (unsigned)(node - r->nodes), was = node->state;
-		const bool stale = node->broken || (r->simulated && !reaches(r, n, 0));
+		const bool stale = node->broken || !reaches(r, n, 0);
 
 		if (stale && !was) {
 			probe_expect(p, "stale ccm%u at 0 ms", n + 1);
@@ -134,7 +133,7 @@ static void write_forward(struct replication *r, struct probe *p, unsigned n)
 	if (!to && (r->nodes[n].cut || p->up != 7)) /* a simulation does not poll the database */
 		probe_run(p, ";poke");
 	p->wait_ms = 100;
-	if (how < 2 && r->simulated && !reaches(r, how * n, 0))
+	if (how < 2 && !reaches(r, how * n, 0))
 		probe_expect(p, "refused: *%s*",
 			     p->up & 1 ? "read-only on" : "publisher ccm1 is down");
 	else
@@ -175,7 +174,7 @@ static void spare_node(struct probe *p)
 
 void probe_replication(struct probe *p, FILE *topology)
 {
-	struct replication r = { .p = p, .number = 3000, .simulated = probe_roll(p, 8) };
+	struct replication r = { .p = p, .number = 3000 };
 
 	r.nodes[0].has.number = r.number;
 	r.catch_up_ms = 200 + 400 * probe_roll(p, 3);
@@ -187,13 +186,12 @@ void probe_replication(struct probe *p, FILE *topology)
 		"\troute_groups = { { 'rg', trunks = { 'gateway' } } },\n"
 		"\troute_lists = { { 'rl', route_groups = { 'rg' }, group = 'g3' } },\n"
 		"\troute_patterns = { { '3XXX', route_list = 'rl' } },\n"
-		"\tparameters = { ['Simulate Database Replication'] = %s,\n"
-		"\t\t['Replication Catch-Up Time'] = %u },\n",
-		r.simulated ? "true" : "false", r.catch_up_ms / 100);
+		"\tparameters = { ['Replication Catch-Up Time'] = %u },\n",
+		r.catch_up_ms / 100);
 	probe_expect(p, "watch note stale *|watch note caught_up *|watch note not_done *|"
 			"watch note [br]*_replication *");
 	probe_check(p, WATCH_REPLICATED, 0);
-	if (r.simulated && !probe_roll(p, 4))
+	if (!probe_roll(p, 4))
 		spare_node(p);
 	for (unsigned round = 0; round < ROUNDS && p->steps.d->plan->steps_n < STEPS; round++) {
 		change(&r, p, !probe_roll(p, 4));

@@ -102,6 +102,7 @@ static int draw(struct plan *plan, uint64_t seed, struct sim_error *err)
 
 	memset(plan, 0, offsetof(struct plan, steps));
 	plan->seed = seed;
+	plan->default_timers = plan_seed_has_default_timers(seed);
 	if (plan_seed_model(seed))
 		return plan_modeled(&d, err);
 	prng_key(&dice, seed, "explore", "speed");
@@ -112,7 +113,8 @@ static int draw(struct plan *plan, uint64_t seed, struct sim_error *err)
 	d.crashes_only = plan_chance(&dice, d.redundant ? 50 : 20);
 	d.unchanged = plan_chance(&dice, d.crashes_only ? 60 : 20);
 	d.races = plan_chance(&dice, 70) && !d.redundant && !d.shipped &&
-		  !plan_seed_has_outside(seed) && !plan_seed_is_realistic(seed);
+		  !plan_seed_has_outside(seed) && !plan->default_timers;
+	plan->races = d.races;
 	if (d.races)
 		plan->speed = 10;
 	else if (plan_history_is_due(seed))
@@ -121,7 +123,7 @@ static int draw(struct plan *plan, uint64_t seed, struct sim_error *err)
 		return -1;
 	draw_apps(&d);
 	plan_steps(&d);
-	if (plan->topology->realistic)
+	if (plan->default_timers)
 		plan_spread(plan);
 	plan_leave_quiet(plan);
 	return 0;

@@ -40,9 +40,10 @@ struct plan_step {
 struct plan {
 	uint64_t seed;
 	int speed;
-	bool history; /* see plan_history.c */
-	bool races;   /* see plan_race.c */
-	char *source; /* of the topology */
+	bool default_timers; /* see plan_timers.c */
+	bool history;	     /* see plan_history.c */
+	bool races;	     /* see plan_race.c */
+	char *source;	     /* of the topology */
 	struct sim_topology *topology;
 	struct plan_app apps[PLAN_APPS_MAX];
 	size_t apps_n;
@@ -76,9 +77,9 @@ enum plan_model {
 };
 enum plan_model plan_seed_model(uint64_t seed);
 int plan_model_named(const char *name, enum plan_model *model, struct sim_error *err);
-/* Whether it runs in realistic mode. */
-bool plan_seed_is_realistic(uint64_t seed);
-/* Lengthens some waits of a realistic plan. */
+/* Whether it keeps the default timers. Other seeds set shorter ones in their topology. */
+bool plan_seed_has_default_timers(uint64_t seed);
+/* Lengthens some waits of a plan with default timers. */
 void plan_spread(struct plan *plan);
 /* Long enough for a failed link to be detected, and for the deadlines that then begin. */
 int64_t plan_quiet_ns(const struct plan *plan);

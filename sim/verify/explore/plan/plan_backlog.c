@@ -107,8 +107,8 @@ static void at_callmanager(const struct backlog *b, const char *member)
 {
 	static const char *const leaving[] = { "CcResetInd", "CcLineCloseRes", "DaUnregisterRes" };
 	const bool phone = b->device->kind == SIM_PHONE;
-	/* Only then does the link to the phones outlast their keepalives. */
-	const bool expires = phone && b->s->d->plan->topology->realistic && roll(b, 4);
+	/* The phone's keepalives run out meanwhile. Other seeds keep their waits short. */
+	const bool expires = phone && b->s->d->plan->default_timers && roll(b, 4);
 	const unsigned how = roll(b, phone ? 4 : 1);
 
 	make_calls(b, expires || how > 1 ? roll(b, 8) : how * roll(b, 3));

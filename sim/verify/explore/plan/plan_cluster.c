@@ -181,6 +181,9 @@ static void write_rights(struct prng *dice, FILE *f)
 		fprintf(f, ", \"Standard CTI Allow Call Park Monitoring\"");
 	if (plan_chance(dice, 50))
 		fprintf(f, ", \"Standard CTI Allow Reception of SRTP Key Material\"");
+	if (plan_chance(dice, 75)) /* the spare 8845 requires it */
+		fprintf(f, ", \"Standard CTI Allow Control of Phones supporting Connected Xfer and "
+			   "conf\"");
 }
 
 static void write_users(struct plan_drawn *d, FILE *f)
@@ -301,13 +304,19 @@ int plan_parse(struct plan *p, struct sim_error *err)
 	static const char table[] = "\tparameters = {";
 	char *drawn = p->source;
 	const char *at = strstr(drawn, table);
-	const char *rest = at ? at + strlen(table) : strrchr(drawn, '}');
+	const char *end = at ? at : strrchr(drawn, '}');
+	size_t size;
+	FILE *f = checked_memstream(&p->source, &size);
 
-	if (asprintf(&p->source, "%.*s%s\n\t\t[\"CDR Enabled Flag\"] = true,%s%s%s",
-		     (int)((at ? at : rest) - drawn), drawn, table,
-		     p->seed % 7 ? "\n\t\t[\"CDR Log Calls with Zero Duration Flag\"] = true," : "",
-		     at ? "" : "\n\t},\n", rest) < 0)
-		abort();
+	fprintf(f, "%.*s%s\n\t\t[\"CDR Enabled Flag\"] = true,", (int)(end - drawn), drawn, table);
+	if (p->seed % 7)
+		fputs("\n\t\t[\"CDR Log Calls with Zero Duration Flag\"] = true,", f);
+	plan_timers(p, drawn, f);
+	if (at)
+		fputs(at + strlen(table), f);
+	else
+		fprintf(f, "\n\t},\n%s", end);
+	fclose(f);
 	free(drawn);
 	return sim_topology_parse(&p->topology, "explored cluster", p->source, err);
 }
@@ -371,8 +380,6 @@ int plan_cluster(struct plan_drawn *d, struct sim_error *err)
 		write_race_settings(d, f);
 	else
 		write_parameters(d, f);
-	if (plan_seed_is_realistic(d->plan->seed))
-		fputs("\trealistic = true,\n", f);
 	plan_shipped_apps(d, f);
 	result = plan_hunt_tables(d, f, err);
 	fprintf(f, "}\n");

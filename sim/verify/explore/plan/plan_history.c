@@ -116,7 +116,7 @@ static void write_routes(struct history *h, FILE *f)
 		first, 3 - first, h->s.d->trunks ? ", { \"4XXX\", trunk = \"trunk1\" }" : "");
 }
 
-static int draw_cluster(struct history *h, enum plan_subject subject, struct sim_error *err)
+static int draw_cluster(struct history *h, struct sim_error *err)
 {
 	struct plan *p = h->s.d->plan;
 	size_t size;
@@ -126,12 +126,7 @@ static int draw_cluster(struct history *h, enum plan_subject subject, struct sim
 	write_places(h, f);
 	write_devices(h, f);
 	write_routes(h, f);
-	fputs("\tparameters = {\n\t\t[\"Allow Peer to Preserve H.323 Calls\"] = true,\n", f);
-	fputs(maybe(h, 40, "\t\t[\"Station Independent KeepAlives\"] = true,\n"), f);
-	fputs(maybe(h, 50, "\t\t[\"SRST Registration Time\"] = 15,\n"), f);
-	if (subject == PAIR_REPLICA)
-		fputs("\t\t[\"Simulate Database Replication\"] = true,\n", f);
-	fprintf(f, "\t},\n%s", plan_seed_is_realistic(p->seed) ? "\trealistic = true,\n" : "");
+	fputs("\tparameters = {\n\t\t[\"Allow Peer to Preserve H.323 Calls\"] = true,\n\t},\n", f);
 	fprintf(f,
 		"\tline_groups = {\n\t\t{ \"lg1\", algorithm = \"%s\", members = { \"1001\", "
 		"\"1002\" "
@@ -230,7 +225,7 @@ static void open_devices(struct history *h, const struct plan_app *a)
 	const struct sim_user *u = &p->topology->users[0];
 	const size_t from = p->steps_n;
 
-	h->wait_ns += (p->topology->realistic ? 500 : 50) * MS_NS;
+	h->wait_ns += (p->default_timers ? 500 : 50) * MS_NS;
 	for (size_t i = 0; i < u->devices_n; i++) {
 		const bool phone =
 			sim_topology_device(p->topology, u->devices[i])->kind == SIM_PHONE;
@@ -410,7 +405,7 @@ int plan_history(struct plan_drawn *d, struct sim_error *err)
 		h.order[i] = h.order[k];
 		h.order[k] = i;
 	}
-	if (draw_cluster(&h, subject, err) < 0)
+	if (draw_cluster(&h, err) < 0)
 		return -1;
 	draw_apps(&h, subject);
 	plan_name_programs(&h.s);

@@ -107,7 +107,9 @@ void plan_members(const struct plan_drawn *d, struct prng *dice, char *nodes, si
 int plan_cluster(struct plan_drawn *d, struct sim_error *err);
 /* probe.c: the cluster and the steps of a seed that is checked against a model. */
 int plan_modeled(struct plan_drawn *d, struct sim_error *err);
-/* plan_cluster.c: turns call records on in the plan's source, and parses that. */
+/* plan_timers.c: writes the fields of the seed's short timers, unless the source has them. */
+void plan_timers(const struct plan *p, const char *source, FILE *f);
+/* plan_cluster.c: adds those to the plan's source, turns call records on, and parses that. */
 int plan_parse(struct plan *p, struct sim_error *err);
 /* plan_history.c: likewise for a history, and whether it is that seed's turn to be one. */
 bool plan_history_is_due(uint64_t seed);

@@ -514,7 +514,6 @@ void plan_races(struct plan_steps *s)
 	const struct plan *p = s->d->plan;
 	char delay[12];
 
-	s->d->plan->races = true;
 	for (size_t i = 0; i < p->topology->devices_n; i++) {
 		plan_add(s, SIM_ON_APP, p->apps[0].name, "open", p->topology->devices[i].name,
 			 NULL);

@@ -49,8 +49,6 @@ void plan_security_parameters(const struct plan_drawn *d, FILE *f)
 	prng_key(&dice, d->plan->seed, "explore", "connections");
 	if (guesses(d, &app, &times))
 		fprintf(f, "\t\t[\"Maximum Failed Logins\"] = 2,\n");
-	if (plan_seed_is_realistic(d->plan->seed)) /* so that users can open the spare 8845 */
-		fprintf(f, "\t\t[\"Strict Phone Rights\"] = false,\n");
 	if (d->secure)
 		fprintf(f, "\t\t[\"Cluster Security Mode\"] = 1,\n");
 	if (plan_chance(&dice, 10))

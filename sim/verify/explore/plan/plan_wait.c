@@ -1,17 +1,8 @@
-/* Long waits: those of seeds in realistic mode, where detection and restarts take minutes, and the
- * quiet periods in which deadlines expire. */
+/* Long waits: those of seeds with default timers, where detection and restarts take minutes, and
+ * the quiet periods in which deadlines expire. */
 #include "sim/verify/explore/plan/plan_private.h"
 
-#define REALISTIC_PERCENT 15
-#define SECOND_NS	  INT64_C(1000000000)
-
-bool plan_seed_is_realistic(uint64_t seed)
-{
-	struct prng dice;
-
-	prng_key(&dice, seed, "explore", "realistic");
-	return plan_chance(&dice, REALISTIC_PERCENT);
-}
+#define SECOND_NS INT64_C(1000000000)
 
 void plan_spread(struct plan *p)
 {
@@ -19,7 +10,7 @@ void plan_spread(struct plan *p)
 	static const unsigned longest_s[] = { 40, 40, 130, 130, 500 };
 	struct prng dice;
 
-	prng_key(&dice, p->seed, "explore", "realistic waits");
+	prng_key(&dice, p->seed, "explore", "long waits");
 	/* Otherwise the first requests would find no provider. */
 	if (p->steps_n)
 		p->steps[0].after_ns += 2 * SECOND_NS / p->speed;
@@ -36,7 +27,7 @@ void plan_spread(struct plan *p)
 
 int64_t plan_quiet_ns(const struct plan *p)
 {
-	return (p->topology->realistic ? 32 : 5) * SECOND_NS + 12 * SECOND_NS / p->speed;
+	return (p->default_timers ? 32 : 5) * SECOND_NS + 12 * SECOND_NS / p->speed;
 }
 
 void plan_leave_quiet(struct plan *p)
