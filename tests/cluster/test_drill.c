@@ -76,7 +76,6 @@ static const struct example {
 	const char *sample; /* the rows to run; NULL = SAMPLE */
 	const char *keys;
 	const char *says; /* in the cause of a failure, or else in what is not checked */
-	bool realistic;
 } examples[] = {
 	/* Correct applications. */
 	{ "", .actions = "answer", .sample = "*" },
@@ -100,10 +99,6 @@ static const struct example {
 	  .cluster = "one-ctimanager", .sample = NODES ",callm*-killed-idle" },
 	{ "", "answer", .cluster = "gateways", .from = "hq-gw", .sample = "*" },
 	{ "", "answer", .cluster = "gateways", .from = "branch-gw", .sample = "*" },
-	{ "", "answer", .cluster = "gateways", .from = "hq-gw", .sample = NODES,
-	  .realistic = true },
-	{ "", "answer", .cluster = "gateways", .from = "branch-gw", .sample = NODES,
-	  .realistic = true },
 	{ "", "answer", .cluster = END_USER, .sample = "directory" },
 	{ FOLLOWS("true"), .number = "1001", HOT_DESK, .sample = "login" },
 	/* Bugs. */
@@ -182,8 +177,6 @@ static void run_healthy(const struct example *e, const char *rows)
 				.startup_ms = 30000,
 				.recovery_ms = 15000,
 				.pause_ms = e->pause_ms ? e->pause_ms : 5000,
-				.heartbeat_s = 1,
-				.realistic = e->realistic,
 				.keys = { e->keys },
 				.numbers_max = 2 };
 	if (strchr(drill.cluster, '{'))
@@ -597,7 +590,7 @@ END_TEST
 		ON("LineOutOfService", "local this = {} since = this advance '" time "' "          \
 				       "if since == this then " action " end")
 
-static const struct example realistic[] = {
+static const struct example outages[] = {
 	{ "", .sample = "*-killed-ringing,node-part*-conn*,fallback,repeated,overload,wan",
 	  .says = "never had to handle a refusal" },
 	{ "devices = { 'SEP000000000001' }", .number = "1001", "sip-phones",
@@ -612,7 +605,7 @@ static const struct example realistic[] = {
 			 "end")
 			  ON("Response", "lost = lost or e.result == 'RESOURCE_NOT_AVAILABLE'"),
 	  .rows = "overload", "not-resumed", .sample = "overload,callm*-killed-idle" },
-	/* The default drill passes these. */
+	/* Only an outage of real length reveals these. */
 	{ AFTER_OUTAGE("30s", "app:provider_close()"), .rows = "@(group|wan)*", "shut-down",
 	  .sample = "group-down,wan,callm*-killed-idle" },
 	{ "local old" AFTER_ANSWER("45s", "old = true") "function resume(call) "
@@ -620,18 +613,15 @@ static const struct example realistic[] = {
 	  .rows = "cti*", "dropped-call", .sample = "cti*-frozen-connected" },
 };
 
-START_TEST(realistic_rows_fail_only_for_bugs)
+START_TEST(long_outages_fail_only_for_bugs)
 {
-	struct example e = realistic[_i];
-
-	e.realistic = true;
-	check_example(&e, NULL);
+	check_example(&outages[_i], NULL);
 }
 END_TEST
 
 START_TEST(the_times_are_those_of_the_last_fault_that_was_noticed)
 {
-	run_drill(&(struct example){ "", .realistic = true }, "power-loss,overload,rolling");
+	run_drill(&(struct example){ .behavior = "" }, "power-loss,overload,rolling");
 	ck_assert_int_gt(drill_number(&drill.rows[0], "service_ms"), 30000);
 	ck_assert_int_lt(drill_number(&drill.rows[0], "service_ms"), 90000);
 	ck_assert_ptr_null(drill_finding(&drill.rows[1], "service_ms"));
@@ -775,12 +765,24 @@ START_TEST(a_failure_is_shrunk_or_reported_as_not_repeating)
 }
 END_TEST
 
-START_TEST(only_the_default_drill_changes_timers)
+START_TEST(only_the_heartbeat_option_shortens_an_outage)
 {
-	run_drill(&(struct example){ "", .realistic = _i }, "ctimanager-frozen-ringing");
+	const bool shortcut = _i;
+	char totals[DRILL_TOTALS_SIZE];
+	json_t *json;
+
+	run_healthy(&examples[0], "ctimanager-frozen-ringing");
+	drill.heartbeat_s = shortcut;
+	drill_plan(&drill);
+	run_row(drill.rows);
 	ck_assert_int_eq(drill.rows[0].result.verdict, SIM_PASSED);
-	ck_assert_int_eq(drill_number(drill.rows, "detected_ms") > 30000, _i);
-	ck_assert_str_eq(drill_text(drill.rows, "required_by"), _i ? "CTF-09" : "");
+	ck_assert_int_eq(drill_number(drill.rows, "detected_ms") < 30000, shortcut);
+	ck_assert_str_eq(drill_text(drill.rows, "required_by"), shortcut ? "" : "CTF-09");
+	ck_assert_int_eq(strstr(drill_totals(&drill, totals), "with --heartbeat 1s") != NULL,
+			 shortcut);
+	json = drill_json(&drill);
+	ck_assert_int_eq(json_is_integer(json_object_get(json, "heartbeat_s")), shortcut);
+	json_decref(json);
 }
 END_TEST
 
@@ -844,9 +846,10 @@ int main(int argc, char **argv)
 		{ "a_failure_is_shrunk_or_reported_as_not_repeating",
 		  a_failure_is_shrunk_or_reported_as_not_repeating, scenario_set_up, tear_down,
 		  .loop_to = 2 },
-		EACH(realistic_rows_fail_only_for_bugs, realistic),
-		{ "only_the_default_drill_changes_timers", only_the_default_drill_changes_timers,
-		  scenario_set_up, tear_down, .loop_to = 2 },
+		EACH(long_outages_fail_only_for_bugs, outages),
+		{ "only_the_heartbeat_option_shortens_an_outage",
+		  only_the_heartbeat_option_shortens_an_outage, scenario_set_up, tear_down,
+		  .loop_to = 2 },
 		SUITE_CASE_WITH(the_times_are_those_of_the_last_fault_that_was_noticed,
 				scenario_set_up, tear_down),
 		EACH(a_healthy_run_that_fails_says_why, unhealthy),

@@ -8,9 +8,7 @@
 
 #include "common/base/checked.h"
 #include "sim/base/json_text.h"
-#include "sim/clock/rate.h"
 #include "sim/host/host_private.h"
-#include "sim/host/pace.h"
 #include "sim/script/fiber.h"
 
 #define TICK_NS (PROBE_SECOND / 50)
@@ -146,16 +144,13 @@ const char *probe_refusal_text(const struct probe *p, char text[PROBE_TEXT_SIZE]
 
 void probe_check_load(struct probe *p)
 {
-	/* Deadlines are extended for the load, but the accept timer of a healthy run is not. */
-	int part = p->view.call->dialed_ns && !p->faulted ? 4 : 2;
+	/* Deadlines are extended for the load, but the cluster's accept timer is not. */
+	int part = p->view.call->dialed_ns ? 4 : 2;
 	int64_t stalled = sim_host_stalled(p->e->host, &p->pace);
 	bool slow = stalled > STALL_NS && stalled > (probe_now(p) - p->pace.began_ns) / part;
 	char cause[300];
 
-	if (slow && sim_clock_rate() > 1)
-		snprintf(cause, sizeof(cause), PACE_TOO_SLOW, sim_clock_rate(),
-			 (double)stalled / 1e9);
-	else if (slow)
+	if (slow)
 		snprintf(cause, sizeof(cause),
 			 "The machine is overloaded: a program waited %.1f s for a processor.",
 			 (double)stalled / 1e9);
@@ -163,7 +158,7 @@ void probe_check_load(struct probe *p)
 		snprintf(cause, sizeof(cause),
 			 "Contact was lost with a server that had not failed. The machine is "
 			 "overloaded, or the application blocked for two heartbeat intervals of %u "
-			 "s (--heartbeat).",
+			 "s.",
 			 p->view.heartbeat_s);
 	else
 		return;
@@ -173,7 +168,7 @@ void probe_check_load(struct probe *p)
 
 void probe_fail(struct probe *p, enum sim_exit verdict, const char *code, const char *format, ...)
 {
-	char cause[1500] = "", slow[1800];
+	char cause[1500] = "";
 	va_list ap;
 
 	if (p->faults > 1)
@@ -191,12 +186,6 @@ void probe_fail(struct probe *p, enum sim_exit verdict, const char *code, const 
 	if (exited_at_wine_start(p))
 		end_run(p, verdict, code, cause);
 	probe_check_load(p);
-	if (sim_host_outpaced(p->e->host, p->view.period.began_ns, slow, sizeof(slow))) {
-		snprintf(slow + strlen(slow), sizeof(slow) - strlen(slow),
-			 " That may have caused the following: %s", cause);
-		p->e->run->blame = SIM_BLAME_OVERLOAD;
-		end_run(p, SIM_UNKNOWN, "overload", slow);
-	}
 	if (sim_history_lost(p->e->history, 0))
 		end_run(p, SIM_UNKNOWN, "overload",
 			"Events were overwritten before they were read.");
@@ -282,10 +271,9 @@ static void exclude(struct probe *p, const char *target)
 			p->view.callmanagers &= ~PROBE_NODE(found[i]->node);
 		else if (found[i]->app == SDL_APP_CTIMANAGER)
 			p->view.ctimanagers &= ~PROBE_NODE(found[i]->node);
-	/* Such a phone does not register again as soon as its CallManager is back. */
+	/* A phone does not register again as soon as its CallManager is back. */
 	for (struct probe_phone *phone = p->view.phones; phone; phone = phone->hh.next)
-		if (param_value(&p->params, PARAM_STATION_OWN_KEEPALIVES) &&
-		    phone->node <= SDL_NODES_MAX &&
+		if (phone->node <= SDL_NODES_MAX &&
 		    !(p->view.callmanagers & PROBE_NODE(phone->node)))
 			phone->node = 0;
 }

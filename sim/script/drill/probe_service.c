@@ -4,7 +4,6 @@
 #include "common/db/db.h"
 #include "sdl/view/text.h"
 #include "sim/base/json_text.h"
-#include "sim/clock/rate.h"
 #include "sim/host/host_child.h"
 #include "sim/host/fault/power.h"
 
@@ -191,7 +190,7 @@ static bool has_no_password(const struct probe *p)
 	enum probe_login login = probe_view_login(v);
 	double allowed = (double)p->recovery_ns / 1e9;
 	const char *device = line->device->name;
-	char refusal[PROBE_TEXT_SIZE], late[200];
+	char refusal[PROBE_TEXT_SIZE];
 
 	probe_refusal_text(p, refusal);
 	if (login == PROBE_STRANDED ||
@@ -217,12 +216,6 @@ static bool has_no_password(const struct probe *p)
 			   "The application %s after %s, and did not reopen %s within %g s.%s",
 			   v->period.logged_in ? "logged in again" : "closed a device or line",
 			   notice(p), device, allowed, refusal);
-	/* An open line waits for the servers, so any sign of overload excuses the application. On a faster
-	 * clock, every start of a server is such a sign, and probe_fail() has a better test. */
-	if (sim_clock_rate() == 1 && sim_host_overloaded(p->e->host, &p->pace, late, sizeof(late)))
-		probe_fail(p, SIM_UNKNOWN, "overload",
-			   "%s stayed out of service, but the machine is overloaded: %s.", device,
-			   late);
 	probe_fail(p, SIM_FAILED, "stuck",
 		   "%s was still out of service after %g s.%s The application has unregistered it, "
 		   "or is blocked in an event handler.",

@@ -45,8 +45,6 @@ int64_t probe_rehoming_ns(const struct probe *p)
 
 	if (rate)
 		total += 2 * PROBE_SECOND * (int64_t)p->topology->devices_n / rate;
-	if (!param_value(&p->params, PARAM_STATION_OWN_KEEPALIVES))
-		return total;
 	/* A phone detects the failure, avoids the node or stays in SRST, and then polls for it. */
 	return total +
 	       (param_value(&p->params, PARAM_STATION_KEEPALIVES_MISSED_MAX) + 1) *

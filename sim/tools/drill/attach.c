@@ -70,8 +70,6 @@ static int start_cluster(struct drill *d, const struct sim_command *c, struct si
 			up[n] = passed[i];
 			n += 2;
 		}
-	if (d->realistic)
-		up[n++] = "--realistic";
 	if (database || sim_command_value(c, "listen"))
 		up[n++] = database ? "--copy" : "--random-passwords";
 	up[n] = d->cluster;
@@ -121,10 +119,8 @@ int drill_connect(struct drill *d, const struct sim_command *c, struct sim_error
 	if ((!drill_finds_cluster(c) && start_cluster(d, c, err) < 0) ||
 	    sim_run_dir_find(dir, sim_cluster_name(c->cluster), err) < 0)
 		return -1;
-	if (sim_run_dir_speed(dir) > 1 || sim_run_dir_realistic(dir) != d->realistic)
-		return sim_fail(err, SIM_USAGE, "drill: start the cluster %s",
-				sim_run_dir_speed(dir) > 1 ? "without --speed"
-							   : "with --realistic");
+	if (sim_run_dir_speed(dir) > 1)
+		return sim_fail(err, SIM_USAGE, "drill: start the cluster without --speed");
 	snprintf(d->database, sizeof(d->database), "%s/cluster.db", dir);
 	d->cluster = *d->own ? d->cluster : d->database;
 	if ((d->supervisor = sim_control_connect(dir, err)) < 0)
@@ -257,7 +253,7 @@ static json_t *find(struct sim_host *host, const char *name, const char *user)
 static void run_row(struct session *s, const char *path)
 {
 	struct sim_run *run = checked_calloc(1, sizeof(*run));
-	int tries = s->host->options.realistic ? 600 : 50;
+	int tries = 600;
 
 	while (sim_host_clear_faults(s->host, 3 * SECOND_NS, &run->err) < 0 && --tries && !s->ended)
 		serve(s);

@@ -8,7 +8,6 @@
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
 #include "sim/base/secret.h"
-#include "sim/clock/rate.h"
 #include "sim/host/wine.h"
 #include "sim/topology/nearest.h"
 #include "sim/verb/listen.h"
@@ -69,7 +68,7 @@ static int read_options(struct drill *d, const struct sim_command *c, struct sim
 	static const char *const none[] = { NULL };
 	const bool attach = sim_command_value(c, "attach");
 	struct sim_wine wine;
-	int64_t heartbeat_ms;
+	int64_t heartbeat_ms = 0;
 
 	d->command = sim_command_value(c, "application") ? c->rest : none;
 	d->user = sim_command_value(c, "user");
@@ -97,12 +96,6 @@ static int read_options(struct drill *d, const struct sim_command *c, struct sim
 		return -1;
 	if (sim_wine_inspect(&wine, d->command))
 		d->relay.on = true;
-	d->can_hurry = !attach && !wine.used &&
-		       sim_clock_available("drill", &(struct sim_error){ 0 }) == 0;
-	if (d->realistic && sim_command_value(c, "heartbeat"))
-		return sim_fail(err, SIM_USAGE,
-				"drill: --heartbeat cannot be used in realistic mode, which keeps "
-				"the application's own heartbeat");
 	if (strlen(d->scenarios) >= sizeof(d->report))
 		return sim_fail(err, SIM_USAGE, "drill: the path of --save is too long");
 	if (read_keys(d, c, err) < 0 || read_limits(d, c, err) < 0 ||
@@ -110,8 +103,10 @@ static int read_options(struct drill *d, const struct sim_command *c, struct sim
 		return -1;
 	if (read_time(c, "startup", "30s", &d->startup_ms, err) < 0 ||
 	    read_time(c, "recovery", "15s", &d->recovery_ms, err) < 0 ||
-	    read_time(c, "pause", "5s", &d->pause_ms, err) < 0 ||
-	    read_time(c, "heartbeat", "1s", &heartbeat_ms, err) < 0)
+	    read_time(c, "pause", "5s", &d->pause_ms, err) < 0)
+		return -1;
+	if (sim_command_value(c, "heartbeat") &&
+	    read_time(c, "heartbeat", NULL, &heartbeat_ms, err) < 0)
 		return -1;
 	d->heartbeat_s = (unsigned)((heartbeat_ms + 999) / 1000);
 	return series_read_count(c, "jobs", JOBS_DEFAULT, SERIES_JOBS_MAX, &d->jobs, err);
@@ -147,26 +142,6 @@ static int read_cluster(struct drill *d, const struct sim_command *c, struct sim
 	sim_secret_add(d->password);
 	sim_secret_add_from_words(d->command);
 	return 0;
-}
-
-/* The mode decides which rows there are. read_cluster reports a topology that cannot be loaded. */
-static bool is_realistic(const struct sim_command *c)
-{
-	const char *name = sim_command_value(c, "topology");
-	bool realistic = sim_command_value(c, "realistic") != NULL;
-	struct sim_topology *t = NULL;
-	struct sim_error unread;
-	char dir[SIM_RUN_DIR_SIZE];
-
-	if (drill_finds_cluster(c) &&
-	    sim_run_dir_find(dir, sim_cluster_name(c->cluster), &unread) == 0)
-		realistic |= sim_run_dir_realistic(dir);
-	if (!name)
-		name = sim_command_value(c, "database");
-	if (!realistic && name && sim_topology_open(&t, name, &unread) == 0)
-		realistic = t->realistic;
-	sim_topology_destroy(&t);
-	return realistic;
 }
 
 static void list(const struct drill *d)
@@ -310,8 +285,7 @@ static int select_rows(struct drill *d, const struct sim_command *c, struct sim_
 
 int drill_command(struct sim_command *command, struct sim_error *err)
 {
-	struct drill d = { .json = sim_command_value(command, "json") != NULL,
-			   .realistic = is_realistic(command) };
+	struct drill d = { .json = sim_command_value(command, "json") != NULL };
 	int status = select_rows(&d, command, err);
 
 	if (status == 0 && sim_command_value(command, "list"))

@@ -15,7 +15,6 @@
 #include "sim/tools/run/series.h"
 #include "sim/verb/command.h"
 
-#define DRILL_LONG_RATE	     15 /* of the clock in rows that mostly wait */
 #define DRILL_MATRIX_LINES   9
 #define DRILL_MATRIX_COLUMNS 3
 #define DRILL_NOT_ATTACHED   "Not possible with --attach: the drill must start the application."
@@ -35,7 +34,6 @@ enum drill_kind {
 	DRILL_LONG,
 	DRILL_DIRECTORY,
 	DRILL_RANDOM,
-	/* In realistic mode only. */
 	DRILL_POWER_LOSS,
 	DRILL_WAN_FAILURE,
 	DRILL_OVERLOAD,
@@ -83,10 +81,10 @@ struct drill {
 	const char *keys[DRILL_OTHERS + 1];    /* each is one way through a menu */
 	size_t keys_n;
 	int64_t startup_ms, recovery_ms, pause_ms;
-	int64_t timeout_ms; /* 0 = none */
-	unsigned heartbeat_s, jobs;
-	int clock_rate; /* 0 or 1 = the real clock */
-	bool realistic;
+	int64_t timeout_ms;   /* 0 = none */
+	unsigned heartbeat_s; /* of --heartbeat; 0 = the application keeps its own */
+	unsigned jobs;
+	int clock_rate;	      /* as in struct sim_run_options */
 	unsigned numbers_max; /* besides `number` */
 
 	struct sim_relay_options relay; /* of each row's cluster */
@@ -106,7 +104,6 @@ struct drill {
 	struct drill_row healthy, *rows;
 	struct drill_row others[DRILL_OTHERS]; /* the healthy runs of further numbers and keys */
 	size_t rows_n, others_n;
-	bool can_hurry;	    /* long rows can use a faster clock */
 	char shrinking[80]; /* for the progress; "" = the rows are running */
 	int64_t shown_ns;   /* of the last progress line, without a terminal */
 	bool exclusive;	    /* two instances of the application got in each other's way */
@@ -132,7 +129,7 @@ void drill_serve(int fd, struct sim_host *host);
 
 /* ---- matrix.c ------------------------------------------------------------------------ */
 
-/* Fills in the rows of its mode. names: parts of names, or patterns, separated by commas; NULL = all. */
+/* Fills in the rows. names: parts of names, or patterns, separated by commas; NULL = all. */
 int drill_select(struct drill *d, const char *names, struct sim_error *err);
 /* Leaves out the rows that concern a feature which the application does not use, unless no other is left. */
 void drill_narrow(struct drill *d);
@@ -142,8 +139,6 @@ void drill_plan(struct drill *d);
 unsigned drill_callmanagers(const struct drill *d, const struct sim_device *device,
 			    const char *except);
 bool drill_shortens_heartbeat(const struct drill *d, const struct drill_row *row);
-/* The rate of the row's clock; 1 = the real one. */
-int drill_clock_rate(const struct drill *d, const struct drill_row *row);
 /* The nodes of the device's group and of the application's CTIManagers. Returns their number. */
 size_t drill_used_nodes(const struct drill *d, const struct drill_row *row,
 			const struct sim_node *nodes[SIM_TOPOLOGY_NODES]);
@@ -172,7 +167,7 @@ void drill_unchecked_numbers(const struct drill *d, json_t *sentences);
 
 #define DRILL_RERUN_SIZE 80
 /* The command that runs a scenario as the drill does, without the file name; returns text. */
-const char *drill_rerun(const struct drill *d, int clock_rate, char text[DRILL_RERUN_SIZE]);
+const char *drill_rerun(const struct drill *d, char text[DRILL_RERUN_SIZE]);
 void drill_write_scenario(const struct drill *d, const struct drill_row *row, FILE *f);
 /* Runs the healthy scenarios and, if the first passes, the rows. After a signal or the timeout, all that
  * have not finished are unknown. Fails only if a file cannot be written. */
@@ -234,6 +229,11 @@ int drill_write_junit(struct drill *d, const char *path, struct sim_error *err);
  * read the results. */
 char *drill_profile(const struct drill *d);
 char *drill_notes(const struct drill *d);
+/* Whether --heartbeat has applied to a row that was run. */
+bool drill_used_shortcut(const struct drill *d);
+#define DRILL_TOTALS_SIZE 120
+/* The number of rows with each verdict, and the shortcut if one was used; returns text. */
+const char *drill_totals(const struct drill *d, char text[DRILL_TOTALS_SIZE]);
 /* A line that explains the table of rows, or "". */
 const char *drill_table_note(const struct drill *d);
 /* An array of sentences that say what the verdicts do not cover. The caller frees it. */

@@ -13,7 +13,6 @@ static int read_previous(struct drill *d, const char *report, struct sim_error *
 {
 	char path[PATH_MAX];
 	json_t *file, *rows;
-	int realistic = 0;
 
 	snprintf(path, sizeof(path), "%s/drill/" FILE_NAME, report);
 	if (access(path, F_OK) < 0)
@@ -22,8 +21,7 @@ static int read_previous(struct drill *d, const char *report, struct sim_error *
 				"name its directory with --report",
 				report);
 	file = sim_json_file(path, err);
-	if (json_unpack(file, "{s:b, s:o}", "realistic", &realistic, "rows", &rows) == 0 &&
-	    json_is_object(rows))
+	if (json_unpack(file, "{s:o}", "rows", &rows) == 0 && json_is_object(rows))
 		d->last_failed = json_incref(rows);
 	json_decref(file);
 	if (!d->last_failed)
@@ -32,9 +30,6 @@ static int read_previous(struct drill *d, const char *report, struct sim_error *
 		return sim_fail(err, SIM_USAGE,
 				"drill: no row failed in the previous drill; omit --last-failed to "
 				"run all rows");
-	if (realistic && !d->realistic)
-		return sim_fail(err, SIM_USAGE,
-				"drill: the previous drill was in realistic mode; add --realistic");
 	return 0;
 }
 
@@ -92,6 +87,6 @@ int drill_write_failed(const struct drill *d, struct sim_error *err)
 					    row->kind == DRILL_RANDOM
 						    ? json_integer((json_int_t)row->seed)
 						    : json_null());
-	sim_json_print(out.file, json_pack("{s:b, s:o}", "realistic", d->realistic, "rows", rows));
+	sim_json_print(out.file, json_pack("{s:o}", "rows", rows));
 	return sim_output_commit(&out, err);
 }

@@ -81,22 +81,18 @@ int drill_select(struct drill *d, const char *names, struct sim_error *err)
 	list_rows(d->rows);
 	do {
 		size_t n = strcspn(rest, ", ");
-		bool any = false, realistic = false;
+		bool any = false;
 		char word[80];
 
 		snprintf(word, sizeof(word), "%.*s", (int)n, rest);
-		for (size_t i = 0; n && i < DRILL_ROWS; i++) {
-			if (!series_name_matches(d->rows[i].name, word))
-				continue;
-			if (d->realistic || d->rows[i].kind < DRILL_POWER_LOSS)
+		for (size_t i = 0; n && i < DRILL_ROWS; i++)
+			if (series_name_matches(d->rows[i].name, word))
 				any = chosen[i] = true;
-			else
-				realistic = true;
-		}
 		if (!any)
-			return sim_fail(err, SIM_USAGE, "drill: no row matches '%s'%s", word,
-					realistic ? " without --realistic"
-						  : "; 'rehome drill --list' shows the rows");
+			return sim_fail(
+				err, SIM_USAGE,
+				"drill: no row matches '%s'; 'rehome drill --list' shows the rows",
+				word);
 		rest += n + strspn(rest + n, ", ");
 	} while (*rest);
 	d->rows_n = 0;
@@ -126,21 +122,15 @@ void drill_narrow(struct drill *d)
 
 bool drill_shortens_heartbeat(const struct drill *d, const struct drill_row *row)
 {
-	const bool silent = (row->target != DRILL_CALLMANAGER && row->fault != DRILL_KILLED) ||
-			    row->kind == DRILL_RANDOM;
-
+	if (!d->heartbeat_s || row->kind == DRILL_HEALTHY)
+		return false;
 	/* An attached application negotiates it in one row, and keeps it for the next. */
-	return !d->realistic && (d->app ? row->kind != DRILL_HEALTHY : silent);
-}
-
-int drill_clock_rate(const struct drill *d, const struct drill_row *row)
-{
-	if (d->clock_rate > 1)
-		return d->clock_rate;
-	return d->can_hurry && (row->kind == DRILL_LONG || row->kind == DRILL_DIRECTORY ||
-				row->kind == DRILL_START_IN_OUTAGE)
-		       ? DRILL_LONG_RATE
-		       : 1;
+	if (d->app)
+		return true;
+	if (row->kind == DRILL_FAILOVER)
+		return row->target != DRILL_CALLMANAGER && row->fault != DRILL_KILLED;
+	return row->kind == DRILL_RANDOM || row->kind == DRILL_POWER_LOSS ||
+	       row->kind == DRILL_WAN_FAILURE;
 }
 
 unsigned drill_callmanagers(const struct drill *d, const struct sim_device *device,

@@ -66,6 +66,7 @@ static void put_head(FILE *f, const struct drill *d)
 		 unknown = drill_count(d, "unknown");
 	const char *unless_failed = unknown || !passed ? "unknown" : "passed";
 	const char *verdict = failed ? "failed" : unless_failed;
+	char totals[DRILL_TOTALS_SIZE];
 
 	fprintf(f,
 		"<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
@@ -81,10 +82,8 @@ static void put_head(FILE *f, const struct drill *d)
 	}
 	if (d->supervisor)
 		xml_put(f, "<p><code>app:", d->app, "");
-	xml_put(f, "</code> on ", d->cluster,
-		d->realistic ? ", in realistic mode</p>\n" : "</p>\n");
-	fprintf(f, "<p><b>%u recovered, %u failed, %u unknown, %u skipped</b></p>\n", passed,
-		failed, unknown, drill_count(d, "skipped"));
+	xml_put(f, "</code> on ", d->cluster, "</p>\n");
+	fprintf(f, "<p><b>%s</b></p>\n", drill_totals(d, totals));
 }
 
 static void put_unchecked(FILE *f, const struct drill *d)

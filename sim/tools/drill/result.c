@@ -157,7 +157,9 @@ json_t *drill_json(const struct drill *d)
 		json_array_append_new(rows, row_json(d, &d->rows[i]));
 	for (const char *const *verdict = verdicts; *verdict; verdict++)
 		json_object_set_new(all, *verdict, json_integer(drill_count(d, *verdict)));
-	json_object_set_new(all, "realistic", json_boolean(d->realistic));
+	json_object_set_new(all, "realistic", json_true());
+	json_object_set_new(all, "heartbeat_s",
+			    drill_used_shortcut(d) ? json_integer(d->heartbeat_s) : json_null());
 	json_object_set_new(all, "attached", json_pack("s?", d->app));
 	json_object_set_new(all, "clock_rate", json_integer(d->clock_rate));
 	json_object_set_new(all, "numbers", numbers_json(d));
@@ -183,6 +185,13 @@ static void add_notes(const struct drill *d, json_t *told)
 						       json_array_get(d->missing_groups, i)));
 	json_object_set_new(told, "warnings", notes);
 	json_decref(unchecked);
+}
+
+static void add_shortcut(const struct drill *d, json_t *told)
+{
+	json_object_set_new(told, "remark",
+			    json_sprintf("%sshortcut: --heartbeat %us\n",
+					 sim_json_string(told, "remark"), d->heartbeat_s));
 }
 
 int drill_write_junit(struct drill *d, const char *path, struct sim_error *err)
@@ -223,6 +232,8 @@ int drill_write_junit(struct drill *d, const char *path, struct sim_error *err)
 		else if (row->tried)
 			json_object_set_new(r->told, "remark",
 					    json_string("the failure did not repeat\n"));
+		if (drill_shortens_heartbeat(d, row))
+			add_shortcut(d, r->told);
 		if (!i)
 			add_notes(d, r->told);
 		s.count[r->verdict]++;

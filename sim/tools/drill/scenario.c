@@ -10,8 +10,6 @@
 #define ITEMS_PER_LINE	 4
 #define FAILOVERS	 5
 #define MANY_FAILOVERS	 24
-#define LONG_OUTAGE_S	 300
-#define REAL_OUTAGE_S	 40    /* at most, on the real clock */
 #define LONG_RECOVERY_MS 75000 /* the application may back off between its attempts */
 #define TARGET_SIZE	 200
 #define APP(d)		 ((d)->app ? (d)->app : "drill")
@@ -28,36 +26,21 @@ static void write_cluster(const struct drill *d, const struct drill_row *row, FI
 	sim_lua_print(f, "local c = cluster(\"$\", {\n", d->cluster);
 	if (d->topology->auto_restart)
 		fputs("\tauto_restart = false,\n", f);
-	if (d->realistic)
-		fputs("\trealistic = true,\n", f);
 	if (row->kind == DRILL_WAN_FAILURE)
 		fputs("\tsites = { [\"" SITE "\"] = { apps = { \"drill\" } } },\n", f);
 	fputs("\tparameters = {\n"
 	      "\t\t-- Phones must not end a call because the application sends no media.\n"
 	      "\t\t[\"Media Tick Interval\"] = 60000,\n",
 	      f);
-	if (d->topology->sites_n && !d->realistic)
-		fputs("\t\t-- Phones return from SRST at once.\n"
-		      "\t\t[\"Connection Monitor Duration\"] = 1,\n",
-		      f);
 	if (row->kind == DRILL_LOGIN)
 		fputs("\t\t[\"Intra-cluster Multiple Login Behavior\"] = 0, -- allowed\n", f);
 	if (drill_shortens_heartbeat(d, row))
 		fprintf(f,
-			"\t\t-- A silent CTIManager is detected after 2.25 intervals.\n"
+			"\t\t-- --heartbeat: a silent CTIManager is detected after 2.25 "
+			"intervals.\n"
 			"\t\t[\"Application Heartbeat Minimum Interval\"] = 1,\n"
 			"\t\t[\"Application Heartbeat Maximum Interval\"] = %u,\n",
 			d->heartbeat_s);
-	if (drill_clock_rate(d, row) > 1 && d->clock_rate < 2 && !d->realistic)
-		fputs("\t\t-- On the faster clock, a busy machine must not break links.\n"
-		      "\t\t[\"SDL Link KeepAlive Interval\"] = 15000,\n"
-		      "\t\t[\"SDL Link KeepAlive Timeout\"] = 45000,\n",
-		      f);
-	if (row->kind != DRILL_HEALTHY && !d->realistic)
-		fputs("\t\t-- An offered call must outlast an outage, and delays on a busy "
-		      "machine.\n"
-		      "\t\t[\"CTI New Call Accept Timer\"] = 300,\n",
-		      f);
 	fputs("\t},\n})\n", f);
 }
 
@@ -162,16 +145,12 @@ static long long recovery_ms(const struct drill *d, const struct drill_row *row)
 static void write_start(const struct drill *d, const struct drill_row *row, FILE *f)
 {
 	long long usual_s = (drill_number(&d->healthy, "service_ms") + 999) / 1000;
+	long long within_ms = d->startup_ms;
 
 	/* An attached application may have to wait for its next connection attempt. */
-	emit_time(f, "p:starts(within ",
-		  row->kind == DRILL_HEALTHY
-			  ? d->startup_ms
-			  : (d->app ? d->startup_ms
-				    : 3000 * usual_s *
-					      (d->clock_rate > 1 ? 1 : drill_clock_rate(d, row))) +
-				    recovery_ms(d, row),
-		  ")\n");
+	if (row->kind != DRILL_HEALTHY)
+		within_ms = (d->app ? d->startup_ms : 3000 * usual_s) + recovery_ms(d, row);
+	emit_time(f, "p:starts(within ", within_ms, ")\n");
 }
 
 /* An attached application stays at its backup CTIManager after a row. */
@@ -311,14 +290,8 @@ static void write_return_of_servers(const char *before, const char *between, FIL
 
 static void write_long_outage(const struct drill *d, const struct drill_row *row, FILE *f)
 {
-	const int longest_s = REAL_OUTAGE_S * drill_clock_rate(d, row);
-	const int total_s = longest_s < LONG_OUTAGE_S ? longest_s : LONG_OUTAGE_S;
-	char first[40], second[40];
-
-	snprintf(first, sizeof(first), "p:survives \"%ds\"", total_s * 3 / 5);
-	snprintf(second, sizeof(second), "p:survives \"%ds\"", total_s * 2 / 5);
 	write_blackout(d, row, f);
-	write_return_of_servers(first, second, f);
+	write_return_of_servers("p:survives \"3m\"", "p:survives \"2m\"", f);
 	fputs("p:recovers()\n", f);
 }
 
@@ -374,16 +347,13 @@ static void write_storm(const struct drill *d, const struct drill_row *row, FILE
 		row->kind == DRILL_MANY ? "1s" : "3s");
 }
 
-static void write_ctimanager_start(const struct drill *d, FILE *f)
+static void write_ctimanager_start(FILE *f)
 {
-	fputs(d->realistic ? "p:restored()\nc:start(target)\np:settles()\n"
-			   : "c:start(target)\nadvance \"1s\"\n",
-	      f);
+	fputs("p:restored()\nc:start(target)\np:settles()\n", f);
 }
 
 /* during: what the caller does while the CTIManager is silent; NULL = it fails at once. */
-static void write_ctimanager_outage(const struct drill *d, const struct drill_row *row,
-				    const char *during, FILE *f)
+static void write_ctimanager_outage(const struct drill_row *row, const char *during, FILE *f)
 {
 	if (row->state == DRILL_CONNECTED)
 		fputs("p:call \"connected\"\n", f);
@@ -391,7 +361,7 @@ static void write_ctimanager_outage(const struct drill *d, const struct drill_ro
 	if (during)
 		fprintf(f, "c:freeze(target)\np:%s()\n", during);
 	fputs("c:kill(target)\np:recovers()\np:handles_call()\n", f);
-	write_ctimanager_start(d, f);
+	write_ctimanager_start(f);
 }
 
 static void write_handover_outage(const struct drill *d, const struct drill_row *row, FILE *f)
@@ -406,7 +376,7 @@ static void write_handover_outage(const struct drill *d, const struct drill_row 
 		"p:call \"redirected\"\np:without(target)\nc:kill(target)\np:recovers()\n"
 		"p:handles_call()\nc:heal(\"app:$\", target)\n",
 		APP(d), APP(d));
-	write_ctimanager_start(d, f);
+	write_ctimanager_start(f);
 }
 
 static void write_callmanager_outage(const struct drill_row *row, FILE *f)
@@ -430,7 +400,7 @@ static void write_repeated(const struct drill *d, const struct drill_row *row, F
 		if (row->spare_ctimanager && row->hands_over && i == 0)
 			write_handover_outage(d, row, f);
 		else if (row->spare_ctimanager && (i % 2 == 0 || !row->spare_callmanager))
-			write_ctimanager_outage(d, row, during[i % 2 ? 0 : i / 2], f);
+			write_ctimanager_outage(row, during[i % 2 ? 0 : i / 2], f);
 		else
 			write_callmanager_outage(row, f);
 	}
@@ -516,13 +486,13 @@ static void write_rolling_restart(const struct drill *d, const struct drill_row 
 	      f);
 }
 
-const char *drill_rerun(const struct drill *d, int clock_rate, char text[DRILL_RERUN_SIZE])
+const char *drill_rerun(const struct drill *d, char text[DRILL_RERUN_SIZE])
 {
 	int n = snprintf(text, DRILL_RERUN_SIZE, "rehome run --host=real --allow-spawn%s",
 			 d->app || d->relay.on ? " --relay" : "");
 
-	if (clock_rate > 1)
-		snprintf(text + n, DRILL_RERUN_SIZE - (size_t)n, " --clock-rate %d", clock_rate);
+	if (d->clock_rate)
+		snprintf(text + n, DRILL_RERUN_SIZE - (size_t)n, " --clock-rate %d", d->clock_rate);
 	return text;
 }
 
@@ -535,7 +505,7 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 		"-- %s\n--\n"
 		"-- Written by rehome drill. Run it from the directory in which the drill ran:\n"
 		"--     %s PATH/%s.lua\n\n",
-		row->title, drill_rerun(d, drill_clock_rate(d, row), rerun), SHELL_WORD(row->name));
+		row->title, drill_rerun(d, rerun), SHELL_WORD(row->name));
 	write_cluster(d, row, f);
 	if (row->kind == DRILL_START)
 		write_start_target(row, "c:kill \"$:$\"\n", f);

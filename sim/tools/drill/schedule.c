@@ -11,11 +11,10 @@
 #include "sim/base/output.h"
 #include "sim/base/proc.h"
 
-#define SAMPLE_S	   0.25
-#define STEADY_S	   1.0 /* between two samples of a row that has run for STARTUP_S */
-#define STARTUP_S	   3.0
-#define WAITING_MAX	   5.0 /* threads, on average */
-#define WAITING_MAX_FASTER 0.5 /* with --clock-rate */
+#define SAMPLE_S    0.25
+#define STEADY_S    1.0 /* between two samples of a row that has run for STARTUP_S */
+#define STARTUP_S   3.0
+#define WAITING_MAX 5.0 /* threads, on average */
 
 struct batch {
 	struct drill *d;
@@ -124,11 +123,7 @@ static bool on_result(void *arg, const struct series_result *r)
 	if (b->d->supervisor)
 		check_restored(b->d, row);
 	b->d->exclusive = b->d->exclusive || (shared && is_conflict(row));
-	/* An application whose clock cannot follow gets a shorter outage. */
-	if (r->verdict == SIM_USAGE && r->item->clock_rate) {
-		b->d->can_hurry = false;
-		row->result.told = NULL;
-	} else if (!strcmp(series_text(r, "class"), "ended") && (drill_stopped(b->d) || !shared))
+	if (!strcmp(series_text(r, "class"), "ended") && (drill_stopped(b->d) || !shared))
 		give_up(b->d, row);
 	else if (shared && r->verdict != SIM_PASSED &&
 		 (r->verdict != SIM_FAILED || b->d->exclusive))
@@ -177,7 +172,7 @@ static bool has_room(void *arg, const struct series_job *jobs)
 	for (unsigned i = 0; i < b->jobs; i++)
 		waiting += waiting_in(&jobs[i], &b->loads[i], series_now());
 	b->sampled_ns = series_now();
-	return waiting < (b->d->clock_rate > 1 ? WAITING_MAX_FASTER : WAITING_MAX);
+	return waiting < WAITING_MAX;
 }
 
 static void run_batch(struct batch *b)
@@ -196,18 +191,13 @@ static void run_batch(struct batch *b)
 		.items_n = b->n,
 		.jobs = b->jobs,
 		.rounds = 1,
-		.retries = b->jobs == 1 || b->n == 1,
 		.limit_ns = b->d->timeout_ms ? remaining_ns(b->d) | 1 : 0,
 		.form = SERIES_OBSERVED,
 		.observer = &observer,
 	};
 
-	for (size_t i = 0; i < b->n; i++) {
-		const int rate = drill_clock_rate(b->d, b->rows[i]);
-
+	for (size_t i = 0; i < b->n; i++)
 		s.items[i].path = checked_strdup(b->rows[i]->path);
-		s.items[i].clock_rate = rate > 1 && rate != b->d->clock_rate ? rate : 0;
-	}
 	if (!drill_stopped(b->d))
 		series_run(&s, sim_job_signal);
 	series_forget(&s);
@@ -228,7 +218,8 @@ static enum rank rank_of(const struct drill_row *row, unsigned jobs)
 	if (jobs == 1)
 		return USUAL;
 	if (row->kind >= DRILL_START_IN_OUTAGE)
-		return row->kind == DRILL_LONG ? LONGEST : LONG;
+		return row->kind == DRILL_ROLLING_RESTART || row->kind == DRILL_MANY ? LONGEST
+										     : LONG;
 	if (row->kind == DRILL_START)
 		return SHORT;
 	if (row->kind == DRILL_GROUP_DOWN || row->fault != DRILL_KILLED)
@@ -267,17 +258,12 @@ static int run_in(struct drill *d, struct drill_row *rows, size_t n, const char 
 		  const char *report, struct sim_error *err)
 {
 	struct batch b = { .d = d, .report = report, .jobs = d->jobs };
-	const bool hurried = d->can_hurry;
 	int status = 0;
 
-	/* A faster clock leaves more rows unknown, and the long ones would take minutes alone. */
-	for (int pass = 0; pass < (d->clock_rate > 1 || d->can_hurry != hurried ? 2 : 1); pass++)
-		if (status == 0 && d->jobs > 1 && !d->exclusive)
-			status = run_remaining(b, rows, n, scenarios, err);
+	if (d->jobs > 1 && !d->exclusive)
+		status = run_remaining(b, rows, n, scenarios, err);
 	b.jobs = 1;
-	/* The second pass is for a row whose clock could not run faster. */
-	for (int pass = 0;
-	     pass < 2 && status == 0 && (!*d->shrinking || d->jobs == 1 || d->exclusive); pass++)
+	if (status == 0 && (!*d->shrinking || d->jobs == 1 || d->exclusive))
 		status = run_remaining(b, rows, n, scenarios, err);
 	for (size_t i = 0; i < n; i++)
 		if (is_due(&rows[i]))

@@ -82,31 +82,6 @@ static void print_unprotected(const struct drill *d, FILE *f)
 
 static void print_notes(const struct drill *d, FILE *f)
 {
-	long long usual_s = drill_number(&d->healthy, "heartbeat_s");
-	bool shortened = false;
-
-	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++)
-		shortened |= row->target != DRILL_CALLMANAGER && row->fault != DRILL_KILLED &&
-			     !d->realistic && drill_number(row, "heartbeat_s") == d->heartbeat_s;
-
-	if (shortened && usual_s > d->heartbeat_s)
-		fprintf(f,
-			"Frozen and partitioned CTIManagers and nodes were tested with a heartbeat "
-			"of %u s. With the application's usual %lld s, detection takes up to %.0f "
-			"s.\n",
-			d->heartbeat_s, usual_s, 2.25 * (double)usual_s);
-	if (d->clock_rate > 1)
-		fprintf(f,
-			"The clocks ran %d times as fast. The times in the table are those that "
-			"the application saw.\n",
-			d->clock_rate);
-	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++)
-		if (row->kind == DRILL_LONG && row->result.told && d->clock_rate < 2)
-			fputs(d->can_hurry ? "long-outage ran on a faster clock, on which it "
-					     "lasted 5 minutes.\n"
-					   : "long-outage lasted only 40 s, because it could not "
-					     "use a faster clock.\n",
-			      f);
 	if (d->exclusive)
 		fputs("The application does not seem to run twice at once, so the rows ran one at "
 		      "a time.\n",
@@ -145,6 +120,19 @@ char *drill_notes(const struct drill *d)
 	return printed(d, print_notes);
 }
 
+const char *drill_totals(const struct drill *d, char text[DRILL_TOTALS_SIZE])
+{
+	const int n =
+		snprintf(text, DRILL_TOTALS_SIZE, "%u recovered, %u failed, %u unknown, %u skipped",
+			 drill_count(d, "passed"), drill_count(d, "failed"),
+			 drill_count(d, "unknown"), drill_count(d, "skipped"));
+
+	if (drill_used_shortcut(d))
+		snprintf(text + n, DRILL_TOTALS_SIZE - (size_t)n, " with --heartbeat %us",
+			 d->heartbeat_s);
+	return text;
+}
+
 /* Each sentence once. One that rows have found names the first of them. */
 static void add_unchecked(const struct drill_row *row, json_t *seen, json_t *all)
 {
@@ -163,6 +151,27 @@ static void add_unchecked(const struct drill_row *row, json_t *seen, json_t *all
 	}
 }
 
+bool drill_used_shortcut(const struct drill *d)
+{
+	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++)
+		if (row->result.told && drill_shortens_heartbeat(d, row))
+			return true;
+	return false;
+}
+
+static void add_shortcut(const struct drill *d, json_t *all)
+{
+	const long long usual_s = drill_number(&d->healthy, "heartbeat_s");
+
+	if (!drill_used_shortcut(d) || usual_s <= d->heartbeat_s)
+		return;
+	json_array_append_new(
+		all, json_sprintf("With --heartbeat %us, the outages of silent CTIManagers were "
+				  "shorter than on CUCM. With the application's usual heartbeat of "
+				  "%lld s, detection takes up to %.0f s.",
+				  d->heartbeat_s, usual_s, 2.25 * (double)usual_s));
+}
+
 json_t *drill_unchecked(const struct drill *d)
 {
 	json_t *all = json_array(), *seen;
@@ -170,6 +179,7 @@ json_t *drill_unchecked(const struct drill *d)
 	if (!d->healthy.device)
 		return all;
 	seen = json_object();
+	add_shortcut(d, all);
 	add_unchecked(&d->healthy, seen, all);
 	for (size_t i = 0; i < d->others_n; i++)
 		if (drill_checks(d, &d->others[i]))

@@ -18,8 +18,8 @@
 void drill_show_begin(const struct drill *d)
 {
 	if (!d->json)
-		sim_wrap("Observing the application on a healthy cluster (%s%s).\n",
-			 d->topology->name, d->realistic ? ", realistic mode" : "");
+		sim_wrap("Observing the application on a healthy cluster (%s).\n",
+			 d->topology->name);
 }
 
 void drill_show_progress(struct drill *d, const struct series *s, const struct series_job *jobs)
@@ -184,6 +184,7 @@ void drill_show_missing_groups(const struct drill *d, FILE *out)
 void drill_show_end(const struct drill *d, const char *page)
 {
 	char *notes = drill_notes(d), *profile = drill_profile(d), rerun[DRILL_RERUN_SIZE];
+	char totals[DRILL_TOTALS_SIZE];
 	json_t *unchecked = drill_unchecked(d), *failures = drill_failures(d);
 
 	for (size_t i = 0; i < json_array_size(failures); i++)
@@ -208,13 +209,12 @@ void drill_show_end(const struct drill *d, const char *page)
 	json_decref(unchecked);
 	sim_wrap_report(notes);
 	printf("%sreport: %s\nscenarios: %s/ROW.lua (%s)\n", *notes ? "\n" : "", page, d->scenarios,
-	       drill_rerun(d, d->clock_rate, rerun));
+	       drill_rerun(d, rerun));
 	if (drill_count(d, "failed") || drill_count(d, "unknown"))
 		puts("To repeat only the rows that did not pass, run the drill with "
 		     "--last-failed.");
 	drill_show_missing_groups(d, stdout);
-	printf("%u recovered, %u failed, %u unknown, %u skipped in %.0f s\n",
-	       drill_count(d, "passed"), drill_count(d, "failed"), drill_count(d, "unknown"),
-	       drill_count(d, "skipped"), (double)(series_now() - d->began_ns) / 1e9);
+	printf("%s in %.0f s\n", drill_totals(d, totals),
+	       (double)(series_now() - d->began_ns) / 1e9);
 	free(notes);
 }
