@@ -200,6 +200,7 @@ struct sim_host {
 	sim_listener *listener;
 	void *listener_arg;
 	uint64_t fault_seq;
+	bool faults_logged[FAULT_KINDS];
 	uint64_t service_alarms[SDL_NODES_MAX + 1]; /* how many each node has raised */
 	uint32_t command; /* identifies the fault or configuration command that is running, or 0 */
 	uint32_t trials;  /* see calls_try() */

@@ -42,8 +42,7 @@ struct actions {
 	struct action *list;
 	uint32_t n, size;
 	struct link *links;
-	uint64_t outage_seq;	  /* of the last fault that can lose messages */
-	bool faults[FAULT_KINDS]; /* that have been logged */
+	uint64_t outage_seq; /* of the last fault that can lose messages */
 };
 
 struct actions *actions_new(void)
@@ -509,7 +508,6 @@ static void on_fault(struct actions *all, const struct sdl_record_entry *e)
 	char *why;
 
 	sim_fault_parse(&f, e->payload, e->payload_len);
-	all->faults[f.kind] = true;
 	if (sim_fault_has(&f, FAULT_STOPS | FAULT_LOSES | FAULT_DIVIDES) &&
 	    sim_fault_def(f.kind)->target != FAULT_ON_DATAGRAMS)
 		all->outage_seq = e->seq;
@@ -521,11 +519,6 @@ static void on_fault(struct actions *all, const struct sdl_record_entry *e)
 		if (number)
 			action_refuse(actions_at(all, number), ACTION_NOT_DONE, why + 2);
 	}
-}
-
-bool actions_has_fault(const struct actions *all, enum sim_fault_kind kind)
-{
-	return all->faults[kind];
 }
 
 uint32_t actions_observe(void *arg, const struct sdl_record_entry *e)

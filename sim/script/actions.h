@@ -71,9 +71,6 @@ bool actions_lost(const struct actions *all, uint32_t number);
  * virtual host. */
 int64_t action_settles_at(const struct action *a, int64_t slack_ns);
 
-/* Whether the log has shown such a fault so far. */
-bool actions_has_fault(const struct actions *all, enum sim_fault_kind kind);
-
 /* A sim_history_observer; arg is the struct actions. */
 uint32_t actions_observe(void *arg, const struct sdl_record_entry *e);
 

@@ -5,6 +5,7 @@
 
 #include "sim/script/warnings/account.h"
 #include "sim/script/fiber.h"
+#include "sim/state/ready.h"
 #include "sim/script/sandbox.h"
 #include "sim/script/search.h"
 #include "sim/script/wanted.h"
@@ -330,7 +331,8 @@ static bool is_up(const struct engine *e, const char *target)
 	return n > 0;
 }
 
-static void act(lua_State *L, const char *name, const char *target)
+/* ready gets what the command starts, and may be NULL. */
+static void act(lua_State *L, const char *name, const char *target, struct sim_ready *ready)
 {
 	struct engine *e = engine_of(L);
 	const struct sim_verb *verb = sim_verb(SIM_ON_CLUSTER, name);
@@ -340,6 +342,7 @@ static void act(lua_State *L, const char *name, const char *target)
 
 	call.args[0] = target;
 	call.subject = "";
+	call.ready = ready;
 	call.line = engine_line(L);
 	snprintf(what, sizeof(what), "%s %.160s", name, target);
 	engine_act(e, what, true);
@@ -348,24 +351,36 @@ static void act(lua_State *L, const char *name, const char *target)
 		engine_raise(L, (enum sim_exit)err.status, "%s", err.text);
 }
 
-/* However the function ended. Where the run is over it is left as it failed, to be looked at. */
+/* After an error in the function, without waiting. Where the run is over it is left as it failed, to be looked at. */
 static int down_close(lua_State *L)
 {
 	struct down *d = luaL_checkudata(L, 1, DOWN);
 
 	if (d->is && !engine_of(L)->fatal) {
 		d->is = false;
-		act(L, d->up, d->target);
+		act(L, d->up, d->target, NULL);
 	}
 	return 0;
 }
 
 static int down_done(lua_State *L, int status, lua_KContext ctx)
 {
+	struct down *d = luaL_checkudata(L, 4, DOWN);
+	struct sim_ready *ready = engine_push_ready(L);
+	struct sim_host *host = engine_of(L)->host;
+	struct sim_program *found[SIM_PROGRAMS_MAX];
+	struct sim_error unread;
+	int n;
+
 	(void)status;
 	(void)ctx;
-	lua_closeslot(L, 4);
-	return 0;
+	d->is = false;
+	act(L, d->up, d->target, ready);
+	/* thaw does not ask for the wait, nor does a start that came too late. */
+	n = sim_host_target(host, d->target, found, &unread);
+	for (int i = 0; i < n; i++)
+		sim_ready_add(ready, host, found[i]);
+	return engine_wait_ready(L, ready);
 }
 
 /* The option `by` of the table or nil at 2. */
@@ -414,7 +429,7 @@ static int do_with_down(lua_State *L)
 	*d = (struct down){ .target = lua_tostring(L, 1), .up = sim_fault_command(fault->end) };
 	luaL_setmetatable(L, DOWN);
 	lua_toclose(L, 4);
-	act(L, way, d->target);
+	act(L, way, d->target, NULL);
 	d->is = true;
 	lua_pushvalue(L, 3);
 	lua_callk(L, 0, 0, 0, down_done);

@@ -305,6 +305,11 @@ static int call_verb(lua_State *L)
 		e->run->checks = e->run->rests = true;
 		e->run->asserts |= !e->run->options.real;
 	}
+	if (e->mode == ENGINE_RUN && sim_verb_awaits_ready(verb)) {
+		call.ready = engine_push_ready(L);
+		perform(L, a, &call);
+		return engine_wait_ready(L, call.ready);
+	}
 	if (e->mode == ENGINE_RUN)
 		perform(L, a, &call);
 	if (returns_peer)

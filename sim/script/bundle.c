@@ -279,7 +279,6 @@ static void write_run(const struct engine *e, const char *commit)
 	if (run->options.real)
 		json_object_set_new(o, "epoch_ns", json_integer(sim_record_epoch_ns()));
 	json_object_set_new(o, "strict", json_boolean(strict_applies(e)));
-	json_object_set_new(o, "realistic", json_boolean(e->topology->realistic));
 	json_object_set_new(o, "timing", json_integer(0));
 	json_object_set_new(o, "refusals", sim_run_refusals(run));
 	json_object_set_new(o, "warnings", sim_run_warnings(run));

@@ -152,8 +152,9 @@ static void cluster_options(lua_State *L, struct engine *e)
 	if (lua_isnoneornil(L, 2))
 		return;
 	if (!lua_istable(L, 2))
-		engine_raise(L, SIM_USAGE,
-			     "cluster: the options must be a table, such as { realistic = true }");
+		engine_raise(
+			L, SIM_USAGE,
+			"cluster: the options must be a table, such as { auto_restart = true }");
 	engine_check_options(L, 2, known);
 	seed = engine_option_text(L, 2, "seed");
 	e->run->seeded = e->run->seeded || seed;
@@ -162,7 +163,7 @@ static void cluster_options(lua_State *L, struct engine *e)
 	read_speed(L, e);
 	e->topology->auto_restart =
 		engine_option_flag(L, 2, "auto_restart", e->topology->auto_restart);
-	e->topology->realistic = engine_option_flag(L, 2, "realistic", e->topology->realistic);
+	engine_option_flag(L, 2, "realistic", true); /* still valid, and without effect */
 	e->run->virtual_only |= engine_option_flag(L, 2, "virtual", false);
 	database_parameters(L, 2);
 	read_sites(L, e);
@@ -231,7 +232,6 @@ int engine_new_cluster(lua_State *L)
 		engine_introduce_app(e, &spec);
 	}
 	e->cluster_line = engine_line(L);
-	e->topology->realistic |= e->run->options.realistic;
 	cluster_options(L, e);
 	if (e->mode == ENGINE_RUN && e->run->options.attached) {
 		borrow_host(L, e);

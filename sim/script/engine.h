@@ -212,9 +212,11 @@ engine_miss(lua_State *L, struct sim_judged *j, const struct sim_pace *pace, con
 /* The caller frees the result. */
 char *engine_why(struct engine *e, const struct sim_why_query *question, struct sim_error *err);
 
-struct sim_expectation;
-/* deadline.c: how long the cluster's timers can delay that check, after the faults so far. */
-int64_t deadline_default(const struct engine *e, const struct sim_expectation *x);
+struct sim_ready;
+/* ready.c: pushes an empty wait, for the `ready` of a command. */
+struct sim_ready *engine_push_ready(lua_State *L);
+/* Waits until the cluster is ready, and returns no values: return engine_wait_ready(...). */
+int engine_wait_ready(lua_State *L, struct sim_ready *ready);
 
 /* failover.c: the methods that it adds to actors, separated by spaces. */
 void failover_open(struct engine *e);

@@ -13,6 +13,7 @@
 #include "sim/script/sandbox.h"
 #include "sim/script/search.h"
 #include "sim/script/wanted.h"
+#include "sim/state/deadline.h"
 #include "sim/verb/expectation.h"
 
 #define SHOWN_MAX 10 /* events that are told when an expectation fails */
@@ -152,6 +153,7 @@ __attribute__((noreturn)) static void miss(lua_State *L, struct sim_judged *j,
 /* A deadline of the protocol, and what this machine is seen to add to it while somebody waits. */
 struct until {
 	int64_t protocol_ns;
+	int64_t default_ns; /* the length of a default deadline; 0 if the scenario has given one */
 	struct sim_pace pace;
 };
 
@@ -162,14 +164,26 @@ static int64_t until_begin(struct engine *e, struct until *u, int64_t protocol_n
 	return protocol_ns + sim_host_slack(e->host, &u->pace);
 }
 
+/* A default deadline begins as the shortest one, and grows with the faults. */
+static void until_extend(struct engine *e, struct until *u, struct sim_judged *j)
+{
+	const int64_t default_ns = u->default_ns ? sim_deadline_of_cluster(e->host) : 0;
+
+	if (default_ns <= u->default_ns)
+		return;
+	u->protocol_ns += default_ns - u->default_ns;
+	u->default_ns = j->deadline_ns = default_ns;
+}
+
 /* It has come: 0, or the later one. */
-static int64_t until_later(struct engine *e, const struct until *u)
+static int64_t until_later(struct engine *e, struct until *u, struct sim_judged *j)
 {
 	const volatile sig_atomic_t *interrupted = e->run->options.interrupted;
 	int64_t at;
 
 	if (e->until != SIM_DEADLINE || (interrupted && *interrupted))
 		return 0;
+	until_extend(e, u, j);
 	at = u->protocol_ns + sim_host_slack(e->host, &u->pace);
 	return at > sim_host_now(e->host) ? at : 0;
 }
@@ -196,6 +210,11 @@ static struct sim_judged *judged_of(lua_State *L, const struct expectation *x)
 	return &engine_of(L)->run->judged[x->judged];
 }
 
+[[noreturn]] static void need_window(lua_State *L, const char *function)
+{
+	engine_raise(L, SIM_USAGE, "%s: a deadline is required, such as within \"2s\"", function);
+}
+
 static struct expectation *begin(lua_State *L, const char *function, const char *before)
 {
 	struct engine *e = engine_of(L);
@@ -203,8 +222,11 @@ static struct expectation *begin(lua_State *L, const char *function, const char 
 	struct expectation *x = lua_newuserdatauv(L, sizeof(*x), 0);
 
 	wanted_read(L, n, &x->wanted);
+	x->until.default_ns = 0;
+	if (x->wanted.within_ns < 0 && !strcmp(function, "never"))
+		need_window(L, function);
 	if (x->wanted.within_ns < 0)
-		engine_raise(L, SIM_USAGE, "a deadline is required, such as within \"2s\"");
+		x->wanted.within_ns = x->until.default_ns = SIM_DEADLINE_MIN_NS;
 	account_called(L, function, &x->wanted);
 	judge(L, &x->wanted, before);
 	x->judged = e->run->judged_n - 1;
@@ -246,7 +268,7 @@ static int expected(lua_State *L, int status, lua_KContext ctx)
 	struct expectation *x = (struct expectation *)ctx;
 	const struct sim_event *event;
 	struct sim_judged *j;
-	int64_t later = until_later(e, &x->until);
+	int64_t later = until_later(e, &x->until, judged_of(L, x));
 
 	(void)status;
 	if (later)
@@ -256,11 +278,13 @@ static int expected(lua_State *L, int status, lua_KContext ctx)
 	if (e->until != SIM_DONE)
 		miss(L, j, &x->search, "timed out waiting for ", &x->until.pace);
 	event = sim_history_at(e->history, x->search.last);
+	if (event->time_ns > x->until.protocol_ns)
+		until_extend(e, &x->until, j);
 	if (is_late(e, &x->until, event))
 		miss(L, j, &x->search, "arrived too late: ", &x->until.pace);
 	account_late(L, event->time_ns - x->until.protocol_ns, &x->until.pace);
-	account_met(L, event->time_ns, x->until.protocol_ns - x->wanted.within_ns,
-		    x->wanted.within_ns);
+	account_met(L, event->time_ns, x->until.protocol_ns - j->deadline_ns,
+		    x->until.default_ns ? INT64_MAX : j->deadline_ns);
 	account_found(L, &x->wanted, x->search.last);
 	j->took_ns = engine_took(e, x->wanted.from_ns, event->time_ns);
 	sim_history_print(e->history, x->search.last, j->seen, sizeof(j->seen));
@@ -287,7 +311,7 @@ static int do_expect(lua_State *L)
 	until = until_begin(e, &x->until, base(e, &x->wanted) + x->wanted.within_ns);
 	x->until.pace.since_ns = x->wanted.from_ns;
 	/* Other actors may be in the way of looking in time. */
-	x->search.until_ns = e->run->options.real ? 0 : until;
+	x->search.until_ns = e->run->options.real || x->until.default_ns ? 0 : until;
 	e->view.expecting = true;
 	return engine_wait(L, found, x, until, expected);
 }
@@ -411,7 +435,7 @@ static int condition_done(lua_State *L, int status, lua_KContext ctx)
 	struct engine *e = engine_of(L);
 	struct condition *c = (struct condition *)ctx;
 	struct sim_judged *j = &e->run->judged[c->judged];
-	int64_t later = c->always ? 0 : until_later(e, &c->until);
+	int64_t later = c->always ? 0 : until_later(e, &c->until, j);
 
 	(void)status;
 	if (later)
@@ -442,6 +466,7 @@ static int condition_done(lua_State *L, int status, lua_KContext ctx)
 	return 0;
 }
 
+/* Returns the deadline, or -1 if there is none. */
 static int64_t read_condition(lua_State *L, struct sim_judged *j, const char *what)
 {
 	int64_t within = -1;
@@ -459,8 +484,6 @@ static int64_t read_condition(lua_State *L, struct sim_judged *j, const char *wh
 				     "end, within \"2s\")",
 				     what, i, what);
 	}
-	if (within < 0)
-		engine_raise(L, SIM_USAGE, "a deadline is required, such as within \"2s\"");
 	return within;
 }
 
@@ -470,7 +493,7 @@ static int condition(lua_State *L, bool always)
 	struct engine *e = engine_of(L);
 	struct sim_judged *j;
 	struct condition *c;
-	int64_t now;
+	int64_t now, within_ns;
 
 	if (!lua_isfunction(L, 1))
 		engine_raise(L, SIM_USAGE, "%s: the condition must be a function, not a %s", what,
@@ -480,7 +503,10 @@ static int condition(lua_State *L, bool always)
 	loops_step(L);
 	j = engine_judge(e, engine_line(L));
 	snprintf(j->text, sizeof(j->text), "%s", what);
-	j->deadline_ns = read_condition(L, j, what);
+	within_ns = read_condition(L, j, what);
+	if (within_ns < 0 && always)
+		need_window(L, what);
+	j->deadline_ns = within_ns < 0 ? SIM_DEADLINE_MIN_NS : within_ns;
 	account_called(L, what, NULL);
 	if (e->mode == ENGINE_CHECK) {
 		lua_pushvalue(L, 1);
@@ -490,6 +516,7 @@ static int condition(lua_State *L, bool always)
 	}
 	c = lua_newuserdatauv(L, sizeof(*c), 1);
 	*c = (struct condition){ .engine = e, .always = always, .judged = e->run->judged_n - 1 };
+	c->until.default_ns = within_ns < 0 ? j->deadline_ns : 0;
 	c->L = sandbox_thread(L);
 	lua_setiuservalue(L, -2, 1);
 	lua_pushvalue(L, 1);

@@ -10,14 +10,13 @@
 #include "sim/script/loops.h"
 #include "sim/script/option.h"
 #include "sim/script/result.h"
+#include "sim/state/deadline.h"
 #include "sim/state/effects.h"
 #include "sim/topology/site.h"
 #include "sim/verb/expectation.h"
 
-#define CALL		     "rehome.call"
-#define DEFAULT_NS	     INT64_C(30000000000)
-#define DEFAULT_REALISTIC_NS INT64_C(600000000000)
-#define PAUSE_NS	     INT64_C(10000000) /* between two looks in real time */
+#define CALL	 "rehome.call"
+#define PAUSE_NS INT64_C(10000000) /* between two looks in real time */
 
 struct waiting {
 	struct sim_expectation x;
@@ -27,7 +26,6 @@ struct waiting {
 	size_t judged, next; /* in the run's checks, and in the history */
 	int64_t looked_ns;
 	bool news;
-	bool timed; /* the scenario has given the deadline */
 	size_t n, at,
 		met; /* subjects: how many, the one in x, and how many before it have passed */
 	char subjects[][SIM_NAME_SIZE];
@@ -121,15 +119,6 @@ static int look_at_all(struct waiting *w, struct sim_error *err)
 	for (;; turn_to(w, w->at + 1)) {
 		if (sim_expectation_look(x, e->host, sim_host_slack(e->host, &w->pace), err) < 0)
 			return -1;
-		if (x->verdict == EXPECTATION_TIMEOUT && !w->timed) {
-			const int64_t default_ns = deadline_default(e, x);
-
-			x->within_ns = MAX(x->within_ns, default_ns);
-			if (sim_host_now(e->host) < x->began_ns + x->within_ns) {
-				x->verdict = EXPECTATION_PENDING;
-				x->next_ns = sim_host_now(e->host) + PAUSE_NS;
-			}
-		}
 		if (x->verdict != EXPECTATION_MET || ++w->met == w->n)
 			return 0;
 	}
@@ -147,7 +136,7 @@ static void account(lua_State *L, const struct waiting *w)
 		account_idle(L, x->subject);
 	if (x->kind == EXPECT_NODE || x->kind == EXPECT_FAILOVER) {
 		account_moved(w->e, &w->actors[x->kind == EXPECT_FAILOVER]);
-		account_met(L, x->arrived_ns, x->began_ns, w->timed ? x->within_ns : INT64_MAX);
+		account_met(L, x->arrived_ns, x->began_ns, x->untimed ? INT64_MAX : x->within_ns);
 	}
 	for (int i = 0; i < 2; i++)
 		if (*w->actors[i].name)
@@ -183,7 +172,7 @@ static int look(lua_State *L, int status, lua_KContext ctx)
 	if (w->n > 1)
 		describe(w, j);
 	j->deadline_ns = x->within_ns;
-	if (x->verdict == EXPECTATION_TIMEOUT && !w->timed)
+	if (x->verdict == EXPECTATION_TIMEOUT && x->untimed)
 		snprintf(waited, sizeof(waited),
 			 "\nthe default deadline was %lld s; within sets another",
 			 (long long)(x->within_ns / 1000000000));
@@ -273,9 +262,9 @@ static int begin(lua_State *L, const struct sim_expectation *x, int list, int op
 	j = engine_judge(e, engine_line(L));
 	w->judged = e->run->judged_n - 1;
 	read_options(L, options, last, &w->x, j);
-	w->timed = w->x.within_ns >= 0;
-	if (!w->timed)
-		w->x.within_ns = engine_topology(e)->realistic ? DEFAULT_REALISTIC_NS : DEFAULT_NS;
+	w->x.untimed = w->x.within_ns < 0;
+	if (w->x.untimed)
+		w->x.within_ns = SIM_DEADLINE_MIN_NS;
 	while (w->n < n)
 		add_subject(L, w, list);
 	account_called(L, sim_expected_name(x->kind), NULL);

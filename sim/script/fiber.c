@@ -280,6 +280,13 @@ static enum sim_until drive(lua_State *L, struct drive *d, int64_t deadline_ns)
 	}
 }
 
+bool engine_can_wait(lua_State *L)
+{
+	const struct engine *e = engine_of(L);
+
+	return !e->looking && (!e->current || (L == e->current->L && lua_isyieldable(L)));
+}
+
 int engine_continue(lua_State *L, void *arg, lua_KFunction then)
 {
 	int results;
@@ -313,7 +320,7 @@ int engine_wait_again(lua_State *L, fiber_done *done, void *arg, int64_t deadlin
 					 : sim_host_until(e->host, look, &d, deadline_ns);
 		return AGAIN;
 	}
-	if (L != f->L || !lua_isyieldable(L))
+	if (!engine_can_wait(L))
 		engine_raise(L, SIM_USAGE,
 			     "a concurrent actor or handler cannot wait inside a coroutine or in a "
 			     "callback of sort or gsub");

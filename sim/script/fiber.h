@@ -23,6 +23,8 @@ int engine_wait(lua_State *L, fiber_done *done, void *arg, int64_t deadline_ns, 
  * does not grow. Call such a function only through engine_wait or engine_continue. */
 int engine_wait_again(lua_State *L, fiber_done *done, void *arg, int64_t deadline_ns,
 		      lua_KFunction then);
+/* False in a condition, and where a concurrent function cannot be suspended. */
+bool engine_can_wait(lua_State *L);
 /* Calls `then` without waiting first. */
 int engine_continue(lua_State *L, void *arg, lua_KFunction then);
 /* No deadline. */

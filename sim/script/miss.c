@@ -6,6 +6,7 @@
 #include "common/base/checked.h"
 #include "sdl/view/text.h"
 #include "sim/script/engine.h"
+#include "sim/state/ready.h"
 #include "sim/verb/expectation.h"
 
 char *engine_why(struct engine *e, const struct sim_why_query *question, struct sim_error *err)
@@ -42,6 +43,17 @@ static void explain(struct engine *e, const char *subject, const struct sim_chec
 	free(said);
 }
 
+/* The explanation of the subject covers what the subject itself waits for. */
+static void add_pending(struct engine *e, const char *subject, char *text, size_t size)
+{
+	const size_t used = strlen(text);
+	char pending[600];
+
+	sim_ready_describe(e->host, subject, pending, sizeof(pending));
+	if (*pending)
+		snprintf(text + used, size - used, "\nthe cluster is not ready: %s", pending);
+}
+
 void engine_miss(lua_State *L, struct sim_judged *j, const struct sim_pace *pace,
 		 const char *subject, const struct sim_checked *checked, const char *format, ...)
 {
@@ -57,6 +69,8 @@ void engine_miss(lua_State *L, struct sim_judged *j, const struct sim_pace *pace
 	va_end(ap);
 	j->verdict = SIM_UNKNOWN;
 	engine_interrupted(L);
+	if (pace)
+		add_pending(e, subject, text, sizeof(text));
 	explain(e, subject, checked, why, sizeof(why) - strlen(text));
 	j->verdict = overloaded ? SIM_UNKNOWN : SIM_FAILED;
 	e->run->blame = overloaded ? SIM_BLAME_OVERLOAD : SIM_BLAME_PRODUCT;

@@ -192,6 +192,8 @@ void effects_follow(void *arg, const struct sdl_record_entry *entry)
 		on_fault(all, entry);
 	else if (all->orders)
 		pass_orders(all, entry->time_ns, all->seq + 1);
+	if (entry->kind == SDL_REC_LINK || entry->kind == SDL_REC_FAULT)
+		all->changes++;
 	if (entry->kind == SDL_REC_LINK && !entry->state)
 		on_link_lost(all, entry);
 	if (entry->kind == SDL_REC_ALARM && entry->app == SDL_APP_CTIMANAGER)
@@ -207,10 +209,18 @@ void effects_follow(void *arg, const struct sdl_record_entry *entry)
 
 void effects_on_change(void *arg, const struct state_process *p, enum state_phase before)
 {
+	struct effects *all = arg;
+
 	(void)before;
+	all->changes++;
 	if (p->role == ROLE_TRUNK)
-		routes_trunk_changed(arg, p);
-	service_changed(arg, p);
+		routes_trunk_changed(all, p);
+	service_changed(all, p);
+}
+
+uint64_t effects_changes(const struct effects *all)
+{
+	return all->changes;
 }
 
 /* ---- following ---- */

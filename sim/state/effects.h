@@ -44,6 +44,9 @@ struct effects *effects_known(const struct sim_host *host);
 /* Reads what has been logged since, without asking a program. */
 void effects_update(struct effects *all);
 
+/* Grows with each change of a link, device or provider, and each fault, that has been read. */
+uint64_t effects_changes(const struct effects *all);
+
 /* ---- faults ---- */
 
 /* The faults and repairs so far. */

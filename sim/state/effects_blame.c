@@ -34,8 +34,8 @@ static size_t first_recent(const struct effects *all)
 	return all->n > RECENT_MAX ? all->n - RECENT_MAX : 0;
 }
 
-/* Whether the effect only keeps the near end from sending, so that a close still arrives. In realistic
- * mode, phones do not notice that close. */
+/* Whether the effect only keeps the near end from sending, so that a close still arrives.
+ * Phones do not notice that close. */
 static bool is_outward(const struct effects *all, const struct effect *e, const struct uses *hop)
 {
 	const struct state_program *near = hop->programs[0];
@@ -44,7 +44,7 @@ static bool is_outward(const struct effects *all, const struct effect *e, const 
 		if (effect_target_is_used(all, t, hop) &&
 		    (t->kind != FAULT_CUT || !t->b || t->a != near))
 			return false;
-	return near && !(near->app == SDL_APP_PHONES && sim_host_options(all->host)->realistic);
+	return near && near->app != SDL_APP_PHONES;
 }
 
 /* Whether the silent break has caught the close of the loud one on its way. */

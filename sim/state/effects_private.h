@@ -162,6 +162,7 @@ struct effects {
 	bool busy, ever_lost;
 	uint64_t lost, seq; /* bytes; of the newest fault entry that has been read */
 	int64_t read_ns;
+	uint64_t changes;     /* see effects_changes() */
 	struct order *orders; /* those that have not been read yet, oldest first */
 	unsigned depth;	      /* of effects_begin() */
 	int placed_line;

@@ -27,32 +27,11 @@ static const char *refusal_text(const char *name)
 	}
 }
 
-/* The timeout of the link that all phones share with a silent CallManager; -1 if it does not apply. */
-static int64_t shared_timeout_ns(const struct state_explanation *x,
-				 const struct state_process *phone, unsigned site)
-{
-	const struct state_program *to = state_program_at(x->state, phone->at, SDL_APP_CALLMANAGER);
-	struct sim_host *host = x->state->host;
-	const struct sim_program *from = phone->program->is, *programs = x->state->programs->is;
-	struct param_set params;
-
-	sim_host_params(host, SIM_NODE_PHONES, &params);
-	/* Behind a failed WAN link, a phone does not learn what becomes of that link. */
-	if (!to || param_value(&params, PARAM_STATION_OWN_KEEPALIVES) ||
-	    sim_wan_between(host, site, sim_wan_site_seen(host, phone->at, site)) ||
-	    (to->source == SOURCE_ANSWER && !from->cut[to->is - programs] &&
-	     !to->is->cut[from - programs]))
-		return -1;
-	return param_ns(&params, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT);
-}
-
 /* The phone believes in a registration that does not work. */
-static void say_unnoticed(struct state_explanation *x, const struct state_process *phone,
-			  unsigned site)
+static void say_unnoticed(struct state_explanation *x, const struct state_process *phone)
 {
 	static const uint16_t timers[] = { SIG_StationRetransmitTimer, SIG_StationAnswerTimer,
 					   SIG_StationSilenceTimer };
-	const int64_t shared_ns = shared_timeout_ns(x, phone, site);
 	int64_t left_ns = -1;
 
 	for (size_t i = 0; i < sizeof(timers) / sizeof(timers[0]); i++) {
@@ -60,12 +39,7 @@ static void say_unnoticed(struct state_explanation *x, const struct state_proces
 
 		left_ns = ns >= 0 && (left_ns < 0 || ns < left_ns) ? ns : left_ns;
 	}
-	if (shared_ns >= 0)
-		DUE(NOTHING, "gives up", explain_link_timeout(x, phone->program, 0, phone->at),
-		    "The phone has not noticed yet. All phones share one link to %s, and leave "
-		    "that node when the link has been silent for %s.",
-		    NODE(phone->at), LASTS(shared_ns));
-	else if (left_ns >= 0)
+	if (left_ns >= 0)
 		DUE(NOTHING, "gives up", left_ns,
 		    "The phone gives up on %s in %s, unless it gets an answer.", NODE(phone->at),
 		    LASTS(left_ns));
@@ -231,7 +205,7 @@ static void say_registered(struct state_explanation *x, const struct state_proce
 		FACT("The phone is in SRST fallback, so applications cannot control it.");
 	if (explain_obstacle(x, phone->program, site, phone->at, SDL_APP_CALLMANAGER)) {
 		x->standing = STANDING_OUT;
-		say_unnoticed(x, phone, site);
+		say_unnoticed(x, phone);
 		if (has_only_router(x, phone, site))
 			FACT("It can reach no CallManager, so it will turn to its SRST router.");
 	} else if (phone->phase == PHASE_LEAVING && !phone->details->target) {
@@ -240,7 +214,7 @@ static void say_registered(struct state_explanation *x, const struct state_proce
 	} else if (!x->server && !phone->details->target) {
 		BECAUSE(UNDER_WAY, NULL, "%s has ended the registration or lost it.",
 			NODE(phone->at));
-		say_unnoticed(x, phone, site);
+		say_unnoticed(x, phone);
 	} else if (usable < rank || phone->details->target) {
 		say_return(x, phone, usable);
 	} else if (rank) {

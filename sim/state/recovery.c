@@ -9,12 +9,12 @@
 #include "sim/host/fault/replication.h"
 #include "sim/host/host_private.h"
 #include "sim/host/task.h"
+#include "sim/state/deadline.h"
 #include "sim/state/state.h"
 #include "sim/topology/topology.h"
 
 #define ROUND_NS      INT64_C(20000000)
 #define CALLS_NS      INT64_C(10000000000) /* for calls that nothing else delays */
-#define TIMEOUT_NS    INT64_C(300000000000)
 #define RESTART_ROUND 15
 
 struct survey {
@@ -118,7 +118,7 @@ static void survey(struct survey *s)
 int sim_host_clear_faults(struct sim_host *host, int64_t timeout_ns, struct sim_error *err)
 {
 	const int64_t began_ns = sim_host_now(host);
-	const int64_t usual_ns = host->options.realistic ? 6 * TIMEOUT_NS : TIMEOUT_NS;
+	const int64_t usual_ns = sim_deadline_of_cluster(host);
 	int64_t faulty_ns = began_ns, now, end_ns;
 	struct sim_program *broken = NULL;
 	struct survey s = { .host = host };

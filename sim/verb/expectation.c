@@ -9,6 +9,7 @@
 #include "common/db/db.h"
 #include "sdl/view/text.h"
 #include "sim/host/host_private.h"
+#include "sim/state/deadline.h"
 #include "sim/state/effects.h"
 #include "sim/state/explain.h"
 #include "sim/topology/trunk_place.h"
@@ -610,6 +611,22 @@ bool sim_expectation_checked(const struct sim_expectation *x, struct sim_checked
 	       (x->kind != EXPECT_TALK || x->step > TALK_DIAL);
 }
 
+static void extend_deadline(struct sim_expectation *x, struct sim_host *host)
+{
+	const char *const parties[] = { x->subject, x->other };
+	unsigned needs = SIM_DEADLINE_CALL;
+
+	if (x->kind == EXPECT_NODE)
+		needs = 0;
+	else if (x->kind == EXPECT_FAILOVER || x->kind == EXPECT_READY)
+		needs = SIM_DEADLINE_PROVIDER;
+	for (size_t i = 0; i < 2; i++) {
+		const int64_t default_ns = sim_deadline_of(host, parties[i], needs);
+
+		x->within_ns = MAX(x->within_ns, default_ns);
+	}
+}
+
 int sim_expectation_look(struct sim_expectation *x, struct sim_host *host, int64_t slack_ns,
 			 struct sim_error *err)
 {
@@ -637,6 +654,8 @@ int sim_expectation_look(struct sim_expectation *x, struct sim_host *host, int64
 	state_destroy(&l.phones);
 	if (x->verdict != EXPECTATION_PENDING)
 		return result;
+	if (x->untimed && l.now_ns >= x->began_ns + x->within_ns)
+		extend_deadline(x, host);
 	if (l.now_ns >= x->began_ns + x->within_ns + slack_ns)
 		x->verdict = EXPECTATION_TIMEOUT;
 	if (x->verdict == EXPECTATION_TIMEOUT &&

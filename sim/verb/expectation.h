@@ -37,6 +37,7 @@ struct sim_expectation {
 	enum sim_expected kind;
 	char subject[SIM_NAME_SIZE], other[SIM_NAME_SIZE], wanted[SIM_NAME_SIZE];
 	int64_t within_ns;
+	bool untimed; /* a look extends within_ns to the default deadline (sim/state/deadline.h) */
 	char route[ROUTE_FACTS][SIM_NAME_SIZE]; /* "" = any */
 	char line[12]; /* the index of a talk's calling line; "" = the first */
 

@@ -103,6 +103,8 @@ enum { /* where a verb is known */
        SIM_WAITS = 64,	 /* lets time pass until programs have started, ended or quiesced */
 };
 
+struct sim_ready;
+
 /* One use of a verb. */
 struct sim_call {
 	const struct sim_verb *verb;
@@ -112,8 +114,11 @@ struct sim_call {
 	const char *subject;		/* the phone's or the application's name */
 	const char *args[SIM_ARGS_MAX]; /* by position in the verb's table; NULL = not given */
 	FILE *out;			/* what is shown to the user */
-	bool watch;	  /* somebody waits for what comes of it: tell it (command line) */
-	bool patient;	  /* and for what an application is answered, too: not in consoles */
+	bool watch; /* somebody waits for what comes of it: tell it (command line) */
+	/* and for an application's answer, and until the cluster is ready: not in consoles */
+	bool patient;
+	/* Gets the programs that the command starts, for a caller that waits by itself; may be NULL. */
+	struct sim_ready *ready;
 	bool interactive; /* as on the command line: not in a scenario */
 	bool no_commands; /* the story of a call names no commands */
 	uint32_t action;  /* of a scenario: see sim_host_post_action; 0 = none */
@@ -196,6 +201,8 @@ int sim_words_parse(struct sim_words *words, const char *text, struct sim_error 
 enum sim_fault_kind sim_verb_fault(const struct sim_verb *verb);
 /* Whether the command can take devices out of service, or bring them back. */
 bool sim_verb_has_effect(const struct sim_verb *verb);
+/* Whether the command starts programs, and has the option no-wait. */
+bool sim_verb_awaits_ready(const struct sim_verb *verb);
 /* The fault that the call injects or places at a signal, or FAULT_NONE. */
 enum sim_fault_kind sim_call_injects(const struct sim_verb *verb, const char *const *args);
 
@@ -207,6 +214,8 @@ void sim_verb_example(const struct sim_verb *verb, char *buf, size_t size); /* v
 
 /* ---- functions of the table, by file ------------------------------------------------- */
 int sim_do_poke(struct sim_call *call); /* verb_cluster.c */
+/* Makes the command wait for a program that it has started, or says when that will be ready. */
+void sim_note_started(struct sim_call *call, const struct sim_program *program);
 int sim_do_reaches(struct sim_call *call);
 int sim_do_kill(struct sim_call *call);
 int sim_do_term(struct sim_call *call);

@@ -11,6 +11,7 @@
 #include "sim/host/change.h"
 #include "sim/host/fault/power.h"
 #include "sim/host/task.h"
+#include "sim/state/ready.h"
 #include "sim/topology/topology.h"
 #include "sim/verb/outside_peer.h"
 #include "sim/verify/invariants/rest.h"
@@ -178,16 +179,23 @@ static bool none_left(void *arg)
 	return true;
 }
 
-/* At a point nobody waits: the program that stands there would wait, too. Boot and start times are not
- * waited for, so that the caller can observe them and the supervisor stays available. */
-static int await_ready(struct sim_call *call, struct wait *w)
+void sim_note_started(struct sim_call *call, const struct sim_program *program)
 {
 	char phase[SIM_PHASE_SIZE];
 
+	if (call->ready && !sim_call_value(call, "no-wait"))
+		sim_ready_add(call->ready, call->host, program);
+	else if (call->interactive && sim_host_phase(call->host, program, phase))
+		fprintf(call->out, "%s is %s\n", program->name, phase);
+}
+
+/* At a point nobody waits: the program that stands there would wait, too. Boot and start times, and
+ * all that follows them, are left to the caller's `ready`. */
+static int await_ready(struct sim_call *call, struct wait *w)
+{
 	w->host = call->host;
-	for (int i = 0; i < w->n && call->interactive; i++)
-		if (sim_host_phase(call->host, w->found[i], phase))
-			fprintf(call->out, "%s is %s\n", w->found[i]->name, phase);
+	for (int i = 0; i < w->n; i++)
+		sim_note_started(call, w->found[i]);
 	if (call->args[2] || sim_host_standing(call->host))
 		return 0;
 	switch (sim_host_await(call->host, none_starting, w, sim_host_now(call->host) + READY_NS,
@@ -226,6 +234,8 @@ int sim_do_start(struct sim_call *call)
 
 	if (!call->args[1] && sim_host_power(call->host, node) == SIM_POWER_OFF) {
 		w.n = sim_host_target(call->host, call->args[0], w.found, &no_programs);
+		if (call->ready && !call->args[2])
+			sim_ready_add_node(call->ready, call->host, node);
 		return sim_host_boot(call->host, node, call->err) < 0 ? -1 : await_ready(call, &w);
 	}
 	w.n = targets(call, w.found);

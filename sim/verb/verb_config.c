@@ -284,11 +284,17 @@ int sim_do_administer(struct sim_call *call)
 static int activate(struct sim_call *call)
 {
 	const int node = sim_topology_node(sim_host_options(call->host)->topology, call->args[0]);
+	const bool on = sim_verb_fault(call->verb) == FAULT_ACTIVATE;
+	char name[SIM_NAME_SIZE];
 
 	if (sim_host_may_configure(call->host, (uint8_t)node, call->verb->name, call->err) < 0)
 		return -1;
-	return sim_host_activate(call->host, call->args[0], call->args[1],
-				 sim_verb_fault(call->verb) == FAULT_ACTIVATE, call->err);
+	if (sim_host_activate(call->host, call->args[0], call->args[1], on, call->err) < 0)
+		return -1;
+	snprintf(name, sizeof(name), "%s:%s", call->args[0], call->args[1]);
+	if (on && sim_host_program(call->host, name))
+		sim_note_started(call, sim_host_program(call->host, name));
+	return 0;
 }
 
 int sim_do_activate(struct sim_call *call)

@@ -15,7 +15,9 @@
 #include "sim/state/door.h"
 #include "sim/base/json_text.h"
 #include "sim/state/effects.h"
+#include "sim/state/explain.h"
 #include "sim/state/film.h"
+#include "sim/state/ready.h"
 #include "sim/topology/nearest.h"
 #include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"
@@ -23,7 +25,8 @@
 #include "sim/verb/rerun.h"
 #include "sim/verb/twin.h"
 
-#define DOOR_NS 2000000000LL
+#define DOOR_NS	 2000000000LL
+#define WORTH_NS 5000000000LL /* a shorter wait for the cluster is not reported */
 
 static bool app_known(void *arg, const char *name)
 {
@@ -233,6 +236,30 @@ static int run_gated(struct sim_call *call)
 	return result;
 }
 
+bool sim_verb_awaits_ready(const struct sim_verb *verb)
+{
+	return verb->run && sim_verb_option(verb, "no-wait", strlen("no-wait")) >= 0;
+}
+
+/* The wait follows the command, so that other commands meanwhile have their own effects. */
+static int run_until_ready(struct sim_call *call)
+{
+	struct sim_ready ready = { 0 };
+	int result;
+
+	call->ready = &ready;
+	result = run_gated(call);
+	call->ready = NULL;
+	if (result < 0 || sim_host_replicate(call->host, call->err) < 0 ||
+	    sim_ready_await(&ready, call->err) < 0)
+		return -1;
+	if (ready.host && call->interactive &&
+	    sim_host_now(call->host) - ready.began_ns >= WORTH_NS)
+		fprintf(call->out, "The cluster is ready after %s.\n",
+			state_seconds(sim_host_now(call->host) - ready.began_ns).text);
+	return 0;
+}
+
 int sim_verb_run(struct sim_call *call)
 {
 	const struct sim_topology *t = sim_host_options(call->host)->topology;
@@ -248,7 +275,9 @@ int sim_verb_run(struct sim_call *call)
 		add_hint(call);
 		return -1;
 	}
-	result = run_gated(call);
+	result = call->patient && !call->ready && sim_verb_awaits_ready(call->verb)
+			 ? run_until_ready(call)
+			 : run_gated(call);
 	if (result == 0)
 		result = sim_host_replicate(call->host, call->err);
 	if (result < 0)

@@ -75,6 +75,7 @@ void sim_fault_write(struct sim_host *host, const struct sim_fault *given)
 					  .tag.seq = host->command };
 	char text[SIM_NOTE_SIZE], values[100];
 
+	host->faults_logged[f->kind] = true;
 	sim_fault_values(f, values, sizeof(values));
 	if (row->target == FAULT_ON_SERVICE)
 		snprintf(text, sizeof(text), SERVICE_FORMAT, f->a, f->b,

@@ -114,6 +114,14 @@ void sim_host_set_server(struct sim_host *host, unsigned node, bool up)
 		host->power.servers[node] = (struct sim_server){ up, sim_host_now(host) };
 }
 
+bool sim_host_has_services(const struct sim_host *host, uint8_t node)
+{
+	for (size_t i = 0; i < host->programs_n; i++)
+		if (host->programs[i].node == node && !host->programs[i].deactivated)
+			return true;
+	return false;
+}
+
 static bool without_power(const struct sim_host *host, const void *arg,
 			  const struct sim_program *from, const struct sim_program *to)
 {

@@ -27,6 +27,9 @@ enum sim_power sim_host_power(const struct sim_host *host, uint8_t node);
 void sim_host_set_server(struct sim_host *host, unsigned node, bool up);
 bool sim_host_server_up(const struct sim_host *host, uint8_t node);
 
+/* Whether any service is activated on the node. */
+bool sim_host_has_services(const struct sim_host *host, uint8_t node);
+
 /* Ends all boot and start times now. */
 void sim_power_hurry(struct sim_host *host);
 /* Whether the program is waiting for its node to boot or for its start time to pass. */

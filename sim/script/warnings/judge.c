@@ -255,7 +255,7 @@ static void judge_user_groups(struct engine *e)
 		if (alarm_parse(&alarm, line) == 0 && alarm.id == ALARM_CtiUserGroupMissing)
 			warning_add(e, NOTE, 1, "missing-group",
 				    "user %s is not in '%s', which CUCM requires for some of its "
-				    "phones; realistic mode enforces this",
+				    "phones",
 				    alarm_value(&alarm, "LoginUserId"),
 				    alarm_value(&alarm, "UserGroup"));
 	}

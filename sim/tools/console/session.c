@@ -258,6 +258,9 @@ int session_line(const json_t *request, char **line, struct sim_error *err)
 		return app_line(verb, args, line, err);
 	if (!(verb->where & SIM_SCENARIO))
 		return 0;
+	/* The console does not wait for a start, so its recording must not either. */
+	if (sim_verb_awaits_ready(verb))
+		args[sim_verb_option(verb, "no-wait", strlen("no-wait"))] = "true";
 	f = checked_memstream(line, &size);
 	put_subject(f, subject, whom ? whom : "");
 	fprintf(f, ":%s", verb->name);

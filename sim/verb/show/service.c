@@ -86,6 +86,7 @@ static int have(struct platform *p, const struct sim_service *s, const char *ver
 	call.verb = sim_verb(SIM_ON_CLUSTER, verb);
 	memset(call.args, 0, sizeof(call.args));
 	call.args[0] = target;
+	call.patient = false; /* the service is shown as starting */
 	return sim_verb_run(&call);
 }
 

@@ -6,6 +6,7 @@
 
 #include "common/base/checked.h"
 #include "sim/base/json_text.h"
+#include "sim/state/deadline.h"
 #include "sim/verb/show/review.h"
 
 #define SECONDS_MAX 1e6
@@ -16,9 +17,9 @@ static int read_check(struct sim_expectation *x, json_t *request, struct sim_err
 	json_int_t began = 0, step_ns = 0;
 	int step = 0, call = 0;
 	json_error_t why;
-	double seconds;
+	double seconds = (double)SIM_DEADLINE_MIN_NS / 1e9;
 
-	if (json_unpack_ex(request, &why, 0, "{s:s, s:F, s?s, s?s, s?I, s?I, s?i, s?i, s?[s, s]}",
+	if (json_unpack_ex(request, &why, 0, "{s:s, s?F, s?s, s?s, s?I, s?I, s?i, s?i, s?[s, s]}",
 			   "check", &kind, "within", &seconds, "wanted", &wanted, "other", &other,
 			   "began", &began, "since", &step_ns, "step", &step, "call", &call, "ids",
 			   &ids[0], &ids[1]) < 0)
@@ -43,6 +44,8 @@ static int read_check(struct sim_expectation *x, json_t *request, struct sim_err
 	snprintf(x->wanted, sizeof(x->wanted), "%s", wanted);
 	snprintf(x->other, sizeof(x->other), "%s", other);
 	x->within_ns = (int64_t)(seconds * 1e9);
+	x->untimed = !json_object_get(request, "within") ||
+		     json_is_true(json_object_get(request, "untimed"));
 	x->began_ns = began;
 	x->step_ns = step_ns;
 	x->step = began ? (unsigned)step : 0;
@@ -98,6 +101,8 @@ static void write_check(struct sim_call *call, const struct sim_expectation *x, 
 	for (size_t i = 0; i < ROUTE_FACTS; i++)
 		if (*x->route[i])
 			json_object_set_new(answer, sim_route_facts[i], sim_json_text(x->route[i]));
+	if (x->untimed)
+		json_object_set_new(answer, "untimed", json_true());
 	if (*x->channel)
 		json_object_set_new(answer, "channel", json_string(x->channel));
 	if (key->verb)
