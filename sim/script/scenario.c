@@ -346,9 +346,8 @@ void sim_run_repeat(struct sim_run *run)
 		snprintf(busy, sizeof(busy), " --busy %dms", o->busy_ms);
 	mutants_names(o->mutants, mutants, sizeof(mutants));
 	snprintf(run->repeat, sizeof(run->repeat),
-		 "rehome run %s --host=%s --seed %llu%s%s%s%s%s%s%s%s%s", SHELL_PATH(run->path),
-		 o->real ? "real" : "virtual", (unsigned long long)o->seed, speed,
-		 o->realistic ? " --realistic" : "", busy,
+		 "rehome run %s --host=%s --seed %llu%s%s%s%s%s%s%s%s", SHELL_PATH(run->path),
+		 o->real ? "real" : "virtual", (unsigned long long)o->seed, speed, busy,
 		 run->spawns && (o->allow_spawn || !run->attaches) ? " --allow-spawn" : "",
 		 o->relay.on ? " --relay" : "",
 		 o->strictness == SIM_STRICT_ALWAYS ? " --strict" : "",
@@ -464,7 +463,6 @@ void sim_scenario_run(struct sim_run *run, const char *path, const struct sim_ru
 		/* The rehearsal takes milliseconds; only errors of usage stop the run. */
 		run->options = (struct sim_run_options){ .seed = options->seed,
 							 .speed = options->speed,
-							 .realistic = options->realistic,
 							 .strictness = options->strictness,
 							 .quiet = true,
 							 .interrupted = options->interrupted,

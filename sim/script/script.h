@@ -76,7 +76,6 @@ struct sim_run_options {
 	struct mutant_set mutants; /* virtual host only */
 	int speed;
 	int clock_rate;	      /* real host, in a process of its own; 0 or 1 = the real clock */
-	bool realistic;	      /* unless the scenario's cluster option turns it off */
 	const char *topology; /* a file in place of the one that the scenario names; NULL = none */
 	struct sim_relay_options relay; /* real host */
 	const struct sim_watch *watch;	/* virtual host only; NULL = none */

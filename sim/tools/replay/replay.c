@@ -70,7 +70,6 @@ static int read_run(struct replay *r, const char *dir, const json_t *o, struct s
 		.seed = strtoull(text_in(o, "seed"), NULL, 10),
 		.speed = (int)speed,
 		.busy_ms = (int)json_integer_value(json_object_get(o, "busy_ms")),
-		.realistic = json_is_true(json_object_get(o, "realistic")),
 		.calm = json_is_true(json_object_get(o, "calm")),
 		.strictness = json_is_true(json_object_get(o, "strict")) ? SIM_STRICT_ALWAYS
 									 : SIM_STRICT_ON_REQUEST,

@@ -115,7 +115,6 @@ void challenge_run(struct sim_run *run)
 			       .seed = o->seed,
 			       .mutants = o->mutants,
 			       .speed = o->speed,
-			       .realistic = o->realistic,
 			       .record_size = o->record_size,
 			       .busy_ms = o->busy_ms,
 			       .quiet = true,

@@ -41,7 +41,6 @@ static void read_options(const struct sim_command *c, struct sim_run_options *o)
 	o->report = report ? report : "rehome-report";
 	if (flag(c, "no-report"))
 		o->report = NULL;
-	o->realistic = flag(c, "realistic");
 	o->narrate = flag(c, "narrate");
 	o->rewrite = flag(c, "rewrite");
 	o->scoring = flag(c, "scoreboard") ? SIM_SCORE_ALL : SIM_SCORE_NONE;

@@ -15,9 +15,8 @@ void parity_repeat(struct sim_run *run, struct mutant_set mutants)
 	mutants_names(mutants, names, sizeof(names));
 	if (run->options.speed > 1)
 		snprintf(speed, sizeof(speed), " --speed %d", run->options.speed);
-	snprintf(run->repeat, sizeof(run->repeat), "rehome run %s --parity --seed %llu%s%s%s%s%s",
+	snprintf(run->repeat, sizeof(run->repeat), "rehome run %s --parity --seed %llu%s%s%s%s",
 		 SHELL_PATH(run->path), (unsigned long long)run->options.seed, speed,
-		 run->options.realistic ? " --realistic" : "",
 		 run->options.strictness == SIM_STRICT_ALWAYS ? " --strict" : "",
 		 *names ? " --mutant " : "", names);
 }
