@@ -471,9 +471,13 @@ static void write_cluster(struct devices *m, FILE *f)
 			"CTI Enabled', 'Standard CTI Allow Control of All Devices' } },\n",
 			a->user);
 	}
+	/* The phones poll often, so that they return soon after a start. */
 	fprintf(f,
 		"\t},\n\tparameters = { ['Maximum Outstanding Opens Per CallManager'] = %u,\n"
 		"\t\t['T301 Timer'] = 600000, ['Database Change Poll Interval'] = 100,\n"
+		"\t\t['Station Standby KeepAlive Interval'] = 8, ['SIP Station KeepAlive "
+		"Interval'] = 8,\n"
+		"\t\t['SIP Station KeepAlive Delta'] = 0,\n"
 		"\t\t['Maximum Number of Registered Devices'] = %u },\n\tpartitions = { 'pt' },\n",
 		m->window, m->crowded ? DEVICES : 5000);
 }

@@ -7,7 +7,13 @@
 #include "common/base/cause.h"
 
 enum { TRUNKS = 3, GATEWAY = TRUNKS, LOCAL = 2 }; /* the last member; the last route group */
-enum { SILENCE_MS = 700, EXPIRES_MS = 6000, PING_UP_MS = 1000, PING_DOWN_MS = 2500 };
+enum {
+	SILENCE_MS = 700,
+	H225_MS = 1000,
+	EXPIRES_MS = 6000,
+	PING_UP_MS = 1000,
+	PING_DOWN_MS = 2500
+};
 #define PING "ping = true, ping_up = 10, ping_down = 25, ping_retry_ms = 100, ping_retries = 2"
 
 /* The first one also fails the pings. A cause of 38 or more leads to the next destination. */
@@ -140,12 +146,13 @@ static enum outcome try_node(struct routing *r, const struct trunk *t, unsigned 
 {
 	enum outcome outcome = SKIPPED;
 
-	if (!runs(r, t, node) || (t == &r->trunks[GATEWAY] && r->wan_down))
+	if (!runs(r, t, node))
 		return SKIPPED;
 	if (t == &r->trunks[GATEWAY]) {
 		probe_expect(r->p, "%u. ccm%u gateway at %u ms: *", ++r->attempts, node + 1, r->ms);
-		r->cause = 0;
-		return OVER;
+		r->cause = r->wan_down ? CAUSE_CALL_TEMPORARYFAILURE : 0;
+		r->ms += r->wan_down ? H225_MS : 0;
+		return r->wan_down ? NEXT_TRUNK : OVER;
 	}
 	for (unsigned i = 0; i < t->destinations; i++) {
 		const bool responds = i == t->far_end && !(t->cut >> node & 1);
@@ -278,7 +285,8 @@ static const char tables[] =
 	"\t\t{ 'n2', local_group = 'rg3', route_group = 'rg2' } },\n"
 	"\troute_patterns = { { '3XXX', trunk = 'trunk1' }, { '4XXX', route_list = 'rl' } },\n"
 	"\tparameters = { ['SIP Trying Timer'] = 100, ['Retry Count for SIP Invite'] = 2,\n"
-	"\t\t['SIP Expires Timer'] = 60000, ['Stop Routing on %s Flag'] = false },\n"
+	"\t\t['SIP Expires Timer'] = 60000, ['Stop Routing on %s Flag'] = false,\n"
+	"\t\t['H225 TCP Timer'] = 1 },\n"
 	"\troute_lists = { { 'rl', route_groups = { %s }, group = 'g2' } },\n"
 	"\troute_groups = {\n";
 

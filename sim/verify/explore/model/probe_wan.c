@@ -5,7 +5,7 @@
 
 #define TRUNK "all_nodes = true, transport = 'udp'"
 
-enum { LINK_MS = 4200, SILENCE_MS = 700, STEPS = 155 };
+enum { LINK_MS = 4200, SILENCE_MS = 700, H225_MS = 1000, STEPS = 155 };
 
 static void set_link(struct probe *p, bool *failed, unsigned site, bool fails, unsigned at_ms)
 {
@@ -88,10 +88,9 @@ static void call(struct probe *p, const bool *failed, unsigned peer, unsigned to
 	const bool lost = from != to && (failed[from] || failed[to]), trunk = peer < 2;
 
 	probe_press(p, 1001 + from, "call", 2000 + peer);
-	if (trunk || !lost)
-		probe_expect(p, "1. ccm%u %s *", from + 1, trunk ? "INVITE" : "gateway");
+	probe_expect(p, "1. ccm%u %s *", from + 1, trunk ? "INVITE" : "gateway");
 	probe_expect(p, lost ? "* fails with cause %d" : "* ringback", trunk ? 102 : 41);
-	probe_check(p, WATCH_WAN_FOLLOWS, SILENCE_MS + 200);
+	probe_check(p, WATCH_WAN_FOLLOWS, (trunk ? SILENCE_MS : H225_MS) + 200);
 	probe_press(p, 1001 + from, "hangup", 0);
 }
 
@@ -108,7 +107,8 @@ static const char tables[] =
 	"\t\t{ '2002', route_list = 'rl' } },\n"
 	"\tsites = { s1 = { nodes = { 'ccm2' }, pools = { 'n2' }, apps = { 'a' } },\n"
 	"\t\ts2 = { nodes = { 'ccm3' }, pools = { 'n3' } } },\n"
-	"\tparameters = { ['SIP Trying Timer'] = 100, ['Retry Count for SIP Invite'] = 2 },\n";
+	"\tparameters = { ['SIP Trying Timer'] = 100, ['Retry Count for SIP Invite'] = 2,\n"
+	"\t\t['H225 TCP Timer'] = 1 },\n";
 
 void probe_wan(struct probe *p, FILE *topology)
 {
