@@ -2,12 +2,14 @@
  * Rtp - the sockets and the clock of all real streams of a program.
  *
  * One timer serves all streams. Each frame is due 20 ms after the previous one was due, not after it
- * was sent, so the streams do not drift.
+ * was sent, so the streams do not drift. While all streams lead to closed ports on this machine, the
+ * timer sleeps through the frames that are not sent, so that the cluster's clock can skip.
  */
 #include "sim/media/rtp_private.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <utlist.h>
 
 #include "common/base/checked.h"
@@ -25,9 +27,12 @@ enum {
 	SETTLE_FRAMES = 6,
 	UNREFUSED_FRAMES = 3,
 	REFUSED_FOR_MS = 1500, /* other machines send one ICMP error per second */
-	/* After the first two seconds, a closed port gets only one frame in so many. */
+	/* After the first two seconds, a closed port on another machine gets one frame in so many. */
 	PROBE_AFTER_FRAMES = 100,
 	PROBE_EVERY_FRAMES = 10,
+	/* One on this machine is tried again after a part of the stream's age, up to a limit. */
+	RETRY_AGE_PART = 8,
+	RETRY_MAX_FRAMES = 50,
 };
 
 enum { READY = 0 };
@@ -116,6 +121,74 @@ static void open_socket(struct sdl_process *self, struct rtp_end *end)
 	HASH_ADD(hh, engine->sockets, number, sizeof(s->socket.number), &s->socket);
 }
 
+/* ---- sleeping ------------------------------------------------------------------------------- */
+
+static bool is_gone(const struct rtp_session *s)
+{
+	return s->reported && s->state == RTP_PEER_STATE__RTP_GONE;
+}
+
+/* This machine refuses every packet at once, so the last one shows whether the port is closed. */
+static uint32_t frames_before_retry(const struct rtp_session *s)
+{
+	if (!is_gone(s) || s->unrefused || s->frames >= s->retry_frame)
+		return 0;
+	return s->retry_frame - s->frames;
+}
+
+/* The number of coming frames in which the stream has nothing to do. */
+static uint32_t idle_frames(const struct rtp_end *end)
+{
+	const struct rtp_session *s = end->session;
+
+	if (s->config.room || s->config.relay || end->recording)
+		return 0;
+	if (rtp_sound_prompting(end) || *s->sender.waiting)
+		return 0;
+	return frames_before_retry(s);
+}
+
+static void try_to_sleep(struct sdl_process *self)
+{
+	struct rtp_engine *engine = sdl_data(self);
+	uint32_t frames = engine->device ? 0 : RETRY_MAX_FRAMES;
+	int64_t left_ns;
+
+	for (const struct rtp_end *end = engine->open; end; end = end->next)
+		frames = MIN(frames, idle_frames(end));
+	left_ns = engine->due_ns + frames * FRAME_NS - sdl_now(self);
+	if (!frames || left_ns <= 0)
+		return;
+	engine->sleeping = true;
+	sdl_timer_start(self, SIG_RtpTimer, left_ns);
+}
+
+/* Accounts for the frames that have passed during the sleep. */
+static void end_sleep(struct sdl_process *self)
+{
+	struct rtp_engine *engine = sdl_data(self);
+	const uint32_t passed = (uint32_t)(MAX(sdl_now(self) - engine->due_ns, 0) / FRAME_NS);
+
+	engine->sleeping = false;
+	engine->due_ns += passed * FRAME_NS;
+	for (struct rtp_end *end = engine->open; end; end = end->next) {
+		end->session->frames += passed;
+		rtp_sender_skip(&end->session->sender, passed);
+		rtp_sound_skip(end, passed);
+	}
+}
+
+void rtp_wake(struct sdl_process *self)
+{
+	const struct rtp_engine *engine = sdl_data(self);
+
+	if (!engine->sleeping)
+		return;
+	end_sleep(self);
+	if (engine->open)
+		sdl_timer_start(self, SIG_RtpTimer, MAX(engine->due_ns - sdl_now(self), 0));
+}
+
 /* ---- opening and closing -------------------------------------------------------------------- */
 
 static void begin_session(struct sdl_process *self, struct rtp_end *end)
@@ -141,7 +214,7 @@ static void meet_peer(struct sdl_process *self, struct rtp_end *end)
 	memset(&s->receiver, 0, sizeof(s->receiver));
 	s->opened_ms = now_ms(self);
 	s->refused_ms = -1;
-	s->frames = 0;
+	s->frames = s->retry_frame = 0;
 	s->reported = false;
 	end->digits[0] = '\0';
 }
@@ -184,6 +257,7 @@ static int on_open(struct sdl_process *self, const struct sdl_signal *sig)
 	const bool same =
 		s && !s->closing && s->config.to_ip == m->to_ip && s->config.to_port == m->to_port;
 
+	rtp_wake(self);
 	if (s && s->closing)
 		end_session(self, end);
 	if (!end->session)
@@ -223,6 +297,7 @@ static int on_digits(struct sdl_process *self, const struct sdl_signal *sig)
 	const RtpRequest *m = sig->msg;
 	const struct rtp_end *end = rtp_end_at(self, m->ip, m->port);
 
+	rtp_wake(self);
 	if (end->session && m->text)
 		rtp_sender_queue(&end->session->sender, m->text);
 	return READY;
@@ -379,6 +454,7 @@ static int on_data(struct sdl_process *self, const struct sdl_signal *sig)
 	    !rtp_parse(&packet, event->bytes.data, event->bytes.len) ||
 	    !accepts(end->session, sdl_flow_of(event).remote, now_ms(self)))
 		return READY;
+	rtp_wake(self);
 	passes = !end->session->config.relay || relay(self, end->session, event, &packet);
 	digit = rtp_receiver_take(&end->session->receiver, &packet, now_ms(self));
 	supervise(self, end);
@@ -391,14 +467,18 @@ static void note_refusal(const struct sdl_process *self, struct rtp_session *s)
 {
 	s->refused_ms = now_ms(self);
 	s->unrefused = 0;
+	if (ip_is_loopback(s->flow.remote.ip))
+		s->retry_frame = s->frames + MIN(s->frames / RETRY_AGE_PART, RETRY_MAX_FRAMES);
 }
 
 static int on_refused(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	const struct rtp_end *end = end_of_socket(self, sig->msg);
 
-	if (end && sdl_address_equal(sdl_flow_of(sig->msg).remote, end->session->flow.remote))
-		note_refusal(self, end->session);
+	if (!end || !sdl_address_equal(sdl_flow_of(sig->msg).remote, end->session->flow.remote))
+		return READY;
+	note_refusal(self, end->session);
+	try_to_sleep(self);
 	return READY;
 }
 
@@ -436,11 +516,13 @@ static void mix(const struct rtp_engine *engine, uint64_t room, const struct rtp
 
 static bool sends(struct sdl_process *self, const struct rtp_session *s)
 {
-	const bool gone = s->reported && s->state == RTP_PEER_STATE__RTP_GONE;
-
-	return s->config.send && !s->config.relay && s->flow.socket && s->flow.remote.port &&
-	       !is_blocked(self, s) &&
-	       (!gone || s->frames < PROBE_AFTER_FRAMES || s->frames % PROBE_EVERY_FRAMES == 0);
+	if (!s->config.send || s->config.relay || !s->flow.socket || !s->flow.remote.port)
+		return false;
+	if (is_blocked(self, s))
+		return false;
+	if (ip_is_loopback(s->flow.remote.ip))
+		return !frames_before_retry(s);
+	return !is_gone(s) || s->frames < PROBE_AFTER_FRAMES || s->frames % PROBE_EVERY_FRAMES == 0;
 }
 
 static void send_frame(struct sdl_process *self, struct rtp_end *end,
@@ -450,6 +532,7 @@ static void send_frame(struct sdl_process *self, struct rtp_end *end,
 	struct rtp_session *s = end->session;
 	int16_t samples[RTP_FRAME_SAMPLES];
 	struct rtp_datagram packets[2];
+	const bool sending = sends(self, s);
 	size_t n;
 
 	if (s->config.room)
@@ -459,7 +542,7 @@ static void send_frame(struct sdl_process *self, struct rtp_end *end,
 	else
 		rtp_sound_next(end, samples);
 	s->frames++;
-	if (!sends(self, s)) {
+	if (!sending) {
 		rtp_sender_skip(&s->sender, 1);
 		return;
 	}
@@ -512,10 +595,13 @@ void sim_rtp_attach(struct sdl_program *program, const struct sim_rtp_device *de
 static int on_timer(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct rtp_engine *engine = sdl_data(self);
-	const int64_t missed = (sdl_now(self) - engine->due_ns) / FRAME_NS;
+	int64_t missed;
 	struct rtp_end *end;
 
 	(void)sig;
+	if (engine->sleeping)
+		end_sleep(self);
+	missed = (sdl_now(self) - engine->due_ns) / FRAME_NS;
 	if (missed > CATCH_UP_FRAMES) {
 		engine->due_ns += missed * FRAME_NS;
 		DL_FOREACH(engine->open, end)

@@ -36,6 +36,7 @@ struct rtp_session {
 	int64_t refused_ms; /* -1: never */
 	uint32_t unrefused; /* frames sent since then */
 	uint32_t frames;
+	uint32_t retry_frame; /* the next that is sent to a closed port on this machine */
 	bool reported;
 	RtpPeerState state;
 	bool finishes; /* a close waits for the end of the prompt */
@@ -79,12 +80,15 @@ struct rtp_engine {
 	struct rtp_probe *probes; /* oldest first */
 	struct media_path *paths; /* that are blocked */
 	int64_t due_ns;		  /* of the next frame */
+	bool sleeping;		  /* the timer is set for a later frame than that */
 	uint32_t jobs;
 	const struct sim_rtp_device *device; /* may be NULL */
 };
 
 /* Creates it if necessary. */
 struct rtp_end *rtp_end_at(struct sdl_process *self, uint32_t ip, uint32_t port);
+/* Call it before a change that may give the next frame something to do. */
+void rtp_wake(struct sdl_process *self);
 
 /* ---- rtp_probe.c: MediaRtp ------------------------------------------------------------------- */
 sdl_handler rtp_on_for_media, rtp_on_probe_timer;
@@ -93,6 +97,8 @@ void rtp_probes_free(struct rtp_engine *engine);
 /* ---- rtp_sound.c: what an end plays and records --------------------------------------------- */
 sdl_handler rtp_on_play, rtp_on_record, rtp_on_samples, rtp_on_job_done;
 void rtp_sound_next(struct rtp_end *end, int16_t samples[RTP_FRAME_SAMPLES]);
+/* Passes over frames while there is no prompt. */
+void rtp_sound_skip(struct rtp_end *end, uint32_t frames);
 bool rtp_sound_prompting(const struct rtp_end *end);
 /* Adds session->heard to the recording. */
 void rtp_sound_record(struct sdl_process *self, struct rtp_end *end);

@@ -69,6 +69,7 @@ int rtp_on_play(struct sdl_process *self, const struct sdl_signal *sig)
 	struct rtp_end *end = rtp_end_at(self, m->ip, m->port);
 	SoundJob job = job_of(end, m->file, sig->from);
 
+	rtp_wake(self);
 	job.job = ++engine->jobs;
 	job.has_asker = m->has_asker;
 	job.asker = m->asker;
@@ -111,6 +112,12 @@ void rtp_sound_next(struct rtp_end *end, int16_t samples[RTP_FRAME_SAMPLES])
 		tone_fill(end->chosen ? end->tone_hz : s->config.tone_hz,
 			  s->frames % G711_RATE_HZ * RTP_FRAME_SAMPLES, samples, RTP_FRAME_SAMPLES);
 	}
+}
+
+void rtp_sound_skip(struct rtp_end *end, uint32_t frames)
+{
+	if (end->loop.n)
+		end->loop.at = (end->loop.at + (size_t)frames * RTP_FRAME_SAMPLES) % end->loop.n;
 }
 
 /* ---- recording ------------------------------------------------------------------------------ */
@@ -203,6 +210,7 @@ int rtp_on_job_done(struct sdl_process *self, const struct sdl_signal *sig)
 	struct rtp_end *end = rtp_end_at(self, job->ip, job->port);
 	RtpDone done = RTP_DONE__INIT;
 
+	rtp_wake(self);
 	done.verb = (char *)(job->recording ? "record" : "play");
 	if (job->recording && job->error) {
 		if (end->recording && strcmp(end->recording, job->text) == 0)

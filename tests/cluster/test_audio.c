@@ -316,6 +316,27 @@ START_TEST(an_application_that_does_not_listen_is_missed_like_one_without_ticks)
 }
 END_TEST
 
+/* The port is closed for 400 ms, or for a minute. */
+START_TEST(an_application_that_listens_late_soon_gets_every_packet)
+{
+	const int64_t closed = _i ? SECONDS(60) : MS(400), delay_max = _i ? MS(1020) : MS(70);
+	RtpStream stream;
+	struct heard before, after;
+
+	cm_press(&k, PHONE_A, "call", "5000");
+	stream = give_port(answer(), FIRST);
+	cluster_advance(k.c, closed);
+	open_far(stream, 0);
+	cluster_advance(k.c, delay_max);
+	before = far_hears(FIRST);
+	ck_assert_uint_gt(before.packets, 0);
+	cluster_advance(k.c, SECONDS(2));
+	after = far_hears(FIRST);
+	ck_assert_int_le(abs((int)(after.packets - before.packets) - 100), 1);
+	TONES(after, "440");
+}
+END_TEST
+
 START_TEST(with_listen_an_application_is_given_the_address_that_it_can_reach)
 {
 	RtpStream stream;
@@ -686,6 +707,8 @@ int main(int argc, char **argv)
 		SUITE_LOOP(cal_02_cal_04_a_preserved_call_keeps_its_audio_until_the_port_closes, 0,
 			   2),
 		CASE(an_application_that_does_not_listen_is_missed_like_one_without_ticks),
+		{ "an_application_that_listens_late_soon_gets_every_packet",
+		  an_application_that_listens_late_soon_gets_every_packet, up, down, .loop_to = 2 },
 		SUITE_LOOP(with_listen_an_application_is_given_the_address_that_it_can_reach, 0, 2),
 		SUITE_CASE(without_listen_an_address_on_another_machine_gets_nothing),
 		CASE(audio_resumes_on_time_after_a_freeze),
