@@ -55,7 +55,7 @@ class BridgeProcessTest {
         fails("-Drehome.command", null);
         fails("set REHOME_RELAY", null);
         fails("not valid JSON", "echo hello");
-        fails("-- app-bridge --ctimanager ccm1 --keepalive 1s (rehome app-bridge exited with"
+        fails("-- app-bridge --ctimanager ccm1 --keepalive 4800ms (rehome app-bridge exited with"
                 + " status 3)", "echo \"$@\" >&2; exit 3");
     }
 

@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import math
+import os
 import time
 from typing import TYPE_CHECKING, Any, Callable, Iterator, TypeVar, overload
 
@@ -19,13 +20,15 @@ __tracebackhide__ = True  # for pytest
 E = TypeVar("E", bound=Event)
 T = TypeVar("T")
 SHOWN_MAX = 15
-CHECK_INTERVAL = 0.25
+# Windows does not deliver Ctrl-C to a thread that waits for a lock.
+WAIT_MAX = 0.25 if os.name == "nt" else 3600.0
 
 
 class EventSource:
     """A view of a provider's queue of events. Each event is read once, through any view."""
 
     _scope: type[Event] = Event
+    _check_after = math.inf  # seconds without an event
 
     def __init__(self, session: Session) -> None:
         self._session = session
@@ -85,7 +88,7 @@ class EventSource:
         session = self._session
         timeout = current.limit(session.timeout if timeout is None else timeout)
         deadline = time.monotonic() + timeout
-        quiet = False
+        quiet, pause = False, self._check_after
         with session.changed:
             while not (found := probe()):
                 if session.ended:
@@ -96,7 +99,8 @@ class EventSource:
                                   + self._describe_history())
                 if quiet:
                     self._check(expected)
-                quiet = not session.changed.wait(min(left, CHECK_INTERVAL))
+                    pause = min(2 * pause, 16 * self._check_after)
+                quiet = not session.changed.wait(min(left, pause, WAIT_MAX))
             return found
 
     def _describe_history(self) -> str:

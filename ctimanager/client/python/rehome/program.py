@@ -23,6 +23,8 @@ __tracebackhide__ = True  # for pytest
 class Program(EventSource):
     """Returned by `Cluster.spawn()`. Its events are copies of those that the program receives."""
 
+    _check_after = 0.25
+
     def __init__(self, cluster: Cluster, events: Channel, name: str, skipped: int = 0) -> None:
         super().__init__(Session(events, cluster.timeout, read_only=True))
         self.name, self._skipped = name, skipped

@@ -12,18 +12,26 @@ final class BridgeProcess extends StreamTransport {
     /** There is no provider 0, so the bridge answers this without asking the cluster. */
     private static final String PROBE =
             new Request("ProviderGetCapabilities").with("provider", 0).line(0);
+    /** The first tick before which the bridge has been silent for a whole interval. */
+    private static final int PROBE_TICK = 2;
+    /** Ticks are rare, because each one interrupts the cluster's skipping of idle time. */
+    private static final int LONGEST_TICK_MS = 4000;
+    /** The bridge takes the JVM for frozen if a tick is this late. */
+    private static final int LATE_MS = 800;
 
     private final Process process;
     private final int timeoutSeconds;
+    private final int tickMs;
     private final Thread errorReader = Threads.create("stderr", true, this::readErrors);
     private volatile String lastError = "";
 
     /** Starts a bridge to the cluster that the host belongs to. */
     BridgeProcess(Settings settings, String host) {
-        ProcessBuilder builder = new ProcessBuilder(
-                settings.command(), "app-bridge", "--ctimanager", host, "--keepalive", "1s");
-        builder.environment().putAll(settings.environment());
         timeoutSeconds = settings.get(Settings.Timer.REQUEST);
+        tickMs = Math.min(timeoutSeconds * SHORTEST_TICK_MS, LONGEST_TICK_MS);
+        ProcessBuilder builder = new ProcessBuilder(settings.command(), "app-bridge",
+                "--ctimanager", host, "--keepalive", (tickMs + LATE_MS) + "ms");
+        builder.environment().putAll(settings.environment());
         try {
             process = builder.start();
         } catch (IOException e) {
@@ -36,7 +44,7 @@ final class BridgeProcess extends StreamTransport {
     @Override
     public void start(Bridge receiver) {
         errorReader.start();
-        start(receiver, reader(process.getInputStream()), process.getOutputStream());
+        start(receiver, reader(process.getInputStream()), process.getOutputStream(), tickMs);
     }
 
     @Override
@@ -46,8 +54,8 @@ final class BridgeProcess extends StreamTransport {
 
     @Override
     void tick(int ticks) {
-        send(ticks == TICKS_PER_SECOND ? PROBE : "");
-        if (ticks > (1 + timeoutSeconds) * TICKS_PER_SECOND) {
+        send(ticks == PROBE_TICK ? PROBE : "");
+        if ((long) (ticks - PROBE_TICK) * tickMs >= 1000L * timeoutSeconds) {
             bridge.closed("rehome app-bridge has not responded for " + timeoutSeconds
                     + " s (CtiRequestTimeout)");
             process.destroyForcibly();

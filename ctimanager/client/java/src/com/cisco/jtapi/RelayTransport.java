@@ -37,7 +37,7 @@ final class RelayTransport extends StreamTransport {
 
     @Override
     public void start(Bridge receiver) {
-        start(receiver, relay.in, relay.out);
+        start(receiver, relay.in, relay.out, SHORTEST_TICK_MS);
     }
 
     @Override

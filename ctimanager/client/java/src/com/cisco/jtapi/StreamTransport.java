@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Exchanges batches of lines with a bridge over a pair of streams, and measures its silence. */
 abstract class StreamTransport implements Transport {
-    static final int TICKS_PER_SECOND = 5;
+    static final int SHORTEST_TICK_MS = 200;
     static final long EXIT_MS = 2000;
     private static final int BATCH_MAX = 256;
     /** Lets concurrent requests share a write. It is shorter than a round trip. */
@@ -21,7 +21,7 @@ abstract class StreamTransport implements Transport {
     private final AtomicInteger silentTicks = new AtomicInteger();
     private volatile boolean receiving;
     private Thread writer;
-    private Future<?> ticker;
+    private Thread ticker;
 
     /** Sends a keepalive, and closes the bridge if it has been silent for too many ticks. */
     abstract void tick(int silence);
@@ -32,12 +32,11 @@ abstract class StreamTransport implements Transport {
     /** Releases the streams, even if a thread is blocked on them. */
     abstract void abort();
 
-    final void start(Bridge receiver, BufferedReader in, OutputStream out) {
+    final void start(Bridge receiver, BufferedReader in, OutputStream out, int tickMs) {
         bridge = receiver;
         writer = Threads.create("writer", true, () -> write(out));
-        ticker = Threads.TIMER.scheduleWithFixedDelay(
-                () -> tick(receiving ? 0 : silentTicks.incrementAndGet()),
-                0, 1000 / TICKS_PER_SECOND, TimeUnit.MILLISECONDS);
+        ticker = Threads.create("ticker", true, () -> tickEvery(tickMs));
+        ticker.start();
         writer.start();
         // Not a daemon: an application lives on after main returns, until it calls shutdown.
         Threads.create("reader", false, () -> read(in)).start();
@@ -50,9 +49,21 @@ abstract class StreamTransport implements Transport {
 
     @Override
     public void close() {
-        ticker.cancel(false);
+        ticker.interrupt();
         writer.interrupt();
         schedule(EXIT_MS, this::abort);
+    }
+
+    /** Threads.TIMER would also wake up between the ticks, to see whether it is still needed. */
+    private void tickEvery(int ms) {
+        try {
+            while (true) {
+                tick(receiving ? 0 : silentTicks.incrementAndGet());
+                Thread.sleep(ms);
+            }
+        } catch (InterruptedException e) {
+            // The transport has been closed.
+        }
     }
 
     private void write(OutputStream stream) {
