@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Answers the calls to 6001, with one of two bugs that only a long outage reveals.
 
-    rehome drill --realistic --clock-rate 10 --user ivr --call 6001 -- python3 impatient.py BUG
+    rehome drill --user ivr --call 6001 -- python3 impatient.py BUG
 
 gives-up       exits when its line has been out of service for 30 seconds
 expires-calls  forgets a call after 45 seconds, and hangs up calls that it does not know

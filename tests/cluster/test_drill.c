@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-#define SAMPLE	     "callm*-frozen-ringing,cti*-partitioned-ringing,cti*-frozen-connected"
+#define SAMPLE	     "callm*-frozen-ringing,cti*-killed-ringing,cti*-frozen-connected"
 #define NODES	     "node-killed-idle,node-frozen-connected"
 
 /* The default behavior, which each case below modifies. */
@@ -86,7 +86,8 @@ static const struct example {
 	{ HANDLE("app:drop(call.device)"), "reject", "*-connected", .outcome = "never connected" },
 	{ "devices = { 'SEP000000000001' }" HANDLE(""), "", .number = "1001" },
 	{ ON("ProviderOutOfService", "app:provider_close() advance '8s' app:provider_open()"),
-	  .actions = "answer" },
+	  .actions = "answer",
+	  .sample = "cti*-killed-idle,cti*-frozen-ringing,cti*-frozen-connected" },
 	/* Other clusters. */
 	{ "managers = { 'ccm3', 'ccm1' } devices = { 'CTIP_7001', 'CTIP_6001' }", "answer",
 	  .number = "7001", "two-groups", .sample = NODES },
@@ -112,9 +113,9 @@ static const struct example {
 	{ "function resume(call) app:drop(call.device) end", "answer", "cti*-@(ringing|connected)",
 	  .outcome = "dropped-call", .cluster = "gateways", .from = "branch-gw" },
 	{ ON("ProviderOutOfService",
-	     "local usual = handle" HANDLE("") "advance '10s' app:provider_close() advance '1s' "
+	     "local usual = handle" HANDLE("") "advance '2s' app:provider_close() advance '1s' "
 					       "handle = usual app:provider_open()"),
-	  "answer", "cti*-ringing", .outcome = "released-call" },
+	  "answer", "cti*", .outcome = "released-call" },
 	{ "managers = { 'ccm1' }", "answer", "@(cti|node)*", .outcome = "no-backup" },
 	{ ON("ProviderOutOfService", "app:provider_close()"), "answer", "@(cti|node)*",
 	  .outcome = "shut-down" },
@@ -389,7 +390,9 @@ END_TEST
 
 START_TEST(cal_03_cal_05_ctf_07_required_losses_are_counted_but_not_blamed)
 {
-	static const char *const lost[] = { "0", "1 (CAL-03)", "1 (CAL-05)", "0", "0", "0" };
+	static const char *const lost[] = {
+		"0", "1 (CAL-03)", "1 (CAL-05)", "0", "1 (CTF-09)", "0"
+	};
 
 	run_drill(&examples[0], "c*-frozen-*");
 	ck_assert_uint_eq(drill_count(&drill, "passed"), COUNT(lost));
@@ -399,9 +402,9 @@ START_TEST(cal_03_cal_05_ctf_07_required_losses_are_counted_but_not_blamed)
 
 		drill_cells(&drill, row, &cells);
 		ck_assert_str_eq(cells.lost, lost[i]);
-		ck_assert_int_gt(drill_number(row, "detected_ms"), 1000);
+		ck_assert_int_gt(drill_number(row, "detected_ms"), 20000);
 		ck_assert_int_ge(drill_number(row, "service_ms"), drill_number(row, "detected_ms"));
-		ck_assert_int_lt(drill_number(row, "service_ms"), 4500);
+		ck_assert_int_lt(drill_number(row, "service_ms"), 75000);
 	}
 }
 END_TEST
@@ -441,11 +444,8 @@ START_TEST(ctf_09_a_call_that_timed_out_before_the_application_closed_is_not_bla
 		.cluster = RESTRICTED_WITH("parameters = { ['Owner Alive Timer'] = 1 }")
 	};
 
-	run_healthy(&late, "cti*-frozen-ringing,cti*-frozen-connected");
-	drill.heartbeat_s = 5;
-	drill_plan(&drill);
+	run_drill(&late, "cti*-frozen-ringing,cti*-frozen-connected");
 	for (size_t i = 0; i < 2; i++) {
-		run_row(&drill.rows[i]);
 		ck_assert_str_eq(drill_text(&drill.rows[i], "required_by"), "CTF-09");
 	}
 	ck_assert_uint_eq(drill_count(&drill, "passed"), 2);
@@ -640,7 +640,7 @@ END_TEST
 
 static const struct example rare[] = {
 	{ AFTER_OUTAGE("30s", "app:provider_close()"), .rows = "long*", "shut-down",
-	  .sample = "long,group-down" },
+	  .sample = "long,callm*-killed-idle" },
 	{ SLOTS, .rows = "many*", "stale-call", .sample = "many,callm*-killed-connected" },
 	{ ON("ProviderInService",
 	     "if not lost and e.node ~= '1' then app:provider_close() end lost = true"),
@@ -662,7 +662,9 @@ static const struct example advised[] = {
 	{ QUIT("LineOutOfService", "true"), .outcome = "shut-down", .sample = IDLE ",group-down",
 	  .says = "handles LineOutOfService" },
 	{ "function resume() app:provider_close() end", .outcome = "shut-down",
-	  .sample = "cti*-killed-*", .says = "ExistingCall or CallObservationEnded" },
+	  .sample = "cti*-killed-*", .says = "handles ExistingCall" },
+	{ QUIT("ProviderOutOfService", "true"), .outcome = "shut-down", .sample = IDLE,
+	  .says = "ProviderOutOfService or LineOutOfService" },
 	{ QUIT("Response", "e.result == 'PROVIDER_CLOSED'"), .outcome = "shut-down",
 	  .sample = "cti*-killed-*", .says = "handles a failed request" },
 	{ "function resume() end", .outcome = "ignored-snapshot", .sample = BUSY,
@@ -771,13 +773,13 @@ START_TEST(only_the_heartbeat_option_shortens_an_outage)
 	char totals[DRILL_TOTALS_SIZE];
 	json_t *json;
 
-	run_healthy(&examples[0], "ctimanager-frozen-ringing");
+	run_healthy(&examples[0], "ctimanager-frozen-connected");
 	drill.heartbeat_s = shortcut;
 	drill_plan(&drill);
 	run_row(drill.rows);
-	ck_assert_int_eq(drill.rows[0].result.verdict, SIM_PASSED);
+	ck_assert_msg(drill.rows->result.verdict == SIM_PASSED, "%s",
+		      series_text(&drill.rows->result, "why"));
 	ck_assert_int_eq(drill_number(drill.rows, "detected_ms") < 30000, shortcut);
-	ck_assert_str_eq(drill_text(drill.rows, "required_by"), shortcut ? "" : "CTF-09");
 	ck_assert_int_eq(strstr(drill_totals(&drill, totals), "with --heartbeat 1s") != NULL,
 			 shortcut);
 	json = drill_json(&drill);

@@ -86,6 +86,18 @@ START_TEST(an_application_that_cannot_run_twice_passes_on_a_database_that_stays_
 }
 END_TEST
 
+START_TEST(a_verdict_with_a_short_heartbeat_says_so_everywhere)
+{
+	runs(0,
+	     "drill --user ivr --call 6001 --pause 1s --rows ctimanager-frozen-idle --heartbeat 5s "
+	     "--junit out.xml -- " PYTHON,
+	     "0 skipped with --heartbeat 5s in");
+	rehome_says("were shorter than on");
+	ck_assert(rehome_wrote("out.xml", "shortcut: --heartbeat 5s"));
+	ck_assert(rehome_wrote("rehome-report/drill/index.html", "0 skipped with --heartbeat 5s"));
+}
+END_TEST
+
 START_TEST(errors_say_what_is_wrong)
 {
 	runs(2, DRILL, "command after -- is required");
@@ -106,7 +118,7 @@ START_TEST(errors_say_what_is_wrong)
 	     "DIRECTORY_LOGIN_FAILED");
 	runs(2, DRILL "--junit out.xml -- sh -c 'echo no license; exit 4'", "exited with status 4");
 	rehome_says("| no license");
-	ck_assert(rehome_wrote("out.xml", "failures=\"1\" errors=\"0\" skipped=\"37\""));
+	ck_assert(rehome_wrote("out.xml", "failures=\"1\" errors=\"0\" skipped=\"41\""));
 }
 END_TEST
 
@@ -122,10 +134,13 @@ START_TEST(last_failed_combines_with_the_other_selections)
 	ck_assert_ptr_null(strstr(rehome_output, "group-down"));
 	runs(2, "drill --last-failed --list --random 2", "none of the selected rows failed");
 	runs(3, UNFINISHED("--random 3 --seed 7 --shard 1/2 --realistic"), "\"unknown\": 2");
-	runs(2, "drill --last-failed --list", "add --realistic");
-	runs(0, "drill --last-failed --list --realistic", "random-7 ");
+	runs(0, "drill --last-failed --list", "random-7 ");
 	rehome_says("random-9 ");
 	ck_assert_ptr_null(strstr(rehome_output, "random-8"));
+	/* As release 0.5.0 wrote it. */
+	rehome_write("rehome-report/drill/last-failed.json",
+		     "{ \"realistic\": false, \"rows\": { \"fallback\": null } }");
+	runs(0, "drill --last-failed --list", "fallback");
 	rehome_write("rehome-report/drill/last-failed.json", "[");
 	runs(2, "drill --last-failed --list", "cannot read");
 }
@@ -149,14 +164,14 @@ START_TEST(an_interrupt_stops_the_clusters_and_lets_the_application_clean_up)
 	ck_assert_int_eq(system("read line <started"), 0);
 	/* Meanwhile, a second drill in the same directory runs out of time. */
 	runs(3, DRILL "--timeout 1ms --json -- sleep 999", "because --timeout expired");
-	rehome_says("\"unknown\": 37");
+	rehome_says("\"unknown\": 41");
 	ck_assert(rehome_wrote("rehome-report/drill-job2/index.html", "--timeout expired"));
 	kill(-(pid_t)strtol(line, NULL, 10), SIGINT);
 	status = pclose(f);
 	ck_assert(WIFSIGNALED(status) && WTERMSIG(status) == SIGINT);
 	ck_assert_int_ne(access("started", F_OK), 0);
 	ck_assert_int_eq(rehome_servers(), 0);
-	ck_assert(rehome_wrote("out.xml", "tests=\"38\" failures=\"0\" errors=\"38\""));
+	ck_assert(rehome_wrote("out.xml", "tests=\"42\" failures=\"0\" errors=\"42\""));
 	ck_assert(rehome_wrote("rehome-report/drill/index.html", "the drill was interrupted"));
 	ck_assert_int_eq(access("rehome-report/drill/healthy-real-1/logs/app-drill.log", F_OK), 0);
 }
@@ -190,6 +205,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(a_failed_row_is_reported_everywhere_and_its_scenario_fails_alike),
 		CASE(an_application_that_cannot_run_twice_passes_on_a_database_that_stays_unchanged),
+		CASE(a_verdict_with_a_short_heartbeat_says_so_everywhere),
 		CASE(errors_say_what_is_wrong),
 		CASE(last_failed_combines_with_the_other_selections),
 		CASE(an_interrupt_stops_the_clusters_and_lets_the_application_clean_up),

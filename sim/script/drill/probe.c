@@ -5,17 +5,14 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "common/base/checked.h"
 #include "sim/base/json_text.h"
 #include "sim/host/host_private.h"
 #include "sim/script/fiber.h"
 
-#define TICK_NS (PROBE_SECOND / 50)
-/* Most of a long outage passes without an event. */
-#define LONG_TICK_NS (PROBE_SECOND / 2)
-#define CALM_NS	     (20 * PROBE_SECOND)
-#define STALL_NS     (PROBE_SECOND * 3 / 4)
+#define STALL_NS (PROBE_SECOND * 3 / 4)
 
 /* ---- time ---------------------------------------------------------------------------- */
 
@@ -32,14 +29,37 @@ static int ticked(lua_State *L, int status, lua_KContext ctx)
 	return 0;
 }
 
-static bool is_calm(const struct probe *p)
+/* Changes whenever a step may have something new to judge. */
+static uint64_t progress_of(const struct probe *p)
 {
-	const struct probe_view *v = &p->view;
-	int64_t since = probe_now(p) - CALM_NS;
+	size_t n;
+	const struct sim_program *all = sim_host_programs(p->e->host, &n);
+	uint64_t digest = p->view.next * 8 + probe_view_login(&p->view);
 
-	return !p->traffic.on && v->period.began_ns < since && v->changed_ns < since &&
-	       v->call->dialed_ns < since && probe_call_active_ns(v->call) < since &&
-	       p->step_ns < since;
+	for (size_t i = 0; i < n; i++)
+		digest = digest * 31 + 2 * all[i].state +
+			 sim_host_start_pending(p->e->host, &all[i]);
+	return digest;
+}
+
+static bool has_progressed(void *arg)
+{
+	struct probe *p = arg;
+
+	probe_view_update(&p->view);
+	return progress_of(p) != p->progress;
+}
+
+static void await_progress(struct probe *p)
+{
+	const struct sim_run_options *options = &p->e->run->options;
+
+	p->progress = progress_of(p);
+	if (options->serve)
+		probe_reached(p, probe_now(p) + PROBE_MOMENT_NS);
+	engine_wait(p->e->L, has_progressed, p, p->wake_ns, ticked);
+	if (options->serve)
+		options->serve(options->over_arg);
 }
 
 /* Includes SIGKILL, which Wine sends to a process that is slow to finish exiting. */
@@ -53,10 +73,10 @@ void probe_tick(struct probe *p)
 {
 	const struct sim_program *app = p->view.program;
 
-	engine_wait(p->e->L, NULL, NULL, probe_now(p) + (is_calm(p) ? LONG_TICK_NS : TICK_NS),
-		    ticked);
-	if (p->e->run->options.serve)
-		p->e->run->options.serve(p->e->run->options.over_arg);
+	/* The step must first see what the callers have done. */
+	if (!probe_press_keys(p) && !probe_traffic_tick(p))
+		await_progress(p);
+	p->wake_ns = INT64_MAX;
 	probe_view_update(&p->view);
 	if (p->supervised && app->state == SIM_DOWN && p->e->host->broken == app)
 		sim_host_broken(p->e->host);
@@ -65,24 +85,36 @@ void probe_tick(struct probe *p)
 	    (app->ordered || !sim_killed_by(app, SIGKILL) || exited_at_wine_start(p)))
 		probe_fail_exited(p);
 	engine_broken(p->e->L, p->e->until);
-	probe_press_keys(p);
-	probe_traffic_tick(p);
+}
+
+bool probe_reached(const struct probe *p, int64_t at_ns)
+{
+	if (probe_now(p) >= at_ns)
+		return true;
+	if (at_ns < p->wake_ns)
+		p->e->probe->wake_ns = at_ns;
+	return false;
 }
 
 bool probe_expired(const struct probe *p, int64_t since_ns, int64_t span_ns)
 {
-	int64_t over = probe_now(p) - since_ns - span_ns;
-
+	const int64_t due_ns = since_ns + span_ns;
 	/* The extension is limited, because a program with busy threads never stops waiting. */
-	if (over < 0 || over >= 2 * span_ns)
-		return over >= 0;
+	const int64_t extension_max_ns = 2 * span_ns;
+	int64_t over;
+
+	if (!probe_reached(p, due_ns))
+		return false;
+	over = probe_now(p) - due_ns;
+	if (over >= extension_max_ns)
+		return true;
 	/* Measuring is expensive, and needed only once the extension so far has passed. */
 	if (p->stalled.at_ns < p->pace.began_ns ||
-	    (over >= p->stalled.ns && p->stalled.at_ns < since_ns + span_ns)) {
+	    (over >= p->stalled.ns && p->stalled.at_ns < due_ns)) {
 		p->e->probe->stalled.ns = sim_host_stalled(p->e->host, &p->pace);
 		p->e->probe->stalled.at_ns = probe_now(p);
 	}
-	return over >= p->stalled.ns;
+	return probe_reached(p, due_ns + MIN(p->stalled.ns, extension_max_ns));
 }
 
 void probe_pause(struct probe *p, int64_t span_ns)
@@ -405,12 +437,23 @@ static int do_idles(lua_State *L)
 	struct probe *p = begin_step(L, "the application keeps running");
 
 	/* The pauses between random faults are not deadlines, so a busy machine does not extend them. */
-	while (p && p->traffic.on && probe_now(p) < p->step_ns + span_ns)
+	while (p && p->traffic.on && !probe_reached(p, p->step_ns + span_ns))
 		probe_tick(p);
 	if (p && !p->traffic.on) {
 		probe_pause(p, span_ns);
 		probe_found(p, "throttled", json_boolean(p->view.period.throttled));
 	}
+	return end_step(p);
+}
+
+/* p:waits(TIME): the time is optional. */
+static int do_waits(lua_State *L)
+{
+	int64_t span_ns = lua_isnoneornil(L, 2) ? 0 : engine_time(L, 2, "waits");
+	struct probe *p = begin_step(L, "the application keeps running");
+
+	if (p)
+		probe_traffic_wait(p, span_ns);
 	return end_step(p);
 }
 
@@ -528,15 +571,25 @@ static int do_learn(lua_State *L)
 static int do_probe(lua_State *L)
 {
 	static const luaL_Reg steps[] = {
-		{ "starts", do_starts },     { "tries", do_tries },
-		{ "traffic", do_traffic },   { "learn", do_learn },
-		{ "call", do_call },	     { "without", do_without },
-		{ "restored", do_without },  { "survives", do_survives },
-		{ "recovers", do_recovers }, { "settles", do_settles },
-		{ "idles", do_idles },	     { "handles_call", do_handles_call },
-		{ "works", do_works },	     { "hangup", do_hangup },
-		{ "dial", do_dial },	     { "ctimanager", do_ctimanager },
-		{ "lines", do_lines },	     { NULL, NULL },
+		{ "starts", do_starts },
+		{ "tries", do_tries },
+		{ "traffic", do_traffic },
+		{ "learn", do_learn },
+		{ "call", do_call },
+		{ "without", do_without },
+		{ "restored", do_without },
+		{ "survives", do_survives },
+		{ "recovers", do_recovers },
+		{ "settles", do_settles },
+		{ "idles", do_idles },
+		{ "handles_call", do_handles_call },
+		{ "works", do_works },
+		{ "hangup", do_hangup },
+		{ "dial", do_dial },
+		{ "ctimanager", do_ctimanager },
+		{ "lines", do_lines },
+		{ "waits", do_waits },
+		{ NULL, NULL },
 	};
 	struct engine *e = engine_of(L);
 	const struct actor *app = actor_at(L, 1);
@@ -548,6 +601,7 @@ static int do_probe(lua_State *L)
 			     "write probe(app, { number = \"5000\" }), once in a scenario");
 	p = e->probe = checked_calloc(1, sizeof(*p));
 	p->e = e;
+	p->wake_ns = INT64_MAX;
 	p->view.call = p->view.calls;
 	p->work = p->works;
 	p->used = json_object();

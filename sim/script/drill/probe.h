@@ -24,8 +24,10 @@
 /* The time that it gets to finish with a call that the caller has ended. */
 #define PROBE_RELEASE_NS   (PROBE_SECOND / 5)
 #define PROBE_FIRST_KEY_NS (PROBE_SECOND / 2) /* after the call is connected */
-#define PROBE_TEXT_SIZE	   160
-#define PROBE_STEPS_MAX	   16
+/* The time that the cluster gets to respond to a request. */
+#define PROBE_MOMENT_NS (PROBE_SECOND / 50)
+#define PROBE_TEXT_SIZE 160
+#define PROBE_STEPS_MAX 16
 
 /*
  * What the application normally does with the calls to one number. A step is an action with its
@@ -85,6 +87,7 @@ struct probe {
 	} interrupted;
 	struct {
 		bool on, was_on;
+		bool waiting; /* the callers neither call nor hang up */
 		struct probe_caller {
 			bool calling;
 			int64_t due_ns;
@@ -99,6 +102,9 @@ struct probe {
 		int64_t ns, at_ns; /* the last result of sim_host_stalled, and its time */
 	} stalled;
 
+	int64_t wake_ns;   /* the earliest time that a step has asked about since the last tick */
+	uint64_t progress; /* a digest of what had happened when the tick began */
+
 	const char *answered; /* the phone that the probe has answered; NULL = none */
 	bool faulted;
 	unsigned faults;
@@ -112,8 +118,13 @@ struct probe {
 /* ---- probe.c ------------------------------------------------------------------------- */
 
 int64_t probe_now(const struct probe *p);
-/* Lets a moment pass and updates the view. Fails if the application has exited. */
+/*
+ * Waits for an event, or for the earliest time about which probe_reached or probe_expired has returned
+ * false since the last tick. A loop must therefore test time only with those two, and before each tick.
+ * Updates the view, and fails if the application has exited.
+ */
 void probe_tick(struct probe *p);
+bool probe_reached(const struct probe *p, int64_t at_ns);
 /* Whether span has passed since then, not counting the time spent waiting for a processor. */
 bool probe_expired(const struct probe *p, int64_t since_ns, int64_t span_ns);
 void probe_pause(struct probe *p, int64_t span_ns);
@@ -178,6 +189,8 @@ unsigned probe_repeats(const struct probe_call *call);
 
 /* ---- probe_timers.c: the longest times that are not the application's fault ----------- */
 
+/* Until a server notices that another is silent. */
+int64_t probe_link_ns(const struct probe *p);
 /* Until the cluster or libcti notices a silent server (CMF-12). */
 int64_t probe_detection_ns(const struct probe *p);
 /* Until all devices are on their best CallManagers, once those are running. */
@@ -194,7 +207,7 @@ int64_t probe_connecting_ns(const struct probe *p);
 /* Waits until the wanted lines are in service or, if none is wanted, until any line is. */
 void probe_await_start(struct probe *p, int64_t within_ns);
 bool probe_is_restarted(const struct probe *p);
-/* Waits until no working server is booting or starting. */
+/* Waits until no working server is booting or starting. During traffic, all servers count. */
 void probe_await_servers(struct probe *p);
 void probe_await_detection(struct probe *p);
 /* Waits until each wanted line and each phone is on its best working CallManager, if it has one. */
@@ -219,7 +232,10 @@ void probe_report_tolerated(struct probe *p);
 
 /* All callers call and hang up at random, in probe_tick, until the end. */
 void probe_traffic_begin(struct probe *p);
-void probe_traffic_tick(struct probe *p);
+/* Returns whether a caller has done something. */
+bool probe_traffic_tick(struct probe *p);
+/* The callers do nothing for that long, and then until no server is starting. */
+void probe_traffic_wait(struct probe *p, int64_t span_ns);
 void probe_traffic_end(struct probe *p);
 /* Waits until an application that is started during an outage has tried to log in, or has exited. */
 void probe_try_start(struct probe *p, int64_t within_ns);
@@ -241,8 +257,8 @@ void probe_place(struct probe *p, const struct sim_device *caller, bool alone);
 bool probe_await_offer(struct probe *p, int64_t grace_ns);
 /* Places a single call. Returns whether it has reached the application. */
 bool probe_dial(struct probe *p);
-/* Presses the keys that are due. */
-void probe_press_keys(struct probe *p);
+/* Presses the keys that are due. Returns whether there was one. */
+bool probe_press_keys(struct probe *p);
 /* Whether the caller has no key left to press, and nothing has happened on the call for a moment. */
 bool probe_is_quiet(const struct probe *p, const struct probe_call *call);
 /* Whether the application has had enough time for the latest call. */

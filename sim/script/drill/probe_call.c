@@ -68,8 +68,10 @@ static bool has_keys_left(const struct probe_call *call)
 	return call->dialed_ns && call->keys && *call->keys && leg && leg->connected;
 }
 
-void probe_press_keys(struct probe *p)
+bool probe_press_keys(struct probe *p)
 {
+	bool pressed = false;
+
 	for (struct probe_call *call = p->view.calls; call <= p->view.call; call++) {
 		int64_t wait_ns = call->key_ns ? NEXT_KEY_NS : PROBE_FIRST_KEY_NS;
 
@@ -81,7 +83,9 @@ void probe_press_keys(struct probe *p)
 			probe_caller_key(p, call->caller, "dial", (char[]){ *call->keys, '\0' });
 		call->keys++;
 		call->key_ns = probe_now(p);
+		pressed = true;
 	}
+	return pressed;
 }
 
 bool probe_is_quiet(const struct probe *p, const struct probe_call *call)
@@ -117,7 +121,8 @@ bool probe_await_work(struct probe *p, int64_t since_ns, int64_t watch_ns, bool 
 	/* The watch is not extended on a busy machine: it must end before that of the healthy run. */
 	while (!probe_is_over(p, since_ns) &&
 	       !(probe_is_quiet(p, call) && probe_is_normal(p, call, busy) &&
-		 (!probe_call_leg(call) || probe_now(p) - probe_call_active_ns(call) >= watch_ns)))
+		 (!probe_call_leg(call) ||
+		  probe_reached(p, probe_call_active_ns(call) + watch_ns))))
 		probe_tick(p);
 	return probe_is_normal(p, call, busy);
 }
@@ -259,8 +264,9 @@ static void await_request(struct probe *p)
 	bool late;
 
 	while (p->work->actions && !call->first_action_ns &&
-	       probe_now(p) - call->offered_ns < REQUEST_NS)
+	       !probe_reached(p, call->offered_ns + REQUEST_NS))
 		probe_tick(p);
+	probe_pause(p, PROBE_MOMENT_NS);
 	late = p->work->actions && !call->first_action_ns;
 	if (late || p->view.period.disturbed)
 		probe_check_load(p);
@@ -312,7 +318,7 @@ void probe_begin_redirected(struct probe *p)
 	}
 	for (int64_t since = probe_now(p); leg && call->acts_n &&
 					   call->acts[call->acts_n - 1].line != leg->line &&
-					   probe_now(p) - since < REQUEST_NS / 2;)
+					   !probe_reached(p, since + REQUEST_NS / 2);)
 		probe_tick(p);
 	if (call->connected_ns || !leg)
 		probe_unchecked(p, "The call could not be held up at its second line.");

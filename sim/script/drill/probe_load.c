@@ -30,6 +30,7 @@ void probe_add_call(struct probe *p, const struct sim_device *caller, bool first
 	while (call->offered_ns && !call->connected_ns && !call->dropped_ns &&
 	       !probe_is_handled(p, call) && !probe_expired(p, call->offered_ns, STAGGER_NS))
 		probe_tick(p);
+	probe_pause(p, PROBE_MOMENT_NS);
 }
 
 /* The application tried to pass the call on, but the destination was busy. */
@@ -74,31 +75,37 @@ static void sum_up(const struct probe *p,
 	}
 }
 
+static bool is_burst_active(const struct probe *p, int64_t began_ns, int64_t patience_ns,
+			    bool (*served)(const struct probe *p, const struct probe_call *call))
+{
+	const struct probe_view *v = &p->view;
+	int64_t active_ns = began_ns;
+	bool waiting = false;
+
+	if (probe_expired(p, began_ns, patience_ns * (v->call - v->calls + 1)))
+		return false;
+	for (const struct probe_call *call = v->calls; call <= v->call; call++) {
+		bool pending = probe_call_leg(call) && !served(p, call);
+
+		waiting = waiting || pending || !probe_is_quiet(p, call);
+		/* Any call that makes progress may free a port for one that waits. */
+		if (probe_call_active_ns(call) > active_ns)
+			active_ns = probe_call_active_ns(call);
+	}
+	return waiting && !probe_expired(p, active_ns, patience_ns);
+}
+
 void probe_await_burst(struct probe *p, int64_t patience_ns,
 		       bool (*served)(const struct probe *p, const struct probe_call *call),
 		       struct probe_burst *b)
 {
 	struct probe_view *v = &p->view;
 	int64_t began = probe_now(p);
-	bool waiting = true;
 
 	for (struct probe_call *call = v->calls; call <= v->call; call++)
 		call->keys = p->work->keys;
-	while (waiting && !probe_expired(p, began, patience_ns * (v->call - v->calls + 1))) {
-		int64_t active_ns = began;
-
+	while (is_burst_active(p, began, patience_ns, served))
 		probe_tick(p);
-		waiting = false;
-		for (const struct probe_call *call = v->calls; call <= v->call; call++) {
-			bool pending = probe_call_leg(call) && !served(p, call);
-
-			waiting = waiting || pending || !probe_is_quiet(p, call);
-			/* Any call that makes progress may free a port for one that waits. */
-			if (probe_call_active_ns(call) > active_ns)
-				active_ns = probe_call_active_ns(call);
-		}
-		waiting = waiting && !probe_expired(p, active_ns, patience_ns);
-	}
 	sum_up(p, served, b);
 }
 

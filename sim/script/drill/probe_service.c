@@ -249,10 +249,11 @@ void probe_await_start(struct probe *p, int64_t within_ns)
 			p->supervised = false;
 			since = probe_now(p);
 		}
-		if (!v->period.logged_in && now - looked > PROBE_SECOND &&
-		    now - v->period.began_ns < WINE_BOOT_NS) {
+		if (!v->period.logged_in && now - v->period.began_ns < WINE_BOOT_NS &&
+		    probe_reached(p, looked + PROBE_SECOND)) {
 			looked = now;
 			since = sim_host_app_booting(p->e->host, v->program) ? now : since;
+			continue;
 		}
 		if (probe_expired(p, since, within_ns + probe_opening_ns(p)) ||
 		    (!p->faulted && has_given_up(p)))
@@ -263,6 +264,15 @@ void probe_await_start(struct probe *p, int64_t within_ns)
 	p->served = true;
 }
 
+static bool is_awaited(const struct probe *p, const struct sim_program *server)
+{
+	if (server->app == SDL_APP_CALLMANAGER)
+		return p->traffic.on || p->view.callmanagers & PROBE_NODE(server->node);
+	if (server->app == SDL_APP_CTIMANAGER)
+		return p->traffic.on || p->view.ctimanagers & PROBE_NODE(server->node);
+	return false;
+}
+
 static bool is_starting(const struct probe *p)
 {
 	size_t n;
@@ -270,9 +280,7 @@ static bool is_starting(const struct probe *p)
 
 	for (size_t i = 0; i < n; i++)
 		if (all[i].state == SIM_STARTING && sim_host_start_pending(p->e->host, &all[i]) &&
-		    ((all[i].app == SDL_APP_CALLMANAGER &&
-		      p->view.callmanagers >> all[i].node & 1) ||
-		     (all[i].app == SDL_APP_CTIMANAGER && p->view.ctimanagers >> all[i].node & 1)))
+		    is_awaited(p, &all[i]))
 			return true;
 	return false;
 }
@@ -305,20 +313,45 @@ static bool is_settled(const struct probe *p)
 	       probe_expired(p, p->view.changed_ns, PROBE_SETTLE_NS);
 }
 
+/* With a short heartbeat, an application leaves a silent CTIManager before CallManager does, and cannot
+ * have its devices until then. */
+static bool is_ahead_of_cluster(const struct probe *p)
+{
+	const struct probe_period *period = &p->view.period;
+	const bool silent = period->detected_ns - period->began_ns >= PROBE_SECOND;
+
+	return silent && first_missing(p) && probe_view_login(&p->view) == PROBE_LOGGED_IN &&
+	       !probe_reached(p, period->began_ns + probe_link_ns(p));
+}
+
+/* Whether the cluster or libcti is still at work, and has not taken too long since then. */
+static bool is_excused(const struct probe *p, int64_t began_ns)
+{
+	const struct probe_view *v = &p->view;
+
+	if (probe_view_login(v) == PROBE_CONNECTING &&
+	    !probe_reached(p, began_ns + probe_connecting_ns(p)))
+		return true;
+	if (first_away(p) && !probe_reached(p, began_ns + probe_rehoming_ns(p)))
+		return true;
+	if (is_ahead_of_cluster(p))
+		return true;
+	return v->period.stranded && !probe_reached(p, v->period.began_ns + probe_retry_ns(p));
+}
+
 void probe_await_service(struct probe *p)
 {
 	const struct probe_view *v = &p->view;
 	int64_t began = probe_now(p), since = began;
 
-	/* The clock does not run while the cluster or libcti is still at work. */
-	while (!is_settled(p) && !probe_expired(p, since, p->recovery_ns + PROBE_SETTLE_NS)) {
-		int64_t waited = probe_now(p) - began;
+	while (!is_settled(p)) {
+		const bool excused = is_excused(p, began);
 
-		if ((probe_view_login(v) == PROBE_CONNECTING && waited < probe_connecting_ns(p)) ||
-		    (first_away(p) && waited < probe_rehoming_ns(p)) ||
-		    (v->period.stranded && probe_now(p) - v->period.began_ns < probe_retry_ns(p)))
-			since = probe_now(p);
+		if (!excused && probe_expired(p, since, p->recovery_ns + PROBE_SETTLE_NS))
+			break;
 		probe_tick(p);
+		if (excused)
+			since = probe_now(p);
 	}
 	if (first_missing(p) && first_missing(p)->device != first_away(p))
 		fail_line(p, first_missing(p));

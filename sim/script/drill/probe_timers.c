@@ -10,10 +10,14 @@ static int64_t ns(const struct probe *p, enum param_id id)
 	return param_ns(&p->params, id);
 }
 
+int64_t probe_link_ns(const struct probe *p)
+{
+	return ns(p, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT) + ns(p, PARAM_SDL_LINK_KEEPALIVE_INTERVAL);
+}
+
 int64_t probe_detection_ns(const struct probe *p)
 {
-	int64_t link =
-		ns(p, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT) + ns(p, PARAM_SDL_LINK_KEEPALIVE_INTERVAL);
+	const int64_t link = probe_link_ns(p);
 
 	if (probe_view_login(&p->view) != PROBE_UNAWARE)
 		return link;

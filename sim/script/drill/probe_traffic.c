@@ -31,15 +31,19 @@ void probe_traffic_begin(struct probe *p)
 	p->traffic.on = p->traffic.was_on = true;
 }
 
-void probe_traffic_tick(struct probe *p)
+bool probe_traffic_tick(struct probe *p)
 {
 	const struct probe_work *w = p->works;
+	bool acted = false;
 
-	for (size_t i = 0; p->traffic.on && i < callers_of(p); i++) {
+	if (!p->traffic.on || p->traffic.waiting)
+		return false;
+	for (size_t i = 0; i < callers_of(p); i++) {
 		struct probe_caller *c = &p->traffic.callers[i];
 
-		if (probe_now(p) < c->due_ns)
+		if (!probe_reached(p, c->due_ns))
 			continue;
+		acted = true;
 		c->calling = !c->calling;
 		probe_caller_key(p, w->callers[i], c->calling ? "call" : "hangup",
 				 c->calling ? w->number : NULL);
@@ -48,6 +52,20 @@ void probe_traffic_tick(struct probe *p)
 			c->due_ns += (int64_t)prng_below(&p->e->random,
 							 (uint64_t)(LONGEST_CALL_NS + w->takes_ns));
 	}
+	return acted;
+}
+
+void probe_traffic_wait(struct probe *p, int64_t span_ns)
+{
+	const int64_t began = probe_now(p);
+
+	p->traffic.waiting = true;
+	while (!probe_reached(p, began + span_ns))
+		probe_tick(p);
+	probe_await_servers(p);
+	p->traffic.waiting = false;
+	for (size_t i = 0; i < callers_of(p); i++)
+		p->traffic.callers[i].due_ns += probe_now(p) - began;
 }
 
 /* Hangs up the phones that a CallManager has calls for. Returns whether it has any call. */

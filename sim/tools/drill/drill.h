@@ -19,6 +19,8 @@
 #define DRILL_MATRIX_COLUMNS 3
 #define DRILL_NOT_ATTACHED   "Not possible with --attach: the drill must start the application."
 #define DRILL_OTHERS	     (PROBE_NUMBERS_MAX - 1)
+/* The probe waits for servers itself, so that it judges the application meanwhile. */
+#define DRILL_NO_WAIT "{ no_wait = true }"
 
 enum drill_kind {
 	DRILL_HEALTHY,

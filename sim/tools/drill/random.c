@@ -10,8 +10,9 @@
 #include "sim/verify/explore/plan/plan.h"
 
 #define STEPS_MAX   12
-#define PAUSE_MS    1200 /* at most, unless the planner wants more */
-#define DETECTED_MS 3500 /* until a silent fault has been detected */
+#define PAUSE_MS    1200  /* at most, unless the planner wants more */
+#define CALLING_MS  3000  /* callers are active for at most this much of a pause */
+#define DETECTED_MS 70000 /* until a silent fault has been detected */
 #define ROUNDS_MAX  8
 #define SHRUNK_MAX  3 /* failures, each with another cause */
 #define TRIALS_MAX  (2 * STEPS_MAX + 5)
@@ -115,6 +116,11 @@ static unsigned possible(const struct sequence *q, unsigned chosen, unsigned *la
 	return result;
 }
 
+static bool starts_server(const struct step *s)
+{
+	return s->kind == FAULT_START || s->kind == FAULT_RESTART;
+}
+
 static void write_step(const struct step *s, FILE *f)
 {
 	sim_lua_print(f, "c:$(\"$\"", sim_fault_command(s->kind), s->a);
@@ -122,7 +128,24 @@ static void write_step(const struct step *s, FILE *f)
 		sim_lua_print(f, ", \"$\"", s->b);
 	if (*s->delay)
 		sim_lua_print(f, ", \"$\"", s->delay);
-	fputs(s->one_way ? ", { one_way = true })\n" : ")\n", f);
+	if (s->one_way)
+		fputs(", { one_way = true }", f);
+	if (starts_server(s))
+		fputs(", " DRILL_NO_WAIT, f);
+	fputs(")\n", f);
+}
+
+/* Calls throughout the minutes of an outage would cost much and show nothing new. */
+static void write_pause(const struct step *s, FILE *f)
+{
+	if (starts_server(s))
+		fputs("p:waits()\n", f);
+	if (s->pause_ms <= CALLING_MS) {
+		fprintf(f, "p:idles \"%ums\"\n", s->pause_ms);
+		return;
+	}
+	fprintf(f, "p:idles \"%ums\"\np:waits \"%ums\"\np:idles \"%ums\"\n", CALLING_MS / 2,
+		s->pause_ms - CALLING_MS, CALLING_MS / 2);
 }
 
 void drill_write_steps(const struct drill *d, const struct drill_row *row, FILE *f)
@@ -135,7 +158,7 @@ void drill_write_steps(const struct drill *d, const struct drill_row *row, FILE 
 	for (size_t i = 0; i < q.n; i++)
 		if (steps >> i & 1) {
 			write_step(&q.steps[i], f);
-			fprintf(f, "p:idles \"%ums\"\n", q.steps[i].pause_ms);
+			write_pause(&q.steps[i], f);
 		}
 	fputs(lasting ? "\n-- Repair what is left.\n" : "", f);
 	for (size_t i = 0; i < q.n; i++)

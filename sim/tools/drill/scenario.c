@@ -227,12 +227,21 @@ static void write_failover(const struct drill *d, const struct drill_row *row, F
 	else
 		sim_lua_print(f, "c:$ \"$\"\n", row->fault == DRILL_KILLED ? "kill" : "freeze",
 			      target);
+	/* The cut would break the link sooner than a frozen CallManager does. */
+	if (row->state == DRILL_RINGING && row->fault == DRILL_FROZEN &&
+	    row->target != DRILL_CTIMANAGER)
+		sim_lua_print(f, "c:heal(\"$:ctimanager\", \"$:callmanager\")\n", row->ctimanager,
+			      row->callmanager);
 	fputs("p:recovers()\n", f);
 	if (row->kind == DRILL_POWER_LOSS)
-		sim_lua_print(f, "p:handles_call()\n\np:restored()\nc:start \"$\"\np:settles()\n",
+		sim_lua_print(f,
+			      "p:handles_call()\n\np:restored()\nc:start(\"$\", " DRILL_NO_WAIT
+			      ")\np:settles()\n",
 			      target);
 	if (row->kind == DRILL_FALLBACK)
-		sim_lua_print(f, "\np:restored()\nc:start \"$\"\np:recovers()\n", target);
+		sim_lua_print(f,
+			      "\np:restored()\nc:start(\"$\", " DRILL_NO_WAIT ")\np:recovers()\n",
+			      target);
 }
 
 static void write_group(const struct drill *d, const struct drill_row *row, FILE *f)
@@ -254,7 +263,7 @@ static void write_group_down(const struct drill *d, const struct drill_row *row,
 	      "for i = #group, 1, -1 do c:kill(group[i]) end\n"
 	      "p:survives \"5s\"\n\n"
 	      "p:restored()\n"
-	      "for i = 1, #group do c:start(group[i]) end\n"
+	      "for i = 1, #group do c:start(group[i], " DRILL_NO_WAIT ") end\n"
 	      "p:recovers()\n",
 	      f);
 }
@@ -281,10 +290,10 @@ static void write_return_of_servers(const char *before, const char *between, FIL
 {
 	fprintf(f,
 		"%s\n\np:without(table.unpack(group))\n"
-		"for _, manager in ipairs(ctimanagers) do c:start(manager, { no_wait = true }) "
+		"for _, manager in ipairs(ctimanagers) do c:start(manager, " DRILL_NO_WAIT ") "
 		"end\n"
 		"%s\n\np:restored()\n"
-		"for i = 1, #group do c:start(group[i], { no_wait = true }) end\n",
+		"for i = 1, #group do c:start(group[i], " DRILL_NO_WAIT ") end\n",
 		before, between);
 }
 
@@ -323,17 +332,18 @@ static void write_many(const struct drill_row *row, FILE *f)
 			"%s\tlocal manager = p:ctimanager()\n\tc:freeze(manager)\n"
 			"\tif round %% 2 == 0 then p:traffic() end -- the calls end unseen\n"
 			"\tp:idles \"50ms\"\n\tc:kill(manager)\n"
-			"\tp:idles \"100ms\"\n\tc:start(manager, { no_wait = true })\n",
+			"\tp:idles \"2s\" -- for the new login\n\tc:start(manager, " DRILL_NO_WAIT
+			")\n",
 			new_calls);
 	if (row->spare_callmanager) {
 		fputs(new_calls, f);
 		sim_lua_print(f,
 			      "\tlocal node = c:node \"$\" or \"$\"\n"
 			      "\tc:kill(node, \"callmanager\")\n\tp:idles \"200ms\"\n"
-			      "\tc:start(node, \"callmanager\", { no_wait = true })\n",
+			      "\tc:start(node, \"callmanager\", " DRILL_NO_WAIT ")\n",
 			      row->device->name, row->callmanager);
 	}
-	fputs("end\n", f);
+	fputs("\tp:waits()\nend\n", f);
 }
 
 static void write_storm(const struct drill *d, const struct drill_row *row, FILE *f)
@@ -349,7 +359,7 @@ static void write_storm(const struct drill *d, const struct drill_row *row, FILE
 
 static void write_ctimanager_start(FILE *f)
 {
-	fputs("p:restored()\nc:start(target)\np:settles()\n", f);
+	fputs("p:restored()\nc:start(target, " DRILL_NO_WAIT ")\np:settles()\n", f);
 }
 
 /* during: what the caller does while the CTIManager is silent; NULL = it fails at once. */
@@ -386,7 +396,7 @@ static void write_callmanager_outage(const struct drill_row *row, FILE *f)
 	sim_lua_print(f,
 		      "target = \"$:callmanager\"\np:without(target)\n"
 		      "c:kill(target)\np:recovers()\np:handles_call()\n"
-		      "p:restored()\nc:start(target)\np:recovers()\n",
+		      "p:restored()\nc:start(target, " DRILL_NO_WAIT ")\np:recovers()\n",
 		      row->callmanager);
 }
 
@@ -451,9 +461,10 @@ static void write_login(const struct drill *d, const struct drill_row *row, FILE
 		      "p:lines(\"$\", { \"$/$\" })\nc:kill(target)\np:recovers()\n\n",
 		      phone, phone, row->profile->users[0], row->profile->name, row->callmanager,
 		      phone, phone, row->profile_dn);
-	sim_lua_print(
-		f, "p:restored()\nc:start(target)\nphone:logout { node = \"$\" }\np:lines(\"$\", {",
-		row->callmanager, phone);
+	sim_lua_print(f,
+		      "p:restored()\nc:start(target, " DRILL_NO_WAIT
+		      ")\nphone:logout { node = \"$\" }\np:lines(\"$\", {",
+		      row->callmanager, phone);
 	for (size_t i = 0; i < json_array_size(lines); i++)
 		if (drill_device(d, json_string_value(json_array_get(lines, i))) == row->device)
 			sim_lua_print(f, " \"$\",", json_string_value(json_array_get(lines, i)));
@@ -481,7 +492,7 @@ static void write_rolling_restart(const struct drill *d, const struct drill_row 
 	fputs(" } do\n"
 	      "\tp:without(node)\n\tc:term(node)\n\tc:power_off(node)\n"
 	      "\tp:settles()\n\tp:handles_call()\n\n"
-	      "\tp:restored()\n\tc:start(node)\n\tp:settles()\n"
+	      "\tp:restored()\n\tc:start(node, " DRILL_NO_WAIT ")\n\tp:settles()\n"
 	      "end\n",
 	      f);
 }
