@@ -15,8 +15,9 @@
  *
  * Heartbeats: a beat is a quarter of the interval granted. One goes out every third beat, so that
  * one interval of being frozen stays below the two that CTIManager waits (APF-02, APF-06); the
- * CTIManager is lost after nine beats without a word. A program that was frozen itself gets one
- * beat for all that it missed, so it does not blame the CTIManager.
+ * CTIManager is lost two intervals after its last message (MGR-13). That silence is counted in
+ * beats: a program that was frozen itself gets one beat for all that it missed, so it does not blame
+ * the CTIManager. A last, shorter beat makes up for the part of the first that was not silent.
  */
 #include "ctimanager/client/provider.h"
 
@@ -30,7 +31,7 @@
 #define PROTOCOL_VERSION   1
 #define BEATS_PER_INTERVAL 4
 #define BEATS_TO_SEND	   3
-#define BEATS_SILENT_MAX   9
+#define BEATS_SILENT_MAX   (2 * BEATS_PER_INTERVAL)
 #define NS_PER_S	   INT64_C(1000000000)
 
 static sdl_handler on_open, on_conn_up, on_conn_down, on_no_answer, on_open_timer, on_open_response,
@@ -308,6 +309,14 @@ static int on_open_timer(struct sdl_process *self, const struct sdl_signal *sig)
 	return p->open_seq ? end(self, CTIERR_PROTOCOL_TIMEOUT) : sdl_state(self);
 }
 
+static void start_beat(struct sdl_process *self, int64_t ns)
+{
+	struct provider *p = sdl_data(self);
+
+	p->beat_began_ns = sdl_now(self);
+	sdl_timer_start(self, SIG_ClientHeartbeatTimer, ns);
+}
+
 static void granted(struct sdl_process *self, const Response *m)
 {
 	struct provider *p = sdl_data(self);
@@ -315,8 +324,8 @@ static void granted(struct sdl_process *self, const Response *m)
 
 	p->beat_ns = seconds * NS_PER_S / sdl_params(self)->speed / BEATS_PER_INTERVAL;
 	p->beats = 0;
-	p->silent = 0;
-	sdl_timer_start(self, SIG_ClientHeartbeatTimer, p->beat_ns);
+	start_beat(self, p->beat_ns);
+	cti_provider_heard(self);
 }
 
 static int on_open_response(struct sdl_process *self, const struct sdl_signal *sig)
@@ -359,15 +368,19 @@ static int on_open_response(struct sdl_process *self, const struct sdl_signal *s
 }
 
 /* ---- in service, and its end --------------------------------------------------------------- */
-void cti_provider_heard(struct provider *p)
+void cti_provider_heard(struct sdl_process *self)
 {
+	struct provider *p = sdl_data(self);
+	const int64_t elapsed_ns = sdl_now(self) - p->beat_began_ns;
+
 	p->silent = 0;
+	p->heard_after_ns = elapsed_ns < p->beat_ns ? elapsed_ns : p->beat_ns;
 }
 
 static int on_server_heartbeat(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	(void)sig;
-	cti_provider_heard(sdl_data(self));
+	cti_provider_heard(self);
 	/* A CTIManager that is still opening the provider gets more time to answer (OVL-06). */
 	if (sdl_state(self) == PROVIDER_OPENING)
 		return PROVIDER_OPENING | SDL_REENTER;
@@ -422,7 +435,7 @@ static int on_heartbeat_timer(struct sdl_process *self, const struct sdl_signal 
 	struct provider *p = sdl_data(self);
 
 	(void)sig;
-	if (++p->silent >= BEATS_SILENT_MAX) {
+	if (++p->silent > BEATS_SILENT_MAX) {
 		sdl_info(self, "nothing from CTIManager of node %u for too long",
 			 p->nodes[p->current]);
 		return lost(self, false);
@@ -433,7 +446,7 @@ static int on_heartbeat_timer(struct sdl_process *self, const struct sdl_signal 
 		p->beats = 0;
 		sdl_send(self, p->far, SIG_Heartbeat, NULL);
 	}
-	sdl_timer_start(self, SIG_ClientHeartbeatTimer, p->beat_ns);
+	start_beat(self, p->silent < BEATS_SILENT_MAX ? p->beat_ns : p->heard_after_ns);
 	return PROVIDER_IN_SERVICE;
 }
 
@@ -500,6 +513,14 @@ static int on_close_timer(struct sdl_process *self, const struct sdl_signal *sig
 	return end(self, CTIERR_SUCCESS);
 }
 
+/* How much longer than the current beat the CTIManager may stay silent. */
+static int64_t patience_ns(const struct provider *p)
+{
+	if (p->silent >= BEATS_SILENT_MAX)
+		return 0;
+	return (BEATS_SILENT_MAX - 1 - p->silent) * p->beat_ns + p->heard_after_ns;
+}
+
 static void about(struct sdl_process *self, struct sdl_text *text)
 {
 	const struct provider *p = sdl_data(self);
@@ -509,9 +530,8 @@ static void about(struct sdl_process *self, struct sdl_text *text)
 		open++;
 		out += d->service.told && !d->service.in_service;
 	}
-	if (sdl_state(self) == PROVIDER_IN_SERVICE) /* after the current beat */
-		sdl_text_put(text, "patience %lld\n",
-			     (long long)((BEATS_SILENT_MAX - 1 - (int)p->silent) * p->beat_ns));
+	if (sdl_state(self) == PROVIDER_IN_SERVICE)
+		sdl_text_put(text, "patience %lld\n", (long long)patience_ns(p));
 	sdl_text_put(text, "user %s\nctimanagers", p->user);
 	for (unsigned i = 0; i < p->nodes_n; i++)
 		sdl_text_put(text, " %u", p->nodes[i]);

@@ -45,10 +45,12 @@ struct provider {
 	unsigned tried;		/* set of indices, in this round */
 	struct sdl_pid far;	/* none = no connection */
 
-	int64_t beat_ns;   /* a quarter of the interval granted */
-	int64_t served_ns; /* when the present CTIManager accepted the login */
-	unsigned beats;	   /* since the last heartbeat was sent */
-	unsigned silent;   /* beats since anything came */
+	int64_t beat_ns; /* a quarter of the interval granted */
+	int64_t beat_began_ns;
+	int64_t heard_after_ns; /* from the start of its beat until the last message came */
+	int64_t served_ns;	/* when the present CTIManager accepted the login */
+	unsigned beats;		/* since the last heartbeat was sent */
+	unsigned silent;	/* beats since anything came */
 
 	struct cti_opened opened;
 	struct cti_pending_table pending;
@@ -134,7 +136,7 @@ void cti_provider_regain_free(struct provider *p);
 /* ---- provider.c */
 void cti_provider_tell(struct sdl_process *self, uint16_t number, const void *msg);
 /* Something came from the CTIManager. */
-void cti_provider_heard(struct provider *p);
+void cti_provider_heard(struct sdl_process *self);
 /* Errors of a CTIManager that may pass. */
 bool cti_provider_error_passes(uint32_t result);
 

@@ -64,7 +64,7 @@ int cti_provider_on_user_changed(struct sdl_process *self, const struct sdl_sign
 	struct provider *p = sdl_data(self);
 	ProviderUserEvent ev = *(const ProviderUserEvent *)sig->msg;
 
-	cti_provider_heard(p);
+	cti_provider_heard(self);
 	p->capabilities = ev.capabilities;
 	ev.provider_id = p->number;
 	cti_provider_tell(self, sig->number, &ev);
@@ -76,7 +76,7 @@ int cti_provider_on_park_status(struct sdl_process *self, const struct sdl_signa
 	struct provider *p = sdl_data(self);
 	LineParkStatusEvent ev = *(const LineParkStatusEvent *)sig->msg;
 
-	cti_provider_heard(p);
+	cti_provider_heard(self);
 	ev.provider_id = p->number;
 	cti_provider_tell(self, sig->number, &ev);
 	return sdl_state(self);
@@ -115,7 +115,7 @@ int cti_provider_on_device_event(struct sdl_process *self, const struct sdl_sign
 	DeviceEvent ev = *(const DeviceEvent *)sig->msg;
 	struct cti_device *device = device_of(p, ev.device);
 
-	cti_provider_heard(p);
+	cti_provider_heard(self);
 	if (device)
 		tell_device(self, device, sig->number, &ev);
 	return sdl_state(self);
@@ -127,7 +127,7 @@ int cti_provider_on_line_event(struct sdl_process *self, const struct sdl_signal
 	LineEvent ev = *(const LineEvent *)sig->msg;
 	struct cti_line *line = line_of(p, ev.device, ev.line_handle);
 
-	cti_provider_heard(p);
+	cti_provider_heard(self);
 	if (line)
 		tell_line(self, line, sig->number, &ev);
 	return sdl_state(self);
@@ -158,7 +158,7 @@ int cti_provider_on_service_changed(struct sdl_process *self, const struct sdl_s
 	struct cti_device *device = device_of(p, m->device);
 	DeviceEvent ev = DEVICE_EVENT__INIT;
 
-	cti_provider_heard(p);
+	cti_provider_heard(self);
 	if (!device)
 		return sdl_state(self);
 	ev.device = m->device;
@@ -239,7 +239,7 @@ int cti_provider_on_device_closed(struct sdl_process *self, const struct sdl_sig
 	struct provider *p = sdl_data(self);
 	struct cti_device *device = cti_opened_device_named(&p->opened, m->device);
 
-	cti_provider_heard(p);
+	cti_provider_heard(self);
 	if (device && device->state != CTI_OPENING)
 		cti_provider_device_is_closed(self, device, m->reason);
 	return sdl_state(self);
@@ -251,7 +251,7 @@ int cti_provider_on_line_closed(struct sdl_process *self, const struct sdl_signa
 	struct provider *p = sdl_data(self);
 	struct cti_line *line = line_of(p, m->device, m->line_handle);
 
-	cti_provider_heard(p);
+	cti_provider_heard(self);
 	if (line)
 		cti_provider_line_is_closed(self, line, m->reason);
 	return sdl_state(self);
@@ -264,7 +264,7 @@ int cti_provider_on_call_event(struct sdl_process *self, const struct sdl_signal
 	struct cti_line *line = line_of(p, m->device, m->line_handle);
 	CallEvent ev = *m;
 
-	cti_provider_heard(p);
+	cti_provider_heard(self);
 	if (!line)
 		return sdl_state(self);
 	ev.line_handle = line_handle(p, line);
@@ -285,7 +285,7 @@ int cti_provider_on_existing_completed(struct sdl_process *self, const struct sd
 	struct cti_line *line = line_of(p, m->device, m->line_handle);
 	ExistingCallCompleted ev = *m;
 
-	cti_provider_heard(p);
+	cti_provider_heard(self);
 	if (!line)
 		return sdl_state(self);
 	ev.line_handle = line_handle(p, line);
@@ -341,7 +341,7 @@ int cti_provider_on_event(struct sdl_process *self, const struct sdl_signal *sig
 	uint64_t handle = handle_of(p, sig);
 	union cti_event_body ev;
 
-	cti_provider_heard(p);
+	cti_provider_heard(self);
 	if (!handle)
 		return sdl_state(self);
 	if (m->base.descriptor == &line_feature_event__descriptor) {

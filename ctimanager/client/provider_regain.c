@@ -119,7 +119,7 @@ int cti_provider_on_device_changed(struct sdl_process *self, const struct sdl_si
 	struct provider *p = sdl_data(self);
 	const ProviderDeviceEvent *m = sig->msg;
 
-	cti_provider_heard(p);
+	cti_provider_heard(self);
 	if (name_list_remove(&p->regained, m->device) && m->change == DEVICE_CHANGE__CREATED)
 		return sdl_state(self);
 	tell_changed(self, m->device, m->change, m->info);

@@ -593,7 +593,7 @@ int cti_provider_on_response(struct sdl_process *self, const struct sdl_signal *
 	struct cti_pending *found = cti_pending_find(&p->pending, m->seq);
 	Response answer = *m;
 
-	cti_provider_heard(p);
+	cti_provider_heard(self);
 	if (!found) {
 		undo_late_open(self, m);
 		return sdl_state(self);

@@ -194,7 +194,7 @@ START_TEST(ctf_03_a_device_still_held_through_the_lost_ctimanager_is_asked_for_a
 }
 END_TEST
 
-START_TEST(ctf_01_a_frozen_ctimanager_is_left_after_two_and_a_quarter_intervals)
+START_TEST(ctf_01_a_frozen_ctimanager_is_left_after_two_silent_intervals)
 {
 	int64_t frozen;
 
@@ -345,7 +345,7 @@ int main(int argc, char **argv)
 		CASE(ctf_02_a_ctimanager_that_cannot_take_it_now_is_passed_over),
 		CASE(ctf_10_a_device_that_cannot_be_reopened_is_closed_and_the_application_told),
 		CASE(ctf_03_a_device_still_held_through_the_lost_ctimanager_is_asked_for_again),
-		CASE(ctf_01_a_frozen_ctimanager_is_left_after_two_and_a_quarter_intervals),
+		CASE(ctf_01_a_frozen_ctimanager_is_left_after_two_silent_intervals),
 		CASE(apf_06_an_application_frozen_for_one_interval_keeps_its_provider),
 		CASE(apf_01_heartbeats_go_out_more_often_than_the_interval_granted),
 		CASE(ctf_06_a_restarted_application_begins_with_the_primary),

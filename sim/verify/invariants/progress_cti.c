@@ -18,7 +18,7 @@
 
 /* In quarters of the heartbeat interval. */
 #define BEATS_TO_FLUSH	 5  /* until both sides have sent a heartbeat */
-#define BEATS_UNHEARD	 10 /* until libcti leaves a silent CTIManager */
+#define BEATS_UNHEARD	 9  /* until libcti leaves a silent CTIManager */
 #define BEATS_UNANSWERED 13 /* until a CTIManager closes the provider of a silent application */
 #define BEATS_TO_REOPEN	 2  /* until libcti repeats an open that was refused for the moment */
 
