@@ -41,9 +41,9 @@ static void check_ringing(struct checklist *c, int64_t dead_s)
 					       ? l->forwards.cfna_duration_s
 					       : seconds(c, PARAM_FORWARD_NO_ANSWER_TIMER);
 
-			if (*l->forwards.cfof && ring < dead_s) {
+			if (*l->forwards.cfof && ring <= dead_s) {
 				check_say(c, 1, CHECK_NOTE,
-					  "%s rings for %lld s, less than two heartbeat intervals "
+					  "%s rings for %lld s, at most two heartbeat intervals "
 					  "(%lld s), so forward on failure rarely applies; rehome "
 					  "admin change line %s",
 					  l->dn, (long long)ring, (long long)dead_s,

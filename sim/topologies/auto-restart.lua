@@ -11,7 +11,7 @@ return {
 		{ "SEP000000000001", count = 8, model = 7960, dn = "1001" },
 	},
 	route_points = {
-		{ "CTIRP_5000", dn = "5000", cfna = "1007", cfof = "1008", ring = 60 },
+		{ "CTIRP_5000", dn = "5000", cfna = "1007", cfof = "1008", ring = 90 },
 	},
 	ports = {
 		{ "CTIP_6001", count = 4, dn = "6001" },

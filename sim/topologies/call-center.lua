@@ -45,7 +45,7 @@ return {
 		{ "SEP000000002001", count = 8, dn = "2001", pool = "Boston", cfur = "1001" },
 		{ "SEP000000003001", count = 8, dn = "3001", pool = "Denver", cfur = "1001" },
 	},
-	route_points = { { "CTIRP_5000", dn = "5000", pool = "CTI", cfna = "1001", cfof = "1001", ring = 60 } },
+	route_points = { { "CTIRP_5000", dn = "5000", pool = "CTI", cfna = "1001", cfof = "1001", ring = 90 } },
 	ports = { { "CTIP_6001", count = 4, dn = "6001", pool = "CTI" } },
 	users = {
 		center = {

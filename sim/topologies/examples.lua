@@ -11,7 +11,7 @@ return {
 		{ "SEP000000000001", count = 8, model = 7960, dn = "1001", pickup_group = "all", extension_mobility = true },
 	},
 	route_points = {
-		{ "CTIRP_5000", dn = "5000", cfna = "1007", cfof = "1008", ring = 60 },
+		{ "CTIRP_5000", dn = "5000", cfna = "1007", cfof = "1008", ring = 90 },
 		{ "CTIRP_5100", dn = "5100" },
 	},
 	ports = {

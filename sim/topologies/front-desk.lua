@@ -10,7 +10,7 @@ return {
 	},
 	-- Calls that come while the attendant is gone ring at the operator's.
 	route_points = {
-		{ "CTIRP_5000", dn = "5000", cfna = "1001", cfof = "1001", ring = 60, max_calls = 1000,
+		{ "CTIRP_5000", dn = "5000", cfna = "1001", cfof = "1001", ring = 90, max_calls = 1000,
 			busy_trigger = 1000 },
 	},
 	ports = {

@@ -9,7 +9,7 @@ return {
 		{ "SEP000000000001", count = 8, model = 7960, dn = "1001" },
 	},
 	route_points = {
-		{ "CTIRP_5100", dn = "5100", cfna = "1001", cfof = "1001", ring = 60, max_calls = 1000,
+		{ "CTIRP_5100", dn = "5100", cfna = "1001", cfof = "1001", ring = 90, max_calls = 1000,
 			busy_trigger = 1000 },
 	},
 	ports = {

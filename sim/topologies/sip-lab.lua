@@ -14,7 +14,7 @@ return {
 			digest_user = "2001", digest_password = "2001" },
 	},
 	route_points = {
-		{ "CTIRP_5000", dn = "5000", cfna = "1001", cfof = "1001", ring = 60, max_calls = 1000,
+		{ "CTIRP_5000", dn = "5000", cfna = "1001", cfof = "1001", ring = 90, max_calls = 1000,
 			busy_trigger = 1000 },
 	},
 	ports = {

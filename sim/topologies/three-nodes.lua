@@ -16,7 +16,7 @@ return {
 	-- that are there when its application dies to 1008 (forward on failure). It rings for longer
 	-- than two heartbeat intervals, or forward no answer would hide forward on failure.
 	route_points = {
-		{ "CTIRP_5000", dn = "5000", cfna = "1007", cfof = "1008", ring = 60 },
+		{ "CTIRP_5000", dn = "5000", cfna = "1007", cfof = "1008", ring = 90 },
 	},
 	ports = {
 		{ "CTIP_6001", count = 4, dn = "6001" },

@@ -11,7 +11,7 @@ return {
 	},
 	-- Forward no answer goes to the west, forward on failure to the east.
 	route_points = {
-		{ "CTIRP_5000", dn = "5000", cfna = "1003", cfof = "2003", ring = 60, pool = "west" },
+		{ "CTIRP_5000", dn = "5000", cfna = "1003", cfof = "2003", ring = 90, pool = "west" },
 	},
 	ports = {
 		{ "CTIP_6001", count = 4, dn = "6001", pool = "west" },

@@ -214,7 +214,7 @@ int sim_topology_generate(struct sim_topology **topology, int nodes, struct sim_
 	fputs("\tpools = { devices = \"devices\" },\n"
 	      "\tphones = { { \"SEP000000000001\", count = 8, dn = \"1001\" } },\n"
 	      "\troute_points = { { \"CTIRP_5000\", dn = \"5000\", cfna = \"1007\", cfof = "
-	      "\"1008\" } "
+	      "\"1008\", ring = 90 } "
 	      "},\n"
 	      "\tports = { { \"CTIP_6001\", count = 4, dn = \"6001\" } },\n"
 	      "\tusers = { ivr = { application = true, password = \"ivr\",\n"
