@@ -25,7 +25,8 @@
 	"Digit analysis: match(pi=\"2\", fqcn=\"" calling "\", cn=\"" calling                      \
 	"\",plv=\"5\", pss=\"" pss "\", TodFilteredPss=\"" pss "\", dd=\"" digits "\",dac=\"0\")"
 
-static char *syslog_text, *plain, *trace_text;
+static char *syslog_text, *sent; /* at the level All, and at that of the cluster */
+static char *plain, *trace_text;
 
 static void collect(void *arg, struct sim_run *run, struct sim_host *host,
 		    const struct sim_run_dir *dir)
@@ -42,7 +43,8 @@ static void collect(void *arg, struct sim_run *run, struct sim_host *host,
 	sdl_trace_print(trace, host->logs[0].record, out);
 	sdl_trace_destroy(&trace);
 	fclose(out);
-	syslog_text = sim_alarm_log_as(log, SIM_ALARM_SYSLOG, sim_host_alarm_level(host));
+	syslog_text = sim_alarm_log_as(log, SIM_ALARM_SYSLOG, ALARM_LEVEL_ALL);
+	sent = sim_alarm_log_as(log, SIM_ALARM_SYSLOG, sim_host_alarm_level(host));
 	plain = sim_host_alarms(host);
 	free(log);
 }
@@ -50,9 +52,10 @@ static void collect(void *arg, struct sim_run *run, struct sim_host *host,
 static void forget(void)
 {
 	free(syslog_text);
+	free(sent);
 	free(plain);
 	free(trace_text);
-	syslog_text = plain = trace_text = NULL;
+	syslog_text = sent = plain = trace_text = NULL;
 }
 
 static void run_file(const char *path)
@@ -201,14 +204,12 @@ START_TEST(a_crash_and_a_stop_raise_different_alarms_and_a_dead_node_raises_none
 }
 END_TEST
 
-START_TEST(the_level_error_hides_what_a_default_cucm_does_not_send)
+START_TEST(the_default_level_hides_what_cucm_does_not_send)
 {
-	run_text("local c = cluster('three-nodes', { parameters = { ['Alarm Event Level'] = "
-		 "'Error' } })\n"
-		 "c:restart 'ccm1:callmanager'\nadvance '5m'");
-	has(syslog_text, "-1-SDLLinkOOS");
-	has(syslog_text, "-3-EndPointUnregistered");
-	ck_assert_int_eq(count(syslog_text, "%UC_[A-Z]+-[4-7]-"), 0);
+	run_text(CLUSTER "c:restart 'ccm1:callmanager'\nadvance '5m'");
+	has(sent, "-1-SDLLinkOOS");
+	has(sent, "-3-EndPointUnregistered");
+	ck_assert_int_eq(count(sent, "%UC_[A-Z]+-[4-7]-"), 0);
 	has(plain, "-5-SDLLinkISV");
 	forget();
 }
@@ -333,7 +334,7 @@ int main(int argc, char **argv)
 			   N(alarms)),
 		SUITE_CASE(a_scenario_can_expect_the_failure_of_each_service_that_is_a_program),
 		SUITE_CASE(a_crash_and_a_stop_raise_different_alarms_and_a_dead_node_raises_none),
-		SUITE_CASE(the_level_error_hides_what_a_default_cucm_does_not_send),
+		SUITE_CASE(the_default_level_hides_what_cucm_does_not_send),
 		SUITE_CASE(virtual_alarms_repeat_and_each_start_counts_from_zero),
 		SUITE_CASE(one_number_follows_a_call_over_nodes_and_into_ctimanager),
 		SUITE_LOOP(every_signal_of_a_leg_has_its_call_and_registrations_have_none, 0,

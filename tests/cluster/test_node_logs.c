@@ -267,6 +267,9 @@ START_TEST(a_level_of_cucm_moves_endpoint_alarms_to_their_own_file)
 	restart_after_three_minutes();
 	managed_do(m, "kill", "target", "phones", NULL);
 	managed_wait(m, 1000);
+	ck_assert_int_eq(db_set_parameter(m->db, DB_SERVICE_ENTERPRISE, "Alarm Event Level", "All",
+					  NULL, &err),
+			 0);
 	has(run(cisco), "-6-EndPointRegistered");
 	has(run(alternate), "-6-EndPointRegistered");
 	ck_assert_int_eq(db_set_parameter(m->db, DB_SERVICE_ENTERPRISE, "Alarm Event Level",

@@ -30,7 +30,7 @@ static const char *value_of(enum param_id id, enum source source)
 	const struct param_def *d = param_def(id);
 
 	if (id == PARAM_ALARM_EVENT_LEVEL && source != DEFAULT)
-		return (const char *[]){ "Alert", "Error", "Notice", "Debug" }[source % 4];
+		return (const char *[]){ "Alert", "All", "Notice", "Debug" }[source % 4];
 	if (d->unit == PARAM_STRING) {
 		snprintf(text, sizeof(text),
 			 id == PARAM_TLS_MIN_VERSION	      ? "1.%d"

@@ -68,6 +68,7 @@ static void alarms_can_be_followed(void)
 
 START_TEST(alarms_have_their_time_and_traces_follow_a_call)
 {
+	DONE("admin change parameter enterprise 'Alarm Event Level' --value All");
 	DONE("reset SEP000000000004");
 	rehome_until(0, "alarms --syslog", "[Reason=9]");
 	rehome_says(" UTC : %UC_CALLMANAGER-6-EndPointUnregistered: %[DeviceName=SEP000000000004]");
@@ -94,6 +95,7 @@ START_TEST(a_stream_follows_the_level_and_shows_a_crash)
 {
 	rehome_script(
 		"",
+		"\"$program\" admin change parameter enterprise 'Alarm Event Level' --value All\n"
 		"\"$program\" alarms --syslog --follow >followed & follower=$!\n"
 		"until grep -qs ServiceStarted followed; do kill -0 $follower; sleep 0.02; done\n"
 		"\"$program\" admin change parameter enterprise 'Alarm Event Level' --value Error\n"

@@ -9,7 +9,8 @@ return {
 	users = { bench = { application = true, password = "bench",
 		groups = { "Standard CTI Enabled", "Standard CTI Allow Control of All Devices" } } },
 	parameters = { ["Maximum Number of Registered Devices"] = 1000000,
-		["Maximum Devices Per Provider"] = 1000000, ["Maximum Devices Per Node"] = 1000000 },
+		["Maximum Devices Per Provider"] = 1000000, ["Maximum Devices Per Node"] = 1000000,
+		["Alarm Event Level"] = "All" },
 }
 ]]):format(N))
 local app = c:app("bench", { ctimanagers = { "ccm3" } })
