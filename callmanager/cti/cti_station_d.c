@@ -125,9 +125,10 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CcFeatureInd, cm_station_on_feature, 0 },
 	{ SDL_ANY, SIG_CcConferenceInd, cm_station_on_conference, 0 },
 	{ SDL_ANY, SIG_CcDtmfInd, cti_station_on_dtmf, 0 },
-	{ SDL_ANY, SIG_CtiLineCallAcceptRes, sdl_ignore, 0 },	/* of an automatic accept */
-	{ SDL_ANY, SIG_CtiLineCallAnswerRes, sdl_ignore, 0 },	/* of a call picked up */
-	{ SDL_ANY, SIG_CtiLineCallRetrieveRes, sdl_ignore, 0 }, /* of a conference */
+	{ SDL_ANY, SIG_CtiLineCallAcceptRes, sdl_ignore, 0 },	  /* of an automatic accept */
+	{ SDL_ANY, SIG_CtiLineCallAnswerRes, sdl_ignore, 0 },	  /* of a call picked up */
+	{ SDL_ANY, SIG_CtiLineCallRetrieveRes, sdl_ignore, 0 },	  /* of a conference */
+	{ SDL_ANY, SIG_CtiLineCallHoldRes, sdl_ignore, 0 },	  /* of a second active call */
 };
 
 #define REOPEN_NS INT64_C(1000000000)
@@ -631,6 +632,7 @@ static int on_call(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cti_station_d *d = sdl_data(self);
 	const CcCallInd *ind = sig->msg;
+	const bool was_active = cti_station_call_is_active(d, ind->call->ci);
 	struct cm_station_call *call = cm_station_on_call(self, &d->station, sig);
 	int state = sdl_state(self);
 
@@ -641,6 +643,8 @@ static int on_call(struct sdl_process *self, const struct sdl_signal *sig)
 		cti_station_update(self);
 		return on_line_idle(self, sig);
 	}
+	if (!was_active)
+		cti_station_limit_active_calls(self, call);
 	if (ind->kind != CALL_IND_KIND__CALL_NEW)
 		return state;
 	/* It was on its way when the last application went. */

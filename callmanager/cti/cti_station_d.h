@@ -41,6 +41,11 @@ void cti_station_end_calls(struct sdl_process *self);
 bool cti_station_update(struct sdl_process *self);
 sdl_handler cti_station_on_passive;
 
+bool cti_station_call_is_active(const struct cti_station_d *d, uint32_t ci);
+/* For a call that may just have become active. Two requests for different lines can both pass before
+ * either takes effect; the later call is then held, or dropped if it is not connected (PRT-03). */
+void cti_station_limit_active_calls(struct sdl_process *self, const struct cm_station_call *call);
+
 /* The device is to listen for the call: where that is, is registered, or asked. */
 bool cti_station_has_media(const struct cti_station_d *d);
 void cti_station_ask_where(struct sdl_process *self, struct cm_station_call *call);

@@ -154,6 +154,55 @@ bool cti_station_has_media(const struct cti_station_d *d)
 	return cm_openers_media(&d->openers, (struct sdl_pid){ 0 }, NULL) != NULL;
 }
 
+/* ---- one active call per port (PRT-03) ---- */
+
+/* A call that the port makes counts before it is answered. */
+static bool is_active(const struct cm_station_call *call)
+{
+	if (call->state == CTI_CALL_STATE__ONHOLD || call->state == CTI_CALL_STATE__IDLE)
+		return false;
+	return call->outgoing || call->state == CTI_CALL_STATE__CONNECTED;
+}
+
+static bool has_other_active_call(const struct cm_station *s, uint32_t ci)
+{
+	if (s->kind != DEVICE_KIND__DEVICE_CTI_PORT)
+		return false;
+	for (const struct cm_station_call *call = s->calls; call; call = call->next)
+		if (call->ci != ci && is_active(call))
+			return true;
+	return false;
+}
+
+/* LineControl admits the calls of one line, but does not know the other lines. */
+static bool has_other_active_line(const struct cm_station *s, const struct cm_station_line *line)
+{
+	if (s->kind != DEVICE_KIND__DEVICE_CTI_PORT)
+		return false;
+	for (const struct cm_station_call *call = s->calls; call; call = call->next)
+		if (call->line != line && is_active(call))
+			return true;
+	return false;
+}
+
+bool cti_station_call_is_active(const struct cti_station_d *d, uint32_t ci)
+{
+	const struct cm_station_call *call = cm_station_call(&d->station, ci);
+
+	return call && is_active(call);
+}
+
+void cti_station_limit_active_calls(struct sdl_process *self, const struct cm_station_call *call)
+{
+	const struct cti_station_d *d = sdl_data(self);
+
+	if (!is_active(call) || !has_other_active_line(&d->station, call->line))
+		return;
+	cm_station_request(self, call,
+			   call->state == CTI_CALL_STATE__CONNECTED ? SIG_CtiLineCallHoldReq
+								    : SIG_CtiLineCallDisconnectReq);
+}
+
 int cti_station_on_initiate(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cti_station_d *d = sdl_data(self);
@@ -162,10 +211,12 @@ int cti_station_on_initiate(struct sdl_process *self, const struct sdl_signal *s
 
 	if (!line || (sig->number == SIG_CtiLineCallUnParkReq && !cm_station_may_unpark(self, sig)))
 		return sdl_state(self);
-	if (cti_station_has_media(d))
-		sdl_relay(self, line->control, sig);
-	else
+	if (!cti_station_has_media(d))
 		cm_station_answer(self, sig, req->async_response, CTIERR_RESOURCE_NOT_AVAILABLE);
+	else if (has_other_active_line(&d->station, line))
+		cm_station_answer(self, sig, req->async_response, CTIERR_CALL_ALREADY_EXISTS);
+	else
+		sdl_relay(self, line->control, sig);
 	return sdl_state(self);
 }
 
@@ -186,21 +237,6 @@ int cti_station_on_call_request(struct sdl_process *self, const struct sdl_signa
 	return sdl_state(self);
 }
 
-/* A port's line has one voice (PRT-03), which a call that it makes will need, too. */
-static bool line_speaks(const struct cm_station *s, const struct cm_station_line *line,
-			uint32_t but)
-{
-	if (s->kind != DEVICE_KIND__DEVICE_CTI_PORT)
-		return false;
-	for (const struct cm_station_call *call = s->calls; call; call = call->next)
-		if (call->ci != but && call->line == line &&
-		    (call->state == CTI_CALL_STATE__CONNECTED ||
-		     (call->outgoing && call->state != CTI_CALL_STATE__ONHOLD &&
-		      call->state != CTI_CALL_STATE__IDLE)))
-			return true;
-	return false;
-}
-
 int cti_station_on_answer(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cti_station_d *d = sdl_data(self);
@@ -211,7 +247,7 @@ int cti_station_on_answer(struct sdl_process *self, const struct sdl_signal *sig
 		return sdl_state(self);
 	if (!cti_station_has_media(d))
 		cm_station_answer(self, sig, req->async_response, CTIERR_RESOURCE_NOT_AVAILABLE);
-	else if (line_speaks(&d->station, call->line, call->ci))
+	else if (has_other_active_call(&d->station, call->ci))
 		cm_station_answer(self, sig, req->async_response,
 				  CTIERR_OPERATION_NOT_AVAILABLE_IN_CURRENT_STATE);
 	else
@@ -230,7 +266,7 @@ int cti_station_on_retrieve(struct sdl_process *self, const struct sdl_signal *s
 		return sdl_state(self);
 	if (remote && !cti_station_has_media(d))
 		cm_station_answer(self, sig, req->async_response, CTIERR_RESOURCE_NOT_AVAILABLE);
-	else if (line_speaks(&d->station, remote ? remote->line : call->line, req->ci))
+	else if (has_other_active_call(&d->station, req->ci))
 		cm_station_answer(self, sig, req->async_response,
 				  CTIERR_RETRIEVEFAILED_ACTIVE_CALL_ON_LINE);
 	else
@@ -266,9 +302,13 @@ int cti_station_on_setup_consult(struct sdl_process *self, const struct sdl_sign
 {
 	const struct cti_station_d *d = sdl_data(self);
 	const CtiLineCallToReq *req = sig->msg;
+	const struct cm_station_call *call = cm_station_call(&d->station, req->ci);
 
-	if (cti_station_has_media(d))
-		return cti_station_on_call_request(self, sig);
-	cm_station_answer(self, sig, req->async_response, CTIERR_RESOURCE_NOT_AVAILABLE);
+	if (!cti_station_has_media(d))
+		cm_station_answer(self, sig, req->async_response, CTIERR_RESOURCE_NOT_AVAILABLE);
+	else if (call && has_other_active_line(&d->station, call->line))
+		cm_station_answer(self, sig, req->async_response, CTIERR_CALL_ALREADY_EXISTS);
+	else
+		cti_station_on_call_request(self, sig);
 	return sdl_state(self);
 }

@@ -1,5 +1,5 @@
--- A port's line has one voice. With two lines there are two calls at once; with none free the next caller finds it busy,
--- or goes where the busy forward says.
+-- A port has one active call. The next caller of that line finds it busy, or goes where the busy forward says.
+-- A call to another line is offered, and can be answered when the first is held.
 local c    = cluster "devices"
 local a    = c:phone "SEP000000000001"
 local b    = c:phone "SEP000000000002"
@@ -12,28 +12,39 @@ ivr:open "CTIP_6200"
 expect(ivr, "LineInService", { device = "CTIP_6100", dn = "6100" }, within "2s", clause "PRT-01")
 expect(ivr, "LineInService", { device = "CTIP_6100", dn = "6101" }, within "2s", clause "PRT-01")
 expect(ivr, "LineInService", { device = "CTIP_6200" }, within "2s", clause "PRT-01")
-ivr:auto("answer", "CTIP_6100")
 ivr:auto("answer", "CTIP_6200")
 
 local m = mark()
 a:call "6100"
-b:call "6101"
+expect(ivr, "NewCall", { dn = "6100" }, within "3s", from(m))
+ivr:answer "CTIP_6100"
 expect(a, "StationCallState", { state = "Connected" }, within "3s", from(m), clause "PRT-03")
-expect(b, "StationCallState", { state = "Connected" }, within "3s", from(m), clause "PRT-03")
 expect(a, "MediaStreamStarted", within "3s", from(m), clause "PRT-03")
-expect(b, "MediaStreamStarted", within "3s", from(m), clause "PRT-03")
 m = mark()
 d:call "6100"
 expect(d, "StationCallState", { state = "Busy" }, within "3s", from(m), clause "PRT-03")
 d:hangup()
 expect(d, "StationCallState", { state = "OnHook" }, within "3s", from(m))
 
-say "The other line is free as soon as its caller hangs up."
+say "A call to the other line waits until the first call is held."
 m = mark()
+b:call "6101"
+expect(ivr, "NewCall", { dn = "6101" }, within "3s", from(m), clause "PRT-03")
+ivr:answer("CTIP_6100", { party = "1002" })
+expect(ivr, "Response", { result = "OPERATION_NOT_AVAILABLE_IN_CURRENT_STATE" }, within "3s", from(m), clause "PRT-03")
+ivr:hold("CTIP_6100", { party = "1001" })
+expect(ivr, "CallStateChanged", { dn = "6100", state = "ONHOLD" }, within "3s", from(m))
+ivr:answer("CTIP_6100", { party = "1002" })
+expect(b, "MediaStreamStarted", within "3s", from(m), clause "PRT-03")
+ivr:retrieve("CTIP_6100", { party = "1001" })
+expect(ivr, "Response", { result = "RETRIEVEFAILED_ACTIVE_CALL_ON_LINE" }, within "3s", from(m), clause "PRT-03")
+ivr:call("CTIP_6100", "1004")
+expect(ivr, "Response", { result = "CALL_ALREADY_EXISTS" }, within "3s", from(m), clause "PRT-03")
+m = mark()
+a:hangup()
 b:hangup()
-expect(ivr, "CallClosed", { device = "CTIP_6100", dn = "6101" }, within "3s", from(m))
-d:call "6101"
-expect(d, "StationCallState", { state = "Connected" }, within "3s", from(m), clause "PRT-03")
+expect(ivr, "CallClosed", { device = "CTIP_6100" }, times(2), within "3s", from(m))
+expect(b, "StationCallState", { state = "OnHook" }, within "3s", from(m))
 
 say "Call forwarding works on a port as it does on a phone."
 m = mark()

@@ -79,8 +79,8 @@ expect(a, "StationCallState", { state = "Connected" }, within "2s", from(m), cla
 m = mark()
 staff:call "6002"
 expect(ivr, "NewCall", { device = "CTIP_60", dn = "6002" }, within "2s", from(m), clause "PRT-03")
-ivr:answer "CTIP_60"
-expect(staff, "StationCallState", { state = "Connected" }, within "2s", from(m), clause "PRT-03")
+ivr:accept "CTIP_60"
+expect(staff, "StationCallState", { state = "RingOut" }, within "2s", from(m), clause "PRT-03")
 busy(guest, "6001")
 m = mark()
 guest:call "5101"
