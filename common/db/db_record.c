@@ -137,6 +137,17 @@ int db_add_record(struct db *db, enum db_record type, const void *record, struct
 	return rc ? rc : db_write_end(db, add_rows(&w, kind, record), err);
 }
 
+int db_add_stored_record(struct db *db, enum db_record type, const void *record,
+			 struct db_error *err)
+{
+	int rc;
+
+	sqlite3_db_config(db->sq, SQLITE_DBCONFIG_ENABLE_TRIGGER, 0, (int *)NULL);
+	rc = db_add_record(db, type, record, err);
+	sqlite3_db_config(db->sq, SQLITE_DBCONFIG_ENABLE_TRIGGER, 1, (int *)NULL);
+	return rc;
+}
+
 /* ---- reading -------------------------------------------------------------------------------- */
 
 static void append_name(sqlite3_str *s, enum admin_reference reference, char table,

@@ -61,6 +61,10 @@ enum db_codecs { DB_CODECS_ANY = 1, DB_CODECS_G711, DB_CODECS_G729 };
 
 /* What the record refers to must exist. A number that is 0 and out of range is stored as NULL. */
 int db_add_record(struct db *db, enum db_record type, const void *record, struct db_error *err);
+/* The same without the rules that triggers enforce, for a record that an earlier release has stored.
+ * The change is not logged, so the database must not be in use yet. */
+int db_add_stored_record(struct db *db, enum db_record type, const void *record,
+			 struct db_error *err);
 /* Iterates by name or pattern; directory servers in the order in which they were added. */
 int db_each_record(struct db *db, enum db_record type, int (*each)(void *arg, const void *record),
 		   void *arg, struct db_error *err);

@@ -69,6 +69,10 @@ static const char version_13[] = ""
 #include "version_13_import.sql.inc"
 	;
 
+static const char version_14[] = ""
+#include "version_14_hunt.sql.inc"
+	;
+
 static const struct db_version versions[] = {
 	{ 2, 0x06afd5e6a69fe52f, version_2 },	{ 3, 0xe7547c099960a717, version_3 },
 	{ 4, 0x0deef526136b82b5, version_4 },	{ 5, 0xf2848e64d1a6b149, version_5 },
@@ -76,6 +80,7 @@ static const struct db_version versions[] = {
 	{ 8, 0xef57864e5c8fbda6, version_8 },	{ 9, 0xec47a65bdf0d822b, version_9 },
 	{ 10, 0x73678556b4d228cd, version_10 }, { 11, 0x9e05ff3888a9f2c1, version_11 },
 	{ 12, 0x2cf441f05a816036, version_12 }, { 13, 0x42676527036390ad, version_13 },
+	{ 14, 0xc58171376c21858f, version_14 },
 };
 
 const struct db_schema db_current_schema = { versions, sizeof(versions) / sizeof(versions[0]) };

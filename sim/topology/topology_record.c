@@ -429,6 +429,20 @@ static void refuse(const struct admin_kind *kind, const struct db_error *e,
 		topology_refused(m, NULL, e);
 }
 
+/* A saved cluster must open, even if it is from a release that allowed CTI devices in line groups. */
+static int add_record(const struct sim_topology *t, struct db *db, enum db_record type,
+		      const void *record, struct db_error *e)
+{
+	const int rc = db_add_record(db, type, record, e);
+
+	if (!rc || strcmp(e->key, "RH_MEMBER_IS_CTI") != 0)
+		return rc;
+	if (!t->source || !strstr(t->source, TOPOLOGY_SAVED_HEADING))
+		return rc;
+	fprintf(stderr, "warning: %s: %s\n", t->path, e->text);
+	return db_add_stored_record(db, type, record, e);
+}
+
 void topology_fill_records(const struct sim_topology *t, enum topology_stage stage, struct db *db,
 			   struct db_error *e, struct topology_mistakes *m)
 {
@@ -441,7 +455,7 @@ void topology_fill_records(const struct sim_topology *t, enum topology_stage sta
 
 			if (topology_enter(m, lists[type].key,
 					   *DB_GET(const char *, record, kind->columns), i + 1) &&
-			    db_add_record(db, type, record, e))
+			    add_record(t, db, type, record, e))
 				refuse(kind, e, m);
 		}
 	}

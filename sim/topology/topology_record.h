@@ -6,6 +6,10 @@
 #include "sim/topology/topology_field.h"
 #include "sim/topology/topology_reader.h"
 
+/* What `rehome save` writes first. It identifies a saved cluster, so it must not change. */
+#define TOPOLOGY_SAVED_HEADING                                                                     \
+	"-- A Rehome cluster. 'rehome reference topologies' describes the fields."
+
 /* A list can refer only to what has been read and written before its stage. */
 enum topology_stage {
 	TOPOLOGY_AFTER_POOLS,

@@ -7,6 +7,7 @@
 
 #include "sim/admin/object.h"
 #include "sim/topology/topology.h"
+#include "sim/topology/topology_record.h"
 #include "tests/lib/db_admin.h"
 #include "tests/lib/db_fixture.h"
 #include "tests/lib/suite.h"
@@ -224,7 +225,47 @@ START_TEST(hnt_01_the_database_keeps_pilots_and_lines_apart)
 }
 END_TEST
 
+#define PORT_IN_GROUP                                                                              \
+	"ports = { { 'P', dn = '6001' } }, line_groups = { { 'A', members = { '6001' } } }"
+
+START_TEST(hnt_02_a_cti_device_cannot_be_in_a_line_group)
+{
+	OK(db_admin(db, "add ctiport P --pool p", &err));
+	OK(db_admin(db, "add line P 1 6001", &err));
+	OK(db_admin(db, "add routepoint R --pool p", &err));
+	OK(db_admin(db, "add line R 1 5000", &err));
+	FAILS(operate('=', "linegroup", "A", "members", "1001,6001"));
+	SAYS("'6001' belongs to a CTI port or route point");
+	FAILS(operate('=', "linegroup", "A", "members", "5000"));
+	FAILS(db_admin(db, "add line P 2 1001", &err));
+	SAYS("is in a line group");
+	sql_breaks(MAP("P", "1001"), "RH_CTI_LINE_IS_MEMBER");
+	sql_breaks("UPDATE devicenumplanmap SET fknumplan = (SELECT pkid FROM numplan WHERE"
+		   " dnorpattern = '1001') WHERE fkdevice IN (SELECT pkid FROM device WHERE name = "
+		   "'P')",
+		   "RH_CTI_LINE_IS_MEMBER");
+	sql_breaks("UPDATE device SET tkmodel = 72 WHERE name = 'SEP1'", "RH_CTI_LINE_IS_MEMBER");
+	sql_breaks("UPDATE linegroupnumplanmap SET fknumplan = (SELECT pkid FROM numplan"
+		   " WHERE dnorpattern = '5000')",
+		   "RH_MEMBER_IS_CTI");
+}
+END_TEST
+
+START_TEST(hnt_02_a_saved_topology_keeps_a_cti_member)
+{
+	admin_close(&admin);
+	ck_assert_int_eq(
+		db_fixture_topology(TOPOLOGY_SAVED_HEADING "\n" BASE, PORT_IN_GROUP, &problem), 0);
+	admin_open(&admin, db);
+	ck_assert_int_eq(db_fixture_int(db, "SELECT count(*) FROM linegroupnumplanmap"), 1);
+	OK(operate('=', "linegroup", "A", "rnareversiontimeout", "5"));
+	FAILS(operate('+', "linegroup", "B", "members", "6001"));
+	OK(operate('=', "linegroup", "A", "members", "1001"));
+}
+END_TEST
+
 static const char *const wrong[][2] = {
+	{ PORT_IN_GROUP, "'6001' belongs to a CTI port or route point" },
 	{ "line_groups = 7", "t.lua:4: line_groups must be a list" },
 	{ "line_groups = { A = {} }", "line_groups" },
 	{ "hunt_lists = { 'L' }", "each entry must be a table that starts with a name" },
@@ -274,6 +315,8 @@ int main(int argc, char **argv)
 		CASE(dep_04_hnt_01_they_are_removed_from_the_pilot_down),
 		LOOP(hnt_01_admin_refuses_what_is_wrong, refused),
 		CASE(hnt_01_the_database_keeps_pilots_and_lines_apart),
+		CASE(hnt_02_a_cti_device_cannot_be_in_a_line_group),
+		CASE(hnt_02_a_saved_topology_keeps_a_cti_member),
 		LOOP(hnt_01_a_topology_has_the_same_rules, wrong),
 	};
 

@@ -253,6 +253,18 @@ START_TEST(voice_mail_ports_and_pilots_are_imported)
 	SELECTS(UNCHECKED, "linegroup|Two|");
 }
 
+START_TEST(a_cti_device_is_left_out_of_a_line_group)
+{
+	bat_import(CLUSTER POOL
+		   "#ctiroutepoint.csv\nDEVICE NAME,DEVICE POOL,DIRECTORY NUMBER 1,ROUTE PARTITION "
+		   "1\nRP,P,5000,A\n"
+		   "#linegroup.csv\nNAME,DN OR PATTERN 1,ROUTE PARTITION 1\nOne,5000,A\n");
+	SELECTS("SELECT count(*) FROM linegroupnumplanmap", "0");
+	SELECTS("SELECT count(*) FROM rehomeunchecked WHERE reason LIKE '%CTI port or route "
+		"point%'",
+		"1");
+}
+
 START_TEST(directory_servers_are_imported_if_they_are_in_use)
 {
 	bat_import(CLUSTER POOL "#ldapauthentication.csv\nAUTHENTICATE END USERS,HOST NAME 1,HOST "
@@ -327,6 +339,7 @@ int main(int argc, char **argv)
 		CASE(pools_get_their_sites_and_local_route_groups),
 		CASE(media_resources_are_imported_only_if_they_are_complete),
 		CASE(voice_mail_ports_and_pilots_are_imported),
+		CASE(a_cti_device_is_left_out_of_a_line_group),
 		CASE(directory_servers_are_imported_if_they_are_in_use),
 		CASE(what_is_left_out_is_recorded_until_an_import_has_it),
 		CASE(a_new_import_corrects_what_an_older_one_blocked),

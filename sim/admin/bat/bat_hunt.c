@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/db/db_hunt.h"
+
 struct member {
 	long order;
 	const struct bat_cell *cell;
@@ -63,6 +65,26 @@ int bat_save_list(struct bat *bat, struct bat_draft *d, const char *column, stru
 	return listed || unchecked ? bat_unchecked(bat, d, unchecked, e) : 0;
 }
 
+/* CUCM does not allow such a member, and neither does the database. */
+static int skip_if_cti(struct bat *bat, struct bat_member *m, struct db_error *e)
+{
+	char pkid[DB_PKID], found[2];
+
+	if (db_find_number(bat->admin->db, m->name, pkid, e) ||
+	    admin_look(bat->admin,
+		       "SELECT 1 FROM devicenumplanmap m JOIN device d ON d.pkid = m.fkdevice "
+		       "WHERE m.fknumplan = ?1 AND d.tkmodel IN (72, 73)",
+		       1, (const char *const[]){ pkid }, found, sizeof(found), e))
+		return e->code;
+	if (!*found)
+		return 0;
+	bat_skipped(bat, "line group members that belong to CTI ports or route points", m->name);
+	m->unchecked =
+		bat_reason(bat, "its member", m->given, "belongs to a CTI port or route point");
+	m->name = NULL;
+	return 0;
+}
+
 static int find_number(struct bat *bat, struct bat_member *m, struct db_error *e)
 {
 	const char *partition = bat_get(m->at.row, BAT_F_MEMBER_PARTITION, m->at.index);
@@ -85,7 +107,7 @@ static int find_number(struct bat *bat, struct bat_member *m, struct db_error *e
 	} else if (bat_lacks_device(bat, m->name)) {
 		m->unchecked = bat_reason(bat, "its member", m->given, "is on no imported device");
 	}
-	return 0;
+	return m->name ? skip_if_cti(bat, m, e) : 0;
 }
 
 static int write_line_group(struct bat *bat, struct bat_row *row, struct db_error *e)

@@ -25,18 +25,6 @@ return {
 	apps = {
 		desk = { kind = "autoattendant", ctimanagers = { "ccm2" }, config = { route_point = "CTIRP_5800", ports = { "CTIP_6801", "CTIP_6802" }, menus = { welcome = { say = "Whom?", keys = { ["1"] = "1002" }, dial = { "1XXX", "6XXX" } } } } },
 	},
-	line_groups = {
-		{ "lg1", members = { "6801" } },
-		{ "lg2", members = { "6802" } },
-	},
-	hunt_lists = {
-		{ "hl1", group = "g1", line_groups = { "lg1", "lg2" } },
-		{ "hl2", group = "g1", line_groups = { "lg2" } },
-	},
-	hunt_pilots = {
-		{ "7100", hunt_list = "hl1" },
-		{ "710X", hunt_list = "hl2" },
-	},
 }
 ]], { seed = "12501405", speed = 10 })
 
@@ -44,10 +32,10 @@ c:phone("SEP000000000001"):call("1002")
 advance "10ms"
 c:phone("SEP000000000002"):answer()
 advance "1ms"
-c:phone("SEP000000000002"):conference("7100")
+c:phone("SEP000000000002"):conference("6801")
 advance "10ms"
 c:phone("SEP000000000002"):conference()
-c:phone("SEP000000000001"):transfer("7101")
+c:phone("SEP000000000001"):transfer("6802")
 c:phone("SEP000000000001"):transfer()
 advance "10ms"
 c:kill("ccm2:callmanager")

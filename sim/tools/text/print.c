@@ -612,9 +612,7 @@ bool text_print(struct text_model *m, const struct text_model *fresh, FILE *out)
 	struct printer p = { m, fresh, out, .one_pool = has_one(m, TEXT_POOL),
 			     .one_group = has_one(m, TEXT_GROUP) };
 
-	fputs("-- A Rehome cluster. 'rehome reference topologies' describes the fields.\nreturn "
-	      "{\n",
-	      out);
+	fputs(TOPOLOGY_SAVED_HEADING "\nreturn {\n", out);
 	put_switch(&p, "realistic", PARAM_REALISTIC_MODE);
 	put_switch(&p, "auto_restart", PARAM_AUTO_RESTART);
 	if (m->objects[TEXT_SITE] && !m->topology->sites_declared)

@@ -28,9 +28,10 @@ return {
 	parameters = {
 		["CDR Enabled Flag"] = true,
 	},
+	numbers = { { "1009" } },
 	line_groups = {
-		{ "lg1", members = { "6002" } },
-		{ "lg2", members = { "6002" } },
+		{ "lg1", members = { "1009" } },
+		{ "lg2", members = { "1009" } },
 	},
 	hunt_lists = {
 		{ "hl1", group = "g2", line_groups = { "lg1", "lg2" } },

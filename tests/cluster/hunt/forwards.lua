@@ -1,5 +1,5 @@
 admin "change huntlist list --members first"
-admin "change linegroup first --members 1011,6002"
+admin "change linegroup first --members 1011,1019"
 off_hook "SEP1"
 visits "SEPBUSY"
 assert(exhausted "Busy" == 1)
@@ -10,7 +10,7 @@ hang_up "SEP1"
 visits("SEP1", "7100")
 got("CallStateChanged", "SEPA", { cause = "NOANSWERFROMUSER" })
 
-admin "change linegroup first --members 6002"
+admin "change linegroup first --members 1019"
 visits "SEPBUSY"
 assert(exhausted "NotAvailable" == 1)
 

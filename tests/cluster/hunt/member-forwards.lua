@@ -1,11 +1,11 @@
 admin "change number 1011 --cfadestination 1002 --cfbdestination 1002"
 admin "change number 1013 --cfnadestination 1002 --cfnaduration 2"
-admin "change linegroup first --members 1011,6002,6001,1013 --rnareversiontimeout 8"
-visits "SEP1 PORT SEP3 SEP4 SEPNA"
+admin "change linegroup first --members 1011,1019,1012,1013 --rnareversiontimeout 8"
+visits "SEP1 SEP2 SEP3 SEP4 SEPNA"
 
 admin "change number 1011 --cfadestination ''"
 off_hook "SEP1"
-visits "PORT SEP3 SEP4 SEPNA"
+visits "SEP2 SEP3 SEP4 SEPNA"
 hang_up "SEP1"
 
 -- The timeout also overrides T301, which limits other calls.
@@ -14,9 +14,3 @@ act(app, "call", "SEPA", "7000")
 advance "399s"
 rings "SEP1"
 hang_up "SEPA"
-
--- When the application of a ringing port fails, its forward on failure is ignored.
-admin "change linegroup first --members 6001,1013"
-act(app, "call", "SEPA", "7000")
-act(app, "close", "PORT")
-same(table.concat(offered, " "), "SEP3")

@@ -14,7 +14,7 @@ admin "change linegroup first --members 1011,1013"
 try("busy", { "SEP3 SEP4 SEPNA", "SEP4 SEPNA", "SEPBUSY", "SEP3 SEP4 SEPNA" })
 hang_up "SEP1"
 
-admin "change linegroup first --members 6002,1013"
+admin "change linegroup first --members 1019,1013"
 try("notavailable", { "SEP3 SEP4 SEPNA", "SEP4 SEPNA", "SEPBUSY", "SEP3 SEP4 SEPNA" })
 
 -- A member that declines counts as busy.

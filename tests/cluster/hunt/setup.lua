@@ -22,8 +22,8 @@ local c = cluster [==[ return {
 		{ "SEPNA", dn = "1098", partition = "Hidden", pool = "p1" },
 		{ "SEPBUSY", dn = "1099", partition = "Hidden", pool = "p2" },
 	},
-	ports = { { "PORT", dn = "6001", pool = "p2", cfna = "1002", cfof = "1002" },
-		{ "CLOSED", dn = "6002", pool = "p2", cfna = "1002" } },
+	ports = { { "PORT", dn = "6001", pool = "p2", cfna = "1002", cfof = "1002" } },
+	numbers = { { "1019", cfur = "1002" } }, -- never registered
 	route_points = { { "RP", dn = "5000", pool = "p1" } },
 	line_groups = {
 		{ "first", algorithm = "top_down", members = { "1011", "1012", "1013" } },

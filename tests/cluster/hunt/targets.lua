@@ -69,7 +69,7 @@ advance "2m"
 assert(#offered == 13)
 rings ""
 hang_up "SEPA"
-admin "change linegroup second --members 6002"
+admin "change linegroup second --members 1019"
 visits ""
 got("CallStateChanged", "SEPA", { cause = "NOROUTETODDESTINATION" })
 

@@ -18,14 +18,14 @@ rings ""
 -- A member that calls its own pilot is skipped.
 visits("SEP1 SEP2 SEP4 SEPNA", "7000", "SEP3")
 
--- A shared line rings on all its devices, and a port is offered the call.
-admin "change linegroup first --members 2000,6001"
+-- A shared line rings on all its devices.
+admin "change linegroup first --members 2000,1013"
 act(app, "call", "SEPA", "7000")
 rings "SEPX SEPY"
 advance "10s"
-rings "PORT"
-act(app, "answer", "PORT")
-got("CallStateChanged", "SEPA", { state = "CONNECTED", called = "6001" })
+rings "SEP3"
+act(app, "answer", "SEP3")
+got("CallStateChanged", "SEPA", { state = "CONNECTED", called = "1013" })
 hang_up "SEPA"
 act(app, "call", "SEPA", "7000")
 act(app, "answer", "SEPY")

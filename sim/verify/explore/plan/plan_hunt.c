@@ -42,7 +42,17 @@ static bool same_line(const struct sim_line *a, const struct sim_line *b)
 	return same_text(a->dn, b->dn) && same_text(a->partition, b->partition);
 }
 
-/* Up to four different lines of phones and ports. */
+/* A phone can share its line with a port. */
+static bool is_of_cti_device(const struct sim_topology *t, const struct sim_line *line)
+{
+	for (const struct sim_device *d = t->devices; d < t->devices + t->devices_n; d++)
+		for (size_t i = 0; d->kind != SIM_PHONE && i < d->lines_n; i++)
+			if (same_line(&d->lines[i], line))
+				return true;
+	return false;
+}
+
+/* Up to four different lines of phones. */
 static void write_members(struct plan_drawn *d, FILE *f, const struct sim_topology *t)
 {
 	const struct sim_line *chosen[4];
@@ -55,7 +65,7 @@ static void write_members(struct plan_drawn *d, FILE *f, const struct sim_topolo
 			&t->devices[plan_roll(&d->hunt_dice, (unsigned)t->devices_n)];
 		const struct sim_line *line =
 			&device->lines[plan_roll(&d->hunt_dice, (unsigned)device->lines_n)];
-		bool skip = device->kind == SIM_ROUTE_POINT;
+		bool skip = is_of_cti_device(t, line);
 
 		for (size_t i = 0; i < n; i++)
 			skip = skip || same_line(chosen[i], line);
