@@ -2,8 +2,9 @@
  *
  * A call from within the cluster uses the internal destination if there is one, and otherwise the
  * external one. A call from a trunk uses only the external one. A forward is looked for in its own
- * calling search space, or else in those of the line that forwards. The caller's leg follows a
- * forward itself and counts the hops, so a loop ends.
+ * calling search space. Without one, it finds only numbers without a partition, except that Forward
+ * All uses the search spaces of its line. The caller's leg follows a forward itself and counts the
+ * hops, so a loop ends.
  *
  * Source: RTP-09, APF-03, APF-04, DEV-13; domain.md 6.2.
  */

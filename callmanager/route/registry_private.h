@@ -29,7 +29,7 @@ struct forwards {
 		struct forwarded cfna, cfur;
 	} * external;		 /* NULL: the same as for internal calls */
 	char *name;		 /* of the number */
-	char *css[CM_SCOPE_MAX]; /* of those that have none of their own */
+	char *css[CM_SCOPE_MAX]; /* for a Forward All that has none of its own */
 };
 
 /* In a partition. */

@@ -148,6 +148,8 @@ static struct cm_forward forward_to(const struct forwards *f, NoteForward kind,
 		forward.scope = (struct cm_scope){ .css = { to->css }, .n = 1 };
 		return forward;
 	}
+	if (kind != FORWARD(ALL))
+		return forward;
 	while (forward.scope.n < CM_SCOPE_MAX && f->css[forward.scope.n]) {
 		forward.scope.css[forward.scope.n] = f->css[forward.scope.n];
 		forward.scope.n++;

@@ -13,9 +13,9 @@ return {
 	search_spaces = { all = { "red", "blue" }, reds = { "red" }, blues = { "blue" } },
 	dial_rules = { plan = { "1... 0", "5... 0", "6... 0", "77. 2" } },
 	phones = {
-		{ "SEP000000000001", dn = "1001", pool = "p1", cfna = "5001", max_calls = 2, busy_trigger = 1, pickup_group = "all", css = "all" },
+		{ "SEP000000000001", dn = "1001", pool = "p1", cfna = "5001", cfna_css = "all", max_calls = 2, busy_trigger = 1, pickup_group = "all", css = "all" },
 		{ "SEP000000000002", dn = "1002", pool = "p1", pickup_group = "all", sip = true, model = 7940, transport = "udp", partition = "blue", css = "blues" },
-		{ "SEP000000000003", dn = "1003", pool = "p2", cfb = "6002", cfna = "5000", ring = 46, max_calls = 2, busy_trigger = 2, pickup_group = "all", partition = "blue", css = "reds" },
+		{ "SEP000000000003", dn = "1003", pool = "p2", cfb = "6002", cfb_css = "reds", cfna = "5000", cfna_css = "reds", ring = 46, max_calls = 2, busy_trigger = 2, pickup_group = "all", partition = "blue", css = "reds" },
 		{ "SEP000000000004", dn = "1004", pool = "p2", pickup_group = "all", sip = true, model = 7911, dial_rules = "plan", css = "blues" },
 		{ "SEP000000000005", dn = "1005", pool = "p1", ring = 27, pickup_group = "all", css = "reds" },
 	},
@@ -25,7 +25,7 @@ return {
 		{ "CTIP_6003", dn = "6003", pool = "p2", css = "all" },
 	},
 	route_points = {
-		{ "CTIRP_5000", dn = "5000", pool = "p1", cfof = "1003", partition = "blue", css = "blues" },
+		{ "CTIRP_5000", dn = "5000", pool = "p1", cfof = "1003", cfof_css = "blues", partition = "blue", css = "blues" },
 		{ "CTIRP_5001", dn = "5001", pool = "p1", cfa = "6003", partition = "blue", css = "all" },
 	},
 	park_numbers = { { "8810", node = "ccm1" }, { "882X", node = "ccm2" }, { "8830", node = "ccm3" }, },

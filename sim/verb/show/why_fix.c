@@ -211,36 +211,56 @@ static void extend_space(const struct advice *v, const CallNote *n, const CallNo
 				owner });
 }
 
-/* Options such as --cfb-css set two search spaces, so they could replace one that is in use. */
-static int has_forward_space(void *note, const struct db_number *n)
-{
-	const struct db_forwards *f = &n->forwards;
+struct forward_option {
+	const CallNote *note; /* of a forward that has no search space */
+	const char *name;
+};
 
-	return e164_same(n->dn, ((const CallNote *)note)->number) &&
-	       (*f->cfb_css || *f->cfb_int_css || *f->cfna_css || *f->cfna_int_css ||
-		*f->cfur_css || *f->cfur_int_css);
+/* An option such as --cfb-css sets the search spaces of both the external and the internal forward, so
+ * it could replace one that is in use. */
+static int choose_option(void *arg, const struct db_number *n)
+{
+	struct forward_option *o = arg;
+	const struct db_forwards *f = &n->forwards;
+	const struct {
+		NoteForward kind;
+		const char *external, *internal; /* the search spaces */
+		const char *both, *only_external, *only_internal;
+	} pairs[] = {
+		{ FORWARD(BUSY), f->cfb_css, f->cfb_int_css, "--cfb-css",
+		  "--fkcallingsearchspace_cfb", "--fkcallingsearchspace_cfbint" },
+		{ FORWARD(NO_ANSWER), f->cfna_css, f->cfna_int_css, "--cfna-css",
+		  "--fkcallingsearchspace_cfna", "--fkcallingsearchspace_cfnaint" },
+		{ FORWARD(UNREGISTERED), f->cfur_css, f->cfur_int_css, "--cfur-css",
+		  "--fkcallingsearchspace_cfur", "--fkcallingsearchspace_cfurint" },
+	};
+
+	if (!e164_same(n->dn, o->note->pattern ? o->note->pattern : o->note->number))
+		return 0;
+	for (size_t i = 0; i < sizeof(pairs) / sizeof(*pairs); i++) {
+		if (pairs[i].kind != o->note->forward)
+			continue;
+		if (*pairs[i].external)
+			o->name = pairs[i].only_internal;
+		else if (*pairs[i].internal)
+			o->name = pairs[i].only_external;
+		else
+			o->name = pairs[i].both;
+	}
+	return !strcmp(n->partition, o->note->partition ? o->note->partition : "");
 }
 
 static const char *forward_space_option(const struct advice *v, const struct call_step *forward)
 {
+	struct forward_option option = { forward->note, "--css" };
 	struct db_error unread;
 
 	if (forward->note->forward == FORWARD(ALL))
 		return "--cfa-css";
-	if (db_each_number(v->o->db, has_forward_space, forward->note, &unread))
-		return "--css";
-	switch (forward->note->forward) {
-	case FORWARD(BUSY):
-		return "--cfb-css";
-	case FORWARD(NO_ANSWER):
-		return "--cfna-css";
-	case FORWARD(UNREGISTERED):
-		return "--cfur-css";
-	case FORWARD(ON_FAILURE):
+	if (forward->note->forward == FORWARD(ON_FAILURE))
 		return "--cfof-css";
-	default:
-		return "--css";
-	}
+	db_each_number(v->o->db, choose_option, &option, &unread);
+	return option.name;
 }
 
 /* The type of object that gave a call its search space, and the option of rehome admin that sets it. */

@@ -292,6 +292,7 @@ void probe_hunting(struct probe *p, FILE *topology)
 		fprintf(topology,
 			"\t\t{ 'SEP%012u', dn = '%u', pool = 'n%u', busy_trigger = %u, "
 			"max_calls = 2, css = 'out', cfb = '8003', cfur = '8003',\n"
+			"\t\t\tcfb_css = 'out', cfur_css = 'out', cfna_css = 'out',\n"
 			"\t\t\tcfna = '8003', ring = 2%s },\n",
 			dn, dn, dn % 10, dn % 10 == 1 ? 2 : 1,
 			dn > 1020 ? ", partition = 'out'" : "");

@@ -49,8 +49,11 @@ static void write_forward(struct plan_drawn *d, FILE *f, const char *name, unsig
 	bool set = plan_chance(&d->dice, percent);
 
 	plan_number(d, &d->dice, dn, sizeof(dn));
-	if (set)
-		fprintf(f, ", %s = \"%s\"", name, dn);
+	if (!set)
+		return;
+	fprintf(f, ", %s = \"%s\"", name, dn);
+	if (d->partitions && strcmp(name, "cfa") != 0) /* that one uses the line's */
+		fprintf(f, ", %s_css = \"all\"", name);
 }
 
 /* In some clusters phones speak SIP, as models that may be controlled and others; half of them have

@@ -52,8 +52,11 @@ void plan_outside_phones(struct plan_drawn *d, FILE *f)
 			char number[12];
 
 			plan_number(d, &d->outside_dice, number, sizeof(number));
-			if (plan_chance(&d->outside_dice, 25))
-				fprintf(f, ", %s = \"%s\"", *name, number);
+			if (!plan_chance(&d->outside_dice, 25))
+				continue;
+			fprintf(f, ", %s = \"%s\"", *name, number);
+			if (d->partitions)
+				fprintf(f, ", %s_css = \"all\"", *name);
 		}
 		fprintf(f, " },\n");
 	}

@@ -22,12 +22,13 @@ struct forward contract_forward(LineConfig *line, DeviceKind kind, enum forward_
 	};
 
 	for (size_t i = 0; i < sizeof(order) / sizeof(*order); i++) {
-		const bool own = same_text(*order[i].css, "");
-
-		if (order[i].applies && !same_text(order[i].to, ""))
-			return (struct forward){ order[i].to,
-						 { .css = own ? line->css : order[i].css,
-						   .n_css = own ? line->n_css : 1 } };
+		if (!order[i].applies || same_text(order[i].to, ""))
+			continue;
+		if (!same_text(*order[i].css, ""))
+			return (struct forward){ order[i].to, { .css = order[i].css, .n_css = 1 } };
+		return (struct forward){ order[i].to,
+					 { .css = line->css,
+					   .n_css = when == IF_ALWAYS ? line->n_css : 0 } };
 	}
 	return (struct forward){ 0 };
 }
