@@ -145,7 +145,8 @@ audit_check_prepare audit_prepare_entrances;
 audit_check_run audit_check_hidden;
 /* finding_service.c */
 audit_check_run audit_check_route, audit_check_pattern, audit_check_forward,
-	audit_check_remote_phone, audit_check_pilot;
+	audit_check_remote_phone, audit_check_pilot, audit_check_cti_member;
+extern const char audit_cti_member_sql[];
 audit_check_prepare audit_prepare_routes;
 /* finding_reach.c */
 audit_check_run audit_check_park, audit_check_inbound, audit_check_inbound_number,

@@ -211,7 +211,8 @@ static struct audit_finding *report_pattern(struct audit *a, const struct audit_
 static struct audit_finding *report_forward(struct audit *a, const struct audit_service *s,
 					    const struct audit_call *call)
 {
-	const char *kind = s->bare ? "forward-without-search-space" : "forward-fails";
+	const bool bare = audit_lacks_search_space(s, call);
+	const char *kind = bare ? "forward-without-search-space" : "forward-fails";
 	struct audit_finding *finding = audit_finding_of(a, kind, "forwards", NULL);
 	const char *device = json_string_value(json_array_get(s->names, 0));
 	const char *first = device ? device : audit_format(a, "pilot %s", s->pilot);
@@ -219,20 +220,19 @@ static struct audit_finding *report_forward(struct audit *a, const struct audit_
 	if (!finding) {
 		finding = add(a, a->failures, kind, "forwards");
 		finding->summary =
-			s->bare ? audit_format(a,
-					       "Some forwards have no search space, so CUCM does "
-					       "not find their destinations; "
-					       "Rehome uses those of the line. For example, %s "
-					       "forwards to %s.",
-					       first, s->dial)
-				: audit_format(a,
-					       "Some forwards lead to numbers that do not work. "
-					       "For example, "
-					       "%s forwards to %s, and that call %s.",
-					       first, s->dial, audit_call_text(a, NULL, call));
-		finding->advice = s->bare ? "Give each forward a search space of its own."
-					  : "Correct the destination or the search space of each "
-					    "forward. The calls of the healthy cluster list them.";
+			bare ? audit_format(a,
+					    "Some forwards have no search space, so CUCM does "
+					    "not find their destinations. For example, %s "
+					    "forwards to %s.",
+					    first, s->dial)
+			     : audit_format(a,
+					    "Some forwards lead to numbers that do not work. "
+					    "For example, "
+					    "%s forwards to %s, and that call %s.",
+					    first, s->dial, audit_call_text(a, NULL, call));
+		finding->advice = bare ? "Give each forward a search space of its own."
+				       : "Correct the destination or the search space of each "
+					 "forward. The calls of the healthy cluster list them.";
 		if (device)
 			audit_fix_menu(a, finding, "number",
 				       audit_format(a, "the lines of %s", first), s->forward);
@@ -360,5 +360,33 @@ struct audit_outcome audit_check_pilot(struct audit *a, const struct audit_subje
 	}
 	if (audit_is_inside(f))
 		audit_scenario_call(a, finding, f, n);
+	return audit_failed(finding);
+}
+
+/* ---- line groups --------------------------------------------------------------------- */
+
+enum { LINE_GROUP, MEMBER, DEVICE };
+
+/* Only a configuration from an earlier release has such rows. */
+const char audit_cti_member_sql[] =
+	"SELECT g.name, min(n.dnorpattern), d.name FROM linegroup g "
+	"JOIN linegroupnumplanmap x ON x.fklinegroup = g.pkid JOIN numplan n ON n.pkid = "
+	"x.fknumplan "
+	"JOIN devicenumplanmap m ON m.fknumplan = n.pkid JOIN device d ON d.pkid = m.fkdevice "
+	"WHERE d.tkmodel IN (72, 73) GROUP BY 1";
+
+struct audit_outcome audit_check_cti_member(struct audit *a, const struct audit_subject *s)
+{
+	struct audit_finding *finding =
+		audit_finding_add(a, AUDIT_SITE, "cti-device-in-line-group", s->name);
+
+	finding->summary =
+		audit_format(a,
+			     "Line group %s has number %s of %s, but CUCM does not allow "
+			     "a CTI port or route point in a line group.",
+			     s->row[LINE_GROUP], s->row[MEMBER], s->row[DEVICE]);
+	finding->advice =
+		"Remove the number from the line group, and forward the hunt pilot to it.";
+	audit_fix_menu(a, finding, "linegroup", s->name, "members");
 	return audit_failed(finding);
 }

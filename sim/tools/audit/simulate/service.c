@@ -287,9 +287,8 @@ static void list_remote_phones(struct audit *a)
 	}
 }
 
-/* Lines with the same destination and search spaces share a call. A forward without a search space
- * uses those of its line here, but none in CUCM, unless it is Forward All; both ways are called. The
- * forwards that replace a route point's application have calls of their own. */
+/* Lines with the same destination and search spaces share a call. Only Forward All uses those of its
+ * line if it has none. The forwards that replace a route point's application have calls of their own. */
 static void list_forwards(struct audit *a, const char *name)
 {
 	enum { DIAL, FIRST, SECOND, BORROWED, ROUTE_POINT, POOL, DEVICES, NAMES, PILOT, COLUMNS };
@@ -331,11 +330,11 @@ static void list_forwards(struct audit *a, const char *name)
 						   a, json_loads(row[NAMES], 0, NULL)),
 					   .pilot = row[PILOT] };
 
-		if (*row[ROUTE_POINT] != '1' || !strncmp(name, "cfb", 3))
-			add(a, s);
-		s.css[0] = s.css[1] = "";
-		s.bare = true;
-		if (*row[BORROWED] == '1' && !all)
+		s.bare = *row[BORROWED] == '1' && !all;
+		s.repeats = *row[ROUTE_POINT] == '1' && strncmp(name, "cfb", 3) != 0;
+		if (s.bare)
+			s.css[0] = s.css[1] = "";
+		if (s.bare || !s.repeats)
 			add(a, s);
 	}
 	a->plan->forwards_n += a->plan->services_n - before;
@@ -370,13 +369,19 @@ bool audit_is_dead_end(const struct audit_call *call)
 					 (!call->cause && call->forwards_n == AUDIT_FORWARDS_MAX));
 }
 
+bool audit_lacks_search_space(const struct audit_service *s, const struct audit_call *call)
+{
+	return s->bare && call->unmatched && !call->forwards_n && !call->pattern;
+}
+
 bool audit_service_lost(const struct audit *a, const struct audit_failure *f, size_t i)
 {
 	const struct audit_service *s = &a->plan->services[i];
 	const struct audit_call *call = audit_service_call(a, f->state, i);
 
-	if (!audit_call_lost(call) || (s->pattern && call->blocked) ||
-	    (s->bare && (!call->unmatched || call->forwards_n || call->pattern)))
+	if (!audit_call_lost(call) || (s->pattern && call->blocked))
+		return false;
+	if (s->repeats && !audit_lacks_search_space(s, call))
 		return false;
 	if (s->site && f != s->site->wan)
 		return false;

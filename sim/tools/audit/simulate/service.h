@@ -73,7 +73,8 @@ struct audit_service {
 	const json_t *names; /* of those devices; null stands for the pilots */
 	const char *pilot;   /* the lowest of them, or "" */
 	bool local; /* its route has a local route group, so only callers of that pool are alike */
-	bool bare;  /* the forward has no search space, and is called as in CUCM: without any */
+	bool bare;  /* the forward has no search space, although its line has one */
+	bool repeats; /* a call to its route point, and only tells whether `bare` is why that fails */
 	const char *skipped; /* why no call exercises it, or NULL */
 };
 
@@ -241,6 +242,8 @@ bool audit_is_chained(const struct audit *a, size_t service);
 bool audit_has_local_group(struct audit *a, const char *route_list);
 /* Whether the dial plan itself loses the call, whatever is in service. */
 bool audit_is_dead_end(const struct audit_call *call);
+/* Whether the call of a forward has failed because the forward has no search space. */
+bool audit_lacks_search_space(const struct audit_service *s, const struct audit_call *call);
 /* Whether the failure makes that service fail. For the healthy cluster: whether it never works. */
 bool audit_service_lost(const struct audit *a, const struct audit_failure *f, size_t i);
 
