@@ -46,8 +46,7 @@ class KitTest {
     void start() throws IOException {
         log = directory.resolve("lab.log");
         topology = write(read(TOPOLOGY).replace("count = 3", "count = 4").replace("users = {",
-                "parameters = { ['Strict JTAPI'] = 1, ['Strict Instance IDs'] = 1 },"
-                + " users = { w = { application = true,"
+                "users = { w = { application = true,"
                 + " password = 'w', groups = { 'Standard CTI Enabled' }, devices = {"
                 + " 'SEP0011223344A1', 'SEP0011223344A2', 'SEP0011223344A3', 'SEP0011223344A4'"
                 + " } },"));
@@ -256,8 +255,7 @@ class KitTest {
 
     @Test
     void phone_that_needs_another_group_gets_an_error() throws Exception {
-        host = new KitHost(new Cluster(write(read(TOPOLOGY).replace("count", "model = 8841, count")
-                .replace("nodes", "parameters = { ['Strict Phone Rights'] = 1 }, nodes"))
+        host = new KitHost(new Cluster(write(read(TOPOLOGY).replace("count", "model = 8841, count"))
                 .toString()));
         assertHas(":5: SEP0011223344A1 is restricted; allow CTI control", run(2, "hold"));
     }

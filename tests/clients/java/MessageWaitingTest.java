@@ -60,7 +60,6 @@ class MessageWaitingTest extends LinesFixture {
     @Test
     void rep_04_a_lamp_and_a_forward_that_are_set_apart_both_survive_the_catch_up()
             throws Exception {
-        restartWith("Simulate Database Replication");
         provider = cluster.provider("ccm3;login=app;passwd=app");
         address("C").addObserver(cluster.recorder());
         cluster.run("cut ccm1 ccm3", "cut ccm2 ccm3");

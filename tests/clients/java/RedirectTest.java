@@ -200,19 +200,4 @@ class RedirectTest extends CallFixture {
         return String.format("Active, Initiated %1$s, Talking %2$s, Dropped %2$s,"
                 + " Disconnected %1$s, Invalid, ObservationEnded", address(name), name);
     }
-
-    @Test
-    void the_standard_pickup_also_answers() throws Throwable {
-        registerPort();
-        for (String name : new String[] {"C", "S", "P"}) {
-            CallControlTerminal picker = (CallControlTerminal) terminal(name);
-            inEveryOrder("AB" + name, () -> {
-                prepare("A call 1002");
-                TerminalConnection taken = name.equals("C") ? picker.pickupFromGroup(address(name))
-                        : picker.pickupFromGroup("7900", address(name));
-                assertEquals(TerminalConnection.ACTIVE, taken.getState());
-                assertSame(at(name), taken);
-            });
-        }
-    }
 }

@@ -140,7 +140,7 @@ class RegistrationTest extends ProviderFixture {
         cluster.run("start ccm1:ctimanager");
         cluster.advance(60_000);
         assertTrue(device.isRegistered());
-        assertTrue(errors.toString().contains(Leniency.REGISTER_AGAIN.text), errors::toString);
+        assertTrue(errors.toString().contains(Pitfall.REGISTER_AGAIN.text), errors::toString);
         refused(CiscoRegistrationException.class, "DEVICE_ALREADY_REGISTERED", register);
     }
 

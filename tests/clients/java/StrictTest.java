@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The parameter Strict JTAPI, and the warnings without it. */
+/** The rules of Cisco's guide, and the warnings about mistakes. */
 class StrictTest extends LinesFixture {
     private final ByteArrayOutputStream stderr = new ByteArrayOutputStream();
     private PrintStream original;
@@ -41,18 +41,13 @@ class StrictTest extends LinesFixture {
         original.print(stderr);
     }
 
-    private void assertWarnings(String suffix, Leniency... kinds) {
-        assertEquals(Stream.of(kinds)
-                .map(kind -> "jtapi: " + kind.text + (kind.isEnforced() ? suffix : "") + "\n")
+    private void assertWarnings(Pitfall... kinds) {
+        assertEquals(Stream.of(kinds).map(kind -> "jtapi: " + kind.text + "\n")
                 .collect(Collectors.joining()), stderr.toString().replaceAll(".*has ended\n", ""));
     }
 
-    private void becomeStrict() {
-        restartWith("Strict JTAPI");
-        cluster.advance(1000);
-    }
-
-    private void followTheRules() throws Exception {
+    @Test
+    void a_correct_program_gets_no_warning() throws Exception {
         provider = (CiscoProvider) cluster.peer().getProvider(LOGIN);
         provider.addObserver(cluster.recorder());
         while (provider.getState() != Provider.IN_SERVICE) {
@@ -67,37 +62,14 @@ class StrictTest extends LinesFixture {
         assertEquals(1, provider.getCalls().length);
         assertEquals(1, address("A").getConnections().length);
         assertEquals(1, terminal("B").getTerminalConnections().length);
-        assertWarnings("");
+        assertWarnings();
     }
 
     @Test
-    void a_correct_program_gets_no_warning_in_either_mode() throws Exception {
-        followTheRules();
-        becomeStrict();
-        followTheRules();
-    }
-
-    @Test
-    void by_default_each_kind_works_and_is_reported_once() throws Exception {
-        provider = (CiscoProvider) cluster.peer().getProvider(LOGIN);
-        for (int i = 0; i < 2; i++) {
-            dial("B", "1001");
-            assertNotNull(provider.getCalls());
-            assertNotNull(terminal("B").getTerminalConnections());
-            assertNotNull(((CallControlTerminal) terminal("C")).pickupFromGroup(address("C")));
-            hangUp();
-        }
-        assertWarnings(". Realistic mode enforces this.", Leniency.EARLY_PROVIDER,
-                Leniency.UNOBSERVED_CALLER, Leniency.UNOBSERVED_REQUEST, Leniency.UNOBSERVED_CALLS,
-                Leniency.STANDARD_PICKUP);
-    }
-
-    @Test
-    void a_strict_connect_to_a_busy_line_throws() throws Exception {
-        becomeStrict();
+    void a_connect_to_a_busy_line_throws() throws Exception {
         observe("A");
         assertThrows(PlatformException.class, () -> dial("A", "1001"));
-        assertWarnings("", Leniency.BUSY_DESTINATION);
+        assertWarnings();
     }
 
     @Test
@@ -107,14 +79,13 @@ class StrictTest extends LinesFixture {
         assertEquals(Provider.IN_SERVICE, provider.getState());
         observe("A");
         prepare("A call 7000");
-        assertWarnings("");
+        assertWarnings();
         observe("AB");
-        assertWarnings("", Leniency.HUNT_MEMBER);
+        assertWarnings(Pitfall.HUNT_MEMBER);
     }
 
     @Test
-    void a_strict_program_that_does_not_wait_gets_only_warnings() throws Exception {
-        restartWith("Strict JTAPI");
+    void a_program_that_does_not_wait_gets_only_warnings() throws Exception {
         provider = (CiscoProvider) cluster.peer().getProvider(LOGIN);
         assertEquals(5, provider.getTerminals().length);
         assertEquals(8, provider.getAddresses().length);
@@ -127,27 +98,25 @@ class StrictTest extends LinesFixture {
         cluster.advance(3000);
         assertNotNull(placed.get());
         assertEquals(CiscoAddress.IN_SERVICE, state.get());
-        assertWarnings("", Leniency.EARLY_PROVIDER, Leniency.EARLY_REQUEST);
+        assertWarnings(Pitfall.EARLY_PROVIDER, Pitfall.EARLY_REQUEST);
     }
 
     @Test
-    void a_strict_provider_that_loses_its_ctimanager_at_once_is_not_in_service() throws Exception {
-        restartWith("Strict JTAPI");
+    void a_provider_that_loses_its_ctimanager_at_once_is_not_in_service() throws Exception {
         cluster.run("kill ccm2:ctimanager", "kill ccm1:ctimanager");
         cluster.advance(1000);
         assertEquals(Provider.OUT_OF_SERVICE, provider.getState());
     }
 
     @Test
-    void strict_terminals_and_addresses_start_out_of_service() throws Exception {
-        becomeStrict();
+    void terminals_and_addresses_start_out_of_service() throws Exception {
         assertThrows(InvalidStateException.class, () -> dial("A", "1003"));
         assertThrows(InvalidStateException.class, () -> terminal("A").sendData("<x/>"));
         assertThrows(InvalidStateException.class, terminal("A")::getDeviceState);
         assertThrows(InvalidStateException.class,
                 ((CallControlAddress) address("A"))::cancelForwarding);
         assertNull(((CallControlAddress) address("A")).getForwarding());
-        assertWarnings("", Leniency.UNOBSERVED_REQUEST);
+        assertWarnings(Pitfall.UNOBSERVED_REQUEST);
         Recorder events = cluster.recorder();
         terminal("A").addObserver(events);
         events.expect("CiscoTermOutOfServiceEv A 100", "CiscoTermInServiceEv A");
@@ -158,8 +127,7 @@ class StrictTest extends LinesFixture {
     }
 
     @Test
-    void strict_calls_need_a_call_observer() throws Exception {
-        becomeStrict();
+    void calls_need_a_call_observer() throws Exception {
         address("A").addObserver(cluster.recorder());
         cluster.settle();
         assertThrows(PlatformException.class, () -> dial("A", "1003"));
@@ -170,6 +138,7 @@ class StrictTest extends LinesFixture {
         assertNull(provider.getCalls());
         assertNull(address("A").getConnections());
         assertNull(terminal("A").getTerminalConnections());
+        assertWarnings(Pitfall.UNOBSERVED_CALLS);
         observe("A");
         assertEquals(1, provider.getCalls().length);
         assertEquals(1, terminal("A").getTerminalConnections().length);

@@ -112,9 +112,7 @@ public class AddressImpl extends Endpoint<AddressObserver> implements AddressBas
     @Override
     void snapshot(ObserverQueue queue) {
         for (Line line : lines) {
-            if (line.hasState() || provider.strict) {
-                queue.post(Channel.ADDRESS, line.stateEvent());
-            }
+            queue.post(Channel.ADDRESS, line.stateEvent());
         }
         if (reportsParking) {
             provider.parked.snapshot(this, event -> queue.post(Channel.ADDRESS, event));

@@ -20,7 +20,7 @@ final class Bridge {
     final Object lock = new Object();
     final Delivery delivery = new Delivery();
     final Waiters waiters = new Waiters(lock, delivery);
-    final Set<Leniency> warned = ConcurrentHashMap.newKeySet();
+    final Set<Pitfall> warned = ConcurrentHashMap.newKeySet();
 
     private final Transport transport;
     private final Map<Integer, Consumer<Message>> pending = new LinkedHashMap<>();

@@ -226,8 +226,11 @@ final class CallModel {
 
     /** Whether the application may find a call by these legs. A call that is ending has none. */
     private boolean reveals(List<Leg> ofCall) {
-        return ofCall.isEmpty() || ofCall.stream().anyMatch(leg -> leg.line.seesCalls())
-                || provider.allows(Leniency.UNOBSERVED_CALLS);
+        if (ofCall.isEmpty() || ofCall.stream().anyMatch(leg -> leg.line.seesCalls())) {
+            return true;
+        }
+        provider.warn(Pitfall.UNOBSERVED_CALLS);
+        return false;
     }
 
     Call[] calls() {

@@ -98,14 +98,13 @@ final class CallSetup {
         return origin != null && (digits == null || ConnectionState.DIALING.before(origin.state));
     }
 
-    /** Returns both connections, or throws if the call failed other than by a busy line. */
+    /** Returns both connections, or throws if the call failed. */
     Connection[] connections() throws InvalidPartyException {
         if (destination != null) {
             return new Connection[] {origin, destination};
         }
-        if (leg.failure == CiscoCallEv.CAUSE_USERBUSY
-                ? provider.read(() -> provider.allows(Leniency.BUSY_DESTINATION))
-                : leg.report.unparking || leg.call != call) {
+        boolean busy = leg.failure == CiscoCallEv.CAUSE_USERBUSY;
+        if (!busy && (leg.report.unparking || leg.call != call)) {
             return new Connection[] {origin, ConnectionImpl.outside(call, digits)};
         }
         if (leg.failure == 0 && !leg.report.dialing()) {

@@ -127,7 +127,9 @@ final class Device extends Openable {
             return isRegistered() ? null
                     : Message.failure("DEVICE_NOT_OPEN", "this provider has not registered it");
         }
-        if (isRegistered() && !(replaceable && provider.allows(Leniency.REGISTER_AGAIN))) {
+        if (isRegistered() && replaceable) {
+            provider.warn(Pitfall.REGISTER_AGAIN);
+        } else if (isRegistered()) {
             return Message.failure("DEVICE_ALREADY_REGISTERED",
                     "this provider has registered it; a registration survives failovers");
         }
@@ -257,7 +259,7 @@ final class Device extends Openable {
 
     /** Makes a blocking request on the device or one of its lines, opening it for that long. */
     Outcome request(Openable subject, Supplier<Request> build) throws InvalidStateException {
-        Leniency early = admit(subject);
+        Pitfall early = admit(subject);
         provider.change(() -> {
             subject.users++;
             retry();
@@ -284,25 +286,23 @@ final class Device extends Openable {
 
     /**
      * Returns what a request relies on if its subject is not in service yet, and otherwise null.
-     * A strict provider throws if the subject has no observer.
+     * Throws if the subject has no observer and is out of service.
      */
-    Leniency admit(Openable subject) throws InvalidStateException {
+    Pitfall admit(Openable subject) throws InvalidStateException {
         synchronized (provider.lock) {
             if (subject.isNeeded()) {
-                return subject.inService ? null : Leniency.EARLY_REQUEST;
+                return subject.inService ? null : Pitfall.EARLY_REQUEST;
             }
-            if (provider.strict) {
-                provider.allows(Leniency.UNOBSERVED_REQUEST);
-                requireInService(subject, null);
-            }
-            return Leniency.UNOBSERVED_REQUEST;
+            provider.warn(Pitfall.UNOBSERVED_REQUEST);
+            requireInService(subject, null);
+            return null;
         }
     }
 
-    void requireInService(Openable subject, Leniency early) throws InvalidStateException {
+    void requireInService(Openable subject, Pitfall early) throws InvalidStateException {
         provider.requireInService();
         if (early != null && subject.inService) {
-            provider.allows(early);
+            provider.warn(early);
         }
         if (!subject.inService) {
             boolean unregistered = terminal instanceof CiscoMediaTerminal && !isRegistered();

@@ -105,7 +105,6 @@ abstract class Endpoint<O> extends ObjectContainer {
     private void unobserve(Runnable remove) {
         provider.change(() -> {
             remove.run();
-            lines.forEach(line -> line.pinned = false);
             devices().forEach(Device::reconcile);
         });
     }

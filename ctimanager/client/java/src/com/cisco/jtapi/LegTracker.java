@@ -63,7 +63,7 @@ final class LegTracker {
             return;
         }
         if (event.has("called_pilot") && !report.outgoing && !model.showsHuntPilots()) {
-            model.provider.allows(Leniency.HUNT_MEMBER);
+            model.provider.warn(Pitfall.HUNT_MEMBER);
         }
         if (report.reason == CiscoFeatureReason.REASON_CALLPICKUP && !existing && !report.remote
                 && report.ringing() && on(line).stream().noneMatch(own -> own.report.dialing())) {

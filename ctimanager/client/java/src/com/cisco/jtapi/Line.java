@@ -11,8 +11,6 @@ final class Line extends Openable {
     /** An element of "lines" in the bridge's messages. */
     volatile Message description;
     boolean autoAccept;
-    /** It was opened to make a call, and stays open until an observer is removed. */
-    boolean pinned;
     /** The last report of the call that it parked most recently, or null. */
     Report lastParked;
 
@@ -34,12 +32,12 @@ final class Line extends Openable {
 
     /** Opens the line if necessary, and blocks until it is known to be in service. */
     String awaitHandle() throws InvalidStateException {
-        Leniency early = device().admit(this);
+        Pitfall early = device().admit(this);
         provider.change(() -> {
-            if (!hasCallObservers() && !provider.allows(Leniency.UNOBSERVED_CALLER)) {
-                throw new PlatformExceptionImpl(this + ": " + Leniency.UNOBSERVED_CALLER.text);
+            if (!hasCallObservers()) {
+                throw new PlatformExceptionImpl(this + ": a call can be made only from a terminal"
+                        + " or address with a call observer; call addCallObserver first");
             }
-            pinned = true;
             if (handle == null) {
                 device().retry();
             }
@@ -94,7 +92,7 @@ final class Line extends Openable {
 
     @Override
     boolean isNeeded() {
-        return pinned || terminal.isObserved() || address.isObserved();
+        return terminal.isObserved() || address.isObserved();
     }
 
     @Override

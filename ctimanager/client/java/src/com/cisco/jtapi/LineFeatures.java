@@ -53,16 +53,6 @@ final class LineFeatures {
                 report -> !phone || report.state != Report.State.OFFERING);
     }
 
-    /** Standard JTAPI's pickup, unlike Cisco's, leaves the terminal talking. */
-    static TerminalConnection pickupAndAnswer(TerminalImpl terminal, Address address, String group)
-            throws InvalidArgumentException, InvalidStateException, PrivilegeViolationException,
-            ResourceUnavailableException {
-        Leg leg = pickup(terminal, address, group);
-        leg.call.perform(leg.request("CallAnswer"),
-                () -> leg.gone || leg.call.update == null && !leg.report.ringing()).check();
-        return terminal.provider.read(leg::terminalConnection);
-    }
-
     /** Sends a request that brings a call to a line, and waits until it has arrived. */
     private static Leg take(TerminalImpl terminal, Address address, Request request,
             Predicate<Report> arrived)

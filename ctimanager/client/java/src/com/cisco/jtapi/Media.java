@@ -44,7 +44,7 @@ final class Media {
             break;
         case "Dtmf":
             if (leg.digitsInRtp && !leg.detectsDigits && leg.line.terminal.device.isRegistered()) {
-                leg.line.terminal.provider.allows(Leniency.DIGITS_IN_RTP);
+                leg.line.terminal.provider.warn(Pitfall.DIGITS_IN_RTP);
             }
             if (leg.terminalConnection() != null) {
                 leg.terminalConnection().received(event.text("digits"));

@@ -46,7 +46,6 @@ public final class ProviderImpl extends Session implements ProviderBase {
     void opened(Message response) {
         number = response.number("provider");
         features.opened(response);
-        strict = response.flag("strict");
         if (isShutDown()) {
             // getProvider was interrupted.
             bridge.send(newRequest("ProviderClose"), ignored -> { });

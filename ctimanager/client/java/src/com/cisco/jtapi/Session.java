@@ -32,8 +32,6 @@ abstract class Session extends ObjectContainer {
     volatile int state = Provider.OUT_OF_SERVICE;
     /** Why the provider shut down, unless the application asked for it. */
     volatile String failure;
-    /** Whether the cluster has Strict JTAPI set. */
-    volatile boolean strict;
     /** getProvider has just returned, and the application has not looked at the state. */
     volatile boolean starting;
 
@@ -54,18 +52,16 @@ abstract class Session extends ObjectContainer {
         return state == Provider.SHUTDOWN;
     }
 
-    /** Whether the application gets its way. Warns once about each kind in either case. */
-    boolean allows(Leniency leniency) {
-        if (bridge.warned.add(leniency)) {
-            bridge.warn(leniency.text + (strict || !leniency.isEnforced()
-                    ? "" : ". Realistic mode enforces this."));
+    /** Warns once about each kind. */
+    void warn(Pitfall pitfall) {
+        if (bridge.warned.add(pitfall)) {
+            bridge.warn(pitfall.text);
         }
-        return !strict || !leniency.isEnforced();
     }
 
     void warnIfStarting() {
         if (starting) {
-            allows(Leniency.EARLY_PROVIDER);
+            warn(Pitfall.EARLY_PROVIDER);
         }
     }
 

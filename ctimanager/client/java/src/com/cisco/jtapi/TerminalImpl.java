@@ -31,7 +31,6 @@ import javax.telephony.Call;
 import javax.telephony.InvalidArgumentException;
 import javax.telephony.InvalidStateException;
 import javax.telephony.MethodNotSupportedException;
-import javax.telephony.PrivilegeViolationException;
 import javax.telephony.ResourceUnavailableException;
 import javax.telephony.TerminalConnection;
 import javax.telephony.TerminalObserver;
@@ -115,7 +114,7 @@ public class TerminalImpl extends TerminalDefaults implements TerminalBase {
 
     /** Reads something that is known only while the terminal is in service. */
     private <T> T readInService(Supplier<T> getter) throws InvalidStateException {
-        Leniency early = device.admit(device);
+        Pitfall early = device.admit(device);
         // Even a callback waits for this terminal, because it may just have added the observer.
         provider.await(() -> !provider.opening.contains(device)
                 && Collections.disjoint(provider.opening, lines));
@@ -158,10 +157,8 @@ public class TerminalImpl extends TerminalDefaults implements TerminalBase {
 
     @Override
     void snapshot(ObserverQueue queue) {
-        if (device.hasState() || provider.strict) {
-            queue.post(Channel.TERMINAL, device.stateEvent());
-            reportDeviceState();
-        }
+        queue.post(Channel.TERMINAL, device.stateEvent());
+        reportDeviceState();
     }
 
     @Override
@@ -330,22 +327,5 @@ public class TerminalImpl extends TerminalDefaults implements TerminalBase {
             // Cisco's pickup methods do not declare these.
             throw new PlatformExceptionImpl(((CodedException) e).getErrorCode(), e.getMessage());
         }
-    }
-
-    @Override
-    public TerminalConnection pickupFromGroup(Address address) throws InvalidArgumentException,
-            InvalidStateException, MethodNotSupportedException, PrivilegeViolationException,
-            ResourceUnavailableException {
-        return pickupFromGroup(null, address);
-    }
-
-    @Override
-    public TerminalConnection pickupFromGroup(String group, Address address)
-            throws InvalidArgumentException, InvalidStateException, MethodNotSupportedException,
-            PrivilegeViolationException, ResourceUnavailableException {
-        if (!provider.allows(Leniency.STANDARD_PICKUP)) {
-            throw new MethodNotSupportedExceptionImpl(Leniency.STANDARD_PICKUP.text);
-        }
-        return LineFeatures.pickupAndAnswer(this, address, group);
     }
 }
