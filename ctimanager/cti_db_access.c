@@ -86,7 +86,7 @@ static void serve_device(struct db *db, const CtiDbDeviceReq *req, struct sdl_an
 		controls = db_controls(db, req->user, dev.name, &err);
 		if (!controls && dev.logged_in)
 			controls = by_login = db_controls_by_login(db, req->user, dev.name, &err);
-		if (controls >= 0 && req->strict)
+		if (controls >= 0)
 			lacks = db_missing_groups(db, req->user, dev.name, missing, &err);
 		if (controls < 0 || lacks < 0)
 			rc = controls < 0 ? controls : lacks;
@@ -127,7 +127,6 @@ struct page {
 	struct db *db;
 	bool describe;
 	const char *user;
-	const char *strict_user; /* whose groups restrict phones; NULL = they do not */
 	DeviceInfo *info[PAGE_MAX];
 	char *name[PAGE_MAX];
 	size_t n, max, bytes;
@@ -152,9 +151,8 @@ static int add_to_page(void *arg, const char *device)
 	struct db_error err;
 	int rc = p->describe ? db_device_info(p->db, device, PAGE_BYTES, &info, &err) : 0;
 
-	if (info && p->strict_user && info->kind == DEVICE_CLASS__PHONE)
-		rc = db_each_barred_phone(p->db, p->strict_user, device, restrict_phone, info,
-					  &err);
+	if (info && info->kind == DEVICE_CLASS__PHONE)
+		rc = db_each_barred_phone(p->db, p->user, device, restrict_phone, info, &err);
 	if (rc >= 0 && info && info->login_user &&
 	    (rc = db_controls(p->db, p->user, device, &err)) == 0)
 		info->has_by_login = info->by_login = true;
@@ -184,7 +182,6 @@ static void serve_device_list(struct db *db, const CtiDbDeviceListReq *req, stru
 	struct db_error err;
 	int rc;
 
-	page.strict_user = req->strict ? req->user : NULL;
 	page.max = req->page && req->page < PAGE_MAX ? req->page : PAGE_MAX;
 	rc = db ? db_each_controlled_after(db, req->user, req->after, add_to_page, &page, &err)
 		: DB_EMISSING;

@@ -142,7 +142,6 @@ static void look_up(struct sdl_process *self, const struct opener *o)
 	req.has_mobility = req.mobility = d->mobility;
 	req.cookie = o->id;
 	req.user = asked->login_id;
-	req.has_strict = req.strict = ctim_strict_phone_rights(self);
 	req.device = asked->name ? asked->name : asked->open->device;
 	sdl_send(self, sdl_local(self, CTIM_DB_ACCESS), SIG_CtiDbDeviceReq, &req);
 	cti_handler_device_open__free_unpacked(asked, NULL);

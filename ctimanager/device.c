@@ -24,11 +24,6 @@ bool ctim_device_is_phone(const struct device *d)
 	       d->kind == DEVICE_KIND__DEVICE_SIP_PHONE;
 }
 
-bool ctim_strict_phone_rights(struct sdl_process *self)
-{
-	return param_value(sdl_params(self), PARAM_STRICT_PHONE_RIGHTS) != 0;
-}
-
 uint32_t ctim_device_admits(const CtiHandlerDeviceOpen *open, const DeviceConfig *config,
 			    bool controlled, bool lacks_group)
 {

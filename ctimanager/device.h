@@ -192,8 +192,6 @@ uint32_t ctim_device_admits(const CtiHandlerDeviceOpen *open, const DeviceConfig
 			    bool controlled, bool lacks_group);
 /* Why it has returned that code, if that says more than the code's own text. Otherwise NULL. */
 const char *ctim_device_refusal(uint32_t error, const CtiDbDeviceRes *res);
-/* Whether a missing user group restricts a phone (GRP-10). */
-bool ctim_strict_phone_rights(struct sdl_process *self);
 /* Is it about one application's media, and not about the device? */
 bool ctim_device_error_is_media(uint32_t result);
 

@@ -33,7 +33,6 @@ static void ask_list(struct sdl_process *self, const char *after)
 	req.after = (char *)(uintptr_t)after;
 	req.has_page = true;
 	req.page = PAGE;
-	req.has_strict = req.strict = ctim_strict_phone_rights(self);
 	/* At login, descriptions serve only to detect later changes. */
 	req.has_describe = req.describe = h->extended || h->control.complete;
 	sdl_send(self, sdl_local(self, CTIM_DB_ACCESS), SIG_CtiDbDeviceListReq, &req);
@@ -47,7 +46,6 @@ static void ask_device(struct sdl_process *self, char *device, uint64_t cookie)
 	req.cookie = cookie;
 	req.user = h->user;
 	req.device = device;
-	req.has_strict = req.strict = ctim_strict_phone_rights(self);
 	req.has_describe = req.describe = true;
 	sdl_send(self, sdl_local(self, CTIM_DB_ACCESS), SIG_CtiDbDeviceReq, &req);
 }
@@ -103,8 +101,6 @@ int ctim_handler_on_user_changed(struct sdl_process *self, const struct sdl_sign
 
 	if ((change->user && strcmp(change->user, h->user) != 0) ||
 	    sdl_mutant(self, MUTANT_CONTROL_FOR_EVER))
-		return READY;
-	if (change->devices && !h->extended && !ctim_strict_phone_rights(self))
 		return READY;
 	if (change->login)
 		ctim_handler_check_login(self, change->login);
@@ -389,7 +385,7 @@ static int settle(struct sdl_process *self)
 	c->busy = c->demoted = false;
 	for (size_t i = 0; h->extended && i < c->acquired.n; i++)
 		ask_device(self, c->acquired.name[i], OWN_ROUND);
-	if (c->missing_groups && ctim_strict_phone_rights(self))
+	if (c->missing_groups)
 		for (uint32_t at = 0; (d = ctim_provider_next_device(&h->provider, &at));)
 			ask_device(self, d->name, RECHECK | d->handle);
 	if (c->again)

@@ -131,7 +131,7 @@ int ctim_handler_on_provider_open(struct sdl_process *self, const struct sdl_sig
 	open.has_ip = true;
 	open.ip = h->ip;
 	/* CUCM issues a certificate for each instance ID, and allows one provider with it (GRP-06). */
-	if (h->identity && *h->instance && param_value(sdl_params(self), PARAM_STRICT_INSTANCE_IDS))
+	if (h->identity && *h->instance)
 		open.certificate = h->owner;
 	sdl_send(self, sdl_local(self, CTIM_CTI_MANAGER), SIG_CtiProviderOpenReq, &open);
 	return AWAIT_AUTH;
@@ -281,7 +281,7 @@ static void tell_open(struct sdl_process *self)
 	res.heartbeat_s = h->heartbeat_s;
 	res.provider_id = h->provider_id;
 	res.capabilities = h->capabilities;
-	res.has_strict = res.strict = param_value(sdl_params(self), PARAM_STRICT_JTAPI) != 0;
+	res.has_strict = res.strict = true;
 	sdl_send(self, h->app, SIG_Response, &res);
 	completed.has_provider_id = completed.has_node = true;
 	completed.provider_id = h->provider_id;

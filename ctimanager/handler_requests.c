@@ -52,7 +52,6 @@ int ctim_handler_on_get_device_info(struct sdl_process *self, const struct sdl_s
 	list.cookie = req->seq;
 	list.user = h->user;
 	list.after = req->after;
-	list.has_strict = list.strict = ctim_strict_phone_rights(self);
 	list.has_describe = list.describe = true;
 	sdl_send(self, sdl_local(self, CTIM_DB_ACCESS), SIG_CtiDbDeviceListReq, &list);
 	return READY;

@@ -31,7 +31,6 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CcSetupReq, on_setup, 0 },
 	{ SDL_ANY, SIG_DaRouteUsedInd, da_on_route_used, 0 },
 	{ SDL_ANY, SIG_DaRouteTurnInd, da_on_route_used, 0 },
-	{ SDL_ANY, SIG_DaGatewaysCutInd, da_on_gateways_cut, 0 },
 	{ SDL_ANY, SIG_DaAllowInd, da_on_allow, 0 },
 	{ SDL_ANY, SIG_GatewayKeepAlive, da_on_gateway_poll, 0 },
 	{ SDL_ANY, SIG_GatewayRegister, da_on_gateway_register, 0 },

@@ -64,6 +64,6 @@ CcRoute *da_route(struct sdl_process *self, const PatternConfig *pattern, const 
  * missed turns, and one that is lost may have reported its last to only some nodes. */
 void da_share_turns(struct sdl_process *self);
 sdl_handler da_on_trunk_setup, da_on_route_used, da_on_gateway_poll, da_on_gateway_register,
-	da_on_gateway_setup, da_on_gateways_cut, da_on_allow, da_on_test_call;
+	da_on_gateway_setup, da_on_allow, da_on_test_call;
 
 #endif

@@ -139,12 +139,6 @@ void da_share_turns(struct sdl_process *self)
 		da_tell_others(self, SIG_DaRouteTurnInd, turn);
 }
 
-int da_on_gateways_cut(struct sdl_process *self, const struct sdl_signal *sig)
-{
-	cm_trunk_plan_cut(cm_context(self)->trunk_plan, sig->msg);
-	return sdl_state(self);
-}
-
 int da_on_allow(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	const DaAllow *allow = sig->msg;

@@ -5,7 +5,6 @@
 
 #include "callmanager/route/facts.h"
 #include "common/base/checked.h"
-#include "common/base/gateway_timer.h"
 #include "common/base/same_text.h"
 #include "common/base/srst.h"
 #include "common/sip/message.h"
@@ -26,7 +25,6 @@ struct tables {
 };
 
 struct cm_trunk_plan {
-	DaGatewaysCut *cut; /* own copy, or NULL */
 	uint8_t node;
 	struct tables now, next;
 	struct roster turns; /* a CcRouteStep by group; it may arrive before the group is loaded */
@@ -85,7 +83,6 @@ void cm_trunk_plan_destroy(struct cm_trunk_plan **plan)
 	clear(&(*plan)->now);
 	clear_table(&(*plan)->turns);
 	roster_free(&(*plan)->calls);
-	free((*plan)->cut);
 	free((*plan)->steps);
 	free(*plan);
 	*plan = NULL;
@@ -197,27 +194,6 @@ static void carry_over(struct cm_trunk *trunk, const struct cm_trunk *before)
 				trunk->down |= (before->down >> k & 1) << i;
 }
 
-static void apply_cut(struct cm_trunk_plan *plan)
-{
-	struct cm_trunk *trunk;
-
-	for (uint32_t at = 0; plan->cut && (trunk = cm_trunk_plan_next(plan, &at));) {
-		bool listed = false;
-
-		for (size_t i = 0; i < plan->cut->n_pool; i++)
-			listed = listed || same_text(plan->cut->pool[i], trunk->config->pool);
-		if (trunk->config->gateway)
-			trunk->down = listed != (bool)plan->cut->all_others;
-	}
-}
-
-void cm_trunk_plan_cut(struct cm_trunk_plan *plan, const DaGatewaysCut *cut)
-{
-	free(plan->cut);
-	plan->cut = msg_clone(cut);
-	apply_cut(plan);
-}
-
 void cm_trunk_plan_load_end(struct cm_trunk_plan *plan)
 {
 	struct entry *entry;
@@ -232,7 +208,6 @@ void cm_trunk_plan_load_end(struct cm_trunk_plan *plan)
 	clear(&plan->now);
 	plan->now = plan->next;
 	memset(&plan->next, 0, sizeof(plan->next));
-	apply_cut(plan);
 }
 
 /* ---- trunks --------------------------------------------------------------------------------- */
@@ -257,8 +232,7 @@ bool cm_trunk_available(const struct sdl_process *self, const struct cm_trunk *t
 		return cm_trunk_started(trunk) && trunk->down != (1u << trunk->destinations_n) - 1;
 	if (trunk->config->mgcp && !srst_is_router(sdl_self(self).node))
 		return !sdl_pid_none(trunk->mgcpd);
-	return trunk->runs_here && sdl_link_up(self, CM_PHONE_INIT.node, SDL_APP_PHONES) &&
-	       (!trunk->down || gateway_is_timed(sdl_params(self)));
+	return trunk->runs_here && sdl_link_up(self, CM_PHONE_INIT.node, SDL_APP_PHONES);
 }
 
 struct cm_trunk *cm_trunk_plan_by_source(const struct cm_trunk_plan *plan,

@@ -31,8 +31,7 @@ struct cm_trunk {
 	struct sdl_pid sipd;
 	struct sdl_pid mgcpd; /* none unless an MGCP gateway is registered here */
 	bool resetting;
-	uint32_t
-		down; /* a bit for each destination that calls skip; 1 for a gateway that is cut off */
+	uint32_t down; /* a bit for each destination that calls skip */
 };
 
 struct cm_trunk_plan *cm_trunk_plan_new(uint8_t node);
@@ -43,9 +42,6 @@ void cm_trunk_plan_facts(const struct cm_trunk_plan *plan, struct sdl_facts *f);
 void cm_trunk_plan_load(struct cm_trunk_plan *plan, const struct sdl_process *self,
 			const DbNumbersRes *page);
 void cm_trunk_plan_load_end(struct cm_trunk_plan *plan);
-
-/* Marks the gateways that this node cannot reach as down, now and after each load. */
-void cm_trunk_plan_cut(struct cm_trunk_plan *plan, const DaGatewaysCut *cut);
 
 /* NULL if there is none. */
 struct cm_trunk *cm_trunk_plan_find(const struct cm_trunk_plan *plan, const char *name);

@@ -10,24 +10,17 @@
 
 /* ---- registration --------------------------------------------------------------------------- */
 
-static bool phones_are_independent(const struct sdl_process *self)
-{
-	return param_value(sdl_params(self), PARAM_STATION_OWN_KEEPALIVES) != 0;
-}
-
-/* An independent SCCP phone is given up when it would give up its CallManager. */
+/* An SCCP phone is given up when it would give up its CallManager. */
 void cm_phone_arm_keepalive(struct sdl_process *self)
 {
 	const struct cm_phone *p = sdl_data(self);
 	int64_t missed = param_value(sdl_params(self), PARAM_STATION_KEEPALIVES_MISSED_MAX);
 	const int64_t interval_ns = param_ns(sdl_params(self), p->protocol->keepalive);
-	int64_t limit_ns = (missed + 1) * interval_ns;
+	int64_t limit_ns = (missed > 1 ? missed : 2) * interval_ns;
 
-	if (phones_are_independent(self) && p->station.kind == DEVICE_KIND__DEVICE_SIP_PHONE)
+	if (p->station.kind == DEVICE_KIND__DEVICE_SIP_PHONE)
 		limit_ns = interval_ns +
 			   STATION_SIP_GRACE_S * INT64_C(1000000000) / sdl_params(self)->speed;
-	else if (phones_are_independent(self))
-		limit_ns = (missed > 1 ? missed : 2) * interval_ns;
 	sdl_timer_start(self, SIG_StationKeepAliveTimer, limit_ns);
 }
 

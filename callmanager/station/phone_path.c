@@ -38,15 +38,10 @@ static int64_t retransmit_ns(struct sdl_process *self)
 {
 	const struct cm_phone *p = sdl_data(self);
 	const struct param_set *params = sdl_params(self);
-	int64_t ns = param_ns(params, PARAM_STATION_TCP_RETRY_TIME);
 
 	if (p->station.kind == DEVICE_KIND__DEVICE_SIP_PHONE)
-		ns = STATION_SIP_TRANSACTION_S * INT64_C(1000000000) / params->speed;
-	/* At any --speed, phones that follow the link survive a cut that the link survives. */
-	if (!param_value(params, PARAM_STATION_OWN_KEEPALIVES) &&
-	    sdl_link_cut(self, SDL_APP_PHONES))
-		ns += param_ns(params, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT);
-	return ns;
+		return STATION_SIP_TRANSACTION_S * INT64_C(1000000000) / params->speed;
+	return param_ns(params, PARAM_STATION_TCP_RETRY_TIME);
 }
 
 void cm_phone_sent(struct sdl_process *self, struct sdl_pid to, uint16_t number)

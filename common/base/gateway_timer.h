@@ -4,12 +4,6 @@
 
 #include "common/base/param.h"
 
-/* Whether failures take their real time to detect. Otherwise both sides notice them at once. */
-static inline bool gateway_is_timed(const struct param_set *params)
-{
-	return param_value(params, PARAM_STATION_OWN_KEEPALIVES) != 0;
-}
-
 /* A timeout in seconds. --speed does not make the other side respond faster, so it stops at 5 s. */
 static inline int64_t gateway_timeout_ns(const struct param_set *params, enum param_id id)
 {

@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "common/base/alarm_level.h"
+#include "common/base/param_retired.h"
 
 enum { FIXED, SCALED };
 /* PARAM_STRING is the unit of every text; the column of the table is about numbers only. */
@@ -122,29 +123,6 @@ const struct param_source *param_sources(size_t *n)
 	return table;
 }
 
-const struct param_realistic *param_realistic_table(size_t *n)
-{
-	enum { ASSUMED, DOCUMENTED };
-	static const struct param_realistic table[] = {
-#define REALISTIC(id, value, basis, source) { PARAM_##id, value, (basis) == DOCUMENTED, source },
-#include "common/base/param_realistic.def"
-#undef REALISTIC
-	};
-
-	*n = sizeof(table) / sizeof(table[0]);
-	return table;
-}
-
-void param_set_realistic(struct param_set *set)
-{
-	size_t n;
-	const struct param_realistic *table = param_realistic_table(&n);
-
-	set->realistic = true;
-	for (size_t i = 0; i < n; i++)
-		set->value[table[i].id] = table[i].value;
-}
-
 #define CAUSE_MAX 127
 
 /* Returns the first word of a list that is not a cause, or NULL. */
@@ -200,22 +178,30 @@ static int parse_text(struct param_set *set, enum param_id id, const char *text,
 	return 0;
 }
 
-static int parse_bool(struct param_set *set, enum param_id id, const char *text, char *why,
-		      size_t why_size)
+int param_bool(const char *text)
 {
 	static const char *const words[][4] = { { "False", "F", "0", "no" },
 						{ "True", "T", "1", "yes" } };
 
-	for (int v = 0; v < 2; v++) {
-		for (int i = 0; i < 4; i++) {
-			if (strcasecmp(text, words[v][i]) == 0) {
-				set->value[id] = v;
-				return 0;
-			}
-		}
-	}
-	snprintf(why, why_size, "%s must be True or False, not '%.40s'", defs[id].name, text);
+	for (int v = 0; v < 2; v++)
+		for (int i = 0; i < 4; i++)
+			if (strcasecmp(text, words[v][i]) == 0)
+				return v;
 	return -1;
+}
+
+static int parse_bool(struct param_set *set, enum param_id id, const char *text, char *why,
+		      size_t why_size)
+{
+	const int value = param_bool(text);
+
+	if (value < 0) {
+		snprintf(why, why_size, "%s must be True or False, not '%.40s'", defs[id].name,
+			 text);
+		return -1;
+	}
+	set->value[id] = value;
+	return 0;
 }
 
 static int parse_number(struct param_set *set, enum param_id id, const char *text, char *why,
@@ -278,12 +264,6 @@ void param_print(const struct param_set *set, enum param_id id, char *buf, size_
 
 static bool is_default(const struct param_set *set, enum param_id id)
 {
-	size_t n;
-	const struct param_realistic *table = param_realistic_table(&n);
-
-	for (size_t i = 0; set->realistic && i < n; i++)
-		if (table[i].id == id)
-			return set->value[id] == table[i].value;
 	if (defs[id].unit == PARAM_STRING)
 		return !strcmp(param_text(set, id), defs[id].text);
 	return set->value[id] == defs[id].value;
@@ -297,8 +277,6 @@ size_t param_set_write(const struct param_set *set, char *buf, size_t size)
 	buf[0] = '\0';
 	if (set->speed > 1)
 		n = (size_t)snprintf(buf, size, "speed=%d\n", set->speed);
-	if (set->realistic && n < size)
-		n += (size_t)snprintf(buf + n, size - n, "realistic=1\n");
 	if (set->listen.n && n < size)
 		n += (size_t)snprintf(buf + n, size - n, "listen=%s\n",
 				      public_addresses_text(&set->listen, addresses));
@@ -315,11 +293,32 @@ size_t param_set_write(const struct param_set *set, char *buf, size_t size)
 	return n < size ? n : size - 1;
 }
 
+static int unknown(const char *name, char *why, size_t why_size)
+{
+	snprintf(why, why_size,
+		 "there is no parameter '%.80s'; 'rehome reference parameters' lists them", name);
+	return -1;
+}
+
+static int read_parameter(struct param_set *set, const char *service, const char *name,
+			  const char *value, char *why, size_t why_size)
+{
+	const enum param_id id = param_by_name(service, name);
+
+	if (id != PARAM_IDS)
+		return param_set_parse(set, id, value, why, why_size);
+	if (!param_is_retired(name))
+		return unknown(name, why, why_size);
+	if (!param_retired_is_off(name, value))
+		return 0;
+	snprintf(why, why_size, "%s can no longer be False: " PARAM_RETIRED_REASON, name);
+	return -1;
+}
+
 static int read_line(struct param_set *set, char *line, char *why, size_t why_size)
 {
 	char *value = strchr(line, '=');
 	char *name = strchr(line, '/');
-	enum param_id id = PARAM_IDS;
 
 	if (value)
 		*value++ = '\0';
@@ -327,24 +326,17 @@ static int read_line(struct param_set *set, char *line, char *why, size_t why_si
 		return public_addresses_parse(&set->listen, value, why, why_size);
 	if (value && !strcmp(line, "allow"))
 		return allow_list_parse(&set->allowed, value, why, why_size);
-	if (value && !strcmp(line, "realistic") && !strcmp(value, "1")) {
-		param_set_realistic(set);
-		return 0;
-	}
+	if (value && !strcmp(line, "realistic") && !strcmp(value, "1"))
+		return 0; /* in the event logs of earlier releases */
 	if (value && !strcmp(line, "speed")) {
 		set->speed = atoi(value);
 		if (set->speed >= 1)
 			return 0;
 	} else if (value && name && name < value) {
 		*name++ = '\0';
-		id = param_by_name(line, name);
+		return read_parameter(set, line, name, value, why, why_size);
 	}
-	if (id != PARAM_IDS)
-		return param_set_parse(set, id, value, why, why_size);
-	snprintf(why, why_size,
-		 "there is no parameter '%.80s'; 'rehome reference parameters' lists them",
-		 name ? name : line);
-	return -1;
+	return unknown(name ? name : line, why, why_size);
 }
 
 int param_set_read(struct param_set *set, const char *text, size_t len, char *why, size_t why_size)

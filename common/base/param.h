@@ -63,7 +63,6 @@ struct param_def {
 struct param_set {
 	int64_t value[PARAM_TEXTS_FIRST];
 	char text[PARAM_TEXTS][PARAM_TEXT_MAX + 1];
-	bool realistic;			/* param_set_realistic was called */
 	int speed;			/* divisor of scaled timers, 1 or more */
 	struct public_addresses listen; /* --listen */
 	struct allow_list allowed;	/* --allow */
@@ -94,17 +93,8 @@ struct param_source {
 };
 const struct param_source *param_sources(size_t *n);
 
-/* A row of param_realistic.def. */
-struct param_realistic {
-	enum param_id id;
-	int64_t value;
-	bool documented; /* false: assumed */
-	const char *source;
-};
-const struct param_realistic *param_realistic_table(size_t *n);
-
-/* Replaces the defaults with the values of realistic mode. Call it before setting other values. */
-void param_set_realistic(struct param_set *set);
+/* 1 for "True" and its synonyms, 0 for those of "False", and -1 for any other text. */
+int param_bool(const char *text);
 
 /* Puts a value in from its text. 0, or -1 with one sentence in `why` (what is wrong, what is
  * allowed); the set is unchanged then. */
@@ -114,8 +104,8 @@ int param_set_parse(struct param_set *set, enum param_id id, const char *text, c
 /* Writes the value as param_set_parse takes it. */
 void param_print(const struct param_set *set, enum param_id id, char *buf, size_t size);
 
-/* What differs from the defaults, a line each ("Cisco CallManager/T302 Timer=5000", "speed=4",
- * "realistic=1"), cut at size. Returns the length. */
+/* What differs from the defaults, a line each ("Cisco CallManager/T302 Timer=5000", "speed=4"),
+ * cut at size. Returns the length. */
 size_t param_set_write(const struct param_set *set, char *buf, size_t size);
 
 /* Puts such lines into a set. 0, or -1 with one sentence in `why` at the first that is none. */

@@ -11,8 +11,7 @@ struct db_user;
 #define DB_DIRECTORY_LOST    DB_DIRECTORY_SERVERS
 
 struct db_cluster {
-	int number; /* the SQL function ifx_address() puts it into 127.c.0.N, unless it is 0 */
-	bool realistic;
+	int number;   /* the SQL function ifx_address() puts it into 127.c.0.N, unless it is 0 */
 	char key[33]; /* for db_session_password: the token of the run; empty in a simulation */
 	/* The directory servers that the node of the present request tries in vain before it reaches one,
 	 * or DB_DIRECTORY_LOST if it reaches none. */

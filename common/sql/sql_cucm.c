@@ -90,8 +90,6 @@ static const char *defaults(struct sql_parser *p)
 	struct param_set set;
 
 	param_set_defaults(&set);
-	if (db_cluster(p->db)->realistic)
-		param_set_realistic(&set);
 	for (enum param_id id = 0; id < PARAM_IDS; id++) {
 		const struct param_def *d = param_def(id);
 		const char *cucm = param_cucm_name(d->name, buf), *name = cucm;

@@ -342,7 +342,7 @@ struct cti_event {
 	const char *calling_pilot; /* the hunt pilot that the party is, or was called through */
 	const char *called_pilot;
 	bool passed_over; /* the call ends here because its hunt list moves on */
-	bool strict;	  /* ProviderOpen: the parameter Strict JTAPI */
+	bool strict;	  /* ProviderOpen: always true */
 };
 
 typedef void cti_callback(struct cti *cti, const struct cti_event *event);

@@ -340,8 +340,7 @@ static int64_t interval(const struct links *l)
 
 bool peer_outlasts_silence(const struct links *l, const struct peer *peer)
 {
-	return (peer->app == SDL_APP_PHONES || l->program->config.app == SDL_APP_PHONES) &&
-	       param_value(&l->program->params, PARAM_STATION_OWN_KEEPALIVES);
+	return peer->app == SDL_APP_PHONES || l->program->config.app == SDL_APP_PHONES;
 }
 
 static int64_t limit(const struct links *l, const struct peer *peer)

@@ -124,8 +124,7 @@ struct peer *peer_get(struct links *l, uint8_t node, uint16_t app);
 #define LINK_DUE_UNKNOWN INT64_MIN
 void peer_touch(struct links *l, struct peer *peer);
 void peer_send_hello(struct links *l, struct peer *peer);
-/* Independent phones and their CallManagers supervise each other phone by phone, so their link has no
- * timeout. */
+/* Phones and their CallManagers supervise each other phone by phone, so their link has no timeout. */
 bool peer_outlasts_silence(const struct links *l, const struct peer *peer);
 /* A frame is being sent. If the network is lost, its retransmissions begin. */
 void peer_await_ack(struct links *l, struct peer *peer);

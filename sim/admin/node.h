@@ -13,10 +13,14 @@ int admin_pool_check(struct admin *a, struct admin_object *o, struct db_error *e
 int admin_group_check(struct admin *a, struct admin_object *o, struct db_error *err);
 
 /* parameter.c. The parameters that there are, with presets and ranges, as a table of this connection:
- * temp.rehomeparameter. With `realistic`, the presets are those of realistic mode. */
-int admin_parameter_table(struct db *db, bool realistic, struct db_error *err);
+ * temp.rehomeparameter. */
+int admin_parameter_table(struct db *db, struct db_error *err);
 int admin_parameter_set(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_parameter_remove(struct admin *a, struct admin_object *o, struct db_error *err);
+/* If the object is a retired parameter, returns DB_ENOTFOUND and says so. Otherwise 0. */
+int admin_parameter_refuse_retired(const struct admin_object *o, struct db_error *err);
+/* Whether an imported row is a retired parameter. Warns if the row turns it off. */
+bool admin_parameter_skip_retired(struct admin *a, const struct admin_object *o);
 
 /* The allowed values of a parameter, such as "1 to 300 seconds". */
 struct param_def;

@@ -11,6 +11,7 @@
 #include "common/db/db_name.h"
 #include "sim/admin/device.h"
 #include "sim/admin/field.h"
+#include "sim/admin/node.h"
 #include "sim/admin/placeholder.h"
 #include "sim/admin/sentence.h"
 #include "sim/admin/unchecked.h"
@@ -100,6 +101,8 @@ static int find_exactly(struct admin *a, struct admin_object *o, struct db_error
 		return rc;
 	}
 	sqlite3_reset(stmt);
+	if (admin_parameter_refuse_retired(o, err))
+		return DB_ENOTFOUND;
 	admin_key_text(o, key, sizeof(key));
 	return db_error_set(err, DB_ENOTFOUND,
 			    "There is no %s '%.200s'; 'rehome admin list %s' lists them.",

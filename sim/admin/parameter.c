@@ -6,6 +6,7 @@
 #include <sqlite3.h>
 
 #include "common/base/param.h"
+#include "common/base/param_retired.h"
 #include "sim/admin/node.h"
 
 static const enum db_service services[] = {
@@ -26,14 +27,12 @@ void admin_parameter_range(const struct param_def *d, char *buf, size_t size)
 			 d->unit == PARAM_COUNT ? "" : param_unit_name(d->unit));
 }
 
-static int fill(sqlite3_stmt *stmt, bool realistic)
+static int fill(sqlite3_stmt *stmt)
 {
 	struct param_set set;
 	int rc = SQLITE_DONE;
 
 	param_set_defaults(&set);
-	if (realistic)
-		param_set_realistic(&set);
 	for (int id = 0; id < PARAM_IDS && rc == SQLITE_DONE; id++) {
 		const struct param_def *d = param_def((enum param_id)id);
 		char preset[PARAM_TEXT_MAX + 1], range[80];
@@ -52,7 +51,7 @@ static int fill(sqlite3_stmt *stmt, bool realistic)
 	return rc == SQLITE_DONE ? 0 : rc;
 }
 
-int admin_parameter_table(struct db *db, bool realistic, struct db_error *err)
+int admin_parameter_table(struct db *db, struct db_error *err)
 {
 	sqlite3 *sq = db_sqlite(db);
 	sqlite3_stmt *stmt = NULL;
@@ -68,7 +67,7 @@ int admin_parameter_table(struct db *db, bool realistic, struct db_error *err)
 					" (?1, ?2, ?3, ?4, ?5, ?6)",
 					-1, &stmt, NULL);
 	if (!rc)
-		rc = fill(stmt, realistic);
+		rc = fill(stmt);
 	if (rc)
 		rc = db_last_error(db, "Listing the parameters", err);
 	sqlite3_finalize(stmt);
@@ -98,6 +97,28 @@ static int service_of(struct admin *a, const struct admin_object *o, char name[8
 	return rc;
 }
 
+int admin_parameter_refuse_retired(const struct admin_object *o, struct db_error *err)
+{
+	const char *name = admin_text(o, "paramname");
+
+	if (!name || !param_is_retired(name))
+		return 0;
+	return db_error_set(err, DB_ENOTFOUND,
+			    "The parameter '%s' was removed, because " PARAM_RETIRED_REASON ".",
+			    name);
+}
+
+bool admin_parameter_skip_retired(struct admin *a, const struct admin_object *o)
+{
+	const char *name = admin_text(o, "paramname");
+
+	if (!name || !param_is_retired(name))
+		return false;
+	if (param_retired_is_off(name, admin_text(o, "paramvalue")))
+		admin_warn(a, "skipped the parameter %s, because " PARAM_RETIRED_REASON, name);
+	return true;
+}
+
 int admin_parameter_set(struct admin *a, struct admin_object *o, struct db_error *err)
 {
 	const char *name = admin_text(o, "paramname");
@@ -108,6 +129,8 @@ int admin_parameter_set(struct admin *a, struct admin_object *o, struct db_error
 	char title[80], why[300];
 	int rc = service_of(a, o, title, &service, err);
 
+	if (!rc)
+		rc = admin_parameter_refuse_retired(o, err);
 	if (rc)
 		return rc;
 	id = param_stored(title, name);

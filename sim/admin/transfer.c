@@ -9,6 +9,7 @@
 #include <sqlite3.h>
 
 #include "common/base/checked.h"
+#include "sim/admin/node.h"
 #include "sim/admin/transfer_row.h"
 #include "sim/admin/update.h"
 #include "sim/base/csv.h"
@@ -231,7 +232,7 @@ static int take_row(struct import *im, struct db_error *e)
 	rc = transfer_take_row(&row, o, e);
 	if (!rc && w->admin.restoring && w->kind == admin_kind("node"))
 		rc = add_location_of_node(&w->admin, o, e);
-	if (rc)
+	if (rc || admin_parameter_skip_retired(&w->admin, o))
 		return rc;
 	rc = w->update || !adds ? transfer_update(&w->admin, &row, o, e) : ADMIN_ABSENT;
 	im->changed += rc == ADMIN_CHANGED;

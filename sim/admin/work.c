@@ -186,7 +186,7 @@ static int open_database(struct work *w, struct db_error *e)
 		snprintf(w->admin.keys, sizeof(w->admin.keys), "%s", w->keys);
 	else if (*w->dir)
 		snprintf(w->admin.keys, sizeof(w->admin.keys), "%s/keys", w->dir);
-	rc = admin_parameter_table(w->db, *w->dir && sim_run_dir_realistic(w->dir), e);
+	rc = admin_parameter_table(w->db, e);
 	if (!rc && w->kind &&
 	    (w->kind->add == admin_userkey_add || w->kind->add == admin_nodekey_add))
 		rc = admin_key_directory(&w->admin, e);
@@ -413,7 +413,7 @@ static int do_line(const char *line, struct db *db, struct sim_host *host,
 		w->admin.reads_files = w->admin.names_fields = true;
 		/* Only parameters need the table, but its error is what reports a lock. */
 		if (db_broken(db) || !strcmp(w->kind->name, "parameter"))
-			rc = admin_parameter_table(db, false, &e);
+			rc = admin_parameter_table(db, &e);
 		if (!rc)
 			rc = do_writing(w, w->operation->run, &e);
 		if (rc == DB_EINUSE)

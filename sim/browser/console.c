@@ -83,7 +83,7 @@ int browser_console(struct sim_command *command, struct sim_error *err)
 	if (!topology)
 		browser_event("scenario", "");
 	if (topology) {
-		if (stage_virtual(&console.now.stage, path, false, console.now.news, err) < 0)
+		if (stage_virtual(&console.now.stage, path, console.now.news, err) < 0)
 			return -1;
 		if (!sim_topology_names_database(path))
 			unlink(path); /* so that a recorded scenario contains its text */

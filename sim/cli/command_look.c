@@ -84,8 +84,7 @@ int sim_cmd_sql(struct sim_command *command, struct sim_error *err)
 	if (db_open(&db, path, DB_READ_WRITE, &e) < 0)
 		return sim_fail_db(err, path, &e);
 	before = db_last_change(db);
-	*db_cluster(db) = (struct db_cluster){ .number = sim_run_dir_cluster(dir, err),
-					       .realistic = sim_run_dir_realistic(dir) };
+	*db_cluster(db) = (struct db_cluster){ .number = sim_run_dir_cluster(dir, err) };
 	if (db_cluster(db)->number < 0 ||
 	    (strcasestr(statement, SIM_SQL_LIVE) && load_registrations(db, dir, err)))
 		result = -1;

@@ -428,7 +428,7 @@ static void open_admin(struct look *l)
 		snprintf(l->admin.keys, sizeof(l->admin.keys), "%s", l->keys);
 	else if (*l->dir)
 		snprintf(l->admin.keys, sizeof(l->admin.keys), "%s/keys", l->dir);
-	if (l->db && !admin_parameter_table(l->db, false, &unread))
+	if (l->db && !admin_parameter_table(l->db, &unread))
 		admin_key_table(&l->admin, &unread);
 }
 

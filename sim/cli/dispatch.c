@@ -16,6 +16,7 @@
 #include "sim/tools/text/text.h"
 #include "sim/cli/client_test.h"
 #include "sim/cli/completion.h"
+#include "sim/topology/topology_unused.h"
 #include "sim/verify/bench/bench.h"
 #include "sim/tools/bridge/bridge.h"
 #include "sim/tools/bridge/recorded.h"
@@ -174,7 +175,7 @@ int sim_cmd_up(struct sim_command *command, struct sim_error *err)
 	if (read_up_topology(command, &up, name, &topology, err) < 0)
 		return err->status;
 	sim_topology_anchor_configs(topology);
-	topology->realistic |= sim_command_value(command, "realistic") != NULL;
+	sim_topology_warn_retired(topology);
 	up.topology = topology;
 	up.source = topology->path ? realpath(topology->path, source) : NULL;
 	up.rerun = sim_command_value(command, "rerun");

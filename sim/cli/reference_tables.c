@@ -164,26 +164,14 @@ static void parameters(struct reference_table *t)
 	}
 }
 
-static void realistic(struct reference_table *t)
+static void parameter_sources(struct reference_table *t)
 {
-	struct param_set defaults, values;
 	size_t n;
-	const struct param_realistic *rows = param_realistic_table(&n);
+	const struct param_source *rows = param_sources(&n);
 
-	param_set_defaults(&defaults);
-	values = defaults;
-	param_set_realistic(&values);
-	for (size_t i = 0; i < n; i++) {
-		const struct param_def *d = param_def(rows[i].id);
-		bool timer = d->unit != PARAM_COUNT && d->unit != PARAM_BOOL;
-		char before[PARAM_TEXT_MAX + 1], after[PARAM_TEXT_MAX + 1];
-
-		param_print(&defaults, rows[i].id, before, sizeof(before));
-		param_print(&values, rows[i].id, after, sizeof(after));
-		fprintf(t->out, "| `%s` | %s | %s%s%s | %s | %s |\n", d->name, before, after,
-			timer ? " " : "", timer ? param_unit_name(d->unit) : "",
+	for (size_t i = 0; i < n; i++)
+		fprintf(t->out, "| `%s` | %s | %s |\n", param_def(rows[i].id)->name,
 			rows[i].documented ? "documented" : "assumed", rows[i].source);
-	}
 }
 
 /* ---- events ---- */
@@ -475,7 +463,7 @@ void reference_table(struct reference_table *t, const char *name)
 		{ "user_groups", "User group | Meaning", user_groups },
 		{ "shipped", "Topology | Meaning", shipped },
 		{ "parameters", "Parameter | Default | Range | Effect", parameters },
-		{ "realistic", "Parameter | Default | Realistic | Basis | Source", realistic },
+		{ "parameter-sources", "Parameter | Basis | Source", parameter_sources },
 		{ "events", "Event | Fields | Meaning", events },
 		{ "internal", "Signal | Fields", internal },
 		{ "fields", "Field | Type | Meaning", fields },

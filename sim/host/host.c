@@ -67,7 +67,6 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 	host->login_due_ns = t->from_database && t->device_profiles_n; /* at once */
 	host->groupless = json_object();
 	host->journal = ops->is_virtual ? NULL : json_array();
-	host->options.realistic |= t->realistic;
 	if (host->options.speed < 1)
 		host->options.speed = 1;
 	for (size_t i = 0; i < t->nodes_n; i++) {
@@ -320,8 +319,6 @@ void sim_host_params(const struct sim_host *host, uint8_t node, struct param_set
 	bool from_database;
 
 	param_set_defaults(params);
-	if (host->options.realistic)
-		param_set_realistic(params);
 	params->speed = host->options.speed;
 	params->listen = host->options.listen;
 	params->allowed = host->options.allowed;

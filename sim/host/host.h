@@ -124,8 +124,7 @@ struct sim_host_options {
 	const struct sim_topology *topology; /* borrowed while the host lives */
 	struct db *db; /* holds the topology; borrowed; real host: <dir>/cluster.db */
 	uint64_t seed;
-	int speed;	/* divides the scaled timers; 1 or more */
-	bool realistic; /* the host also sets this if the topology is realistic */
+	int speed; /* divides the scaled timers; 1 or more */
 	/* Bytes of the one ring, 0 = 64 MiB or what the start needs; on the real host of that of each
 	 * program, 0 = 16 MiB. */
 	size_t record_size;

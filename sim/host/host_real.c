@@ -343,7 +343,6 @@ int sim_host_real(struct sim_host **host, const struct sim_host_options *options
 	if (r->epoll < 0 || check_kernel(err) < 0 || find_programs(r, err) < 0 ||
 	    make_keys(options, true, err) < 0 ||
 	    sim_run_dir_set_listen(options->dir, &options->listen, err) < 0 ||
-	    sim_run_dir_set_realistic(options->dir, r->host.options.realistic, err) < 0 ||
 	    sim_run_dir_set_speed(options->dir, options->speed, err) < 0) {
 		if (r->epoll < 0)
 			sim_fail(err, SIM_UNKNOWN, "epoll: %s", strerror(errno));

@@ -275,7 +275,7 @@ static void greet(const struct sim_host *host, int fd, const char *name)
 
 	respond(fd, json_pack("{s:s, s:i, s:s*, s:i, s:o, s:b, s:o, s:o}", "event", "Hello",
 			      "version", 1, "name", name, "speed", host->options.speed, "topology",
-			      sim_json_text(t->name), "realistic", host->options.realistic, "nodes",
+			      sim_json_text(t->name), "realistic", true, "nodes",
 			      node_names(t, false), "ctimanagers", node_names(t, true)));
 }
 

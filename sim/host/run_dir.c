@@ -376,19 +376,9 @@ int sim_run_dir_set_speed(const char *path, int speed, struct sim_error *err)
 	return speed > 1 ? write_number(path, "speed", speed, err) : 0;
 }
 
-int sim_run_dir_set_realistic(const char *path, bool realistic, struct sim_error *err)
-{
-	return realistic ? write_number(path, "realistic", 1, err) : 0;
-}
-
 void sim_run_dir_token(const char *path, char token[33])
 {
 	read_line(path, "token", token, 33);
-}
-
-bool sim_run_dir_realistic(const char *path)
-{
-	return read_number(path, "realistic") == 1;
 }
 
 int sim_run_dir_speed(const char *path)

@@ -63,9 +63,6 @@ int sim_run_dir_set_speed(const char *path, int speed, struct sim_error *err);
 int sim_run_dir_speed(const char *path);
 /* The secret of the run; "" if it cannot be read. */
 void sim_run_dir_token(const char *path, char token[33]);
-/* Whether the cluster runs in realistic mode. */
-int sim_run_dir_set_realistic(const char *path, bool realistic, struct sim_error *err);
-bool sim_run_dir_realistic(const char *path);
 /* The cluster's --listen; empty if it has none. */
 struct public_addresses;
 int sim_run_dir_set_listen(const char *path, const struct public_addresses *listen,

@@ -181,7 +181,6 @@ static int open_server(void *arg, struct sdl_real *real)
 						 .keys = p->keys,
 						 .speed = o->speed,
 						 .exposed = o->params.listen.n > 0,
-						 .realistic = o->params.realistic,
 						 .ask = ask,
 						 .now = now,
 						 .arg = p };

@@ -391,7 +391,7 @@ static int on_stopped(struct sdl_process *self, const struct sdl_signal *sig)
 	return READY;
 }
 
-/* With independent keepalives, the link to a CallManager outlasts its loss of power or network.
+/* The link to a CallManager outlasts its loss of power or network.
  * Returns whether the bridge is cut off from its own node. */
 static bool close_silent(struct sdl_process *self)
 {

@@ -57,11 +57,10 @@ bool sim_connection_usable(struct sdl_process *self, uint8_t node)
 	if (phone->connection.down & PHONE_NODE_BIT(node))
 		return false;
 	if (!sim_connection_reaches(self, node))
-		return sim_phones_independent(self);
+		return true; /* it cannot know yet */
 	if (sim_phone_cm_usable(self, node))
 		return true;
-	if (sim_phones_independent(self))
-		sim_connection_mark_down(self, node);
+	sim_connection_mark_down(self, node);
 	return false;
 }
 
@@ -102,8 +101,7 @@ void sim_connection_open(struct sdl_process *self)
 {
 	struct sim_phone *phone = sdl_data(self);
 
-	if (sim_phones_independent(self))
-		begin_numbering(self);
+	begin_numbering(self);
 	if (phone->connection.number)
 		phone->connection.number++;
 }
@@ -233,12 +231,11 @@ void sim_connection_supervise(struct sdl_process *self)
 	const int64_t interval_ns = keepalive_ns(self);
 
 	phone->connection.polled &= ~PHONE_NODE_BIT(phone->place.at);
-	start_early(self, SIG_StationKeepAliveTimer, interval_ns,
-		    sim_phones_independent(self) ? interval_ns : interval_ns / 2);
+	start_early(self, SIG_StationKeepAliveTimer, interval_ns, interval_ns);
 	sim_connection_poll_later(self);
 }
 
-bool sim_connection_keepalive(struct sdl_process *self)
+void sim_connection_keepalive(struct sdl_process *self)
 {
 	struct sim_phone *phone = sdl_data(self);
 	const int64_t most = param_value(sdl_params(self), PARAM_STATION_KEEPALIVES_MISSED_MAX);
@@ -247,13 +244,10 @@ bool sim_connection_keepalive(struct sdl_process *self)
 		is_sip(self) ? retransmit_ns(self)
 			     : (most > 1 ? most - 1 : 1) * keepalive_ns(self) + NS_PER_MS;
 
-	if (!sim_phones_independent(self) && phone->place.missed >= most)
-		return false;
-	if (sim_phones_independent(self) && !phone->place.missed)
+	if (!phone->place.missed)
 		sdl_timer_start(self, SIG_StationSilenceTimer, patience_ns);
 	phone->place.missed++;
 	sdl_timer_start(self, SIG_StationKeepAliveTimer, keepalive_ns(self));
-	return true;
 }
 
 void sim_connection_missed(struct sdl_process *self)
@@ -275,20 +269,11 @@ static int64_t poll_ns(struct sdl_process *self)
 	const struct sim_phone *phone = sdl_data(self);
 	const int64_t sip_s = param_value(sdl_params(self), PARAM_SIP_STATION_KEEPALIVE_INTERVAL);
 
-	if (!sim_phones_independent(self) || !phone->place.at || sim_srst_monitors(self))
+	if (!phone->place.at || sim_srst_monitors(self))
 		return parameter_ns(self, PARAM_STATION_RETRY_INTERVAL);
 	if (is_sip(self))
 		return scaled_ns(self, sip_s < SIP_POLL_MAX_S ? sip_s : SIP_POLL_MAX_S);
 	return parameter_ns(self, PARAM_STATION_STANDBY_KEEPALIVE_INTERVAL);
-}
-
-static bool needs_polls(struct sdl_process *self, uint8_t node)
-{
-	const struct sim_phone *phone = sdl_data(self);
-
-	return node != phone->place.at &&
-	       (sim_phones_independent(self) || (phone->connection.down & PHONE_NODE_BIT(node)) ||
-		sim_connection_avoids(self, node) || sim_srst_active(self));
 }
 
 void sim_connection_poll_later(struct sdl_process *self)
@@ -296,7 +281,7 @@ void sim_connection_poll_later(struct sdl_process *self)
 	const struct sim_phone *phone = sdl_data(self);
 
 	for (unsigned i = 0; i < phone->place.group_n; i++)
-		if (needs_polls(self, phone->place.group[i])) {
+		if (phone->place.group[i] != phone->place.at) {
 			start_early(self, SIG_StationPollTimer, poll_ns(self), poll_ns(self));
 			return;
 		}
@@ -332,7 +317,7 @@ void sim_connection_poll(struct sdl_process *self)
 	const struct sim_phone *phone = sdl_data(self);
 
 	for (unsigned i = 0; i < phone->place.group_n; i++)
-		if (needs_polls(self, phone->place.group[i])) {
+		if (phone->place.group[i] != phone->place.at) {
 			sdl_timer_start(self, SIG_StationPollTimer, poll_ns(self));
 			poll_node(self, phone->place.group[i]);
 		}
@@ -360,9 +345,7 @@ static bool key_waits(struct sdl_process *self)
 
 	if (sdl_state(self) != PHONE_QUEUED && sdl_state(self) != PHONE_REGISTERING)
 		return false;
-	return !phone->place.paced ||
-	       (!sim_phones_independent(self) &&
-		!param_value(sdl_params(self), PARAM_STATION_REGISTRATION_RATE));
+	return !phone->place.paced;
 }
 
 enum sdl_admission sim_connection_admit(struct sdl_process *self, const struct sdl_signal *sig)

@@ -7,8 +7,7 @@
  * the path returns, a closed link goes unnoticed, and what is held is discarded if the phone gives up.
  *
  * A member is "down" from when the phone loses it or finds it silent until it answers a poll.
- * Independent phones (Station Independent KeepAlives) always poll the members that they are not
- * registered with. Others poll only members that are down, and otherwise follow the links.
+ * A phone always polls the members that it is not registered with.
  *
  * Source: PHN-01..09. The functions are for processes whose data begins with a struct sim_phone.
  */
@@ -25,10 +24,10 @@
 struct phone_held;
 
 struct phone_connection {
-	uint64_t number;	 /* see StationClosed; 0 until one may have been left behind */
-	uint64_t down;		 /* a bit per node */
-	uint64_t polled;	 /* a bit per node whose answer is outstanding */
-	struct phone_held *held; /* outgoing signals, oldest first; owned */
+	uint64_t number;			 /* see StationClosed; 0 until the first one */
+	uint64_t down;				 /* a bit per node */
+	uint64_t polled;			 /* a bit per node whose answer is outstanding */
+	struct phone_held *held;		 /* outgoing signals, oldest first; owned */
 	int64_t avoid_until_ns[PHONE_GROUP_MAX]; /* by rank in the group */
 	bool closed;   /* by the CallManager, which the phone cannot know yet */
 	bool reported; /* StationPathLost was sent, and its probe has not arrived */
@@ -39,7 +38,7 @@ struct phone_connection {
 
 /* Whether packets get from this phone to that node, and back. */
 bool sim_connection_reaches(struct sdl_process *self, uint8_t node);
-/* Whether the phone would try that node now. A refusal marks it down for an independent phone. */
+/* Whether the phone would try that node now. A refusal marks it down. */
 bool sim_connection_usable(struct sdl_process *self, uint8_t node);
 /* Whether the Station Failed Node Avoid Time of that node is running. */
 bool sim_connection_avoids(struct sdl_process *self, uint8_t node);
@@ -65,8 +64,8 @@ void sim_connection_free(struct phone_connection *connection);
 
 /* Starts the keepalives of a new registration, and the polls, each at a random phase. */
 void sim_connection_supervise(struct sdl_process *self);
-/* A keepalive is due. False: too many were not answered. */
-bool sim_connection_keepalive(struct sdl_process *self);
+/* A keepalive is due. The first one that is outstanding starts StationSilenceTimer. */
+void sim_connection_keepalive(struct sdl_process *self);
 /* The CallManager has stopped answering keepalives. */
 void sim_connection_missed(struct sdl_process *self);
 

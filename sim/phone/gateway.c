@@ -75,8 +75,7 @@ static void to_mgcpd(struct sdl_process *self, uint16_t number, const void *msg)
 {
 	const struct gateway *g = sdl_data(self);
 
-	if (!sdl_pid_none(g->mgcpd) &&
-	    !(gateway_has(g->unreachable, g->at) && gateway_is_timed(sdl_params(self))))
+	if (!sdl_pid_none(g->mgcpd) && !gateway_has(g->unreachable, g->at))
 		sdl_send(self, g->mgcpd, number, msg);
 }
 
@@ -265,9 +264,6 @@ static int follow_network(struct sdl_process *self)
 	tell_path(self, 0, false);
 	if (!is_usable(self, g->target))
 		stop_asking(self);
-	if (sdl_state(self) == GATEWAY_REGISTERED && !gateway_is_timed(sdl_params(self)) &&
-	    (sdl_pid_none(g->mgcpd) || !is_usable(self, g->at)))
-		move_to(self, 0);
 	audit(self);
 	return send_keepalives(self);
 }
@@ -336,7 +332,7 @@ static int on_network(struct sdl_process *self, const struct sdl_signal *sig)
 	return sdl_state(self) <= GATEWAY_BOOTING ? sdl_state(self) : follow_network(self);
 }
 
-/* MGCP runs over UDP, so with its real timing not even a crash is noticed at once. */
+/* MGCP runs over UDP, so not even a crash is noticed at once. */
 static int on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct gateway *g = sdl_data(self);
@@ -467,8 +463,7 @@ static enum sdl_admission admit(struct sdl_process *self, const struct sdl_signa
 {
 	const struct gateway *g = sdl_data(self);
 
-	return sig->from.app == SDL_APP_CALLMANAGER && gateway_is_timed(sdl_params(self)) &&
-			       gateway_has(g->unreachable, sig->from.node)
+	return sig->from.app == SDL_APP_CALLMANAGER && gateway_has(g->unreachable, sig->from.node)
 		       ? SDL_DISCARD
 		       : SDL_ADMIT;
 }

@@ -9,8 +9,7 @@
  * but all keepalives leave together, so a call never times out before its registration.
  *
  * All gateways share the SDL links of the phones program, which a WAN failure leaves up. A gateway
- * therefore sends nothing to a node that it cannot reach, and takes nothing from it. Unless
- * gateway_is_timed(), it uses the link to close its connections, so that both sides notice at once.
+ * therefore sends nothing to a node that it cannot reach, and takes nothing from it.
  */
 #ifndef SIM_PHONE_GATEWAY_H
 #define SIM_PHONE_GATEWAY_H

@@ -171,8 +171,7 @@ static void close_signaling(struct sdl_process *self)
 {
 	struct channel *c = sdl_data(self);
 
-	if (is_open(c) ||
-	    (!sdl_pid_none(c->cdpc) && !c->closed && !gateway_is_timed(sdl_params(self))))
+	if (is_open(c))
 		sdl_send(self, c->cdpc, SIG_GatewayClosed, NULL);
 	c->cdpc = (struct sdl_pid){ 0 };
 	c->closed = false;
@@ -199,8 +198,7 @@ static int try_next_node(struct sdl_process *self, uint32_t cause)
 	close_signaling(self);
 	while (c->tried < c->is->n_node) {
 		c->call.node = c->is->node[c->tried++];
-		if (reaches(c) ? !sim_phone_cm_usable(self, (uint8_t)c->call.node)
-			       : !gateway_is_timed(sdl_params(self)))
+		if (reaches(c) && !sim_phone_cm_usable(self, (uint8_t)c->call.node))
 			continue;
 		connect_to_node(self);
 		sdl_timer_start(self, SIG_GatewayResponseTimer,
@@ -408,8 +406,7 @@ static int on_path(struct sdl_process *self, const struct sdl_signal *sig)
 		return release(self, CAUSE_CALL_TEMPORARYFAILURE);
 	if (sdl_state(self) == MEDIA_ONLY)
 		return MEDIA_ONLY;
-	if (path->left == c->call.node ||
-	    (reaches(c) ? c->closed : !gateway_is_timed(sdl_params(self))))
+	if (path->left == c->call.node || (reaches(c) && c->closed))
 		return on_lost(self, sig);
 	sdl_release_saved(self);
 	return send_unsent(self);

@@ -47,12 +47,6 @@ extern const struct sdl_type sim_gateway, sim_gateway_channel;
 /* Is that CallManager to be had for registration, as far as this program knows? */
 bool sim_phone_cm_usable(const struct sdl_process *self, uint8_t node);
 
-/* Whether each phone supervises its CallManagers by itself, instead of following the SDL links. */
-static inline bool sim_phones_independent(const struct sdl_process *self)
-{
-	return param_value(sdl_params(self), PARAM_STATION_OWN_KEEPALIVES) != 0;
-}
-
 /* Answers a PhonePlug or PhoneCommand. result is a CTIERR code. */
 void sim_phone_result(struct sdl_process *self, struct sdl_pid to, const char *verb,
 		      const char *phone, uint32_t result, const char *text);

@@ -7,8 +7,8 @@
  *          MediaResourcePlug .... the same for a media resource
  *          PhoneUnplug .......... one goes, when its calls have ended; it says so (PhoneUnplugged)
  *          PhoneCommand ......... to the phone of that name
- *          CcmInService ......... told to every phone, in the order they were plugged in; to
- *                                 independent phones only the first time, for they poll
+ *          CcmInService ......... told to every phone, in the order they were plugged in, but
+ *                                 only the first time, for they poll
  *          PhoneRegisterReq ..... granted in turn (turns.h)
  *          SimNetwork ........... told to every phone, and to Media
  *          PhoneWiring .......... to the phone of that name
@@ -329,7 +329,7 @@ static int on_ccm_in_service(struct sdl_process *self, const struct sdl_signal *
 
 	if (node == 0 || node > PHONE_NODES_MAX || context->in_service[node])
 		return READY;
-	everybody = !sim_phones_independent(self) || !(init->announced >> node & 1);
+	everybody = !(init->announced >> node & 1);
 	init->announced |= UINT64_C(1) << node;
 	context->in_service[node] = true;
 	news.node = node;

@@ -4,9 +4,8 @@
  * Audio is not relayed. The resource tells Media which streams pass through it, and Media drops them
  * while they could not (sim/media/path.h). A bridge has a ConferenceBridge for its ports.
  *
- * With Station Independent KeepAlives it polls its group, and leaves a node that has stopped
- * answering. Otherwise it leaves as soon as it cannot reach the node. Either way, the node is told over
- * the link, which stands in for the node's own timeout.
+ * It polls its group, and leaves a node that has stopped answering. The node is told over the link,
+ * which stands in for the node's own timeout.
  */
 #include "sim/phone/phone.h"
 
@@ -125,9 +124,7 @@ static int review(struct sdl_process *self)
 		if (reaches(self, r->is->group[i]) &&
 		    (r->unanswered[r->is->group[i]] <= 1 || r->is->group[i] == r->at))
 			best = r->is->group[i];
-	if (r->at &&
-	    (sim_phones_independent(self) && r->is->capacity ? r->unanswered[r->at] > patience
-							     : !reaches(self, r->at))) {
+	if (r->at && (r->is->capacity ? r->unanswered[r->at] > patience : !reaches(self, r->at))) {
 		move_to(self, 0);
 		return review(self);
 	}
@@ -152,8 +149,6 @@ static void poll(struct sdl_process *self, bool counts)
 {
 	struct resource *r = sdl_data(self);
 
-	if (!sim_phones_independent(self))
-		return;
 	for (uint32_t node = 1; node <= SDL_NODES_MAX; node++) {
 		bool polled = node == r->at;
 

@@ -21,8 +21,8 @@ int sim_phone_on_keepalive_due(struct sdl_process *self, const struct sdl_signal
 {
 	const struct sim_phone *phone = sdl_data(self);
 
-	if (!sim_connection_keepalive(self))
-		return sim_phone_on_silence(self, sig);
+	(void)sig;
+	sim_connection_keepalive(self);
 	phone->protocol->keepalive(self);
 	return sdl_state(self);
 }
@@ -85,8 +85,7 @@ int sim_phone_on_link_out(struct sdl_process *self, const struct sdl_signal *sig
 		phone->connection.closed = true;
 		return state;
 	}
-	if (sim_phones_independent(self))
-		sim_connection_mark_down(self, node);
+	sim_connection_mark_down(self, node);
 	return sim_phone_lose(self);
 }
 
@@ -133,12 +132,8 @@ int sim_phone_on_network(struct sdl_process *self, const struct sdl_signal *sig)
 	}
 	if (state == PHONE_OFF || state == PHONE_UNPLUGGED)
 		return state;
-	/* An independent phone learns of its network only by polling, but it is told its router. */
-	if (!sim_phones_independent(self))
-		sim_connection_poll(self);
-	else if (sig->number != SIG_PhoneWiring)
-		return state;
-	return reconsider(self);
+	/* A phone learns of its network only by polling, but it is told its router. */
+	return sig->number == SIG_PhoneWiring ? reconsider(self) : state;
 }
 
 static int power_off(struct sdl_process *self)

@@ -279,6 +279,8 @@ static void write_run(const struct engine *e, const char *commit)
 	if (run->options.real)
 		json_object_set_new(o, "epoch_ns", json_integer(sim_record_epoch_ns()));
 	json_object_set_new(o, "strict", json_boolean(strict_applies(e)));
+	json_object_set_new(o, "realistic",
+			    json_true()); /* false for the short timers of old releases */
 	json_object_set_new(o, "timing", json_integer(0));
 	json_object_set_new(o, "refusals", sim_run_refusals(run));
 	json_object_set_new(o, "warnings", sim_run_warnings(run));

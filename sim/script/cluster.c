@@ -22,6 +22,7 @@
 #include "sim/state/home.h"
 #include "sim/state/mesh.h"
 #include "sim/topology/site.h"
+#include "sim/topology/topology_unused.h"
 #include "sim/verb/listen.h"
 
 #define READY_NS (30000000000LL * sim_clock_rate()) /* in real time */
@@ -163,7 +164,8 @@ static void cluster_options(lua_State *L, struct engine *e)
 	read_speed(L, e);
 	e->topology->auto_restart =
 		engine_option_flag(L, 2, "auto_restart", e->topology->auto_restart);
-	engine_option_flag(L, 2, "realistic", true); /* still valid, and without effect */
+	if (!engine_option_flag(L, 2, "realistic", true))
+		sim_warn_retired(e->run->path, "realistic");
 	e->run->virtual_only |= engine_option_flag(L, 2, "virtual", false);
 	database_parameters(L, 2);
 	read_sites(L, e);

@@ -1,8 +1,10 @@
 /* The database of a scenario's cluster: filled from a topology, or copied from a user's file. */
 #include <lauxlib.h>
 
+#include "common/base/param_retired.h"
 #include "sim/host/host_private.h"
 #include "sim/script/engine.h"
+#include "sim/topology/topology_unused.h"
 #include "sim/verb/supervisor.h"
 
 static int create(struct engine *e)
@@ -34,6 +36,10 @@ static void set_parameter(lua_State *L, const struct sim_parameter *p)
 	struct param_set scratch;
 	char why[300];
 
+	if (param_retired_is_off(p->name, p->value))
+		sim_warn_retired(e->run->path, p->name);
+	if (param_is_retired(p->name))
+		return;
 	if (id == PARAM_IDS || param_def(id)->service == PARAM_JTAPI_INI)
 		engine_blame(L, p->name,
 			     "there is no service parameter '%s'; 'rehome reference parameters' "

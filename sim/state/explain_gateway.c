@@ -126,12 +126,10 @@ static void explain_h323(struct state_explanation *x, const struct subject *g)
 		x->server = state_program_at(x->state, node, SDL_APP_CALLMANAGER);
 		x->standing = member && !state_rank(g->self, node) ? STANDING_HOME : STANDING_AWAY;
 	}
-	if (x->standing != STANDING_HOME && gateway_is_timed(&g->params))
+	if (x->standing != STANDING_HOME)
 		NEXT(SERVER, -1,
 		     "Each call tries the nodes in order, and waits %s for a silent one.",
 		     LASTS(gateway_timeout_ns(&g->params, PARAM_H225_CONNECT_TIMEOUT)));
-	else if (x->standing != STANDING_HOME)
-		NEXT(SERVER, -1, "Each call tries the nodes in order.");
 	if (!g->is->preserve)
 		FACT("A call drops if it loses a node, because the gateway does not have "
 		     "'preserve'.");

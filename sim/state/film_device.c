@@ -184,14 +184,12 @@ static enum film_move move_of(const struct film_thing *thing, uint8_t to)
 	return rank_of(thing, to) < rank_of(thing, from) ? FILM_RETURNED : FILM_FAILED_OVER;
 }
 
-/* For how long an H.323 gateway waits for a silent node, or 0. */
+/* For how long an H.323 gateway waits for a silent node. */
 static uint32_t setup_timeout_ms(const struct sim_film *f)
 {
 	struct param_set params;
 
 	sim_host_params(f->host, SIM_NODE_PHONES, &params);
-	if (!gateway_is_timed(&params))
-		return 0;
 	return (uint32_t)(gateway_timeout_ns(&params, PARAM_H225_CONNECT_TIMEOUT) / 1000000);
 }
 

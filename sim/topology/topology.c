@@ -19,6 +19,7 @@
 #include "sim/topology/site.h"
 #include "sim/topology/topology_field.h"
 #include "sim/topology/topology_sip.h"
+#include "sim/topology/topology_unused.h"
 
 struct sim_topology *sim_topology_new(void)
 {
@@ -189,7 +190,10 @@ int sim_topology_open(struct sim_topology **topology, const char *name, struct s
 	if (!sim_topology_names_database(name))
 		return sim_topology_load(topology, name, err);
 	sim_output_protect(name);
-	return sim_topology_read_only(topology, name, err);
+	if (sim_topology_read_only(topology, name, err) < 0)
+		return -1;
+	sim_topology_warn_retired(*topology);
+	return 0;
 }
 
 /* ---- the usual cluster of n nodes ---------------------------------------------------- */

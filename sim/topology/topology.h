@@ -181,7 +181,6 @@ struct sim_parameter {
 struct sim_topology {
 	const char *name;  /* "three-nodes" */
 	bool auto_restart; /* a service that died is started again, three times in a row */
-	bool realistic;	   /* parameters start from common/base/param_realistic.def */
 	const char *path;  /* NULL = generated */
 	bool from_database;
 	const struct sim_gate *gate; /* for the applications that it stores, if it is one */
@@ -209,6 +208,7 @@ struct sim_topology {
 	struct db_route_pattern *route_patterns;
 	size_t route_patterns_n;
 	const char *route_pattern_with_css; /* for a warning: that field has no effect there */
+	const char *retired; /* for a warning: a retired switch that is set to false */
 	struct db_park_number *park_numbers;
 	size_t park_numbers_n;
 	struct db_voice_mail_pilot *voice_mail_pilots;
@@ -308,7 +308,7 @@ int sim_parameter_store(struct db *db, const struct sim_parameter *parameter, st
 /* Whether the application logs in with a password other than its user's. */
 bool sim_application_has_wrong_password(const struct sim_topology *t,
 					const struct sim_application *a);
-/* Sets realistic or auto_restart, if that is what the parameter stands for. */
+/* Sets auto_restart, if that is what the parameter stands for. */
 void sim_topology_apply(struct sim_topology *topology, const struct sim_parameter *parameter);
 /* Sets a valid service parameter for the whole cluster, and removes the values of single nodes. */
 int sim_topology_override(const struct sim_topology *topology, struct db *db,

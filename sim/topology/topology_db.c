@@ -389,16 +389,8 @@ static const enum db_service services[] = {
 
 void sim_topology_apply(struct sim_topology *topology, const struct sim_parameter *parameter)
 {
-	const enum param_id id = param_by_name(NULL, parameter->name);
-	struct param_set set;
-	char unread[200];
-
-	if (id != PARAM_REALISTIC_MODE && id != PARAM_AUTO_RESTART)
-		return;
-	param_set_defaults(&set);
-	param_set_parse(&set, id, parameter->value, unread, sizeof(unread));
-	*(id == PARAM_REALISTIC_MODE ? &topology->realistic : &topology->auto_restart) =
-		param_value(&set, id) != 0;
+	if (param_by_name(NULL, parameter->name) == PARAM_AUTO_RESTART)
+		topology->auto_restart = param_bool(parameter->value) == 1;
 }
 
 int sim_parameter_store(struct db *db, const struct sim_parameter *parameter, struct db_error *e)
@@ -423,8 +415,7 @@ static void fill_parameters(const struct sim_topology *t, struct db *db, struct 
 		    sim_parameter_store(db, &t->parameters[i], e) < 0)
 			topology_refused(m, NULL, e);
 	if (topology_enter(m, NULL, NULL, 0) &&
-	    (fill_flag(db, PARAM_REALISTIC_MODE, t->realistic, e) < 0 ||
-	     fill_flag(db, PARAM_AUTO_RESTART, t->auto_restart, e) < 0))
+	    fill_flag(db, PARAM_AUTO_RESTART, t->auto_restart, e) < 0)
 		topology_refused(m, NULL, e);
 }
 

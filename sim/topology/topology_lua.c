@@ -207,7 +207,8 @@ static void read_topology(struct sim_data *d, void *arg)
 	lua_getfield(d->L, -1, "sites");
 	lua_setfield(d->L, LUA_REGISTRYINDEX, "sites"); /* for topology_location */
 	topology_only(l, "a topology", "topology", 0);
-	l->t->realistic = topology_flag(l, "a topology", "topology", "realistic");
+	if (!topology_flag(l, "a topology", "topology", "realistic"))
+		l->t->retired = "realistic";
 	l->t->auto_restart = topology_flag(l, "a topology", "topology", "auto_restart");
 	read_nodes(l);
 	if (topology_flag(l, "a topology", "topology", "management"))
@@ -238,6 +239,7 @@ static void read_topology(struct sim_data *d, void *arg)
 	if (topology_flag(l, "a topology", "topology", "assumed_sites"))
 		sim_sites_assume(l->t);
 	READ_MAP(l, "parameters", l->t->parameters, read_parameter);
+	sim_topology_drop_retired(l->t);
 	l->complete = true;
 }
 

@@ -14,6 +14,7 @@
 #include "sim/topology/topology_list.h"
 #include "sim/topology/topology_record.h"
 #include "sim/topology/topology_sip.h"
+#include "sim/topology/topology_unused.h"
 
 static const char *kept(struct sim_reading *r, const char *text)
 {
@@ -295,6 +296,7 @@ static int read_file(struct sim_topology **topology, const char *path, enum db_m
 		result = sim_reading_failed(&r, &e);
 	if (result == 0 && damaged)
 		result = sim_fail_db(err, path, &damage);
+	sim_topology_drop_retired(r.t);
 	for (size_t i = 0; i < r.t->parameters_n; i++)
 		sim_topology_apply(r.t, &r.t->parameters[i]);
 	db_close(&r.db);

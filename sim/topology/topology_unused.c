@@ -1,10 +1,13 @@
 #include "sim/topology/topology_unused.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "common/base/e164.h"
+#include "common/base/param_retired.h"
+#include "common/base/shell_text.h"
 #include "common/db/db.h"
 #include "common/msg/messages.h"
 #include "sim/topology/topology.h"
@@ -108,6 +111,42 @@ static void warn_of_all(FILE *out, const struct sim_topology *t)
 			warn(out, t, t->parameters[i].name, "this parameter is not simulated");
 }
 
+void sim_topology_drop_retired(struct sim_topology *t)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < t->parameters_n; i++) {
+		const struct sim_parameter p = t->parameters[i];
+
+		if (!param_is_retired(p.name))
+			t->parameters[n++] = p;
+		else if (param_retired_is_off(p.name, p.value))
+			t->retired = p.name;
+	}
+	t->parameters_n = n;
+}
+
+bool sim_warn_retired(const char *file, const char *name)
+{
+	static thread_local char said[PATH_MAX];
+
+	if (!strcmp(said, file))
+		return false;
+	snprintf(said, sizeof(said), "%s", file);
+	fprintf(stderr, "warning: %s: %s = false has no effect: " PARAM_RETIRED_REASON "\n", file,
+		name);
+	return true;
+}
+
+void sim_topology_warn_retired(const struct sim_topology *t)
+{
+	if (t->retired && sim_warn_retired(t->path, t->retired) && t->from_database)
+		fprintf(stderr,
+			"to remove it: rehome sql --database %s \"DELETE FROM processconfig WHERE "
+			"paramname = '%s'\"\n",
+			SHELL_WORD(t->path), t->retired);
+}
+
 /* A command can load its topology many times, for example once for each seed. */
 void sim_topology_warn_unused(const struct sim_topology *t)
 {
@@ -117,6 +156,7 @@ void sim_topology_warn_unused(const struct sim_topology *t)
 
 	if (!out)
 		abort();
+	sim_topology_warn_retired(t);
 	warn_of_all(out, t);
 	fclose(out);
 	if (!*text || !strcmp(text, said))

@@ -374,7 +374,7 @@ static void note_missing_groups(const struct supervisor *s, struct report *r)
 		abort();
 	db_each_cti_user(s->db, check_groups, &w, NULL);
 	for (int i = 0; i < w.first_n; i++)
-		fprintf(text, "warning: %s; realistic mode enforces this\n", w.first[i].text);
+		fprintf(text, "warning: %s\n", w.first[i].text);
 	if (w.users > 1)
 		fprintf(text,
 			"warning: %zu users lack such a group; see 'rehome admin checklist USER'\n",
@@ -418,9 +418,6 @@ static int show(const struct report *r, const struct sim_up *up, struct sim_erro
 	printf("cluster %s is ready after %lld ms: %zu nodes, %zu programs, %s on 127.%d.0.0/24\n",
 	       strrchr(r->dir, '/') + 1, (long long)(r->ready_ns / 1000000), nodes, r->programs,
 	       r->dir, r->cluster);
-	if (up->topology->realistic)
-		puts("realistic mode: failures take up to minutes to detect, and restarts take "
-		     "minutes");
 	for (size_t i = 0; i < up->topology->nodes_n; i++)
 		if (up->topology->nodes[i].management) {
 			const struct public_address a =

@@ -235,11 +235,9 @@ static json_t *live(struct sim_host *real, void *arg)
 	const int64_t now_ns = sim_host_now(real);
 	struct twin *t = arg;
 	struct sim_topology topology = *real->options.topology;
-	struct sim_host_options o = { .topology = &topology,
-				      .db = t->db,
-				      .seed = 1,
-				      .speed = real->options.speed,
-				      .realistic = real->options.realistic };
+	struct sim_host_options o = {
+		.topology = &topology, .db = t->db, .seed = 1, .speed = real->options.speed
+	};
 	struct sim_error err = { 0 };
 
 	topology.apps_n = 0;

@@ -52,7 +52,7 @@ static void open_console(void)
 	db_close(&db);
 	sim_topology_destroy(&t);
 	console = (struct console){ .transport = &transport, .now = console_scene() };
-	if (stage_virtual(&console.now.stage, path, false, console.now.news, &err) < 0)
+	if (stage_virtual(&console.now.stage, path, console.now.news, &err) < 0)
 		abort();
 	console_ask_snapshot(&console, 0);
 	if (unlink(path) < 0 || rmdir(place) < 0)

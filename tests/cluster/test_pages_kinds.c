@@ -61,8 +61,8 @@ static void set_up(void)
 	ck_assert_msg(db_open(&twin_reader, twin, DB_READ_ONLY, &e) == 0, "%s", e.text);
 	admin_open(&pages_admin, pages_cluster->db);
 	admin_open(&twin_admin, twin_reader);
-	ck_assert_int_eq(admin_parameter_table(pages_cluster->db, false, &e), 0);
-	ck_assert_int_eq(admin_parameter_table(twin_reader, false, &e), 0);
+	ck_assert_int_eq(admin_parameter_table(pages_cluster->db, &e), 0);
+	ck_assert_int_eq(admin_parameter_table(twin_reader, &e), 0);
 }
 
 static void tear_down(void)

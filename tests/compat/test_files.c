@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/param_retired.h"
 #include "tests/lib/released.h"
 #include "tests/lib/suite.h"
 
@@ -66,6 +67,30 @@ static const struct {
 	{ 10, "", "SEPC", "sepc", "SipInvite", "8 programs from their event logs, 4 faults" },
 };
 
+/* An export of parameters also lists the defaults of its release, which are not stored data. */
+static void omit_default_parameters(void)
+{
+	rehome_write(
+		"stored.py",
+		"import csv, sqlite3\n"
+		"db = sqlite3.connect('file:cluster.db?immutable=1', uri=True)\n"
+		"stored = {row[0] for row in db.execute('SELECT paramname FROM processconfig')}\n"
+		"head, *rows = csv.reader(open('exports/parameter.csv', newline=''))\n"
+		"with open('exports/parameter.csv', 'w', newline='') as out:\n"
+		"  csv.writer(out).writerows([head, *(r for r in rows if r[1] in stored)])\n");
+	if (access("exports/parameter.csv", F_OK) == 0)
+		released_sh("python3 -S stored.py");
+}
+
+static void omit_retired_parameters(void)
+{
+	size_t n;
+	const struct param_retired *retired = param_retired_table(&n);
+
+	for (size_t i = 0; i < n && access("exports/parameter.csv", F_OK) == 0; i++)
+		released_sh("sed -i '/,%s,/d' exports/parameter.csv", retired[i].name);
+}
+
 /* Every row of the released exports is in the database, which may have gained rows and columns.
  * An apostrophe that guards a cell against spreadsheets is not part of the value, and an import
  * gives a gateway without a location, or an application without a kind, the default one. */
@@ -82,6 +107,7 @@ static void has_the_exported_rows(const char *database)
 		"  for row in old:\n"
 		"    assert any(all(n[k] in (v, chr(39) + v) or (name, v, n[k]) in defaults\n"
 		"                   for k, v in row.items()) for n in new), row\n");
+	omit_retired_parameters();
 	each_kind(export_kind, database);
 	released_sh("python3 -S compare.py");
 	DONE("admin --database %s show searchspace All --json", database);
@@ -93,6 +119,7 @@ static void has_the_exported_rows(const char *database)
 START_TEST(the_database_has_all_its_objects)
 {
 	released_enter(released_commits[_i]);
+	omit_default_parameters();
 	/* Reading upgrades a copy in memory. Writing upgrades the file, once for all exports. */
 	DONE("admin --database cluster.db show searchspace All");
 	rehome_says("=1+1");
@@ -158,6 +185,7 @@ static void replays_both_bundles(int release)
 	ck_assert_msg(rehome_said("verdict: passed, as recorded") ||
 			      rehome_said(", recorded as passed"),
 		      "%s", rehome_output);
+	ck_assert_int_eq(rehome_said("recorded with the short timers"), release != RELEASE_0_2_0);
 	rehome_write("replayed", rehome_output);
 	released_sh("hash=$(grep trace_hash story-virtual-1/run.json | cut -d '\"' -f 4); "
 		    "grep -q \"^trace hash: .*${hash:?}\" replayed");
@@ -235,6 +263,67 @@ START_TEST(the_stored_login_media_resources_and_directory_servers_work)
 {
 	DONE("run features.lua --strict --no-report");
 	rehome_says("verdict: passed");
+}
+END_TEST
+
+#define NO_EFFECT "no effect: " PARAM_RETIRED_REASON
+
+START_TEST(a_topology_or_scenario_with_a_retired_switch_runs_and_is_told_if_that_is_off)
+{
+	static const char *const settings[] = { "realistic = true", "realistic = false",
+						"parameters = { ['strict jtapi'] = true }",
+						"parameters = { ['strict jtapi'] = false }" };
+
+	for (size_t i = 0; i < 2 * sizeof(settings) / sizeof(settings[0]); i++) {
+		const char *setting = settings[i / 2];
+		const bool off = strstr(setting, "false"), in_topology = i % 2;
+		char text[200];
+
+		snprintf(text, sizeof(text), "return { nodes = { 'ccm1', 'ccm2' }, %s }",
+			 in_topology ? setting : "");
+		rehome_write("t.lua", text);
+		snprintf(text, sizeof(text),
+			 "local c = cluster('./t.lua', { %s }) c:kill 'ccm1' expect(c, "
+			 "'SDLLinkOOS')",
+			 in_topology ? "" : setting);
+		rehome_write("s.lua", text);
+		DONE("run s.lua --realistic --no-report");
+		ck_assert_msg(rehome_said(NO_EFFECT) == off, "%s: %s", setting, rehome_output);
+	}
+}
+END_TEST
+
+START_TEST(a_stored_retired_parameter_is_reported_until_it_is_deleted)
+{
+	DONE("admin create new.db --topology three-nodes");
+	released_sh("sqlite3 new.db \"INSERT INTO processconfig (pkid, fkprocessnode, tkservice, "
+		    "paramname, paramvalue) SELECT pkid, pkid, 2, 'Strict JTAPI', 'False' FROM "
+		    "processnode WHERE nodeid = 1\"");
+	rehome_write("s.lua", "local c = cluster 'new.db' c:kill 'ccm1' expect(c, 'SDLLinkOOS')");
+	DONE("run s.lua --no-report");
+	rehome_says(NO_EFFECT);
+	DONE("save saved-now.lua --database new.db");
+	ck_assert(!rehome_wrote("saved-now.lua", "Strict"));
+	DONE("sql --database new.db \"DELETE FROM processconfig WHERE paramname = 'Strict "
+	     "JTAPI'\"");
+	DONE("run s.lua --no-report");
+	ck_assert_msg(!rehome_said(NO_EFFECT), "%s", rehome_output);
+}
+END_TEST
+
+START_TEST(a_retired_parameter_is_skipped_by_an_import_and_refused_by_hand)
+{
+	DONE("admin create new.db --topology three-nodes");
+	DONE("admin --database new.db import parameter exports/parameter.csv --update");
+	rehome_says("skipped the parameter Strict JTAPI, because");
+	ck_assert_int_ne(rehome_here("admin --database new.db change parameter ctimanager "
+				     "'Strict JTAPI' --value False"),
+			 0);
+	rehome_says("The parameter 'Strict JTAPI' was removed");
+	ck_assert_int_ne(rehome_here("admin --database new.db add parameter ctimanager "
+				     "'Strict JTAPI' ccm2 False"),
+			 0);
+	rehome_says("The parameter 'Strict JTAPI' was removed");
 }
 END_TEST
 
@@ -418,6 +507,9 @@ int main(int argc, char **argv)
 			      RELEASE_0_5_0),
 		PROGRAM(the_stored_login_media_resources_and_directory_servers_work),
 		PROGRAM(the_files_of_rehome_new_run),
+		PROGRAM(a_topology_or_scenario_with_a_retired_switch_runs_and_is_told_if_that_is_off),
+		PROGRAM(a_stored_retired_parameter_is_reported_until_it_is_deleted),
+		PROGRAM(a_retired_parameter_is_skipped_by_an_import_and_refused_by_hand),
 		PROGRAM(call_records_keep_their_names_columns_and_values),
 		PROGRAM(an_audit_keeps_its_json_keys),
 	};

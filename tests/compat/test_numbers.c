@@ -7,6 +7,7 @@
 
 #include "common/base/cause.h"
 #include "common/base/cti_error.h"
+#include "common/base/param_retired.h"
 #include "sdl/core/record_ring.h"
 #include "sdl/link/frame.h"
 #include "sim/apps/framework/kind.h"
@@ -105,6 +106,16 @@ static void list_processes(FILE *out)
 			list_type(out, SDL_APP_CTI, *t);
 }
 
+static void list_retired_parameters(FILE *out)
+{
+	size_t n;
+	const struct param_retired *retired = param_retired_table(&n);
+
+	for (size_t i = 0; i < n; i++)
+		fprintf(out, "parameter %s/%s\n", param_service_name(retired[i].service),
+			retired[i].name);
+}
+
 static void list_tables(FILE *out)
 {
 	for (int i = 0; i < ALARM_IDS; i++)
@@ -118,6 +129,7 @@ static void list_tables(FILE *out)
 
 		fprintf(out, "parameter %s/%s\n", param_service_name(p->service), p->name);
 	}
+	list_retired_parameters(out);
 #define CAUSE(set, id, name, value) fprintf(out, "cause %s %d %s\n", #set, value, name);
 #include "common/base/cause.def"
 #define CTIERR(name, value, text) fprintf(out, "error %#x %s\n", (unsigned)(value), #name);

@@ -49,8 +49,7 @@ static const char *value_of(enum param_id id, enum source source)
  * change the defaults, and automatic restarts would come before those of this test. */
 static bool in_topology(enum param_id id)
 {
-	return param_by_name(NULL, param_def(id)->name) == id && id != PARAM_REALISTIC_MODE &&
-	       id != PARAM_AUTO_RESTART;
+	return param_by_name(NULL, param_def(id)->name) == id && id != PARAM_AUTO_RESTART;
 }
 
 static void start_cluster(bool real)

@@ -16,7 +16,7 @@ static void set_up(void)
 {
 	db_fixture_up();
 	admin_open(&admin, db);
-	OK(admin_parameter_table(db, false, &err));
+	OK(admin_parameter_table(db, &err));
 	OK(admin_key_table(&admin, &err));
 }
 

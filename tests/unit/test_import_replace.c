@@ -206,7 +206,7 @@ static json_t *contents(void)
 	struct admin admin;
 
 	admin_open(&admin, bat_db);
-	ck_assert_int_eq(admin_parameter_table(bat_db, false, &bat_error), 0);
+	ck_assert_int_eq(admin_parameter_table(bat_db, &bat_error), 0);
 	for (size_t i = 0; (kind = admin_kind_at(i)); i++)
 		if (!strstr(kind->name, "key") && strcmp(kind->name, "usercert") != 0)
 			ck_assert_msg(!admin_list_objects(&admin, kind, NULL, put_object, lines,

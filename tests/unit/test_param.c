@@ -1,4 +1,5 @@
 #include "common/base/param.h"
+#include "common/base/param_retired.h"
 #include "common/base/prng.h"
 #include "tests/lib/suite.h"
 
@@ -208,30 +209,36 @@ START_TEST(what_differs_from_the_defaults_is_written_and_read_again)
 }
 END_TEST
 
-START_TEST(realistic_values_are_in_range_and_an_override_survives_even_if_it_is_the_default)
+START_TEST(the_parameters_of_an_old_event_log_are_read_unless_they_turn_a_rule_off)
 {
-	struct param_set set, again;
-	char text[2000], why[200];
-	size_t n;
-	const struct param_realistic *table = param_realistic_table(&n);
+	static const char realistic[] = "realistic=1\nEnterprise Wide/Realistic Mode=True\n"
+					"Cisco CTIManager/Strict JTAPI=True\n";
+	static const char lenient[] = "realistic=1\nCisco CTIManager/Strict JTAPI=False\n";
+	struct param_set set, defaults;
+	char why[200];
 
 	param_set_defaults(&set);
-	again = set;
-	param_set_realistic(&set);
-	for (size_t i = 0; i < n; i++) {
-		param_print(&set, table[i].id, text, sizeof(text));
-		ck_assert_msg(param_set_parse(&set, table[i].id, text, why, sizeof(why)) == 0, "%s",
-			      why);
-	}
-	set.value[PARAM_NODE_BOOT_TIME] = again.value[PARAM_NODE_BOOT_TIME];
-	n = param_set_write(&set, text, sizeof(text));
-	ck_assert_msg(param_set_read(&again, text, n, why, sizeof(why)) == 0, "%s", why);
-	ck_assert_mem_eq(&set, &again, sizeof(set));
+	param_set_defaults(&defaults);
+	ck_assert_int_eq(param_set_read(&set, realistic, strlen(realistic), why, sizeof(why)), 0);
+	ck_assert_mem_eq(&set, &defaults, sizeof(set));
+	ck_assert_int_eq(param_set_read(&set, lenient, strlen(lenient), why, sizeof(why)), -1);
+	ck_assert_str_eq(why, "Strict JTAPI can no longer be False: " PARAM_RETIRED_REASON);
+}
+END_TEST
+
+START_TEST(the_name_of_a_retired_parameter_is_not_used_again)
+{
+	size_t n;
+	const struct param_retired *retired = param_retired_table(&n);
+
+	ck_assert_uint_gt(n, 0);
+	for (size_t i = 0; i < n; i++)
+		ck_assert_int_eq(param_by_name(NULL, retired[i].name), PARAM_IDS);
 }
 END_TEST
 
 /* The ranges are those of the sources in docs/internals/sources.md, or of the assumption in the table. */
-START_TEST(realistic_values_agree_with_their_sources)
+START_TEST(outage_defaults_agree_with_their_sources)
 {
 	static const struct {
 		enum param_id id;
@@ -240,7 +247,6 @@ START_TEST(realistic_values_agree_with_their_sources)
 		{ PARAM_SDL_LINK_KEEPALIVE_INTERVAL, 10000, 10000 },
 		{ PARAM_SDL_LINK_KEEPALIVE_TIMEOUT, 30000, 30000 },
 		{ PARAM_SDL_LINK_TCP_RETRY_TIME, 2000, 2000 },
-		{ PARAM_STATION_OWN_KEEPALIVES, 1, 1 },
 		{ PARAM_STATION_KEEPALIVE_INTERVAL, 30, 30 },
 		{ PARAM_STATION_KEEPALIVES_MISSED_MAX, 3, 3 },
 		{ PARAM_STATION_STANDBY_KEEPALIVE_INTERVAL, 60, 60 },
@@ -259,11 +265,7 @@ START_TEST(realistic_values_agree_with_their_sources)
 		{ PARAM_NODE_BOOT_TIME, 300, 900 },
 		{ PARAM_PROVIDER_OPEN_TIME, 1000, 1000 },
 		{ PARAM_PROVIDER_OPEN_DEVICE_TIME, 10, 60 },
-		{ PARAM_STRICT_PHONE_RIGHTS, 1, 1 },
-		{ PARAM_STRICT_JTAPI, 1, 1 },
-		{ PARAM_STRICT_INSTANCE_IDS, 1, 1 },
 		{ PARAM_CTI_DIGITS_MTP, 2, 2 },
-		{ PARAM_REPLICATION, 1, 1 },
 		{ PARAM_REPLICATION_CATCH_UP_TIME, 10, 10 },
 		{ PARAM_GATEWAY_KEEPALIVE_INTERVAL, 15, 15 },
 		{ PARAM_MGCP_KEEPALIVE_TIMEOUT, 30, 30 },
@@ -274,10 +276,9 @@ START_TEST(realistic_values_agree_with_their_sources)
 	struct param_set set;
 	size_t n;
 
-	param_realistic_table(&n);
+	param_sources(&n);
 	ck_assert_uint_eq(n, sizeof(sources) / sizeof(sources[0]));
 	param_set_defaults(&set);
-	param_set_realistic(&set);
 	for (size_t i = 0; i < n; i++) {
 		const int64_t value = param_value(&set, sources[i].id);
 
@@ -295,7 +296,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(every_default_is_accepted_by_its_own_range),
 		SUITE_CASE(every_parameter_is_found_by_service_and_name_and_no_other_has_both),
 		SUITE_CASE(the_published_defaults_are_the_defaults),
-		SUITE_CASE(realistic_values_agree_with_their_sources),
+		SUITE_CASE(outage_defaults_agree_with_their_sources),
 		SUITE_CASE(speed_shortens_long_timers_and_never_the_links),
 		SUITE_CASE(a_value_outside_its_range_is_refused_with_the_range_and_changes_nothing),
 		SUITE_CASE(what_is_no_number_is_refused_by_name),
@@ -303,8 +304,8 @@ int main(int argc, char **argv)
 		SUITE_CASE(texts_are_bounded_and_hold_no_control_characters),
 		SUITE_CASE(a_list_of_causes_has_exactly_its_causes_or_is_refused),
 		SUITE_CASE(what_differs_from_the_defaults_is_written_and_read_again),
-		SUITE_CASE(
-			realistic_values_are_in_range_and_an_override_survives_even_if_it_is_the_default),
+		SUITE_CASE(the_parameters_of_an_old_event_log_are_read_unless_they_turn_a_rule_off),
+		SUITE_CASE(the_name_of_a_retired_parameter_is_not_used_again),
 	};
 
 	return suite_main(argc, argv, "unit/test_param", cases, sizeof(cases) / sizeof(cases[0]));

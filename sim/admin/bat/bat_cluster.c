@@ -7,6 +7,7 @@
 #include <sqlite3.h>
 
 #include "common/base/param_name.h"
+#include "common/base/param_retired.h"
 #include "sim/admin/node.h"
 #include "sim/admin/placeholder.h"
 
@@ -349,6 +350,11 @@ static int write_parameter(struct bat *bat, struct bat_row *row, struct db_error
 		rc = bat_find_node(bat, server, node, e);
 	if (rc)
 		return rc;
+	if (param_retired_is_off(name, value))
+		return skip_parameter(
+			bat, bat_skipped,
+			"parameters that can no longer be False, because " PARAM_RETIRED_REASON,
+			given);
 	if (!*service || !*node || !bat_has(row, at.field, 0))
 		return skip_parameter(bat, bat_skipped_minor,
 				      "service parameters that Rehome does not have", given);
@@ -394,7 +400,7 @@ int bat_write_cluster(struct bat *bat, struct db_error *e)
 	if (!rc)
 		rc = bat_each(bat, BAT_POOL, write_pool, e);
 	if (!rc && bat->rows[BAT_PARAMETER])
-		rc = admin_parameter_table(bat->admin->db, false, e);
+		rc = admin_parameter_table(bat->admin->db, e);
 	return rc ? rc : bat_each(bat, BAT_PARAMETER, write_parameter, e);
 }
 

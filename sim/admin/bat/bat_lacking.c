@@ -140,7 +140,7 @@ int bat_read_key(struct bat *bat, const char *pkid, struct admin_object *o, stru
 
 static int prepare(struct admin *a, const struct admin_kind *kind, struct db_error *e)
 {
-	return kind == bat_kind(BAT_PARAMETER) ? admin_parameter_table(a->db, false, e) : 0;
+	return kind == bat_kind(BAT_PARAMETER) ? admin_parameter_table(a->db, e) : 0;
 }
 
 static int list_stock_of(struct bat *bat, struct admin *a, const struct admin_kind *kind,

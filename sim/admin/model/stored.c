@@ -11,6 +11,7 @@
 #include "common/base/e164.h"
 #include "common/base/hash.h"
 #include "common/base/param.h"
+#include "common/base/param_retired.h"
 #include "common/db/db_site.h"
 #include "common/db/db_text.h"
 #include "sim/admin/search.h"
@@ -181,6 +182,8 @@ static int read_parameter(void *arg, const struct db_parameter *p)
 	struct param_set set;
 	char why[300];
 
+	if (param_is_retired(p->name))
+		return 0;
 	/* A list that has been cleared has its default again. */
 	if (id == PARAM_STOP_ROUTING_ON_CAUSES && !p->node_id && (!p->value || !*p->value))
 		return 0;

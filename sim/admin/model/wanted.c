@@ -331,8 +331,6 @@ void text_from_topology(struct text_model *m, const struct sim_topology *t)
 	for (size_t i = 0; i < t->parameters_n; i++)
 		add_parameter(m, param_by_name(NULL, t->parameters[i].name),
 			      t->parameters[i].value);
-	if (t->realistic)
-		add_parameter(m, PARAM_REALISTIC_MODE, "True");
 	if (t->auto_restart)
 		add_parameter(m, PARAM_AUTO_RESTART, "True");
 }

@@ -1,6 +1,6 @@
 -- Denver depends on the main site for everything. Each pool has its own group, so that a new backup is one change.
 return {
-	realistic = true, nodes = { "ccm1", "ccm2" },
+	nodes = { "ccm1", "ccm2" },
 	groups = { Office = { "ccm1", "ccm2" }, Denver = { "ccm2", "ccm1" } },
 	pools = { Office = "Office", Denver = "Denver" },
 	sites = { Denver = { pools = { "Denver" } } },

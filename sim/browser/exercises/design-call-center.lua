@@ -1,6 +1,6 @@
 -- The application, its ports and its agents have one server each.
 return {
-	realistic = true, nodes = { "ccm1", "ccm2" },
+	nodes = { "ccm1", "ccm2" },
 	groups = { Office = { "ccm1", "ccm2" }, CTI = { "ccm1" }, Agents = { "ccm2" } },
 	pools = { Office = "Office", CTI = "CTI", Agents = "Agents" },
 	phones = { { "SEP000000001001", count = 8, dn = "1001", pool = "Office" }, { "SEP000000002001", count = 2, dn = "2001", pool = "Agents" } },

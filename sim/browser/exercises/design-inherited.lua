@@ -2,7 +2,7 @@
 local function gateway(name, pool) return { name, protocol = "MGCP", pool = pool, answer = true, srst_patterns = { "911", "9.1[2-9]XXXXXXXXX" } } end
 local function route(pool, group) return { pool, local_group = "Local", route_group = group } end
 return {
-	realistic = true, nodes = { "ccm1", "ccm2", "ccm3" },
+	nodes = { "ccm1", "ccm2", "ccm3" },
 	groups = { Office = { "ccm1", "ccm2" }, PSTN = { "ccm2" }, Boston = { "ccm2", "ccm1" }, Denver = { "ccm1", "ccm2" } },
 	pools = { Office = "Office", PSTN = "PSTN", Boston = "Boston", Denver = "Denver" },
 	sites = { Boston = { pools = { { "Boston", srst = true } } }, Denver = { nodes = { "ccm3" }, pools = { "Denver" } } },

@@ -5,7 +5,7 @@
 /* exported startDesign, drawDesign, designNotes, openTemplate, openTest, isTyping, changesButton, changeCount, finishTyping */
 const TYPING_PAUSE_MS = 500;
 const DESIGN_TEMPLATES = {
-	nothing: () => ({ name: 'my-design.lua', text: 'return { realistic = true, nodes = { "ccm1" } }' }),
+	nothing: () => ({ name: 'my-design.lua', text: 'return { nodes = { "ccm1" } }' }),
 	company: () => ({ name: 'my-company.lua', text: contents.files['/sim/topologies/call-center.lua'] }),
 };
 const designText = { editor: null, timer: 0 };

@@ -272,7 +272,6 @@ static int assess(struct sim_host *host, struct sim_error *err)
 	bool isolated[STORES] = { 0 }, any = r->replicas > 0;
 	struct db_origin origin = { .db = host->options.db };
 	int64_t catch_up_ns = 0;
-	bool simulated = false;
 	int rc = 0;
 
 	for (uint8_t node = 1; node < STORES; node++) {
@@ -284,17 +283,16 @@ static int assess(struct sim_host *host, struct sim_error *err)
 		struct param_set params;
 
 		sim_host_params(host, 0, &params);
-		simulated = param_value(&params, PARAM_REPLICATION);
 		catch_up_ns = param_ns(&params, PARAM_REPLICATION_CATCH_UP_TIME);
 	}
-	set_refusal(host, SHARED, simulated && isolated[publisher]);
+	set_refusal(host, SHARED, isolated[publisher]);
 	for (uint8_t node = 1; node < STORES; node++) {
 		struct store *s = &r->stores[node];
 		const bool subscriber = node != publisher && *node_name(host, node);
 
-		set_refusal(host, node, simulated && isolated[node]);
+		set_refusal(host, node, isolated[node]);
 		s->broken &= subscriber;
-		if (s->broken || (subscriber && simulated && isolated[node])) {
+		if (s->broken || (subscriber && isolated[node])) {
 			if (s->db || make_replica(host, node, &origin, err) == 0)
 				s->replica.state =
 					s->broken ? SIM_REPLICA_BROKEN : SIM_REPLICA_ISOLATED;

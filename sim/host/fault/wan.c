@@ -99,31 +99,6 @@ static void cut_peers(struct sim_host *host, struct sim_program *p)
 	}
 }
 
-/* By default, a CallManager skips an H.323 gateway behind a failed link without trying it. */
-static void cut_gateways(struct sim_host *host, struct sim_program *p)
-{
-	const struct sim_topology *t = host->options.topology;
-	const unsigned own = host->wan.site_of[p->node];
-	DaGatewaysCut cut = DA_GATEWAYS_CUT__INIT;
-	struct sim_error unread;
-
-	if (p->app != SDL_APP_CALLMANAGER || srst_is_router(p->node) || !t->gateways_n)
-		return;
-	cut.all_others = host->wan.links[own].failed;
-	for (unsigned site = 1; site <= t->sites_n; site++) {
-		const struct sim_site *s = &t->sites[site - 1];
-
-		if (cut.all_others ? site != own : !host->wan.links[site].failed)
-			continue;
-		cut.pool = checked_realloc(cut.pool,
-					   (cut.n_pool + s->pools_n + 1) * sizeof(*cut.pool));
-		for (size_t i = 0; i < s->pools_n; i++)
-			cut.pool[cut.n_pool++] = (char *)s->pools[i].name;
-	}
-	sim_host_post(host, p, CM_DA, SIG_DaGatewaysCutInd, &cut, &unread);
-	free(cut.pool);
-}
-
 void sim_wan_announce(struct sim_host *host, struct sim_program *program)
 {
 	const struct sim_app *app = sim_host_app_of(host, program);
@@ -131,7 +106,6 @@ void sim_wan_announce(struct sim_host *host, struct sim_program *program)
 	if (!host->wan.used)
 		return;
 	cut_peers(host, program);
-	cut_gateways(host, program);
 	/* The media of other applications does not pass through Rehome. */
 	if (app && !app->command && !app->callbacks)
 		sim_host_post_network(host, program, ENDPOINT_MEDIA);

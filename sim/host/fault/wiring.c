@@ -20,8 +20,7 @@ struct unplugged {
 struct sim_wiring {
 	struct sim_isolation network;
 	struct unplugged *unplugged;
-	bool independent; /* Station Independent KeepAlives, as the running phones have it */
-	bool announced;	  /* `network` has differed from its default */
+	bool announced; /* `network` has differed from its default */
 };
 
 static struct sim_wiring *wiring_of(struct sim_host *host)
@@ -231,12 +230,12 @@ void sim_host_network_changed(struct sim_host *host)
 		sim_host_post_network(host, p, PHONES_PHONE_INIT);
 }
 
-/* Other phones follow the link, which times out. TCP needs both directions. */
+/* TCP needs both directions. */
 static uint64_t lost_nodes(struct sim_host *host, const struct sim_program *phones)
 {
 	uint64_t lost = 0;
 
-	for (size_t i = 0; wiring_of(host)->independent && i < host->programs_n; i++) {
+	for (size_t i = 0; i < host->programs_n; i++) {
 		const struct sim_program *p = &host->programs[i];
 
 		if (p->app == SDL_APP_CALLMANAGER &&
@@ -260,10 +259,7 @@ void sim_wiring_paths_changed(struct sim_host *host)
 void sim_wiring_begin(struct sim_host *host, struct sim_program *phones)
 {
 	struct sim_wiring *w = wiring_of(host);
-	struct param_set params;
 
-	sim_host_params(host, phones->node, &params);
-	w->independent = param_value(&params, PARAM_STATION_OWN_KEEPALIVES) != 0;
 	w->network.lost = lost_nodes(host, phones);
 	if (w->announced || w->network.lost)
 		sim_host_network_changed(host);

@@ -52,13 +52,12 @@ static int use_file(const struct manage *m, struct manage_connection *c, const c
 		db_map(opened.db, true);
 	}
 	*db_cluster(opened.db) =
-		(struct db_cluster){ .number = m->options.cluster ? m->options.cluster : 1,
-				     .realistic = m->options.realistic };
+		(struct db_cluster){ .number = m->options.cluster ? m->options.cluster : 1 };
 	if (m->options.dir)
 		sim_run_dir_token(m->options.dir, db_cluster(opened.db)->key);
 	admin_open(&opened.admin, opened.db);
 	opened.admin.exposed = m->options.exposed;
-	rc = admin_parameter_table(opened.db, m->options.realistic, err);
+	rc = admin_parameter_table(opened.db, err);
 	if (!rc)
 		rc = admin_key_table(&opened.admin, err);
 	if (rc) {

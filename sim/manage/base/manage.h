@@ -33,8 +33,7 @@ struct manage_options {
 	struct sim_host *simulated; /* instead of that, for the logs */
 	const char *keys;	    /* the directory of keys, or NULL */
 	int speed;
-	bool realistic; /* parameters that are not set have the values of realistic mode */
-	bool exposed;	/* the cluster runs with --listen, and so refuses default passwords */
+	bool exposed; /* the cluster runs with --listen, and so refuses default passwords */
 	/* Sends one request of sim/verb/control.h to the cluster. Returns the allocated response, or
 	 * NULL if there is none. */
 	char *(*ask)(void *arg, const char *line);

@@ -92,8 +92,7 @@ static void note_snapshot(struct console *c, const char *output, int64_t asked_n
 	if (t)
 		session_topology(c->now.session, name ? name : "",
 				 json_string_value(json_object_get(t, "text")));
-	session_timing(c->now.session, json_is_true(json_object_get(snapshot, "realistic")),
-		       (int)json_integer_value(json_object_get(snapshot, "speed")));
+	session_speed(c->now.session, (int)json_integer_value(json_object_get(snapshot, "speed")));
 	if (!c->remote)
 		session_database(c->now.session, c->now.stage->database, false);
 	report_chart_recover(news_chart(c->now.news), snapshot, asked_ns);

@@ -245,7 +245,7 @@ function drawHead() {
 	$('tab-trunks').hidden = !model.trunks.length && !model.routeLists.length && tab !== 'trunks';
 	drawAdmin();
 	$('cluster').textContent = story || model.topology === 'own' ? '' : model.topology;
-	$('where').textContent = (model.host === 'virtual' ? 'virtual time' : model.address + '.0/24') + (model.realistic ? ', realistic mode' : '');
+	$('where').textContent = (model.host === 'virtual' ? 'virtual time' : model.address + '.0/24');
 	$('speed').hidden = !isVirtual() || storyPlays();
 	$('signal-time').hidden = !isVirtual() || !!story;
 	$('start-app').hidden = storyPlays();

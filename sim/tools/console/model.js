@@ -33,7 +33,7 @@ function onPrograms(list, sites) {
 
 function onSnapshot(s) {
 	Object.assign(model, { ready: true, host: s.host, address: s.address, listen: s.listen?.split(','), now: s.now, nodes: s.nodes,
-		topology: s.topology.name, realistic: s.realistic, trunks: s.trunks || [], routeLists: s.route_lists || [],
+		topology: s.topology.name, trunks: s.trunks || [], routeLists: s.route_lists || [],
 		users: s.cti_users, programs: new Map() });
 	onPrograms(s.programs, s.sites);
 	changed.add('trunks');

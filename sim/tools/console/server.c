@@ -108,22 +108,16 @@ static int open_stage(struct console *c, struct sim_command *command, struct sim
 	const char *host = sim_command_value(command, "host");
 	const char *topology = sim_command_value(command, "topology");
 	const char *scenario = sim_command_value(command, "play");
-	bool realistic = sim_command_value(command, "realistic") != NULL;
-	bool real = host ? strcmp(host, "virtual") != 0 : !realistic;
+	bool real = host ? strcmp(host, "virtual") != 0 : !sim_command_value(command, "realistic");
 
 	if (scenario && (topology || (host && real)))
 		return sim_fail(
 			err, SIM_USAGE,
 			"console: --play cannot be combined with a topology or --host=real");
-	if (realistic && (scenario || real))
-		return sim_fail(
-			err, SIM_USAGE, "console: --realistic cannot be combined with %s",
-			scenario ? "--play; set realistic = true in the scenario's cluster"
-				 : "--host=real; start the cluster with 'rehome up --realistic'");
 	if (scenario)
 		return play(c, scenario, err);
 	if (!real)
-		return stage_virtual(&c->now.stage, topology, realistic, c->now.news, err);
+		return stage_virtual(&c->now.stage, topology, c->now.news, err);
 	if (topology)
 		return sim_fail(err, SIM_USAGE,
 				"console: a topology or database requires --host=virtual; "

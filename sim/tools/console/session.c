@@ -35,7 +35,6 @@ struct act {
 
 struct session {
 	char *topology; /* NULL = not known yet */
-	bool realistic;
 	int speed;
 	char *text;
 	struct db *db;	  /* without a text: the database as it was when the recording began */
@@ -86,9 +85,8 @@ void session_topology(struct session *s, const char *name, const char *text)
 	s->text = text ? checked_strdup(text) : NULL;
 }
 
-void session_timing(struct session *s, bool realistic, int speed)
+void session_speed(struct session *s, int speed)
 {
-	s->realistic = realistic;
 	s->speed = speed;
 }
 
@@ -390,7 +388,7 @@ static bool is_found(const struct session *s)
 
 static void put_cluster(FILE *f, const struct session *s, const char *database)
 {
-	const bool options = s->realistic || s->speed > 1;
+	const bool options = s->speed > 1;
 
 	fputs("-- Recorded in the console.\nlocal c = cluster", f);
 	fputc(options ? '(' : ' ', f);
@@ -402,10 +400,8 @@ static void put_cluster(FILE *f, const struct session *s, const char *database)
 		put_text(f, s->text);
 	else
 		fprintf(f, "[=[%s]=]", s->text);
-	fputs(!options ? "" : s->realistic ? ", { realistic = true" : ", {", f);
-	if (s->speed > 1)
-		fprintf(f, "%s speed = %d", s->realistic ? "," : "", s->speed);
-	fputs(options ? " })" : "", f);
+	if (options)
+		fprintf(f, ", { speed = %d })", s->speed);
 }
 
 /* The fault that the action repairs, if that was injected before the recording began. A

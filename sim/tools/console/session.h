@@ -18,7 +18,7 @@ void session_destroy(struct session **session);
 
 /* The cluster's topology: its name, and its text (NULL: it runs on a database of its own). */
 void session_topology(struct session *session, const char *name, const char *text);
-void session_timing(struct session *session, bool realistic, int speed);
+void session_speed(struct session *session, int speed);
 /* For a cluster without a text: keeps a copy of its database, which session_save() writes. Only with
  * `again` does it replace an earlier copy. */
 void session_database(struct session *session, const char *path, bool again);

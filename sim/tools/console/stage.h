@@ -74,7 +74,7 @@ struct stage {
 /* A running cluster by its name; -1 with *err. */
 int stage_real(struct stage **stage, const char *cluster, struct news *news, struct sim_error *err);
 /* One of its own in virtual time; topology NULL: three nodes. It tells all to news. */
-int stage_virtual(struct stage **stage, const char *topology, bool realistic, struct news *news,
+int stage_virtual(struct stage **stage, const char *topology, struct news *news,
 		  struct sim_error *err);
 /* The same without a scoreboard. */
 int stage_unscored(struct stage **stage, const char *topology, struct news *news,

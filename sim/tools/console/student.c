@@ -141,7 +141,7 @@ void console_student(const char *topology)
 	sim_snapshot_omits_source = true; /* a topology has passwords and comments */
 	story_book = book;
 	story_results = report_attempt;
-	if (stage_virtual(&c.now.stage, topology, false, c.now.news, &err) < 0) {
+	if (stage_virtual(&c.now.stage, topology, c.now.news, &err) < 0) {
 		fprintf(stderr, "rehome: cannot start a student's cluster: %s\n", err.text);
 		_exit(1);
 	}

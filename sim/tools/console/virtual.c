@@ -456,22 +456,21 @@ static int begin(struct virtual *v, struct stage **stage, struct sim_error *err)
 }
 
 static int open_topology(struct virtual *v, struct stage **stage, const char *topology,
-			 bool realistic, struct sim_error *err)
+			 struct sim_error *err)
 {
 	if ((topology ? sim_topology_open(&v->topology, topology, err)
 		      : sim_topology_generate(&v->topology, 3, err)) < 0) {
 		virtual_destroy(&v->stage);
 		return -1;
 	}
-	v->topology->realistic |= realistic;
 	v->stage.database = v->topology->from_database ? v->topology->path : NULL;
 	return begin(v, stage, err);
 }
 
-int stage_virtual(struct stage **stage, const char *topology, bool realistic, struct news *news,
+int stage_virtual(struct stage **stage, const char *topology, struct news *news,
 		  struct sim_error *err)
 {
-	return open_topology(virtual_new(news), stage, topology, realistic, err);
+	return open_topology(virtual_new(news), stage, topology, err);
 }
 
 int stage_unscored(struct stage **stage, const char *topology, struct news *news,
@@ -480,7 +479,7 @@ int stage_unscored(struct stage **stage, const char *topology, struct news *news
 	struct virtual *v = virtual_new(news);
 
 	v->unscored = true;
-	return open_topology(v, stage, topology, false, err);
+	return open_topology(v, stage, topology, err);
 }
 
 int stage_story(struct stage **stage, struct story **story, struct news *news,

@@ -27,6 +27,7 @@
 
 struct replay {
 	bool real;
+	bool short_timers; /* an earlier release recorded it without realistic mode */
 	char scenario[PATH_MAX];
 	char topology[PATH_MAX];
 	char name[512]; /* the scenario's path when it was run */
@@ -56,6 +57,7 @@ static int read_run(struct replay *r, const char *dir, const json_t *o, struct s
 	json_int_t cluster = json_integer_value(json_object_get(o, "cluster"));
 
 	r->real = !strcmp(text_in(o, "host"), "real");
+	r->short_timers = !json_is_true(json_object_get(o, "realistic"));
 	r->day_ns = json_integer_value(json_object_get(o, "day_ns"));
 	r->recorded.cluster = (uint8_t)cluster;
 	if (speed < 1 || speed > 1000 ||
@@ -187,6 +189,9 @@ static void tell_commit(const struct replay *r)
 		printf("recorded at commit %s, this is %s: %s\n", r->commit, here,
 		       r->real ? "the programs may have changed between them"
 			       : "a seed is reproducible only on the same commit");
+	if (r->short_timers)
+		puts("it was recorded with the short timers and lenient rules of an earlier "
+		     "release, which this one cannot reproduce; replay it with that release");
 }
 
 static void tell_difference(const struct journal *j)

@@ -299,7 +299,7 @@ static void print_result(const struct applying *a)
 		printf("warning: %s\n", a->impact.warnings.name[i]);
 	if (c->parameters && *a->target.dir)
 		puts("Most parameters take effect only when a program next starts ('rehome restart "
-		     "NODE'), and realistic when the cluster does.");
+		     "NODE').");
 	if (has(a, "reset") && !a->impact.note)
 		puts("Nothing was reset, because --reset covers only the changes that this command "
 		     "makes. "

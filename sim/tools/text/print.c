@@ -613,7 +613,6 @@ bool text_print(struct text_model *m, const struct text_model *fresh, FILE *out)
 			     .one_group = has_one(m, TEXT_GROUP) };
 
 	fputs(TOPOLOGY_SAVED_HEADING "\nreturn {\n", out);
-	put_switch(&p, "realistic", PARAM_REALISTIC_MODE);
 	put_switch(&p, "auto_restart", PARAM_AUTO_RESTART);
 	if (m->objects[TEXT_SITE] && !m->topology->sites_declared)
 		fputs("  assumed_sites = true, -- a node that no site lists is placed by its "

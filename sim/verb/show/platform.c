@@ -154,7 +154,6 @@ static int run_on(uint8_t node, struct sim_call *call, const char *statement,
 	if (live && sim_sql_registrations(db, response, call->err))
 		return -1;
 	db_cluster(db)->number = o->cluster ? o->cluster : 1;
-	db_cluster(db)->realistic = o->realistic;
 	rc = execute(db, statement, call->args[2] != NULL, call->out, call->err);
 	*db_cluster(db) = before;
 	if (!rc && !call->args[2] && sql_warning(db, statement, warning))

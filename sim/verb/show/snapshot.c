@@ -91,12 +91,12 @@ static void put_head(struct snapshot *s, bool with_passwords)
 			      with_passwords));
 	char listen[PUBLIC_ADDRESSES_SIZE];
 
-	begin_object(s, json_pack("{s:s, s:o, s:o, s:i, s:o, s:b, s:o}", "host",
-				  sim_host_is_virtual(s->host) ? "virtual" : "real", "now",
-				  ms(sim_host_now(s->host)), "address",
-				  json_sprintf("127.%d.0", o->cluster), "speed", o->speed, "stale",
-				  sim_stale_json(s->host), "realistic", o->realistic, "topology",
-				  topology));
+	begin_object(s,
+		     json_pack("{s:s, s:o, s:o, s:i, s:o, s:b, s:o}", "host",
+			       sim_host_is_virtual(s->host) ? "virtual" : "real", "now",
+			       ms(sim_host_now(s->host)), "address",
+			       json_sprintf("127.%d.0", o->cluster), "speed", o->speed, "stale",
+			       sim_stale_json(s->host), "realistic", true, "topology", topology));
 	if (o->listen.n)
 		fprintf(s->out, ",\"listen\":\"%s\"", public_addresses_text(&o->listen, listen));
 	begin_array(s, "nodes");

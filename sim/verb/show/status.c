@@ -382,9 +382,9 @@ static void show_title(const struct sim_host_options *o, FILE *out)
 	if (!o->cluster)
 		return;
 	/* Scripts read the network and the directory from this line. */
-	fprintf(out, "%s%s%s on 127.%d.0.0/24",
+	fprintf(out, "%s%s on 127.%d.0.0/24",
 		strstr(o->topology->name, "topology") ? "" : "topology ", o->topology->name,
-		o->realistic ? " in realistic mode" : "", o->cluster);
+		o->cluster);
 	if (o->dir && *o->dir)
 		fprintf(out, ", %s", o->dir);
 	fputc('\n', out);

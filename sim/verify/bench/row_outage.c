@@ -1,4 +1,4 @@
-/* Ten simulated minutes of a power loss in realistic mode, and how their cost grows with the number
+/* Ten simulated minutes of a power loss, and how their cost grows with the number
  * of phones and with gateways. */
 #include <malloc.h>
 #include <stdio.h>
@@ -31,7 +31,7 @@ static void write_topology(char text[TOPOLOGY_SIZE], size_t each, size_t gateway
 
 	if (!f)
 		abort();
-	fputs("return { realistic = true, nodes = {", f);
+	fputs("return { nodes = {", f);
 	for (int i = 1; i <= 2 * PAIRS; i++)
 		fprintf(f, " 'ccm%d',", i);
 	fputs(" },\ngroups = {", f);

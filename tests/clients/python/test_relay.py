@@ -331,19 +331,19 @@ import pytest
 mark = pytest.mark.rehome
 
 @pytest.mark.parametrize("case", [pytest.param(i, marks=m) for i, m in enumerate(
-    [mark("users"), mark("three-nodes.lua"), mark(speed=2), mark(realistic=True)])])
+    [mark("users"), mark("three-nodes.lua"), mark(speed=2)])])
 def test_refused(cluster, case): pass
 
-@mark("same.lua", speed=1, realistic=False)
+@mark("same.lua", speed=1, realistic=True)
 def test_fails(cluster):
     cluster.spawn("echo $((6 * 7)) words").wait_for_output("words")
     raise RuntimeError("on purpose \\u2713")
 """)
     result = pytester.runpytest(*PLUGIN)
-    result.assert_outcomes(failed=1, errors=4)
-    result.stdout.fnmatch_lines(["E*needs the topology users, but*topology three-nodes, speed=1*",
+    result.assert_outcomes(failed=1, errors=3)
+    result.stdout.fnmatch_lines(["E*needs the topology users, but*topology three-nodes and speed=1*",
                                  "E*needs the topology */three-nodes.lua, *", "E*needs speed=2, *",
-                                 "E*needs realistic=True, *", "42 words"])
+                                 "42 words"])
     [report] = (pytester.path / "rehome-report").iterdir()
     assert "on purpose \u2713" in report.read_text("utf-8")
     with pytest.raises(rehome.InvalidRequest, match="needs database=my.db"):

@@ -112,7 +112,7 @@ class Remote(ExitStack):
         if wrong:
             raise InvalidRequest(
                 f"the test needs {' and '.join(wrong)}, but the cluster at {self.name} has "
-                f"the topology {name}, speed={status['speed']} and realistic={status['realistic']}"
+                f"the topology {name} and speed={status['speed']}"
                 "; start it as the test needs, or unset REHOME_RELAY")
 
 

@@ -8,6 +8,7 @@ import shlex
 import socket
 import subprocess
 import time
+import warnings
 from contextlib import AbstractContextManager, contextmanager, suppress
 from pathlib import Path
 from typing import Any, Iterator, Literal, Mapping, Sequence, Union, cast
@@ -48,27 +49,30 @@ class Cluster:
 
     `topology` is a built-in name or a file, by default "three-nodes". The cluster runs on a copy
     of a `database`, unless `copy` is False. `speed` divides the long protocol timers. `timeout` is
-    the default for all waiting. `realistic` gives outages their real length. With `strict`, a
-    refused action raises an error, and so does `close()` if the test has proved less than it
-    seems to. With REHOME_RELAY, this takes a turn on that running cluster instead, which must
-    match the arguments that are given.
+    the default for all waiting. `realistic` has no effect. With `strict`, a refused action raises
+    an error, and so does `close()` if the test has proved less than it seems to. With
+    REHOME_RELAY, this takes a turn on that running cluster instead, which must match the arguments
+    that are given.
     """
 
     def __init__(self, topology: File | None = None, *, database: File | None = None,
                  speed: int = ANY_SPEED, timeout: float = DEFAULT_TIMEOUT,
                  realistic: bool | None = None, copy: bool = True, strict: bool = True) -> None:
+        if realistic is False:
+            warnings.warn("realistic=False has no effect: Rehome always uses CUCM's timers and "
+                          "rules", stacklevel=2)
         self._verdict = Verdict(self, strict)
         self.timeout = timeout
         self._earlier_faults = 0
         current.begin()
         self._applications: dict[EventSource, str] = {}
-        self._remote = Remote(variable("REHOME_RELAY"), topology, database=database,
-                              speed=None if speed is ANY_SPEED else speed,
-                              realistic=realistic) if variable("REHOME_RELAY") else None
+        relay = variable("REHOME_RELAY")
+        self._remote = Remote(relay, topology, database=database,
+                              speed=None if speed is ANY_SPEED else speed) if relay else None
         if not self._remote:
             self._environment = {key: Hidden(value) for key, value in os.environ.items()}
             up = command_line("up", topology or (None if database else "three-nodes"),
-                              database=database, speed=speed, realistic=realistic, foreground=True,
+                              database=database, speed=speed, foreground=True,
                               owner=os.getpid(), copy=copy, rerun=current.rerun)
             # In its own session it survives a signal to our process group, and can clean up.
             self._process = subprocess.Popen(up, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,

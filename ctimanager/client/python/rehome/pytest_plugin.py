@@ -35,7 +35,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line("markers", "rehome(topology, *, database, speed, timeout, realistic, "
+    config.addinivalue_line("markers", "rehome(topology, *, database, speed, timeout, "
                                        "strict, nowarn): configure the test's Rehome cluster")
     if config.getoption("rehome_challenge", False):
         config.pluginmanager.register(Challenge(_running), "rehome-challenge")

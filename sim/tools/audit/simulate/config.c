@@ -15,6 +15,7 @@
 #include "sim/tools/audit/findings/finding.h"
 #include "sim/tools/audit/simulate/service.h"
 #include "sim/topology/nearest.h"
+#include "sim/topology/topology_unused.h"
 
 void *audit_alloc(struct audit *a, size_t n, size_t size)
 {
@@ -335,6 +336,7 @@ static int read_source(struct audit *a, struct sim_error *err)
 	if ((a->on_database ? sim_topology_read_only(&a->topology, a->source, err)
 			    : sim_topology_load(&a->topology, a->source, err)) < 0)
 		return -1;
+	sim_topology_warn_retired(a->topology);
 	if (sim_topology_scratch(a->topology, 0, &a->db, err) < 0)
 		return -1;
 	return a->on_database ? 0 : sim_topology_read_sites(a->topology, a->db, err);

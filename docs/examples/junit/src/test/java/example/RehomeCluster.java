@@ -399,12 +399,11 @@ public final class RehomeCluster
     private void checkRemoteCluster() throws IOException, NoSuchAlgorithmException {
         List<String> wanted = new ArrayList<>(Arrays.asList(upArguments));
         wanted.remove("--speed=" + relay.get("speed"));
-        boolean realistic = relay.get("realistic").equals("true");
-        if (wanted.remove("--realistic") != realistic || wanted.size() != 1
-                || !isRemoteTopology(wanted.get(0))) {
+        wanted.remove("--realistic"); // has no effect
+        if (wanted.size() != 1 || !isRemoteTopology(wanted.get(0))) {
             throw new IOException("the test needs 'rehome up " + String.join(" ", upArguments)
                     + "', but " + relay + " has '" + relay.get("topology") + " --speed="
-                    + relay.get("speed") + (realistic ? " --realistic" : "") + "'; start it with"
+                    + relay.get("speed") + "'; start it with"
                     + " the same topology and options, or unset REHOME_RELAY");
         }
     }
