@@ -99,6 +99,12 @@ static bool is_server(const struct sim_program *p)
 	       (p->app == SDL_APP_CALLMANAGER || p->app == SDL_APP_CTIMANAGER);
 }
 
+/* During its start time, a program has none, and what its predecessor logged no longer holds. */
+static bool has_process(const struct sim_collector *c, const struct sim_program *p)
+{
+	return p->state != SIM_DOWN && !sim_host_start_pending(c->host, p);
+}
+
 static void collector_follow(struct sim_collector *c)
 {
 	if (c->paused || c->host->ending)
@@ -113,10 +119,10 @@ static void collector_follow(struct sim_collector *c)
 			continue;
 		server = server_of(&c->nodes[p->node], p->app);
 		lost = sim_reader_lost_of(c->reader, p);
-		if (p->state != SIM_DOWN && lost > c->lost[i])
+		if (has_process(c, p) && lost > c->lost[i])
 			server->runs = server->stale = true;
 		c->lost[i] = lost;
-		if (p->state != SIM_DOWN || !server->runs)
+		if (has_process(c, p) || !server->runs)
 			continue;
 		server_ended(c, &c->nodes[p->node], p->app, p->since_ns);
 		if (p->unplugged || p->removed)

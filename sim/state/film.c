@@ -261,8 +261,6 @@ static void on_fault(struct sim_film *f, const struct sdl_record_entry *e)
 	for (struct state_program *p = f->state->programs; p; p = p->next) {
 		if (sim_fault_names(&fault, p->name) != 1)
 			continue;
-		if (fault.kind == FAULT_START)
-			state_follow_program(f->state, e->time_ns, p, SIM_STARTING);
 		if (sim_fault_def(fault.kind)->target == FAULT_ON_NODE &&
 		    sim_fault_has(&fault, FAULT_KILLS))
 			f->booting |= UINT64_C(1) << p->node;

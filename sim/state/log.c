@@ -93,6 +93,8 @@ void state_follow_fault(struct cluster_state *s, int64_t at_ns, const struct sim
 			set_program(s, p, SIM_FROZEN);
 		else if (sim_fault_affects(f, FAULT_SUSPENDS))
 			set_program(s, p, SIM_READY);
+		else if (f->kind == FAULT_START && p->state == SIM_DOWN)
+			set_program(s, p, SIM_STARTING);
 	}
 }
 
@@ -572,21 +574,25 @@ struct window {
 	struct cluster_state *state;
 	int64_t from_ns, until_ns;
 	state_change *changed;
+	bool passed;
 };
 
+/* A killed simulated program logs the end of its processes with the time at which it last ran, so the
+ * first later entry closes the window. */
 static void follow_window(void *arg, const struct sdl_record_entry *e)
 {
-	const struct window *w = arg;
+	struct window *w = arg;
 
 	w->state->changed = e->time_ns > w->from_ns ? w->changed : NULL;
-	if (e->time_ns <= w->until_ns)
+	w->passed |= e->time_ns > w->until_ns;
+	if (!w->passed)
 		state_follow(w->state, e);
 }
 
 struct cluster_state *state_at(struct sim_host *host, int64_t from_ns, int64_t until_ns,
 			       state_change *on_change, void *arg)
 {
-	struct window w = { state_new(host), from_ns, until_ns, on_change };
+	struct window w = { state_new(host), from_ns, until_ns, on_change, false };
 	struct sim_reader *reader = sim_reader_new(host);
 
 	for (struct state_program *p = w.state->programs; p; p = p->next) {

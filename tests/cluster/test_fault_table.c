@@ -413,7 +413,7 @@ static void compare_views(enum sim_fault_kind kind)
 	char *asked = facts_of(v.state), *from_log = facts_of(logged);
 
 	if (strcmp(asked, from_log) != 0)
-		printf("the programs:\n%s\nthe log:\n%s", asked, from_log);
+		fprintf(stderr, "the programs:\n%s\nthe log:\n%s", asked, from_log);
 	ck_assert_msg(!strcmp(asked, from_log), "after %s, the log disagrees with the programs",
 		      v.fault);
 	sim_reader_read(reader, add_to_chart, chart);
@@ -489,7 +489,7 @@ START_TEST(the_log_gives_the_state_at_any_time_and_the_changes_between_two_times
 		at[i] = sim_host_now(verbs.host);
 		verbs_advance(1);
 		ask(i == 1 ? "start" : "kill", "ccm2:callmanager", NULL);
-		verbs_advance(5);
+		verbs_advance(i == 1 ? 185 : 5); /* the start time, and a SIP phone's next poll */
 	}
 	for (int i = 0; i < 3; i++) {
 		s = state_at(verbs.host, at[0], at[i], i == 1 ? note_move : NULL, f);
