@@ -132,7 +132,7 @@ START_TEST(what_is_down_comes_up_again_also_after_an_error)
 		"local ok, why = pcall(with_down, \"ccm2:callmanager\", { by = \"term\" },\n"
 		"  function() advance \"2s\"; error('mine', 0) end)\n"
 		"assert(not ok and why == 'mine')\n"
-		"expect(c, \"SDLLinkISV\", { NodeID = \"ccm1\" }, within \"5s\", from(m))\n"
+		"expect(c, \"SDLLinkISV\", { NodeID = \"ccm1\" }, from(m))\n"
 		"parallel { function() with_down(\"ccm3\", { by = \"freeze\" }, function()\n"
 		"  advance \"1s\" end) end }\n"
 		"settle \"20s\"");

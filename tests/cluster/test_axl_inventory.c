@@ -22,6 +22,9 @@ static struct managed *m;
 static void set_up(void)
 {
 	m = managed_new("sip-lab");
+	/* The tests count the stored parameters. */
+	ck_assert_int_eq(
+		sqlite3_exec(db_sqlite(m->db), "DELETE FROM processconfig", NULL, NULL, NULL), 0);
 }
 
 static void tear_down(void)

@@ -126,8 +126,8 @@ START_TEST(a_check_follows_each_fault_and_the_scenario_passes)
 	char *text, *next;
 
 	inject(fault_injection(kind));
-	/* Only keepalives reveal a silent fault. */
-	pass(sim_fault_def(kind)->target == FAULT_ON_SITE || kind == FAULT_UNPLUG ? 130 : 40);
+	/* Only keepalives reveal a silent fault, and a SIP phone needs up to 147 s. */
+	pass(150);
 	/* The overload has ended in Code Red. */
 	if (end && end != kind && kind != FAULT_OVERLOAD) {
 		struct fault_injection repair = fault_injection(end);

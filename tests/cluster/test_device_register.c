@@ -35,13 +35,12 @@ END_TEST
 
 START_TEST(ctf_03_without_a_ctimanager_a_device_can_only_be_unregistered)
 {
-	scenario_passes(REGISTERED
-			"c:kill('ccm2', 'ctimanager') c:kill('ccm3', 'ctimanager')\n"
-			"sees 'ProviderOutOfService' ivr:register(port)\n"
-			"sees('Response', { result = 'DEVICE_OUT_OF_SERVICE' })\n"
-			"ivr:unregister(port) sees('Response', { result = 'SUCCESS' })\n"
-			"c:start('ccm3', 'ctimanager') sees('ProviderInService', {}, '40s')\n"
-			"never(ivr, 'DeviceInService', within '5s')");
+	scenario_passes(REGISTERED "c:kill('ccm2', 'ctimanager') c:kill('ccm3', 'ctimanager')\n"
+				   "sees 'ProviderOutOfService' ivr:register(port)\n"
+				   "sees('Response', { result = 'DEVICE_OUT_OF_SERVICE' })\n"
+				   "ivr:unregister(port) sees('Response', { result = 'SUCCESS' })\n"
+				   "c:start('ccm3', 'ctimanager') sees 'ProviderInService'\n"
+				   "never(ivr, 'DeviceInService', within '5s')");
 }
 END_TEST
 

@@ -100,7 +100,7 @@ START_TEST(cal_01_a_sip_phone_learns_a_new_hotline_when_it_is_reset)
 	passes("", "c:administer 'add translation /Own --prefixdigitsout 1002 --patternurgency t'"
 		   " advance '2s' a:offhook() rings(b, 0)"
 		   " sip:offhook() never(b, 'StationCallState', within '20s') sip:hangup()"
-		   " c:reset 'SIP' advance '30s' sip:offhook() rings(b, 0, '2002')"
+		   " c:reset 'SIP' advance '61s' sip:offhook() rings(b, 0, '2002')"
 		   " c:administer 'change translation /Own --prefixdigitsout 1003'"
 		   " advance '2s' sip:offhook() rings(other, 0, '2002')");
 }

@@ -207,6 +207,7 @@ static void run_story(const char *first, char *results[STEPS])
 	char *source = expand(topology, first);
 	struct sim_history *history;
 
+	verbs.short_timers = true;
 	verbs_up_as(source);
 	history = sim_history_new(verbs.host);
 	verbs_advance(1);

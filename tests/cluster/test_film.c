@@ -269,7 +269,8 @@ START_TEST(a_log_that_has_wrapped_is_corrected_from_the_programs)
 	/* It follows the log again. */
 	does("start", "ccm2:callmanager", NULL);
 	does("restore_wan", "branch", NULL);
-	verbs_advance(60);
+	add_part(&reel);
+	verbs_advance(185);
 	HAS("phone", "SEPC", "'at':2");
 	GONE("fault", "fail_wan");
 	down();
@@ -379,7 +380,7 @@ START_TEST(devices_and_pools_are_added_changed_renamed_and_removed)
 	HAS("phone", "SEPM", "'at':1");
 	administer("change phone SEPM --pool far");
 	does("reset", "SEPM", NULL);
-	verbs_advance(30);
+	verbs_advance(61);
 	HAS("phone", "SEPM", "'at':2");
 	administer("remove devicepool newer");
 	GONE("pool", "newer");
@@ -451,10 +452,11 @@ START_TEST(trunks_and_gateways_follow_their_nodes)
 	does("kill", "ccm1", NULL);
 	verbs_advance(1);
 	HAS("trunk", "loop", "'phase':'in','at':2,'listed':[2]");
+	verbs_advance(30);
 	HAS("gateway", "gw", "'phase':'in','at':2,'listed':[2]");
 	does("kill", "ccm2", NULL);
 	HAS("trunk", "loop", "'phase':'out','at':0");
-	verbs_advance(1);
+	verbs_advance(31);
 	HAS("gateway", "gw", "'phase':'out','at':0");
 	down();
 }

@@ -69,23 +69,30 @@ static void shows(const char *row)
 /* The node at which the gateway has a call, or 0. */
 static int node_with_call(const char *gateway)
 {
-	const char *call;
-
 	ask("why", gateway);
-	call = strchr(verbs.text, '|');
-	return call ? call[-1] - '0' : 0;
+	/* A row of the table begins with its call. The story of a past call does not count. */
+	for (const char *call = verbs.text; (call = strchr(call, '|')); call++)
+		if (call[-2] == '\n')
+			return call[-1] - '0';
+	return 0;
 }
 
 /* The call must be at that node of that gateway and nowhere else; NULL means that it fails. */
-static void reaches(const char *phone, const char *number, const char *gateway, int node)
+static void reaches_in(int seconds, const char *phone, const char *number, const char *gateway,
+		       int node)
 {
 	ck_assert_int_eq(verb_do(SIM_ON_PHONE, "call", phone, number, NULL), 0);
-	verbs_advance(1);
+	verbs_advance(seconds);
 	ck_assert_int_eq(node_with_call(HQ), gateway && !strcmp(gateway, HQ) ? node : 0);
 	ck_assert_int_eq(node_with_call(WEST), gateway && !strcmp(gateway, WEST) ? node : 0);
 	ck_assert_int_eq(verb_do(SIM_ON_PHONE, "hangup", phone, NULL, NULL), 0);
 	verbs_advance(1);
 	ck_assert_int_eq(node_with_call(HQ) + node_with_call(WEST), 0);
+}
+
+static void reaches(const char *phone, const char *number, const char *gateway, int node)
+{
+	reaches_in(1, phone, number, gateway, node);
 }
 
 static void administer(const char *line)
@@ -113,14 +120,15 @@ START_TEST(rte_09_a_wan_failure_separates_a_node_from_the_gateways_of_other_site
 	reaches("SEP1", "82", WEST, 1);
 	ask("fail_wan", "far");
 	verbs_advance(60);
-	reaches("SEP1", "82", HQ, 2);
-	reaches("SEP1", "83", NULL, 0);
+	/* A call waits 5 s for an H.323 gateway that does not answer. */
+	reaches_in(6, "SEP1", "82", HQ, 2);
+	reaches_in(6, "SEP1", "83", NULL, 0);
 	reaches("SEP2", "81", WEST, 3);
 	administer("change gateway " HQ " --group w");
 	reaches("SEP2", "81", WEST, 3);
 	ask("restart", "ccm1");
 	verbs_advance(150);
-	reaches("SEP1", "83", NULL, 0);
+	reaches_in(6, "SEP1", "83", NULL, 0);
 	ask("restore_wan", "far");
 	verbs_advance(60);
 	reaches("SEP1", "82", WEST, 1);

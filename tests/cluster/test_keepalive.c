@@ -105,7 +105,7 @@ START_TEST(phn_09_why_explains_an_unplugged_phone_and_wrong_input_is_refused)
 	ck_assert_int_eq(command("why", "SEP000000000001"), 0);
 	verb_explains("The phone is unplugged. It boots and registers after 'rehome plug "
 		      "SEP000000000001'. The CallManager on ccm1 still lists it as registered, for "
-		      "up to 1");
+		      "up to 89.9 s more.");
 	ck_assert_int_eq(command("status", NULL), 0);
 	verb_says("unplugged");
 	ck_assert_int_eq(command("plug", "1001"), 0);

@@ -116,8 +116,8 @@ static const struct {
 	{ CLUSTER IVR("CTIRP_5000") "c:kill 'app:ivr'\nadvance '5s'",
 	  "^<188>.*-4-DeviceUnregistered: .*\\[DeviceType=73]\\[Reason=10]",
 	  "Reason=deviceUnregistered" },
-	{ CLUSTER "c:freeze 'phones'\nadvance '30s'",
-	  "^<187>.* 10:00:.*-3-EndPointUnregistered: .*\\[Reason=6]", "Reason=connectivityError" },
+	{ CLUSTER "c:freeze 'phones'\nadvance '91s'",
+	  "^<187>.* 10:01:.*-3-EndPointUnregistered: .*\\[Reason=13]", "Reason=keepAliveTimeout" },
 	{ CLUSTER IVR("SEP000000000001"),
 	  "ccm3: .*-6-CtiDeviceOpened: .*\\[DeviceId=[0-9]+]\\[DeviceType=7]",
 	  "DeviceType=SCCP phone" },
@@ -128,7 +128,7 @@ static const struct {
 	{ "local c = cluster 'hot-desks'\nc:phone('1001'):login 'alice'\nadvance '20s'",
 	  "-6-EndPointUnregistered: .*\\[Reason=19]", "\\[Reason=callManagerRestart]" },
 	{ CLUSTER "c:administer 'change phone SEP000000000003 --description Lobby'\n"
-		  "c:reset 'SEP000000000003'\nadvance '30s'\nc:kill 'phones'\nadvance '5s'",
+		  "c:reset 'SEP000000000003'\nadvance '61s'\nc:kill 'phones'\nadvance '5s'",
 	  "\\[IPAddress=127.1.2.3].*\\[Description=Lobby]\\[Reason=6]\\[IPAddrAttributes=0]\\["
 	  "LastSignalReceived=",
 	  "\\[IPAddress=127.1.0.101].*\\[Description=Lobby]" },

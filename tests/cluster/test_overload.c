@@ -69,6 +69,7 @@ START_TEST(ovl_05_a_restart_ends_the_overload_and_wrong_input_is_refused)
 	ck_assert_int_eq(command("kill", "ccm1", "callmanager"), 0);
 	is_input_error("overload", "ccm1", NULL, "no CallManager is running");
 	ck_assert_int_eq(command("start", "ccm1", NULL), 0);
+	verbs_advance(61);
 	is_input_error("relieve", "ccm1", NULL, "not overloaded");
 }
 END_TEST

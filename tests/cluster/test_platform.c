@@ -61,16 +61,21 @@ START_TEST(a_service_is_stopped_started_and_restarted_on_its_node_alone)
 	at("ccm1", "utils service stop \"Cisco CTIManager\"");
 	verb_says_not("STOPPING");
 	at("ccm1", "utils service start cisco ctimanager");
-	verb_says("Cisco CTIManager[STARTING]\nCisco CTIManager[STARTED]\n");
+	verb_says("Cisco CTIManager[STARTING]\n");
+	verb_says_not("STARTED");
+	verbs_advance(31);
+	at("ccm1", "utils service start cisco ctimanager");
+	verb_says("Service Manager is running\nCisco CTIManager[STARTED]\n");
 	ck_assert_int_eq((int)sim_host_program(verbs.host, "ccm1:ctimanager")->state, SIM_READY);
 	at("ccm1", "utils service restart Cisco CallManager");
 	verb_says(
 		"Cisco CallManager[STOPPING]\nCisco CallManager[STOPPED]  Command Out of Service\n"
-		"Service Manager is running\nCisco CallManager[STARTING]\n"
-		"Cisco CallManager[STARTED]\n");
+		"Service Manager is running\nCisco CallManager[STARTING]\n");
+	verbs_advance(61);
 	ck_assert_uint_ne(sim_host_program(verbs.host, "ccm1:callmanager")->incarnation,
 			  incarnation);
 	ck_assert_int_eq(verb_do(SIM_ON_CLUSTER, "activate", "", "ccm1", "webdialer"), 0);
+	verbs_advance(181);
 	at("ccm1", "utils service list");
 	verb_says("Cisco WebDialer Web Service[STARTED]\n");
 	at("ccm1", "utils service stop \"Cisco WebDialer Web Service\"");

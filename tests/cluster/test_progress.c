@@ -155,27 +155,27 @@ static void without_timer(enum watch_rule rule, uint16_t timer, const char *step
 START_TEST(mgr_12_a_link_that_stays_down_on_a_working_path_is_found)
 {
 	up(MUTANTS_NONE);
-	perform("cut ccm1:callmanager ccm2:callmanager,5,heal ccm1:callmanager ccm2:callmanager,5");
+	perform("cut ccm1:callmanager ccm2:callmanager,12,heal ccm1:callmanager "
+		"ccm2:callmanager,5");
 	assert_holds();
 	sdl_program_cut(sim_host_running(k.host, sim_host_program(k.host, "ccm1:callmanager")), 2,
 			SDL_APP_CALLMANAGER, true);
-	pass(6);
+	pass(33);
 	assert_broken(WATCH_LINK_RETURNS);
 	down();
 }
 END_TEST
 
-START_TEST(cmf_12_a_link_that_stays_up_across_a_cut_is_found)
+START_TEST(cmf_12_a_link_that_stays_up_to_a_frozen_peer_is_found)
 {
-	with_mutant(WATCH_LINK_LOST, MUTANT_SILENCE_IGNORED,
-		    "cut ccm1:callmanager ccm2:ctimanager,5");
+	with_mutant(WATCH_LINK_LOST, MUTANT_SILENCE_IGNORED, "freeze ccm2:ctimanager,32");
 }
 END_TEST
 
 START_TEST(ctf_02_a_provider_that_does_not_retry_is_found)
 {
 	with_mutant(WATCH_PROVIDER_RETURNS, MUTANT_LIST_ONCE_ROUND,
-		    "kill ccm2:ctimanager,kill ccm1:ctimanager,1,start ccm2:ctimanager,31");
+		    "kill ccm2:ctimanager,kill ccm1:ctimanager,1,start ccm2:ctimanager,63");
 }
 END_TEST
 
@@ -183,7 +183,7 @@ START_TEST(ctf_02_a_provider_that_waits_for_a_silent_backup_is_found)
 {
 	without_timer(
 		WATCH_PROVIDER_RETURNS, SIG_ClientConnectTimer,
-		"cut app:ivr ccm2:ctimanager,kill ccm1:ctimanager,1,start ccm1:ctimanager,121");
+		"cut app:ivr ccm2:ctimanager,kill ccm1:ctimanager,1,start ccm1:ctimanager,153");
 }
 END_TEST
 
@@ -224,22 +224,22 @@ END_TEST
 START_TEST(cmf_10_a_device_that_ignores_a_returning_member_is_found)
 {
 	with_mutant(WATCH_DEVICE_RETURNS, MUTANT_WAITS_FOR_EVER,
-		    "kill ccm2:callmanager,kill ccm1:callmanager,1,start ccm2:callmanager,1");
+		    "kill ccm2:callmanager,kill ccm1:callmanager,1,start ccm2:callmanager,61");
 }
 END_TEST
 
 START_TEST(ctf_03_a_line_that_is_not_reopened_is_found)
 {
-	with_mutant(WATCH_DEVICE_RETURNS, MUTANT_LINES_NOT_REOPENED, "kill ccm1:ctimanager,1");
+	with_mutant(WATCH_DEVICE_RETURNS, MUTANT_LINES_NOT_REOPENED, "kill ccm1:ctimanager,3");
 }
 END_TEST
 
 START_TEST(ctf_03_it_is_also_found_after_a_change_of_group_and_at_a_full_node)
 {
 	with_mutant(WATCH_DEVICE_RETURNS, MUTANT_LINES_NOT_REOPENED,
-		    "set_group central ccm1,3,kill ccm1:ctimanager,1");
+		    "set_group central ccm1,3,kill ccm1:ctimanager,3");
 	k.limit = (struct sim_parameter){ "Maximum Number of Registered Devices", "6" };
-	with_mutant(WATCH_DEVICE_RETURNS, MUTANT_LINES_NOT_REOPENED, "kill ccm1:ctimanager,1");
+	with_mutant(WATCH_DEVICE_RETURNS, MUTANT_LINES_NOT_REOPENED, "kill ccm1:ctimanager,3");
 	k.limit.name = NULL;
 }
 END_TEST
@@ -247,13 +247,13 @@ END_TEST
 START_TEST(cmf_07_a_port_that_does_not_rehome_is_found)
 {
 	with_mutant(WATCH_DEVICE_REHOMES, MUTANT_NEVER_REHOMES,
-		    "kill ccm1:callmanager,1,start ccm1:callmanager,1");
+		    "kill ccm1:callmanager,1,start ccm1:callmanager,61");
 }
 END_TEST
 
 START_TEST(phn_01_a_phone_that_does_not_register_after_booting_is_found)
 {
-	without_timer(WATCH_PHONE_REGISTERS, SIG_StationRetryTimer, "reset SEP000000001001,4");
+	without_timer(WATCH_PHONE_REGISTERS, SIG_StationRetryTimer, "reset SEP000000001001,62");
 }
 END_TEST
 
@@ -266,7 +266,7 @@ END_TEST
 START_TEST(cmf_15_a_phone_that_does_not_fall_back_is_found)
 {
 	with_mutant(WATCH_PHONE_FALLS_BACK, MUTANT_PHONE_STAYS,
-		    "kill ccm1:callmanager,1,start ccm1:callmanager,1");
+		    "kill ccm1:callmanager,1,start ccm1:callmanager,125");
 }
 END_TEST
 
@@ -279,8 +279,8 @@ END_TEST
 
 START_TEST(wan_08_a_phone_that_does_not_leave_srst_is_found)
 {
-	without_timer(WATCH_SRST_LEAVES, SIG_StationPollTimer,
-		      "kill ccm2:callmanager,kill ccm1:callmanager,1,start ccm1:callmanager,126");
+	with_mutant(WATCH_SRST_LEAVES, MUTANT_PHONE_STAYS,
+		    "fail_wan branch,200,restore_wan branch,250");
 }
 END_TEST
 
@@ -396,7 +396,7 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_CASE(mgr_12_a_link_that_stays_down_on_a_working_path_is_found),
-		SUITE_CASE(cmf_12_a_link_that_stays_up_across_a_cut_is_found),
+		SUITE_CASE(cmf_12_a_link_that_stays_up_to_a_frozen_peer_is_found),
 		SUITE_CASE(ctf_02_a_provider_that_does_not_retry_is_found),
 		SUITE_CASE(ctf_02_a_provider_that_waits_for_a_silent_backup_is_found),
 		SUITE_CASE(ctf_02_a_provider_that_does_not_retry_after_a_connection_limit_is_found),

@@ -52,7 +52,7 @@ static void shows(const char *node, const char *line, const char *what)
 START_TEST(rep_01_rep_02_a_cut_off_node_keeps_its_configuration_until_it_has_caught_up)
 {
 	scenario_passes(SPLIT_LAB "isolate() c:set_line('SEP000000000012', { cfa = '2003' })\n"
-				  "c:restart('sub', 'callmanager') advance '10s'\n"
+				  "c:restart('sub', 'callmanager')\n"
 				  "rings('2001', '2002', '2002')\n"
 				  "join() advance '9500ms' rings('2001', '2002', '2002')\n"
 				  "advance '500ms' rings('2001', '2002', '2003')\n"
@@ -196,7 +196,7 @@ START_TEST(rep_05_a_removed_node_leaves_no_replica)
 	ck_assert(!sim_host_has_replicas(verbs.host));
 	run("administer", "add node new", NULL);
 	shows("new", "run sql select name from processnode", "new");
-	verbs_advance(11);
+	verbs_advance(71);
 	shows("new", STATE, "= 2");
 	verbs_down();
 }
@@ -329,6 +329,8 @@ START_TEST(rep_05_rep_06_broken_replication_is_visible)
 	run("status", NULL, NULL);
 	verb_says("its replication is broken");
 	run("repair_replication", "sub", NULL);
+	shows("far", STATE, "= 3");
+	verbs_advance(11);
 	shows("far", STATE, "= 2");
 	run("kill", "far", NULL);
 	shows("pub", STATE, "= 3");

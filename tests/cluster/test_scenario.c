@@ -115,7 +115,7 @@ END_TEST
 START_TEST(an_expectation_that_could_never_be_met_is_refused)
 {
 	scenario_refused(PHONES "expect(a, \"StationCallStat\", within \"1s\")", 3, "no event");
-	scenario_refused(PHONES "expect(a, \"StationCallState\")", 3, "deadline");
+	scenario_refused(PHONES "never(a, \"StationCallState\")", 3, "deadline");
 	scenario_refused(PHONES "expect(a, \"StationCallState\", { stat = 1 }, within \"1s\")", 3,
 			 "no field 'stat'");
 	scenario_refused(PHONES
@@ -191,7 +191,7 @@ END_TEST
 START_TEST(of_too_much_that_came_instead_the_latest_is_shown)
 {
 	struct sim_run *run = scenario_run(
-		CLUSTER "c:kill \"ccm1\"\n"
+		CLUSTER "c:kill \"ccm1:callmanager\" c:kill \"ccm1:ctimanager\"\n"
 			"expect(c, \"SDLLinkOOS\", { RemoteNodeID = 1 }, times(99), within \"9s\")",
 		1);
 	const char *last = strrchr(run->err.text, '\n'); /* phones came to ccm2, this one at last */

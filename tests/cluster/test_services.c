@@ -57,6 +57,7 @@ START_TEST(each_command_works_or_is_refused_for_a_service_that_exists)
 	static const char *const actions[] = { "stop", "start", "restart" };
 	char line[100];
 
+	verbs.short_timers = true;
 	verbs_up_as("return { nodes = { { 'ccm1', management = true, webdialer = true } } }");
 	for (size_t i = 0; sim_service_at(i / 3); i++) {
 		const struct sim_service *s = sim_service_at(i / 3);

@@ -105,7 +105,7 @@ START_TEST(other_faults_come_first_while_they_last)
 	      "200");
 	command("start", "sub1", NULL);
 	command("start", "pub", NULL);
-	verbs_advance(60);
+	verbs_advance(301);
 	STATUS("height", "24", NULL);
 	shows("^" TITLE "200 of 200");
 	command("power_off", "pub", NULL);

@@ -89,7 +89,7 @@ START_TEST(wan_05_an_imported_site_is_isolated_and_has_srst)
 	ck_assert(shows("status", NULL, "^East +down .* east-sub.example.com +DP-East"));
 	ck_assert(shows("status", NULL, "^SEP00005E005316 .* east-sub.example.com +registered"));
 	does("kill", "west-sub.example.com", NULL);
-	await("status", NULL, "^SEP00005E005320 .* West:srst +registered", 10);
+	await("status", NULL, "^SEP00005E005320 .* West:srst +registered", 20);
 }
 END_TEST
 
@@ -391,7 +391,7 @@ START_TEST(the_invariants_know_the_rights_forwards_and_passwords_of_a_database)
 		  IVR "ivr:open 'CTIRP_5000'\nadvance '1s'\nc:phone('1002'):call '5000'\n"
 		      "advance '1s'\nc:kill 'app:ivr'" },
 		{ "any-password-dials", "APP-06",
-		  "advance '1s'\n"
+		  "advance '2s'\n"
 		  "c:app('ccm1:webdialer'):make_call('ada', 'wrong', '1003')" },
 	};
 	char text[600], mutant[100];
@@ -425,9 +425,9 @@ START_TEST(usr_07_a_phone_reads_its_group_when_it_gets_power)
 	replace_group();
 	does("unplug", "SEP000000000001", NULL);
 	does("plug", "SEP000000000001", NULL);
-	registers("1001", "ccm3", 10);
+	registers("1001", "ccm3", 61);
 	does("restart", "phones", NULL);
-	registers("1002", "ccm3", 10);
+	registers("1002", "ccm3", 61);
 }
 END_TEST
 
@@ -436,7 +436,7 @@ START_TEST(usr_07_a_phone_without_a_callmanager_reboots_by_itself)
 	replace_group();
 	verbs_advance(50);
 	ck_assert(shows("why", "1001", "reboots"));
-	registers("1001", "ccm3", 15);
+	registers("1001", "ccm3", 72);
 }
 END_TEST
 
@@ -451,7 +451,7 @@ START_TEST(usr_07_a_reset_phone_needs_no_member_of_its_old_group)
 	verbs_advance(1);
 	does("kill", "ccm1", NULL);
 	does("kill", "ccm2", NULL);
-	registers("1001", "ccm3", 10);
+	registers("1001", "ccm3", 61);
 }
 END_TEST
 
@@ -459,12 +459,12 @@ START_TEST(usr_07_a_phone_leaves_srst_for_a_new_member_of_its_group)
 {
 	verbs_up_on("branch-office");
 	verbs_advance(1);
-	does("kill", "ccm1", NULL);
-	does("kill", "ccm2", NULL);
-	registers("2001", "branch:srst", 10);
+	does("kill", "ccm1:callmanager", NULL);
+	does("kill", "ccm2:callmanager", NULL);
+	registers("2001", "branch:srst", 20);
 	administer("add node ccm3");
 	does("set-group", "central", "ccm1,ccm3");
-	registers("2001", "ccm3", 70);
+	registers("2001", "ccm3", 200);
 }
 END_TEST
 

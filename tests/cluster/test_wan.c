@@ -34,7 +34,7 @@ START_TEST(wan_02_nodes_and_applications_are_isolated_across_restarts)
 		"local m = mark()\n"
 		"c:fail_wan 'far'\n"
 		"never(c, 'SDLLinkOOS', from(m), within '1s')\n"
-		"expect(c, 'SDLLinkOOS', { NodeID = 'ccm3' }, from(m), within '5s')\n"
+		"expect(c, 'SDLLinkOOS', { NodeID = 'ccm3' }, from(m), within '12s')\n"
 		"expect(listed, 'ProviderInService', { node = 'ccm3' }, from(m), within '3m')\n"
 		"assert(seen(main, 'ProviderOutOfService', from(m)) == 0)\n"
 		"m = mark()\n"
@@ -185,7 +185,10 @@ START_TEST(wan_07_status_and_why_explain_the_fallback)
 	command("restore_wan", "branch");
 	verbs_advance(20);
 	command("why", "2001");
-	verb_explains("Connection Monitor Duration ends, in 100.0 s");
+	verb_explains("has yet to get an answer to a poll from it. The next poll is in 10.1 s.");
+	verbs_advance(30);
+	command("why", "2001");
+	verb_explains("Connection Monitor Duration ends, in 100.1 s");
 }
 END_TEST
 

@@ -30,7 +30,7 @@ static void up_with(const char *parameters)
 		 parameters);
 	verbs_up_as(topology);
 	done(SIM_ON_CLUSTER, "start-app", "", "ivr");
-	verbs_advance(1);
+	verbs_advance(2);
 }
 
 /* ccm1 takes one device. */
@@ -205,7 +205,7 @@ START_TEST(why_says_that_the_callmanager_of_a_port_is_frozen_and_does_not_answer
 	verb_explains("CTIP_1 was last known to be registered on ccm1, which cannot be asked now. "
 		      "The CallManager on ccm1 was frozen");
 	verb_says_not("not registered");
-	verbs_advance(5);
+	verbs_advance(31);
 	done(SIM_ON_CLUSTER, "why", "", "CTIP_1");
 	verb_explains("CTIP_1 has been registered on ccm2 since");
 }
@@ -223,8 +223,9 @@ START_TEST(
 	ck_assert_msg(verb_do(SIM_ON_APP, "call", "ivr", "CTIP_1", "6002") == 0, "%s",
 		      verbs.err.text);
 	verbs_advance(1);
+	done(SIM_ON_APP, "answer", "ivr", "CTIP_2");
 	done(SIM_ON_CLUSTER, "start", "", "ccm1:callmanager");
-	verbs_advance(1);
+	verbs_advance(61);
 	done(SIM_ON_CLUSTER, "why", "", "CTIP_1");
 	verb_explains("It waits for the end of call 2|");
 	done(SIM_ON_CLUSTER, "freeze", "", "ccm2:callmanager");
@@ -256,7 +257,7 @@ START_TEST(why_names_the_refusal_of_a_phone_that_no_callmanager_takes)
 	ck_assert_msg(verb_do(SIM_ON_CLUSTER, "set_pool", "", "devices", "Default") == 0, "%s",
 		      verbs.err.text); /* a group without members */
 	done(SIM_ON_CLUSTER, "reset", "", "SEP000000000001");
-	verbs_advance(60);
+	verbs_advance(61);
 	done(SIM_ON_CLUSTER, "why", "", "SEP000000000001");
 	verb_explains("The CallManager group Default of its device pool devices has no members.");
 	verb_explains("refused the phone's last attempt (databaseConfigurationError)");
@@ -338,7 +339,7 @@ START_TEST(usr_07_why_says_that_a_change_of_group_awaits_a_reset)
 		verb_explains("still uses ccm1 and ccm2. The change takes effect when it next "
 			      "registers; 'rehome reset ");
 		done(SIM_ON_CLUSTER, "reset", "", i ? "SEP1" : "CTIP_1");
-		verbs_advance(10);
+		verbs_advance(61);
 		done(SIM_ON_CLUSTER, "why", "", i ? "SEP1" : "CTIP_1");
 		verb_explains("has been registered on ccm2 since");
 		verb_says_not("group");
@@ -399,7 +400,7 @@ START_TEST(applications_of_one_user_are_shown_where_each_has_its_provider)
 		    " groups = { 'Standard CTI Enabled' } } },"
 		    " apps = { a = { user = 'ivr', ctimanagers = { 'ccm1', 'ccm2' } },"
 		    " b = { user = 'ivr', ctimanagers = { 'ccm2', 'ccm1' } } } }");
-	verbs_advance(1);
+	verbs_advance(2);
 	done(SIM_ON_CLUSTER, "applications", "", NULL);
 	verb_says("a            ivr   ccm1,ccm2    ready  ccm1\n");
 	verb_says("b            ivr   ccm2,ccm1    ready  ccm2\n");
@@ -425,7 +426,7 @@ static void up_with_ivr(void)
 {
 	verbs_up();
 	done(SIM_ON_CLUSTER, "start-app", "", "ivr");
-	verbs_advance(1);
+	verbs_advance(2);
 	done(SIM_ON_APP, "open", "ivr", "CTIRP_5000");
 	done(SIM_ON_APP, "open", "ivr", "SEP000000000001");
 	verbs_advance(1);
@@ -468,16 +469,18 @@ START_TEST(why_names_the_cause_of_a_refused_or_closed_provider)
 }
 END_TEST
 
-START_TEST(why_predicts_the_failover_of_phones_that_share_a_link)
+START_TEST(why_predicts_the_failover_of_phones_from_a_hung_callmanager)
 {
 	done(SIM_ON_PHONE, "call", "SEP000000000002", "1003");
 	verbs_advance(1);
 	done(SIM_ON_PHONE, "answer", "SEP000000000003", NULL);
 	verbs_advance(1);
 	done(SIM_ON_CLUSTER, "freeze", "", "ccm1:callmanager");
-	why_says("1001", "leave that node when the link has been silent for 3.0 s.");
+	why_says("1001", "The phone has not noticed yet. Its next keepalive is due in 2");
 	why_says("1002", "the phone keeps it, and registers elsewhere only afterward.");
-	verbs_advance(4);
+	verbs_advance(59);
+	why_says("1001", "The phone gives up on ccm1 in 2");
+	verbs_advance(31);
 	why_says("1001", "has been registered on ccm2");
 	why_says("1002", "during a call, which is preserved.");
 	ck_assert_int_lt(verb_do(SIM_ON_CLUSTER, "why", "", "1|999", NULL), 0);
@@ -541,8 +544,8 @@ int main(int argc, char **argv)
 				up_with_ivr, verbs_down),
 		SUITE_CASE_WITH(why_names_the_cause_of_a_refused_or_closed_provider, up_with_ivr,
 				verbs_down),
-		SUITE_CASE_WITH(why_predicts_the_failover_of_phones_that_share_a_link, up_with_ivr,
-				verbs_down),
+		SUITE_CASE_WITH(why_predicts_the_failover_of_phones_from_a_hung_callmanager,
+				up_with_ivr, verbs_down),
 		SUITE_CASE_WITH(why_names_a_second_cause_and_a_removed_node, up_with_ivr,
 				verbs_down),
 		SUITE_CASE_WITH(the_story_of_a_call_names_each_unplugged_resource, NULL,

@@ -88,6 +88,7 @@ START_TEST(a_key_that_has_no_effect_gives_a_note)
 		"{ 'SEP000000002001', dn = '2001', model = 8845, pickup_group = 'all' } } }");
 	verbs_advance(5);
 	done(SIM_ON_CLUSTER, "unplug", "", "CFB");
+	verbs_advance(130); /* until its CallManager has missed it */
 	refused(phone, "pickup", NULL, "the key was refused");
 	works(phone, "call", "1002");
 	works("1002", "answer", NULL);

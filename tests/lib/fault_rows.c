@@ -45,7 +45,7 @@ static const char *argument(const struct sim_arg *arg, unsigned position)
 	case SIM_ARG_SIGNAL:
 		return "StationKeepAlive";
 	case SIM_ARG_TIME:
-		return "20s";
+		return strcmp(arg->name, "delay") ? "20s" : "40s"; /* a phone outlasts 20 s */
 	case SIM_ARG_RATE:
 		return "20%";
 	default:

@@ -19,8 +19,8 @@ call_gets("6003", "ACCEPTED")
 say "Rehoming uses the same signals."
 m = mark()
 c:at(cti, "CtiDeviceOpenDeviceRes", "freeze " .. first, { nth = 4 })
-c:start(first)
-expect(ivr, "LineInService", { device = "CTIP_6004", node = "ccm1" }, within "2s", from(m))
+c:start(first, { no_wait = true })
+expect(ivr, "LineInService", { node = "ccm1" }, times(4), within "62s", from(m))
 c:thaw(first)
 all_arrive(m, "ccm1")
 

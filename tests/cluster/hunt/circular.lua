@@ -18,6 +18,5 @@ c:kill("ccm3", "callmanager")
 advance "1s"
 serves("SEP2", "SEPB")
 c:start("ccm3", "callmanager")
-advance "10s"
 c:kill("ccm4", "callmanager")
 serves("SEP3", "SEPA")

@@ -3,7 +3,7 @@ for _, how in ipairs { "kill", "freeze" } do
 	act(app, "call", "SEPA", "7000")
 	advance "8s"
 	with_down("ccm3:callmanager", { by = how }, function()
-		advance "45s"
+		advance "75s" -- the link to a hung node lasts up to 30 s
 		same(table.concat(offered, " "), "SEP1 SEP2 SEP3 SEP4 SEPNA")
 	end)
 	hang_up "SEPA"

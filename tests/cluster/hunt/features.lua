@@ -81,8 +81,7 @@ admin "add translation /Lobby --calledpartytransformationmask 7000 --patternurge
 for _, device in ipairs { "SEPB", "SEPC" } do
 	admin("change phone " .. device .. " --callingsearchspace lobby")
 	c:reset(device)
-	settle "30s"
-	advance "10s"
+	advance "61s"
 	act(c:phone(device), "offhook")
 	advance "10s"
 	same(table.concat(offered, " "), "SEP1 SEP2")

@@ -43,7 +43,7 @@ local waiting = mark()
 expect(c, "CodeRedEntry", { NodeID = "ccm1", CodeYellowDuration = "60",
 	NumberofCallsRejectedDuetoCallThrottling = "7", TotalCodeYellowEntry = "1",
 	TotalCodeYellowExit = "0" }, within "61s", clause "OVL-05")
-expect(c, "CallManagerOnline", { NodeID = "ccm1" }, within "10s", from(waiting), clause "OVL-05")
-expect(c:phone "1001", "StationRegisterAck", { node = "ccm1" }, within "30s", from(waiting))
+expect(c, "CallManagerOnline", { NodeID = "ccm1" }, within "61s", from(waiting), clause "OVL-05")
+expect(c:phone "1001", "StationRegisterAck", { node = "ccm1" }, from(waiting))
 c:phone("1001"):call "2001"
 expect(c:phone "2001", "StationCallState", { state = "RingIn" }, within "3s", clause "OVL-05")
