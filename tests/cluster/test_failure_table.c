@@ -7,25 +7,28 @@
 #include <string.h>
 
 /* ---- faults -------------------------------------------------------------------------------- */
+/* The longest that a phone stays with a silent CallManager, and some seconds to register again. */
+enum { SCCP_LEAVES_MS = 95000, SIP_LEAVES_MS = 152000 };
+
 static const struct way ways[] = {
-	{ NOTHING, "another node killed", "kill", "ccm4", NULL, 6000, PARTIES, false },
-	{ NOTHING, "CTIManager killed", "kill", "ccm5", NULL, 6000, PARTIES, false },
-	{ NODE_A, "node of A killed", "kill", "ccm1", NULL, 6000, PARTIES, false },
-	{ NODE_A, "node of A stopped in order", "term", "ccm1", NULL, 6000, PARTIES, false },
-	{ NODE_A, "node of A frozen", "freeze", "ccm1", NULL, 9000, A, false },
-	{ NODE_A, "node of A and CTIManager killed", "kill", "ccm1", NULL, 8000, PARTIES, true },
-	{ NODE_B, "node of B killed", "kill", "ccm2", NULL, 6000, PARTIES, false },
-	{ NODE_B, "node of B stopped in order", "term", "ccm2", NULL, 6000, PARTIES, false },
-	{ NODE_B, "node of B frozen", "freeze", "ccm2", NULL, 9000, B, false },
-	{ NODE_C, "node of C killed", "kill", "ccm3", NULL, 6000, PARTIES, false },
-	{ NODE_C, "node of C frozen", "freeze", "ccm3", NULL, 9000, C, false },
+	{ NOTHING, "another node killed", "kill", "ccm4", NULL, 12000, PARTIES, false },
+	{ NOTHING, "CTIManager killed", "kill", "ccm5", NULL, 12000, PARTIES, false },
+	{ NODE_A, "node of A killed", "kill", "ccm1", NULL, 12000, PARTIES, false },
+	{ NODE_A, "node of A stopped in order", "term", "ccm1", NULL, 12000, PARTIES, false },
+	{ NODE_A, "node of A frozen", "freeze", "ccm1", NULL, SCCP_LEAVES_MS, A, false },
+	{ NODE_A, "node of A and CTIManager killed", "kill", "ccm1", NULL, 12000, PARTIES, true },
+	{ NODE_B, "node of B killed", "kill", "ccm2", NULL, 12000, PARTIES, false },
+	{ NODE_B, "node of B stopped in order", "term", "ccm2", NULL, 12000, PARTIES, false },
+	{ NODE_B, "node of B frozen", "freeze", "ccm2", NULL, SCCP_LEAVES_MS, B, false },
+	{ NODE_C, "node of C killed", "kill", "ccm3", NULL, 12000, PARTIES, false },
+	{ NODE_C, "node of C frozen", "freeze", "ccm3", NULL, SCCP_LEAVES_MS, C, false },
 	{ PROGRAM, "phones killed", "kill", "phones", NULL, 14000, PARTIES, false },
 	{ APP_A, "application of A killed", "kill", "app:a", NULL, 14000, PARTIES, false },
 	{ APP_B, "application of B killed", "kill", "app:b", NULL, 14000, PARTIES, false },
-	{ CUT_NODES, "nodes of A and B cut off from each other", "cut", "ccm1", "ccm2", 12000,
+	{ CUT_NODES, "nodes of A and B cut off from each other", "cut", "ccm1", "ccm2", 20000,
 	  PARTIES, false },
-	{ CUT_PHONES, "phones cut off from the node of A", "cut", "phones", "ccm1", 14000, PARTIES,
-	  false },
+	{ CUT_PHONES, "phones cut off from the node of A", "cut", "phones", "ccm1", SCCP_LEAVES_MS,
+	  PARTIES, false },
 };
 #define WAYS (sizeof ways / sizeof ways[0])
 
@@ -54,6 +57,15 @@ static const char *fates_of(const struct cell *cell)
 	return frozen ? frozen : cell->row->fates[cell->way->fault];
 }
 
+static int64_t wait_ms(const struct cell *cell)
+{
+	const enum party silenced = cell->way->fault == CUT_PHONES ? A : cell->way->frozen;
+
+	if (silenced < PARTIES && cell->row->kinds[silenced] == SIP_PHONE)
+		return SIP_LEAVES_MS;
+	return cell->way->ms;
+}
+
 static void begin(struct cell *cell)
 {
 	bed_up();
@@ -69,7 +81,7 @@ static void begin(struct cell *cell)
 	bed_strike(cell->way->verb, cell->way->a, cell->way->b, NULL);
 	if (cell->way->both)
 		bed_strike("kill", "ccm5", NULL, NULL);
-	bed_advance(cell->way->ms);
+	bed_advance(wait_ms(cell));
 }
 
 /* "sees nothing", "sees 'ended ...'" */
@@ -244,7 +256,8 @@ static void observe(unsigned i)
 	if ((observed_state && !strstr(cell.row->state, observed_state)) || !applies(&cell))
 		return;
 	begin(&cell);
-	printf("%-30s %-30s |", cell.row->state, cell.way->words);
+	printf("%-30s %-30s | %s |", cell.row->state, cell.way->words,
+	       fates_of(&cell) ? fates_of(&cell) : "-");
 	for (int k = 0; k < PARTIES; k++) {
 		struct sight is;
 		const char *fates;

@@ -27,24 +27,24 @@ static const char cluster[] =
 	"  d = { 'ccm4' } },\n"
 	"pools = { a = 'a', b = 'b', c = 'c', d = 'd' },\n"
 	"phones = {\n"
-	"  { 'SEP00000000000A', dn = '1001', pool = 'a', ring = 60 },\n"
-	"  { 'SEP00000000000B', dn = '1002', pool = 'b', ring = 60, cfna = '1003', pickup_group = "
+	"  { 'SEP00000000000A', dn = '1001', pool = 'a', ring = 170 },\n"
+	"  { 'SEP00000000000B', dn = '1002', pool = 'b', ring = 170, cfna = '1003', pickup_group = "
 	"'bc' },\n"
-	"  { 'SEP00000000000C', dn = '1003', pool = 'c', ring = 60, pickup_group = 'bc' },\n"
-	"  { 'SEP00000000000D', dn = '1004', pool = 'd', ring = 60 },\n"
-	"  { 'SEP00000000001A', dn = '1101', pool = 'a', ring = 60, model = 7970, sip = true,\n"
+	"  { 'SEP00000000000C', dn = '1003', pool = 'c', ring = 170, pickup_group = 'bc' },\n"
+	"  { 'SEP00000000000D', dn = '1004', pool = 'd', ring = 170 },\n"
+	"  { 'SEP00000000001A', dn = '1101', pool = 'a', ring = 170, model = 7970, sip = true,\n"
 	"    dial_rules = 'four' },\n"
-	"  { 'SEP00000000001B', dn = '1102', pool = 'b', ring = 60, model = 7970, sip = true,\n"
+	"  { 'SEP00000000001B', dn = '1102', pool = 'b', ring = 170, model = 7970, sip = true,\n"
 	"    dial_rules = 'four' },\n"
-	"  { 'SEP00000000001C', dn = '1103', pool = 'c', ring = 60, model = 7970, sip = true,\n"
+	"  { 'SEP00000000001C', dn = '1103', pool = 'c', ring = 170, model = 7970, sip = true,\n"
 	"    dial_rules = 'four' },\n"
-	"  { 'SEP00000000002B', dn = '1200', pool = 'b', ring = 60 },\n"
-	"  { 'SEP00000000002C', dn = '1200', pool = 'c', ring = 60 } },\n"
+	"  { 'SEP00000000002B', dn = '1200', pool = 'b', ring = 170 },\n"
+	"  { 'SEP00000000002C', dn = '1200', pool = 'c', ring = 170 } },\n"
 	"ports = {\n"
-	"  { 'CTIP_A', dn = '2001', pool = 'a', ring = 60, cfof = '1004' },\n"
-	"  { 'CTIP_B', dn = '2002', pool = 'b', ring = 60, cfof = '1004' },\n"
-	"  { 'CTIP_C', dn = '2003', pool = 'c', ring = 60, cfof = '1004' } },\n"
-	"route_points = { { 'CTIRP_B', dn = '3002', pool = 'b', ring = 60, cfof = '1004' } },\n"
+	"  { 'CTIP_A', dn = '2001', pool = 'a', ring = 170, cfof = '1004' },\n"
+	"  { 'CTIP_B', dn = '2002', pool = 'b', ring = 170, cfof = '1004' },\n"
+	"  { 'CTIP_C', dn = '2003', pool = 'c', ring = 170, cfof = '1004' } },\n"
+	"route_points = { { 'CTIRP_B', dn = '3002', pool = 'b', ring = 170, cfof = '1004' } },\n"
 	"dial_rules = { four = { '.... 0' } },\n"
 	"park_numbers = { { '7701', node = 'ccm2' } },\n"
 	"pickup_groups = { { 'bc', number = '7900' } },\n"
@@ -58,9 +58,12 @@ static const char cluster[] =
 	"    devices = { 'SEP00000000000C', 'SEP00000000001C', 'SEP00000000002C', 'CTIP_C' } },\n"
 	"  d = { application = true, password = 'd', groups = { 'Standard CTI Enabled' },\n"
 	"    devices = { 'SEP00000000000D' } } },\n"
-	"parameters = { ['CTI New Call Accept Timer'] = 60, ['Media Exchange Timeout'] = 60,\n"
-	"  ['T302 Timer'] = 60000, ['Offhook To First Digit Timer'] = 60000,\n"
-	"  ['Call Park Reversion Timer'] = 600 },\n"
+	"parameters = { ['CTI New Call Accept Timer'] = 170, ['Media Exchange Timeout'] = 170,\n"
+	"  ['T302 Timer'] = 60000, ['Offhook To First Digit Timer'] = 150000,\n"
+	"  ['Call Park Reversion Timer'] = 600,\n"
+	/* These matter only after a cell has been judged, while the cluster recovers. */
+	"  ['Station Failed Node Avoid Time'] = 0, ['CallManager Start Time'] = 0,\n"
+	"  ['CTIManager Start Time'] = 0 },\n"
 	"}\n";
 
 /* ---- names --------------------------------------------------------------------------------- */
@@ -194,6 +197,37 @@ static bool stays(const struct sdl_type *type)
 	return type->at_start;
 }
 
+static void find_conference(void *found, struct sdl_process *process)
+{
+	if (!strcmp(sdl_process_type(process)->name, "Conference"))
+		*(bool *)found = true;
+}
+
+/* A built-in bridge keeps its ports until its own CallManager closes them. */
+static bool has_frozen_conference(void)
+{
+	size_t n;
+	const struct sim_program *p = sim_host_programs(bed.host, &n);
+	bool found = false;
+
+	for (size_t i = 0; i < n; i++)
+		if (p[i].state == SIM_FROZEN)
+			sdl_program_each(sim_host_running(bed.host, &p[i]), find_conference,
+					 &found);
+	return found;
+}
+
+static void look_at_parties(void)
+{
+	for (int i = 0; i < PARTIES; i++) {
+		struct sight is;
+
+		bed_look((enum party)i, &is);
+		if (is.speaks)
+			bed_put(bed.words, sizeof bed.words, "%c still sends", 'A' + i);
+	}
+}
+
 static void look_at_process(void *arg, struct sdl_process *process)
 {
 	const struct sim_program *p = arg;
@@ -203,7 +237,11 @@ static void look_at_process(void *arg, struct sdl_process *process)
 	if (p->app == SDL_APP_CALLMANAGER && !stays(type))
 		bed_put(bed.words, sizeof bed.words, "%s has a %s in %s", p->name, type->name,
 			state);
-	if (!strcmp(type->name, "Media") && strcmp(state, "quiet") != 0)
+	if (strcmp(type->name, "Media") != 0 || !strcmp(state, "quiet"))
+		return;
+	if (p->app == SDL_APP_PHONES && has_frozen_conference())
+		look_at_parties();
+	else
 		bed_put(bed.words, sizeof bed.words, "%s has streams", p->name);
 }
 

@@ -6,7 +6,8 @@
  * second member of all three groups and in nobody's path; D, who lives there, is where calls are
  * forwarded to. CTIManagers run on ccm5 and ccm6, the first of which serves all applications.
  * Each party has a phone, a port, and an application of its own that opens what the party uses; B
- * has a route point, too. Timers of calls are long, so that only the fault ends anything.
+ * has a route point, too. Timers of calls are long, so that only the fault ends anything. The timers
+ * that detect a failure have their defaults.
  *
  * One bed at a time, in the process of a test case. What cannot be done fails the test.
  */

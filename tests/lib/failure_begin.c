@@ -4,6 +4,10 @@
 
 #include "tests/lib/failure_bed.h"
 
+/* Holds an operation in progress. It is longer than a provider takes to reopen, and shorter than the
+ * SDL Link TCP Retry Time. */
+#define DELAY "1800ms"
+
 /* ---- one call ------------------------------------------------------------------------------ */
 void begin_dial_tone(void)
 {
@@ -21,7 +25,7 @@ void begin_dialing(void)
 /* The called side is asked, and its answer is under way. */
 void begin_proceeding(void)
 {
-	bed_strike("slow", "ccm1", "ccm2", "900ms");
+	bed_strike("slow", "ccm1", "ccm2", DELAY);
 	bed_do(A, "call", bed_number(B));
 	bed_told(A, "DIALING");
 	bed_advance(300);
@@ -89,7 +93,7 @@ void begin_hold_both(void)
 void begin_retrieve(void)
 {
 	begin_hold_a();
-	bed_strike("slow", "ccm1", "ccm2", "900ms");
+	bed_strike("slow", "ccm1", "ccm2", DELAY);
 	bed_do(A, "resume", NULL);
 	bed_told(A, "CONNECTED");
 	bed_advance(300);
@@ -98,7 +102,7 @@ void begin_retrieve(void)
 void begin_tones(void)
 {
 	begin_talk();
-	bed_strike("slow", "ccm1", "ccm2", "900ms");
+	bed_strike("slow", "ccm1", "ccm2", DELAY);
 	bed_app_do(A, "dtmf", "12#");
 	bed_advance(100);
 }
@@ -109,7 +113,7 @@ void begin_tones(void)
 void begin_redirect(void)
 {
 	begin_talk();
-	bed_strike("slow", "ccm1", "ccm2", "900ms");
+	bed_strike("slow", "ccm1", "ccm2", DELAY);
 	bed_app_do(B, "redirect", bed_number(C));
 	bed_advance(300);
 }
@@ -118,7 +122,7 @@ void begin_redirect(void)
 void begin_reroute(void)
 {
 	begin_offer();
-	bed_strike("slow", "ccm1", "ccm3", "900ms");
+	bed_strike("slow", "ccm1", "ccm3", DELAY);
 	bed_app_do(B, "redirect", bed_number(C));
 	bed_advance(300);
 }
@@ -126,7 +130,7 @@ void begin_reroute(void)
 void begin_blind_transfer(void)
 {
 	begin_talk();
-	bed_strike("slow", "ccm1", "ccm3", "900ms");
+	bed_strike("slow", "ccm1", "ccm3", DELAY);
 	bed_app_do(B, "transfer", bed_number(C));
 	bed_advance(300);
 }
@@ -157,7 +161,7 @@ void begin_consult_connected(void)
 void begin_completing(void)
 {
 	begin_consult_connected();
-	bed_strike("slow", "ccm1", "ccm2", "900ms");
+	bed_strike("slow", "ccm1", "ccm2", DELAY);
 	bed_app_do(B, "complete", NULL);
 	bed_advance(300);
 }
@@ -174,8 +178,8 @@ void begin_transferred(void)
 void begin_forward(void)
 {
 	begin_offer();
-	bed_advance(59300);
-	bed_strike("slow", "ccm1", "ccm3", "900ms");
+	bed_advance(169300);
+	bed_strike("slow", "ccm1", "ccm3", DELAY);
 	bed_told(B, "ACCEPTED");
 	bed_advance(500);
 }
@@ -209,7 +213,7 @@ void begin_confer_connected(void)
 void begin_confer_completing(void)
 {
 	begin_confer_connected();
-	bed_strike("slow", "ccm1", "ccm2", "900ms");
+	bed_strike("slow", "ccm1", "ccm2", DELAY);
 	bed_app_do(B, "complete", NULL);
 	bed_advance(300);
 }
@@ -245,7 +249,7 @@ void begin_park(void)
 void begin_parking(void)
 {
 	begin_talk();
-	bed_strike("slow", "ccm1", "ccm2", "900ms");
+	bed_strike("slow", "ccm1", "ccm2", DELAY);
 	bed_app_do(B, "park", NULL);
 	bed_advance(300);
 }
@@ -253,7 +257,7 @@ void begin_parking(void)
 void begin_unparking(void)
 {
 	begin_park();
-	bed_strike("slow", "ccm1", "ccm2", "900ms");
+	bed_strike("slow", "ccm1", "ccm2", DELAY);
 	bed_do(C, "call", "7701");
 	bed_advance(300);
 }
@@ -270,7 +274,7 @@ void begin_unparked(void)
 void begin_picking_up(void)
 {
 	begin_offer();
-	bed_strike("slow", "ccm1", "ccm2", "900ms");
+	bed_strike("slow", "ccm1", "ccm2", DELAY);
 	bed_do(C, "pickup", NULL);
 	bed_advance(300);
 }

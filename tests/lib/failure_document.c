@@ -30,8 +30,9 @@ static const char intro[] =
 static const char node_failures[] =
 	"## A CallManager fails\n"
 	"\n"
-	"Each case is tested with the CallManager killed, shut down gracefully, and frozen. A\n"
-	"freeze takes three seconds to detect; the cell says so if that changes the outcome.\n";
+	"Each case is tested with the CallManager killed, shut down gracefully, and frozen.\n"
+	"A freeze takes [much longer to detect](../reference/outages.md#phones); the cell\n"
+	"says so if that changes the outcome.\n";
 
 static const char other_failures[] =
 	"## A CTIManager, the phones or an application fails\n"
