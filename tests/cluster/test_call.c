@@ -260,7 +260,7 @@ START_TEST(cmf_15_phones_fail_over_and_come_back_when_idle)
 	ck_assert_int_eq(sdl_program_counter(second, COUNTER_REGISTERED_HARDWARE_PHONES), 3);
 	connect(PHONE_D, "1001", PHONE_A);
 	cluster_start(k.c, "ccm1");
-	cluster_advance(k.c, SECONDS(20));
+	cluster_advance(k.c, SECONDS(61)); /* each phone has polled it */
 	ck_assert_int_eq(sdl_program_counter(second, COUNTER_REGISTERED_HARDWARE_PHONES), 1);
 	cm_press(&k, PHONE_A, "hangup", NULL);
 	cluster_advance(k.c, SECONDS(20));

@@ -64,6 +64,7 @@ START_TEST(a_verb_is_done_and_its_output_given_back)
 	ck_assert_ptr_nonnull(strstr(answered, "ccm2:ctimanager"));
 	ck_assert_int_eq(ask("{\"verb\":\"kill\",\"args\":{\"target\":\"ccm1:callmanager\"}}"), 0);
 	ck_assert_int_eq((int)sim_host_program(host, "ccm1:callmanager")->state, SIM_DOWN);
+	sim_host_until(host, NULL, NULL, sim_host_now(host) + 1000000000); /* phones fail over */
 	ck_assert_int_eq(
 		ask("{\"verb\":\"call\",\"subject\":\"phone\",\"name\":\"SEP000000000001\","
 		    "\"args\":{\"number\":\"1002\"}}"),

@@ -79,8 +79,12 @@ START_TEST(a_phone_that_registers_again_from_elsewhere_replaces_its_former_regis
 END_TEST
 
 /* Each side of a partition serves the phone that it sees; healed, only one of them may. */
-START_TEST(cmf_17_a_phone_that_is_registered_on_both_sides_of_a_partition_is_told_to_restart)
+START_TEST(
+	cmf_17_a_phone_that_is_registered_on_both_sides_of_a_partition_keeps_its_newer_connection)
 {
+	/* A restarted program gives its connections higher numbers. */
+	cluster_kill(k.c, "far");
+	cluster_start(k.c, "far");
 	cluster_cut(k.c, "ccm1", "ccm2");
 	cluster_advance(k.c, SECONDS(6));
 	plug_other("far", PHONE_A, 2);
@@ -88,7 +92,9 @@ START_TEST(cmf_17_a_phone_that_is_registered_on_both_sides_of_a_partition_is_tol
 	cluster_mark(k.c);
 	cluster_heal(k.c, "ccm1", "ccm2");
 	ck_assert(ccm_handles("ccm2", SIG_DaDuplicateInd));
-	ck_assert(far_gets(PHONE_A, SIG_StationReset));
+	cluster_advance(k.c, SECONDS(1));
+	ck_assert_uint_eq(cm_processes(&k, 1, "StationD"), 2);
+	ck_assert_uint_eq(cm_processes(&k, 2, "StationD"), 1);
 	cluster_kill(k.c, "far");
 }
 END_TEST
@@ -271,7 +277,7 @@ int main(int argc, char **argv)
 			a_phone_that_registers_again_from_elsewhere_replaces_its_former_registration,
 			up, down),
 		SUITE_CASE_WITH(
-			cmf_17_a_phone_that_is_registered_on_both_sides_of_a_partition_is_told_to_restart,
+			cmf_17_a_phone_that_is_registered_on_both_sides_of_a_partition_keeps_its_newer_connection,
 			up, down),
 		SUITE_CASE_WITH(
 			usr_07_a_changed_forward_of_an_open_port_counts_from_the_next_call_on, up,

@@ -49,6 +49,7 @@ static void is_lost(const char *phone)
 
 START_TEST(cal_01_a_call_to_a_phone_that_is_just_lost_forwards_or_ends)
 {
+	const struct sdl_pid lost = station(PHONE_C);
 	StationEnblocCall call = STATION_ENBLOC_CALL__INIT;
 
 	call.called_party = (char *)(uintptr_t) "1003";
@@ -63,7 +64,9 @@ START_TEST(cal_01_a_call_to_a_phone_that_is_just_lost_forwards_or_ends)
 	else
 		cm_moment_phone(&k, PHONE_A, SIG_StationEnblocCall, &call);
 	cm_moment_rest(&k, "ccm1");
-	ck_assert_uint_eq(cm_processes(&k, 1, "StationD"), 2);
+	/* Its connection was closed, so it has registered again. */
+	ck_assert(!sdl_pid_equal(station(PHONE_C), lost));
+	ck_assert_uint_eq(cm_processes(&k, 1, "StationD"), 3);
 	/* As one that is registered nowhere; or it rang, and does not any more. */
 	if (cm_legs_in(&k, 1, "call_received7") == 1)
 		SEES(PHONE_B, RingIn);

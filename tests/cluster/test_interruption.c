@@ -29,17 +29,19 @@ static const struct recovery {
 	const char *steps[4][2];
 	uint16_t signals[2]; /* that must be among them */
 	bool default_timers;
-	int64_t wait_ms;
+	int64_t wait_ms; /* at speed 10; a phone returns only at its next poll */
 } recoveries[] = {
 	{ .steps = { { "kill", "ccm1:callmanager" } },
 	  .signals = { SIG_CtiLineOpenLineRes, SIG_StationRegisterAck } },
 	{ .steps = { { "kill", "ccm1:callmanager" }, { "start", "ccm1:callmanager" } },
-	  .signals = { SIG_CtiDeviceRehomeReq, SIG_StationRegisterTokenAck } },
+	  .signals = { SIG_CtiDeviceRehomeReq, SIG_StationRegisterTokenAck },
+	  .wait_ms = 6500 },
 	{ .steps = { { "kill", "ccm1:callmanager" },
 		     { "kill", "ccm2:callmanager" },
 		     { "start", "ccm2:callmanager" },
 		     { "start", "ccm1:callmanager" } },
-	  .signals = { SIG_CtiDeviceRehomeReq, SIG_SipTokenAccepted } },
+	  .signals = { SIG_CtiDeviceRehomeReq, SIG_SipTokenAccepted },
+	  .wait_ms = 12500 },
 	{ .steps = { { "kill", "ccm1:ctimanager" } },
 	  .signals = { SIG_ProviderOpen, SIG_LineInService } },
 	{ .steps = { { "kill", "ccm1" } }, .signals = { SIG_ProviderOpen, SIG_SipRegisterOk } },

@@ -148,6 +148,9 @@ START_TEST(EXM_06_axl_provisions_a_profile_and_logs_in_without_the_publisher)
 	managed_do(live, "kill", "target", "ccm1", NULL);
 	axl("doDeviceLogin", DESK(1) TAG("loginDuration", "60") TAG("userId", "bob"), "");
 	managed_wait(live, 15000);
+	/* The fixture reads the publisher's database, which gets the login at the catch-up. */
+	managed_do(live, "start", "target", "ccm1", NULL);
+	managed_wait(live, 2000);
 	axl("getPhone", phone, "");
 	LIVE_IS("concat(//loginUserId, //currentProfileName, //loginDuration, //dirn/pattern, "
 		"//loginTime > 0)",

@@ -126,7 +126,7 @@ START_TEST(files_are_selected_by_service_and_time)
 		selected("<ServiceLogs><item>Cisco Tomcat</item><item>Cisco CTIManager</item>"
 			 "</ServiceLogs><SystemLogs><item>Event Viewer-Application Log</item>"
 			 "</SystemLogs>"),
-		"SDL002_200_000001.txt CiscoSyslog");
+		"SDL002_200_000001.txt AlternateSyslog");
 	managed_soap(m, COLLECTION, "<listNodeServiceLogs/>");
 	ck_assert_str_eq(managed_xpath(m, "count(//ServiceLog[item = 'Cisco CallManager'])"), "3");
 }
@@ -265,6 +265,7 @@ START_TEST(a_level_of_cucm_moves_endpoint_alarms_to_their_own_file)
 	struct db_error err;
 
 	restart_after_three_minutes();
+	managed_wait(m, 60000); /* the phones return at their next poll */
 	managed_do(m, "kill", "target", "phones", NULL);
 	managed_wait(m, 1000);
 	ck_assert_int_eq(db_set_parameter(m->db, DB_SERVICE_ENTERPRISE, "Alarm Event Level", "All",

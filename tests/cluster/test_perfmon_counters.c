@@ -158,6 +158,9 @@ START_TEST(softphones_and_voice_mail_ports_are_not_hardware_phones)
 }
 END_TEST
 
+/* A gateway leaves a failed node within the MGCP KeepAlive Timeout. */
+#define MGCP_FAILOVER_MS 31000
+
 #define REGISTERED                                                                                 \
 	"EncryptedRegisteredPhones RegisteredCSFJabberNonMRA RegisteredTCTJabberNonMRA "           \
 	"HuntListsInService RegisteredMGCPGateway PRISpansInService BRISpansInService "            \
@@ -170,7 +173,7 @@ START_TEST(registrations_follow_a_failover)
 	ck_assert_str_eq(values("ccm1", "Cisco SIP Station", "", "NewRegAccepted NewRegRejected"),
 			 "1 0");
 	managed_do(live, "kill", "target", "ccm1:callmanager", NULL);
-	managed_wait(live, 10000);
+	managed_wait(live, MGCP_FAILOVER_MS);
 	ck_assert_str_eq(values("ccm2", CM, "", REGISTERED), "1 1 0 1 2 1 1 1");
 	ck_assert_str_eq(values("ccm2", "Cisco Hunt Lists", "(sales)", "HuntListInService"), "1");
 	ck_assert_str_eq(values("ccm2", "Cisco MGCP Gateways", "(hq.example.com)",
@@ -181,7 +184,7 @@ START_TEST(registrations_follow_a_failover)
 	ck_assert_str_eq(values("ccm2", CM, "", REGISTERED), "0 0 0 0 0 0 0 0");
 	ck_assert_str_eq(values("ccm2", "Cisco Hunt Lists", "(sales)", "HuntListInService"), "0");
 	managed_do(live, "fail-wan", "site", "far", NULL);
-	managed_wait(live, 10);
+	managed_wait(live, 2 * MGCP_FAILOVER_MS);
 	ck_assert_str_eq(values("ccm1", CM, "", REGISTERED), "1 1 0 1 1 1 0 1");
 }
 END_TEST
@@ -232,7 +235,7 @@ START_TEST(pri_and_cas_spans_are_counted_separately_through_a_failover)
 	ck_assert_str_eq(channels(), "322222222222222222222222");
 	ck_assert_str_eq(values("ccm2", PRI_DEVICE, "(r::S0_DS1-0)", "DatalinkInService"), "");
 	managed_do(live, "kill", "target", "ccm1:callmanager", NULL);
-	managed_wait(live, 10000);
+	managed_wait(live, MGCP_FAILOVER_MS);
 	ck_assert_str_eq(values("ccm2", "Cisco MGCP Gateways", "(r)", SPANS), "1 1 1 1");
 	ck_assert_str_eq(
 		values("ccm2", PRI_DEVICE, "(r::S0_DS1-0)", SPAN_CALLS " DatalinkInService"),
@@ -296,8 +299,8 @@ START_TEST(a_conference_uses_a_resource_for_each_party)
 	press("SEP2", "hangup");
 	ck_assert_str_eq(values("ccm1", CM, "", "SWConferenceActive SWConferenceResourceActive"),
 			 "0 0");
-	managed_do(live, "cut", "a", "ccm1", "b", "phones", NULL);
-	managed_wait(live, 200000);
+	managed_do(live, "kill", "target", "phones", NULL);
+	managed_wait(live, 1000);
 	ck_assert_str_eq(
 		values("ccm1", CM, "", "SWConferenceResourceTotal SWConferenceResourceAvailable"),
 		"0 0");
@@ -358,7 +361,7 @@ START_TEST(risport_lists_gateways_and_voice_mail_ports_by_class)
 	LIVE_IS("concat(" IN_SERVICE ", " STATUS("ccm1", PRI) ", //Protocol)",
 		"3RegisteredUnknown");
 	managed_do(live, "kill", "target", "ccm1:callmanager", NULL);
-	managed_wait(live, 10);
+	managed_wait(live, MGCP_FAILOVER_MS);
 	select_class("selectCmDevice", "Gateway");
 	LIVE_IS("concat(" STATUS("ccm1", PRI) ", " STATUS("ccm2", PRI) ")",
 		"UnRegisteredRegistered");

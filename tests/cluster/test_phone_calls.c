@@ -351,8 +351,8 @@ START_TEST(cmf_15_a_phone_goes_back_to_its_primary_when_its_call_has_ended)
 	call_and_answer(P1, "1003", P3);
 	cluster_mark(c);
 	cluster_start(c, "ccm1");
-	expect_registered(P2, "1");
-	cluster_advance(c, SECONDS(10));
+	cluster_advance(c, SECONDS(61)); /* each phone has polled it */
+	ck_assert_uint_eq(had(P2, SIG_StationRegisterAck, "node", "1"), 1);
 	ck_assert_uint_eq(had(P1, SIG_StationRegisterAck, NULL, NULL), 0);
 	press(P3, "hangup", NULL);
 	expect_registered(P1, "1");

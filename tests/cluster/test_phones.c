@@ -135,16 +135,18 @@ START_TEST(cmf_03_a_phone_without_another_member_waits_for_its_own)
 	desk_expect(A, "unregistered", SECONDS(1));
 	desk_press(A, "call", "1002", CTIERR_DEVICE_OUT_OF_SERVICE);
 	cluster_start(desk.c, "ccm1");
-	desk_expect(A, "registered", SECONDS(1));
+	desk_expect(A, "registered", SECONDS(6)); /* it polls every 5 s */
 }
 END_TEST
 
-START_TEST(cmf_12_a_frozen_callmanager_is_left_within_the_silence_limit)
+START_TEST(cmf_12_a_frozen_callmanager_is_left_when_keepalives_go_unanswered)
 {
 	desk.say = &desk_kinds[_i];
 	both_registered_at_1();
 	cluster_freeze(desk.c, "ccm1");
-	ck_assert(desk_cm_gets(2, desk.say->enrol, "device_name", A, SECONDS(4)));
+	/* With keepalives every 30 s, SCCP takes 60 to 90 s and SIP 32 to 62 s. */
+	ck_assert(!desk_cm_gets(2, desk.say->enrol, "device_name", A, SECONDS(_i ? 31 : 59)));
+	ck_assert(desk_cm_gets(2, desk.say->enrol, "device_name", A, SECONDS(32)));
 	desk_expect(A, "registered", MS(100));
 }
 END_TEST
@@ -401,7 +403,7 @@ int main(int argc, char **argv)
 		WITH(registrations_of_many_phones_are_paced),
 		BOTH(cmf_02_an_idle_phone_fails_over_at_once_when_its_callmanager_dies),
 		BOTH(cmf_03_a_phone_without_another_member_waits_for_its_own),
-		BOTH(cmf_12_a_frozen_callmanager_is_left_within_the_silence_limit),
+		BOTH(cmf_12_a_frozen_callmanager_is_left_when_keepalives_go_unanswered),
 		BOTH(cmf_15_an_idle_phone_returns_to_a_better_member_by_token),
 		BOTH(cmf_15_a_phone_with_a_call_stays_until_the_call_ends),
 		BOTH(cmf_15_a_refused_token_is_asked_for_again_after_the_time_told),

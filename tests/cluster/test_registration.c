@@ -156,6 +156,14 @@ static void up_narrow(void)
 	cm_cluster_start(&k, 3);
 }
 
+/* Phones poll at different times, and would not meet in the queue by themselves. */
+static void poll_now(const char *phone)
+{
+	const struct sdl_pid pid = cluster_process(k.c, "phones", phone);
+
+	cluster_enqueue(k.c, "phones", pid, pid, SIG_StationPollTimer, NULL);
+}
+
 START_TEST(cmf_15_a_phone_that_finds_the_fallback_queue_full_returns_later)
 {
 	cm_plug(&k, PHONE_A);
@@ -166,6 +174,10 @@ START_TEST(cmf_15_a_phone_that_finds_the_fallback_queue_full_returns_later)
 	ck_assert(is_registered(PHONE_A));
 	cluster_advance(k.c, SECONDS(10));
 	cluster_start(k.c, "ccm1");
+	cluster_advance(k.c, SECONDS(1));
+	poll_now(PHONE_A);
+	poll_now(PHONE_B);
+	cluster_turn(k.c, "phones");
 	ck_assert(cluster_until_signal(k.c, "phones", PHONE_B, SIG_StationRegisterTokenReject, NULL,
 				       NULL, SECONDS(30)));
 	ck_assert(is_registered(PHONE_B));

@@ -1,5 +1,6 @@
 /* Plays the scenes in scenes/. Each runs in a cluster of its own, and ends with a check of all
  * invariants. REHOME_SCENE selects the scenes whose names contain its words. */
+#include "tests/lib/short_timers.h"
 #include "tests/lib/suite.h"
 
 #include <fcntl.h>
@@ -50,7 +51,7 @@ static void write_scenario(const char *path, const char *subject, const char *sc
 	ck_assert_ptr_nonnull(f);
 	fputs("strict(false) local function define_scenes() ", f);
 	append_file(f, subject, scene ? strtol(scene, NULL, 10) : 0);
-	fputs("end\n", f);
+	fprintf(f, "end\nSHORT_TIMERS = { %s }\n", short_timers_lua);
 	append_file(f, "library", 0);
 	if (scene)
 		fprintf(f, "define_scenes()\nplay(%s)\n", scene);

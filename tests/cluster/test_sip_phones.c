@@ -166,7 +166,7 @@ START_TEST(answers_of_a_callmanager_that_was_not_asked_mean_nothing)
 	cluster_kill(desk.c, "ccm1");
 	expect_state(A, "registered");
 	cluster_start(desk.c, "ccm1");
-	expect_state(A, "token");
+	desk_expect(A, "token", SECONDS(121)); /* after its next poll */
 	say(2, SIG_SipTokenAccepted, NULL);
 	say(2, SIG_SipTokenFailure, &failure);
 	expect_state(A, "token");

@@ -13,6 +13,11 @@
 
 enum { READY };
 
+struct registration {
+	struct sdl_pid phone;
+	uint64_t connection;
+};
+
 struct fake_cm {
 	uint32_t n;
 	struct {
@@ -20,7 +25,7 @@ struct fake_cm {
 		struct sdl_pid pid;
 	} phones[PHONES_MAX];
 	uint32_t waiting_n;
-	struct sdl_pid waiting[PHONES_MAX];
+	struct registration waiting[PHONES_MAX];
 };
 
 static struct fake_cm *data(struct sdl_process *self)
@@ -48,20 +53,23 @@ static int on_link(struct sdl_process *self, const struct sdl_signal *sig)
 	return READY;
 }
 
-static void ack(struct sdl_process *self, struct sdl_pid phone)
+static void ack(struct sdl_process *self, struct registration asked)
 {
 	const struct fake_cm_context *context = sdl_context(self);
 	StationRegisterAck a = STATION_REGISTER_ACK__INIT;
 
 	a.keepalive_s = context->keepalive_s ? context->keepalive_s : 30;
 	a.node = sdl_self(self).node;
-	sdl_send(self, phone, SIG_StationRegisterAck, &a);
+	a.has_connection = true;
+	a.connection = asked.connection;
+	sdl_send(self, asked.phone, SIG_StationRegisterAck, &a);
 }
 
 static int on_register(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct fake_cm_context *context = sdl_context(self);
 	const StationRegister *reg = sig->msg;
+	const struct registration asked = { sig->from, reg->connection };
 	struct fake_cm *cm = data(self);
 	uint32_t i = 0;
 
@@ -78,10 +86,10 @@ static int on_register(struct sdl_process *self, const struct sdl_signal *sig)
 	strncpy(cm->phones[i].name, reg->device_name, 15);
 	cm->phones[i].pid = sig->from;
 	if (!context->slow) {
-		ack(self, sig->from);
+		ack(self, asked);
 		return READY;
 	}
-	cm->waiting[cm->waiting_n++] = sig->from;
+	cm->waiting[cm->waiting_n++] = asked;
 	if (++context->registering > context->registering_max)
 		context->registering_max = context->registering;
 	if (!sdl_timer_running(self, SIG_StationRetryTimer))
@@ -133,6 +141,15 @@ static int on_keepalive(struct sdl_process *self, const struct sdl_signal *sig)
 	if (!context->mute)
 		sdl_send(self, sig->from, SIG_StationKeepAliveAck, NULL);
 	return READY;
+}
+
+int fake_cm_on_poll(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	const struct fake_cm_context *context = sdl_context(self);
+
+	if (!context->mute)
+		sdl_send(self, sig->from, SIG_StationPollAck, sig->msg);
+	return sdl_state(self);
 }
 
 static void show(struct sdl_process *self, struct sdl_pid phone, StationCallStateValue state)
@@ -277,7 +294,7 @@ static const struct sdl_row rows[] = {
 	{ READY, SIG_StationUnregister, on_unregister, 0 },
 	{ READY, SIG_StationKeepAlive, on_keepalive, 0 },
 	{ READY, SIG_StationClosed, sdl_ignore, 0 },
-	{ READY, SIG_StationPoll, sdl_ignore, 0 },
+	{ READY, SIG_StationPoll, fake_cm_on_poll, 0 },
 	{ READY, SIG_StationOffHook, on_off_hook, 0 },
 	{ READY, SIG_StationEnblocCall, on_enbloc, 0 },
 	{ READY, SIG_StationOnHook, on_on_hook, 0 },

@@ -17,7 +17,7 @@ struct fake_cm_context {
 	bool reject;   /* refuses to register */
 	bool no_token; /* refuses fallback for two seconds */
 	bool busy;     /* refuses to unregister */
-	bool mute;     /* answers no keepalive */
+	bool mute;     /* answers no keepalive and no poll */
 	unsigned keepalive_s;
 	unsigned registering;	  /* StationRegister without an answer, with `slow` */
 	unsigned registering_max; /* most of them at one time */
@@ -25,6 +25,7 @@ struct fake_cm_context {
 };
 
 extern const struct sdl_type fake_sip_station;
+sdl_handler fake_cm_on_poll; /* for both stations */
 
 void fake_cm_program(struct sdl_config *config, struct fake_cm_context *context);
 

@@ -14,13 +14,16 @@ struct fake_sip_cm {
 	struct sdl_pid phone; /* that registered last */
 };
 
-static void ok(struct sdl_process *self, struct sdl_pid phone, uint32_t expires_s)
+static void ok(struct sdl_process *self, const struct sdl_signal *request, uint32_t expires_s)
 {
+	const SipRegister *reg = request->msg;
 	SipRegisterOk m = SIP_REGISTER_OK__INIT;
 
 	m.expires_s = expires_s;
 	m.node = sdl_self(self).node;
-	sdl_send(self, phone, SIG_SipRegisterOk, &m);
+	m.has_connection = reg->has_connection;
+	m.connection = reg->connection;
+	sdl_send(self, request->from, SIG_SipRegisterOk, &m);
 }
 
 static void fail(struct sdl_process *self, struct sdl_pid phone, uint16_t number, uint32_t status)
@@ -42,7 +45,7 @@ static int on_register(struct sdl_process *self, const struct sdl_signal *sig)
 	if (context->reject)
 		fail(self, sig->from, SIG_SipRegisterFailure, 404);
 	else
-		ok(self, sig->from, context->keepalive_s ? context->keepalive_s : 30);
+		ok(self, sig, context->keepalive_s ? context->keepalive_s : 30);
 	return READY;
 }
 
@@ -54,7 +57,7 @@ static int on_refresh(struct sdl_process *self, const struct sdl_signal *sig)
 	if (m->expires_s == 0 && context->busy)
 		fail(self, sig->from, SIG_SipRegisterFailure, 491);
 	else if (!context->mute)
-		ok(self, sig->from, m->expires_s);
+		ok(self, sig, m->expires_s);
 	return READY;
 }
 
@@ -112,7 +115,7 @@ static const struct sdl_row rows[] = {
 	{ READY, SIG_SipRegisterRefresh, on_refresh, 0 },
 	{ READY, SIG_SipToken, on_token, 0 },
 	{ READY, SIG_StationClosed, sdl_ignore, 0 },
-	{ READY, SIG_StationPoll, sdl_ignore, 0 },
+	{ READY, SIG_StationPoll, fake_cm_on_poll, 0 },
 	{ READY, SIG_SipRinging, on_noted, 0 },
 	{ READY, SIG_SipFailure, on_noted, 0 },
 	{ READY, SIG_SipOk, on_noted, 0 },

@@ -22,7 +22,7 @@ static int on_link(struct sdl_process *self, const struct sdl_signal *sig)
 }
 
 /* One of its dial rules is none. */
-static void welcome(struct sdl_process *self, struct sdl_pid phone)
+static void welcome(struct sdl_process *self, struct sdl_pid phone, const SipRegister *reg)
 {
 	DialRule rules[] = { DIAL_RULE__INIT, DIAL_RULE__INIT, DIAL_RULE__INIT };
 	DialRule *rule[] = { &rules[0], &rules[1], &rules[2] };
@@ -34,6 +34,8 @@ static void welcome(struct sdl_process *self, struct sdl_pid phone)
 	rules[2].pattern = (char *)"8#..";
 	ok.expires_s = 60;
 	ok.node = sdl_self(self).node;
+	ok.has_connection = true;
+	ok.connection = reg->connection;
 	ok.dn = dn;
 	ok.n_dn = 1;
 	ok.dial_rule = rule;
@@ -53,7 +55,7 @@ static int on_register(struct sdl_process *self, const struct sdl_signal *sig)
 	if (i == cm->phones_n && cm->phones_n < SIP_STATION_PHONES)
 		cm->phones[cm->phones_n++] = sig->from;
 	if (!cm->mute)
-		welcome(self, sig->from);
+		welcome(self, sig->from, sig->msg);
 	return READY;
 }
 
@@ -76,6 +78,12 @@ static int on_token(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (!cm->mute)
 		sdl_send(self, sig->from, SIG_SipTokenAccepted, NULL);
+	return READY;
+}
+
+static int on_poll(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	sdl_send(self, sig->from, SIG_StationPollAck, sig->msg);
 	return READY;
 }
 
@@ -104,6 +112,8 @@ static const struct sdl_row rows[] = {
 	{ READY, SIG_SipRegister, on_register, 0 },
 	{ READY, SIG_SipRegisterRefresh, on_refresh, 0 },
 	{ READY, SIG_SipToken, on_token, 0 },
+	{ READY, SIG_StationPoll, on_poll, 0 },
+	{ READY, SIG_StationClosed, sdl_ignore, 0 },
 	{ READY, SIG_SipRegisterOk, on_other, 0 },
 	{ READY, SIG_SipRegisterFailure, on_other, 0 },
 	{ READY, SIG_SipTokenAccepted, on_other, 0 },

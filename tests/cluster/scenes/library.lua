@@ -87,11 +87,19 @@ function node(n)
 end
 ccm1, ccm2, ccm3 = node(1), node(2), node(3)
 
+-- A scene decides itself what happens while a program starts.
+local starts = { start = true, restart = true, activate = true }
+
 -- The commands of an actor, each followed by the subject's pause. The field `actor` is for expect.
 local function paced(actor)
 	return setmetatable({ actor = actor }, { __index = function(_, command)
 		return function(_, ...)
-			actor[command](actor, ...)
+			local arguments = table.pack(...)
+			if actor == real_cluster and starts[command] then
+				arguments.n = arguments.n + 1
+				arguments[arguments.n] = { no_wait = true }
+			end
+			actor[command](actor, table.unpack(arguments, 1, arguments.n))
 			if pause_ms > 0 then advance(ms(pause_ms)) end
 		end
 	end })
@@ -108,7 +116,8 @@ end
 
 -- Starts the cluster `c` at speed 10. The topology gets the three nodes, each with its phone and pool,
 -- and a pool for each of its own groups. The group "all" is ccm1, ccm2, ccm3. Only ccm1 has a
--- CTIManager, unless the topology lists the nodes itself.
+-- CTIManager, unless the topology lists the nodes itself. Scenes are about the order of signals, so
+-- the cluster has the test program's SHORT_TIMERS wherever the topology has no value.
 function start_cluster(topology)
 	topology.nodes = topology.nodes
 		or { "ccm1", { "ccm2", ctimanager = false }, { "ccm3", ctimanager = false } }
@@ -120,6 +129,10 @@ function start_cluster(topology)
 	end
 	for group in pairs(topology.groups) do
 		topology.pools[group] = group
+	end
+	topology.parameters = topology.parameters or {}
+	for name, value in pairs(SHORT_TIMERS) do
+		topology.parameters[name] = topology.parameters[name] or value
 	end
 	real_cluster = cluster("return " .. as_text(topology), { speed = 10, seed = tostring(playing.seed) })
 	c = paced(real_cluster)
