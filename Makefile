@@ -92,7 +92,7 @@ SRC_callmanager := $(filter-out %/main.c,$(wildcard callmanager/*.c callmanager/
 SRC_ctimanager  := $(filter-out %/main.c,$(wildcard ctimanager/*.c))
 SRC_cti         := $(wildcard ctimanager/client/*.c)
 SRC_tapi        := $(wildcard ctimanager/client/tapi/*.c)
-SRC_sim         := $(filter-out %/main.c sim/clock/preload.c sim/verify/explore/pool.c,$(call in_sim,*.c))
+SRC_sim         := $(filter-out %/main.c sim/clock/library/% sim/verify/explore/pool.c,$(call in_sim,*.c))
 
 obj = $(patsubst %.c,$B/obj/%.o,$(1))
 LIB_common      := $B/librehome-common.a
@@ -171,10 +171,11 @@ $B/libcti.so.$(SOVERSION): $B/obj/libcti.o
 	$(LINK) -shared -Wl,-soname,$(@F) -Wl,--as-needed -o $@ $< $(LIBS)
 $B/libcti.so: $B/libcti.so.$(SOVERSION)
 	ln -sf $(<F) $@
-# For --clock-rate. It is loaded into users' programs, so it needs only the C library, and no sanitizer.
-$B/obj/sim/clock/preload.o $B/librehome-clock.so: private override SAN :=
-$B/librehome-clock.so: $B/obj/sim/clock/preload.o
-	$(LINK) -shared -Wl,-Bsymbolic-functions -o $@ $<
+# It is loaded into users' programs, so it needs only the C library, and no sanitizer.
+CLOCK_O := $(call obj,$(wildcard sim/clock/library/*.c))
+$(CLOCK_O) $B/librehome-clock.so: private override SAN :=
+$B/librehome-clock.so: $(CLOCK_O)
+	$(LINK) -shared -Wl,-Bsymbolic-functions -Wl,-z,now -o $@ $^
 $B/%.a:
 	@mkdir -p $(@D)
 	@rm -f $@

@@ -22,7 +22,8 @@ include packaging/web/libraries.mk
 
 # sim/browser replaces these files, or refuses what they do.
 WEB_REPLACED := common/library/library.c common/base/crash.c common/db/db_mapping.c sim/base/fork.c \
-                sim/tools/console/play.c sim/host/host_real.c sim/admin/usercert.c sim/media/wav.c \
+                sim/tools/console/play.c sim/host/host_real.c $(wildcard sim/clock/*.c) \
+                sim/admin/usercert.c sim/media/wav.c \
                 $(filter-out $(patsubst %,sdl/real/%.c,database_file lock log_file prepared record_file record_overflow),$(wildcard sdl/real/*.c))
 # No command of the page uses these.
 WEB_UNUSED := sdl/core/mutant_switch.c ctimanager/client/loop.c $(patsubst %,sim/%.c,apps/framework/real \

@@ -226,6 +226,8 @@ static void *run(void *arg)
 	char why[sizeof(r->database.failure)] = "no reason given";
 	void *resource = res->open ? res->open(res->arg, why, sizeof(why)) : NULL;
 
+	/* A clock that skips leaves the polls of a thread with this name in real time. */
+	pthread_setname_np(pthread_self(), "sdl-database");
 	if (res->open && !resource) {
 		pthread_mutex_lock(&r->database.lock);
 		memcpy(r->database.failure, why, sizeof(why));

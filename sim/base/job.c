@@ -69,7 +69,7 @@ static void on_signal(int number, siginfo_t *info, void *context)
 			(void)!write(STDERR_FILENO, job.interrupted, strlen(job.interrupted));
 		die(number);
 	}
-	syscall(SYS_clock_gettime, CLOCK_MONOTONIC, &now); /* --clock-rate does not affect this */
+	clock_gettime(CLOCK_MONOTONIC, &now);
 	if (!received) {
 		received = number;
 		first_s = now.tv_sec;

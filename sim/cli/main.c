@@ -6,7 +6,6 @@
 
 #include "sim/base/wrap.h"
 #include "sim/cli/cli.h"
-#include "sim/clock/rate.h"
 #include "sim/tools/relay/relay.h"
 #include "sim/verb/hint.h"
 
@@ -75,7 +74,6 @@ int main(int argc, char **argv)
 
 	if (argc > 0 && !strcmp(argv[0], SIM_RELAY_PROGRAM))
 		return relay_main(argc, argv, sim_command_run);
-	sim_clock_preload(argv);
 	sim_wrap_stderr();
 	words = sim_command_unpaste(&n, argv + 1);
 	mallopt(M_MMAP_THRESHOLD, MAPPED_FROM);

@@ -79,9 +79,11 @@ static int finish(struct copy *c)
 
 	if (sim_host_is_virtual(c->host))
 		return sim_fork_wait(&c->fork);
+	c->host->clock_holds++;
 	while (sim_host_await(c->host, has_ended, &c->fork, deadline_ns, "a prediction") ==
 	       SIM_BROKEN)
 		broken = sim_host_broken(c->host);
+	c->host->clock_holds--;
 	c->host->broken = c->host->broken ? c->host->broken : broken;
 	if (sim_fork_has_ended(&c->fork))
 		return sim_fork_wait(&c->fork);

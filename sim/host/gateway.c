@@ -12,6 +12,7 @@
 #include "sim/host/fault/power.h"
 #include "sim/host/fault/wiring.h"
 #include "sim/host/host_private.h"
+#include "sim/host/process_types.h"
 #include "sim/topology/trunk_place.h"
 
 #define DAY_S 86400
@@ -28,9 +29,10 @@ struct message {
 /* The time of day is that of alarms. */
 static uint32_t seconds_until(const struct sim_host *host, const char *hh_mm)
 {
-	const int64_t now_s = sim_host_is_virtual(host) ? ALARM_VIRTUAL_START_MS / 1000 +
-								  sim_host_now(host) / 1000000000
-							: time(NULL);
+	const int64_t now_s =
+		sim_host_is_virtual(host)
+			? ALARM_VIRTUAL_START_MS / 1000 + sim_host_now(host) / 1000000000
+			: (sim_record_epoch_ns() + sim_host_now(host)) / 1000000000;
 	const long at_s =
 		hh_mm && strlen(hh_mm) == strlen("hh:mm")
 			? 3600 * strtol(hh_mm, NULL, 10) + 60 * strtol(hh_mm + 3, NULL, 10)

@@ -16,7 +16,7 @@
  *
  * Time passes only inside sim_host_until: the virtual host then moves its clock from event to
  * event, the real host waits for what its programs do. Times are nanoseconds of the host's clock:
- * since 10:00:00.000 of the virtual day, or CLOCK_MONOTONIC.
+ * since 10:00:00.000 of the virtual day, or CLOCK_MONOTONIC plus what was skipped (sim/clock/clock.h).
  *
  * Functions return 0, or -1 with a sentence in *err, which also holds the exit status that suits.
  */
@@ -140,6 +140,11 @@ struct sim_host_options {
 	int64_t busy_ns; /* so long programs wait for a processor now and then; 0 = never */
 	/* real host */
 	struct sim_relay_options relay;
+	int clock_rate; /* as in struct sim_clock_options */
+	bool live;	/* time is skipped only for a task that waits; see task.h */
+	/* Called often while a wait cannot skip, with the time to its deadline; may be NULL. */
+	void (*cannot_skip)(void *arg, const char *why, int64_t left_ns);
+	void *cannot_skip_arg;
 	const char *dir;      /* the run directory, made by sim_run_dir_new */
 	const char *programs; /* directory of the programs; NULL = beside this one */
 	int cluster;	      /* c: node n lives on 127.c.0.n */
@@ -342,8 +347,8 @@ int64_t sim_host_stalled(const struct sim_host *host, const struct sim_pace *pac
 bool sim_host_overloaded(const struct sim_host *host, const struct sim_pace *pace, char *text,
 			 size_t size);
 
-/* Real host: becomes readable when sim_host_until(host, NULL, NULL, 0) has something to do. -1:
- * virtual. */
+/* Real host: becomes readable when a program has something for sim_host_until(host, NULL, NULL, 0).
+ * -1: virtual. */
 int sim_host_fd(const struct sim_host *host);
 
 /* ---- records ------------------------------------------------------------------------- */

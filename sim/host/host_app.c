@@ -11,7 +11,6 @@
 #include "sim/apps/framework/kind.h"
 #include "sim/base/json_text.h"
 #include "sim/base/secret.h"
-#include "sim/clock/rate.h"
 #include "sim/host/activation.h"
 #include "sim/host/fault/wan.h"
 #include "sim/host/given_password.h"
@@ -125,12 +124,6 @@ static int check_wine(const struct sim_host *host, const struct sim_app_spec *sp
 {
 	if (spec->connection || !sim_wine_inspect(wine, spec->command))
 		return 0;
-	/* A server with a faster clock would also serve the prefix's other programs. */
-	if (sim_clock_rate() > 1)
-		return sim_fail(err, SIM_USAGE,
-				"app:%s does not follow --clock-rate: it runs under Wine. Run it "
-				"without that option.",
-				spec->name);
 	if (*wine->dll && !*host->relay.url)
 		return sim_fail(
 			err, SIM_USAGE,

@@ -20,7 +20,6 @@
 #include "sdl/real.h"
 #include "sdl/real/power.h"
 #include "sim/base/secret.h"
-#include "sim/clock/rate.h"
 #include "sim/host/arguments.h"
 
 extern char **environ;
@@ -71,7 +70,8 @@ static int spawn(struct sim_host *host, struct sim_program *p, int control, int 
 		 struct sim_error *err)
 {
 	struct arguments a = { .n = 0 };
-	char **environment = environment_of(p);
+	char **own = environment_of(p);
+	char **environment = sim_clock_environment(host_real_of(host)->clock, own);
 	posix_spawn_file_actions_t actions;
 	posix_spawnattr_t attr;
 	sigset_t none;
@@ -93,6 +93,7 @@ static int spawn(struct sim_host *host, struct sim_program *p, int control, int 
 	posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK);
 	result = posix_spawn(&p->pid, a.argv[0], &actions, &attr, a.argv, environment);
 	free(environment);
+	free(own);
 	posix_spawn_file_actions_destroy(&actions);
 	posix_spawnattr_destroy(&attr);
 	if (result != 0) {
@@ -185,6 +186,7 @@ static int start_spawned(struct sim_host *host, struct sim_program *p, int log,
 	close(log);
 	if (result < 0)
 		return -1;
+	sim_clock_watch(r->clock, p->pid);
 	c->pidfd = (int)syscall(SYS_pidfd_open, p->pid, 0);
 	watch(r, c->pidfd, (size_t)(p - host->programs), false);
 	watch(r, c->spawned.listening, (size_t)(p - host->programs), true);
@@ -233,6 +235,7 @@ int host_child_start(struct sim_host *host, struct sim_program *p, struct sim_er
 		forget_control(r, c);
 		return -1;
 	}
+	sim_clock_watch(r->clock, p->pid);
 	c->pidfd = (int)syscall(SYS_pidfd_open, p->pid, 0);
 	watch(r, c->pidfd, (size_t)(p - host->programs), false);
 	watch(r, c->control, (size_t)(p - host->programs), true);
@@ -291,7 +294,6 @@ static void take_hello(struct sim_host *host, struct sim_program *p, const void 
 		forget_control(host_real_of(host), c);
 		return;
 	}
-	clock_check_joined(host, p, c->control);
 	expect_record(host, p, incarnation);
 	sim_network_announce(host, p);
 }
@@ -360,7 +362,6 @@ static void serve_extra(struct sim_host *host, struct sim_program *p, struct spa
 	extra->joining = false;
 	incarnation = spawned_hello(&child_of(host, p)->spawned, packet, (size_t)n);
 	if (incarnation) {
-		clock_check_joined(host, p, extra->control);
 		add_log(host, p, incarnation);
 		sim_network_announce(host, p);
 		return;
@@ -437,7 +438,7 @@ static void lose_power(struct sim_host *host, struct sim_program *p)
 	forget_control(host_real_of(host), c);
 	syscall(SYS_tgkill, p->pid, p->pid, SDL_POWER_SIGNAL);
 	host_child_strike(host, p, SIGCONT);
-	while (poll(&end, 1, SIM_STRIKE_NS / 1000000 * sim_clock_rate()) < 0 && errno == EINTR)
+	while (poll(&end, 1, SIM_STRIKE_NS / 1000000) < 0 && errno == EINTR)
 		;
 }
 
@@ -537,7 +538,7 @@ int host_child_post(struct sim_host *host, struct sim_program *p, const struct s
 		if (errno != EAGAIN)
 			return sim_fail(err, SIM_UNKNOWN, "%s: %s", p->name, strerror(errno));
 		/* A frozen program reads nothing, and must not stop the harness. */
-		if (p->state == SIM_FROZEN || poll(&room, 1, POST_MS * sim_clock_rate()) == 0)
+		if (p->state == SIM_FROZEN || poll(&room, 1, POST_MS) == 0)
 			return sim_fail(err, SIM_UNKNOWN, "%s is not reading its commands",
 					p->name);
 	}
@@ -547,7 +548,7 @@ int host_child_post(struct sim_host *host, struct sim_program *p, const struct s
 void host_child_taken(struct sim_host *host, struct sim_program *p)
 {
 	struct host_child *c = child_of(host, p);
-	int64_t deadline = host_real_now(host) + (int64_t)TAKEN_NS * sim_clock_rate();
+	int64_t deadline = host_real_now(host) + TAKEN_NS;
 	unsigned before = c->echoes;
 
 	say(host, p, (const char[]){ SDL_CONTROL_ECHO }, 1);

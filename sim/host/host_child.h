@@ -6,9 +6,8 @@
 
 #include <limits.h>
 
-#include "sim/host/clock_check.h"
+#include "sim/clock/clock.h"
 #include "sim/host/host.h"
-#include "sim/host/pace.h"
 #include "sim/host/spawned.h"
 
 struct host_child {
@@ -17,7 +16,6 @@ struct host_child {
 	unsigned echoes; /* SDL_CONTROL_ECHO that came back */
 	bool joining;	 /* the control channel is somebody's who has not said hello */
 	struct spawned spawned;
-	struct clock_check clock;
 };
 
 #define HOST_RELAY_EVENT (UINT64_MAX - 1)
@@ -25,21 +23,23 @@ struct host_child {
 struct host_real {
 	struct sim_host host;
 	int epoll;	   /* data.u64: index of the program * 2, + 1 for its control channel */
-	int64_t looked_ns; /* for stops */
-	int timer;	   /* a timerfd in that set, and when it expires */
-	int64_t timer_ns;
+	int64_t looked_ns; /* for stops, in real time */
+	struct sim_clock *clock;
+	int64_t told_commits; /* what the programs last looked into the database for */
+	uint64_t told_faults;
 	int alarms;	   /* holds alarms.log with options.all_alarms, or -1 */
 	struct host_kept { /* sockets that the supervisor keeps open for a node without power */
 		int fds[16];
 		size_t n;
 	} kept[SDL_NODES_MAX + 1];
-	struct pace_faster faster;
 	struct host_child children[SIM_PROGRAMS_MAX];
 	char programs[PATH_MAX]; /* the folder they are in */
 };
 
 struct host_real *host_real_of(const struct sim_host *host);
 int64_t host_real_now(const struct sim_host *host);
+/* sim_clock_poll, which also ends at the host's own next deadline. fds must include sim_host_fd. */
+int host_real_poll(struct sim_host *host, struct pollfd *fds, nfds_t n, struct sim_clock_wait wait);
 
 int host_child_start(struct sim_host *host, struct sim_program *p, struct sim_error *err);
 int host_child_kill(struct sim_host *host, struct sim_program *p, struct sim_error *err);

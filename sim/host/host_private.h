@@ -170,15 +170,10 @@ struct sim_host {
 		int64_t lag_ns;	 /* how much later than asked for the harness was woken, at worst */
 		int64_t late_ns; /* the last lag that was too much, and when it was */
 		int64_t late_at_ns;
-		struct lost { /* to all programs, and the harness, together: see pace.c */
-			int64_t waited_ns[SIM_PROGRAMS_MAX + 1]; /* when last looked at */
-			pid_t pids[SIM_PROGRAMS_MAX + 1];
-			int64_t looked_ns;	   /* when that was */
-			int64_t since_ns;	   /* of this second; 0: not looked at yet */
-			int64_t now_ns, before_ns; /* in this second, and the one before */
-			int64_t much_ns; /* the last time that it was too much, and when it was */
-			int64_t much_at_ns;
-		} lost;
+		/* How long each program had waited for a processor at the last look, in real time. */
+		int64_t waited_ns[SIM_PROGRAMS_MAX];
+		pid_t pids[SIM_PROGRAMS_MAX];
+		int64_t looked_ns;
 	} pace;
 	/* See follow.c: the topology as it is by now, NULL = as it was; up to where changes of the database
 	 * were followed. */
@@ -225,6 +220,7 @@ struct sim_host {
 	size_t met_n;
 	/* During an attached drill: its application, and the parameters that it has set; 0 = not set. */
 	struct sim_program *drilled;
+	unsigned clock_holds; /* waits for work that the clock cannot see, which forbid a skip */
 	int64_t overrides[PARAM_TEXTS_FIRST];
 	bool secure_links; /* fixed at cluster start: both ends of a link must agree */
 	bool standing;
@@ -314,8 +310,6 @@ void sim_host_restart(struct sim_host *host);
 
 /* The harness was woken so much later than it had asked for. */
 void sim_host_late(struct sim_host *host, int64_t late_ns);
-/* Real host, several times a second: looks how long everybody waits for a processor. */
-void sim_host_pace_look(struct sim_host *host);
 
 /* What hosts report. */
 void sim_host_control(struct sim_host *host, struct sim_program *program,

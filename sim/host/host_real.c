@@ -13,26 +13,28 @@
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/syscall.h>
-#include <sys/timerfd.h>
+#include <sys/param.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "common/log/alarm_stamp.h"
 #include "common/db/db_cluster.h"
 #include "common/base/checked.h"
+#include "common/base/srst.h"
 #include "common/db/db_bulk.h"
 #include "sdl/deferred_keys.h"
 #include "sdl/log_file.h"
 #include "sdl/real.h"
-#include "sim/clock/rate.h"
+#include "common/db/db_snapshot.h"
+#include "sim/host/fault/replication.h"
 #include "sim/host/builds.h"
+#include "sim/host/process_types.h"
 #include "sim/topology/topology.h"
 
 #define LOOK_NS	    2000000   /* how often records are looked at while somebody waits for them */
-#define PACE_NS	    450000000 /* how often the waits for a processor are read */
+#define REPLICAS_NS 50000000  /* how often the forwards in replicas are collected */
 #define STOPS_NS    100000000 /* how often stops that nobody ordered are looked for */
 #define OWN_RECORD  (1u << 20)
-#define TIMER_EVENT UINT64_MAX
 
 #define EAGER_KEYS_MAX 500 /* with more users, some keys are created on demand */
 
@@ -43,66 +45,71 @@ struct host_real *host_real_of(const struct sim_host *host)
 
 int64_t host_real_now(const struct sim_host *host)
 {
-	struct timespec t;
-
-	(void)host;
-	clock_gettime(CLOCK_MONOTONIC, &t);
-	return (int64_t)t.tv_sec * 1000000000 + t.tv_nsec;
+	return sim_clock_now_ns(host_real_of(host)->clock);
 }
 
-static int timeout_ms(int64_t ns)
-{
-	if (ns <= 0)
-		return 0;
-	return ns > 1000000000 ? 1000 : (int)((ns + 999999) / 1000000);
-}
-
-/* The timer makes sim_host_fd() readable when a boot or a start time ends. */
-static void set_timer(struct sim_host *host)
+/* The programs poll the database in real time, so they must not miss a change during a skip. */
+static void tell_of_changes(struct sim_host *host)
 {
 	struct host_real *r = host_real_of(host);
-	const int64_t at = sim_host_deadline(host);
-	struct itimerspec t = { 0 };
+	const int64_t commits = host->options.db ? db_commits(host->options.db) : 0;
 
-	if (at == r->timer_ns)
+	if (commits == r->told_commits && host->fault_seq == r->told_faults)
 		return;
-	r->timer_ns = at;
-	if (at != INT64_MAX)
-		t.it_value = (struct timespec){ at / 1000000000, at % 1000000000 };
-	timerfd_settime(r->timer, TFD_TIMER_ABSTIME, &t, NULL);
+	r->told_commits = commits;
+	r->told_faults = host->fault_seq;
+	sim_host_poke(host);
+}
+
+int host_real_poll(struct sim_host *host, struct pollfd *fds, nfds_t n, struct sim_clock_wait wait)
+{
+	struct host_real *r = host_real_of(host);
+
+	wait.until_ns = MIN(wait.until_ns, sim_host_deadline(host));
+	wait.skips = wait.skips && !host->clock_holds && host->options.clock_rate != SIM_CLOCK_REAL;
+	if (sim_replication_has_replicas(host))
+		wait.real_max_ns = MIN(wait.real_max_ns, REPLICAS_NS);
+	if (wait.skips && !host->ending)
+		tell_of_changes(host);
+	return sim_clock_poll(r->clock, fds, n, &wait);
+}
+
+static void tell_of_obstacle(struct sim_host *host, int64_t deadline_ns)
+{
+	struct host_real *r = host_real_of(host);
+	const char *why = sim_clock_obstacle(r->clock);
+
+	if (why && host->options.cannot_skip && !host->ending)
+		host->options.cannot_skip(host->options.cannot_skip_arg, why,
+					  deadline_ns - host_real_now(host));
 }
 
 static enum sim_until real_turn(struct sim_host *host, int64_t deadline_ns, bool watched)
 {
 	struct host_real *r = host_real_of(host);
+	const struct sim_clock_wait wait = { .until_ns = deadline_ns,
+					     .real_max_ns = watched ? LOOK_NS : STOPS_NS,
+					     .skips = !host->options.live };
+	struct pollfd any = { .fd = r->epoll, .events = POLLIN };
 	struct epoll_event events[32];
-	int64_t now = host_real_now(host);
-	int64_t left = deadline_ns - now;
-	int timeout;
-	int n;
+	const int64_t began_ns = sim_clock_real_ns();
+	int n = host_real_poll(host, &any, 1, wait);
 
-	if (watched && left > (int64_t)LOOK_NS * sim_clock_rate())
-		left = (int64_t)LOOK_NS * sim_clock_rate();
-	timeout = timeout_ms(left);
-	set_timer(host);
-	n = epoll_wait(r->epoll, events, 32, timeout);
-	if (n == 0 || sim_clock_rate() > 1) {
-		sim_host_late(host, host_real_now(host) - now - timeout * 1000000LL);
-	}
+	if (n == 0)
+		sim_host_late(host, sim_clock_real_ns() - began_ns - wait.real_max_ns);
+	else
+		n = epoll_wait(r->epoll, events, 32, 0);
 	for (int i = 0; i < n; i++)
 		if (events[i].data.u64 == HOST_RELAY_EVENT)
 			sim_relay_serve(host);
-		else if (events[i].data.u64 != TIMER_EVENT)
+		else
 			host_child_happened(host, &host->programs[events[i].data.u64 / 2],
 					    events[i].data.u64 % 2);
 	sim_host_advance(host);
-	set_timer(host);
-	if (host_real_now(host) - r->looked_ns > (int64_t)STOPS_NS * sim_clock_rate()) {
-		r->looked_ns = host_real_now(host);
+	if (sim_clock_real_ns() - r->looked_ns > STOPS_NS) {
+		r->looked_ns = sim_clock_real_ns();
 		host_child_look_for_stops(host);
-		if (sim_clock_rate() > 1 || r->looked_ns - host->pace.lost.looked_ns > PACE_NS)
-			sim_host_pace_look(host);
-		clock_check_sample(host);
+		tell_of_obstacle(host, deadline_ns);
 	}
 	return n > 0 || watched || host_real_now(host) < deadline_ns ? SIM_DONE : SIM_DEADLINE;
 }
@@ -116,7 +123,6 @@ static void real_poke(struct sim_host *host)
 
 static int real_fd(const struct sim_host *host)
 {
-	set_timer(&host_real_of(host)->host);
 	return host_real_of(host)->epoll;
 }
 
@@ -135,13 +141,11 @@ static char *real_alarms(struct sim_host *host)
 static void real_alarm(struct sim_host *host, uint64_t sequence, const char *line)
 {
 	char path[256], stamped[ALARM_STAMPED_MAX];
-	struct timespec now;
+	const int64_t now_ns = sim_record_epoch_ns() + host_real_now(host);
 	size_t len;
 	int fd;
 
-	clock_gettime(CLOCK_REALTIME, &now);
-	len = alarm_stamp(stamped, (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000, sequence,
-			  line);
+	len = alarm_stamp(stamped, now_ns / 1000000, sequence, line);
 	stamped[len++] = '\n';
 	snprintf(path, sizeof(path), "%s/alarms.log", host->options.dir);
 	fd = sdl_log_open(path);
@@ -176,8 +180,7 @@ static void end_all(struct sim_host *host)
 			host_child_strike(host, p, p->state == SIM_FROZEN ? SIGKILL : SIGTERM);
 	}
 	host->broken = NULL;
-	sim_host_until(host, all_down, host,
-		       host_real_now(host) + SIM_STRIKE_NS / 2 * sim_clock_rate());
+	sim_host_until(host, all_down, host, host_real_now(host) + SIM_STRIKE_NS / 2);
 	for (size_t i = 0; i < host->programs_n; i++)
 		host_child_end(host, &host->programs[i]);
 }
@@ -191,7 +194,7 @@ static void real_destroy(struct sim_host *host)
 	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
 		host_silence(host, node, false);
 	close(r->alarms);
-	close(r->timer);
+	sim_clock_destroy(&r->clock);
 	close(r->epoll);
 	sim_host_free(host);
 	free(r);
@@ -319,6 +322,19 @@ static int check_kernel(struct sim_error *err)
 	return 0;
 }
 
+static void start_clock(struct host_real *r)
+{
+	const struct sim_host_options *o = &r->host.options;
+	const uint32_t network = 127u << 24 | (uint32_t)o->cluster << 16;
+
+	r->clock = sim_clock_new(
+		&(struct sim_clock_options){ .dir = o->dir,
+					     .programs = r->programs,
+					     .servers_first = network + 1,
+					     .servers_last = network + SRST_NODE_SHARED,
+					     .rate = o->clock_rate });
+}
+
 int sim_host_real(struct sim_host **host, const struct sim_host_options *options,
 		  struct sim_error *err)
 {
@@ -330,9 +346,6 @@ int sim_host_real(struct sim_host **host, const struct sim_host_options *options
 		r->children[i] =
 			(struct host_child){ .pidfd = -1, .control = -1, .spawned = SPAWNED_NONE };
 	r->epoll = epoll_create1(EPOLL_CLOEXEC);
-	r->timer = timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC);
-	epoll_ctl(r->epoll, EPOLL_CTL_ADD, r->timer,
-		  &(struct epoll_event){ .events = EPOLLIN, .data.u64 = TIMER_EVENT });
 	sim_host_init(&r->host, &real_ops, options);
 	if (options->db)
 		sim_run_dir_token(options->dir, db_cluster(options->db)->key);
@@ -349,6 +362,7 @@ int sim_host_real(struct sim_host **host, const struct sim_host_options *options
 		real_destroy(&r->host);
 		return -1;
 	}
+	start_clock(r);
 	*host = &r->host;
 	return 0;
 }

@@ -16,6 +16,7 @@
 #include "sim/host/alarm_log.h"
 #include "sim/host/cdr.h"
 #include "sim/host/host_private.h"
+#include "sim/clock/clock.h"
 #include "sim/host/process_types.h"
 
 #define SECOND_NS INT64_C(1000000000)
@@ -281,7 +282,8 @@ static int by_path(const void *a, const void *b)
 int node_logs_open(struct node_logs *l, struct sim_error *err)
 {
 	l->epoch_ns = l->dir ? sim_record_epoch_ns() : ALARM_VIRTUAL_START_MS * 1000000;
-	l->now = l->dir ? time(NULL) : (sim_host_now(l->simulated) + l->epoch_ns) / SECOND_NS;
+	l->now = l->dir ? time(NULL) + sim_clock_skipped_in(l->dir) / SECOND_NS
+			: (sim_host_now(l->simulated) + l->epoch_ns) / SECOND_NS;
 	if (add_alarms(l, err) < 0)
 		return -1;
 	if (l->dir) {

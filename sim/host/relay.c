@@ -17,7 +17,6 @@
 
 #include "sdl/socket.h"
 #include "sim/base/json_text.h"
-#include "sim/clock/rate.h"
 #include "sim/host/arguments.h"
 #include "sim/host/host_child.h"
 #include "sim/topology/topology.h"
@@ -141,21 +140,19 @@ static int open_port(const struct sim_host *host, struct sdl_address *at, struct
 
 static int spawn_relay(struct sim_host *host, int listening, uint32_t ip, struct sim_error *err)
 {
-	char program[PATH_MAX + 8], address[SDL_ADDRESS_SIZE], rate[12];
-	const char *argv[] = { SIM_RELAY_PROGRAM,
-			       host->options.dir,
+	char program[PATH_MAX + 8], address[SDL_ADDRESS_SIZE];
+	const char *argv[] = { SIM_RELAY_PROGRAM, host->options.dir,
 			       sdl_address_text((struct sdl_address){ ip, 0 }, address),
-			       host->options.relay.listen ? "1" : "0",
-			       rate,
-			       NULL };
+			       host->options.relay.listen ? "1" : "0", NULL };
 	posix_spawn_file_actions_t actions;
 	posix_spawnattr_t attributes;
 	int pair[2], theirs, error;
+	char **environment;
 
 	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, pair) < 0)
 		return sim_fail(err, SIM_UNKNOWN, "cannot start the relay: %s", strerror(errno));
 	snprintf(program, sizeof(program), "%s/rehome", host_real_of(host)->programs);
-	snprintf(rate, sizeof(rate), "%d", sim_clock_rate());
+	environment = sim_clock_environment(host_real_of(host)->clock, environ);
 	theirs = fcntl(pair[1], F_DUPFD_CLOEXEC, SIM_RELAY_HOST_FD + 1);
 	posix_spawn_file_actions_init(&actions);
 	posix_spawn_file_actions_adddup2(&actions, listening, SIM_RELAY_LISTENING_FD);
@@ -166,7 +163,8 @@ static int spawn_relay(struct sim_host *host, int listening, uint32_t ip, struct
 	posix_spawnattr_init(&attributes);
 	posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP);
 	error = posix_spawn(&host->relay.pid, program, &actions, &attributes,
-			    (char **)(uintptr_t)argv, environ);
+			    (char **)(uintptr_t)argv, environment);
+	free(environment);
 	posix_spawn_file_actions_destroy(&actions);
 	posix_spawnattr_destroy(&attributes);
 	close(theirs);
@@ -247,8 +245,7 @@ void sim_relay_stop(struct sim_host *host)
 	shutdown(host->relay.channel, SHUT_RDWR);
 	close(host->relay.channel);
 	ended.fd = (int)syscall(SYS_pidfd_open, host->relay.pid, 0);
-	if (ended.fd < 0 ||
-	    TEMP_FAILURE_RETRY(poll(&ended, 1, SIM_STRIKE_NS / 1000000 * sim_clock_rate())) <= 0)
+	if (ended.fd < 0 || TEMP_FAILURE_RETRY(poll(&ended, 1, SIM_STRIKE_NS / 1000000)) <= 0)
 		kill(-host->relay.pid, SIGKILL);
 	if (ended.fd >= 0)
 		close(ended.fd);
@@ -345,10 +342,6 @@ static int start_remote(struct sim_host *host, const char *wish, struct sim_app_
 	struct sim_program *p;
 	char name[NAME_SIZE];
 
-	if (sim_clock_rate() > 1)
-		return sim_fail(err, SIM_USAGE,
-				"this cluster runs with --clock-rate, which a remote application "
-				"cannot follow; start it without that option");
 	choose_name(host, wish, name);
 	if (make_room(host, name, err) < 0)
 		return -1;

@@ -39,7 +39,7 @@ struct json_t *sim_relay_variables(const char *dir, const char *user);
 
 /* ---- between the host and the relay process ---- */
 
-/* The process is `rehome` under this name, with the arguments DIR ADDRESS TLS-ONLY CLOCK-RATE. It
+/* The process is `rehome` under this name, with the arguments DIR ADDRESS TLS-ONLY. It
  * first sends {"sha256", "token"} or {"error"}, and then one packet for each application:
  * {"name", "hosts", "join", "keepalive", "address", "user"}, or {"commands": true} for no bridge. */
 #define SIM_RELAY_PROGRAM "rehome-relay"

@@ -16,8 +16,7 @@
 
 #include "common/base/checked.h"
 #include "sim/base/secret.h"
-#include "sim/clock/preload.h"
-#include "sim/clock/rate.h"
+#include "sim/host/host_child.h"
 #include "sim/topology/topology.h"
 
 #define EXIT_POLL_NS 10000000
@@ -29,6 +28,7 @@ extern char **environ;
 struct variables {
 	char **list; /* ends with NULL */
 	size_t n;
+	char **with_clock; /* the complete environment, which borrows from the list */
 };
 
 static bool is_there(const struct variables *v, const char *variable)
@@ -65,6 +65,7 @@ static void free_variables(struct variables *v)
 	for (size_t i = 0; i < v->n; i++)
 		free(v->list[i]);
 	free(v->list);
+	free(v->with_clock);
 }
 
 static void put_managers(struct variables *v, const struct sim_host *host,
@@ -107,19 +108,6 @@ static void put_nodes(struct variables *v, const struct sim_topology *t)
 	put(v, "%s=%s", SDL_JOIN_NODES, list);
 }
 
-/* A scenario's own LD_PRELOAD replaces that of the harness, which has the library of --clock-rate. */
-static void put_clock(struct variables *v, const struct sim_app *app)
-{
-	static const char preload[] = "LD_PRELOAD=";
-
-	if (!sim_clock_library())
-		return;
-	put(v, CLOCK_VARIABLE "=%s", getenv(CLOCK_VARIABLE));
-	for (char **own = app->environment; *own; own++)
-		if (!strncmp(*own, preload, strlen(preload)))
-			put(v, "%s:%s", *own, sim_clock_library());
-}
-
 static void put_wine(struct variables *v, const struct sim_app *app)
 {
 	static const char name[] = "WINEDLLOVERRIDES=";
@@ -139,7 +127,6 @@ static void fill(struct variables *v, const struct spawned *s, const struct sim_
 	const char *path = getenv("PATH");
 	char launchers[PATH_MAX];
 
-	put_clock(v, app);
 	if (*host->relay.url)
 		put_wine(v, app);
 	for (char **own = app->environment; *own; own++)
@@ -169,6 +156,7 @@ static void fill(struct variables *v, const struct spawned *s, const struct sim_
 			put(v, "%s", *own);
 	/* Python would lose its buffered output when it is stopped. */
 	put(v, "PYTHONUNBUFFERED=1");
+	v->with_clock = sim_clock_environment(host_real_of(host)->clock, v->list);
 	/* The program may print any of these. */
 	sim_secret_add_from_words((const char *const *)v->list);
 	sim_secret_add_from_words((const char *const *)app->command);
@@ -326,7 +314,7 @@ int spawned_start(struct spawned *s, struct sim_host *host, struct sim_program *
 		return -1;
 	}
 	fill(&v, s, host, p, folder);
-	error = start_program(s, app, v.list, log);
+	error = start_program(s, app, v.with_clock, log);
 	free_variables(&v);
 	if (!error && start_guardian(s) < 0)
 		error = errno;
@@ -362,7 +350,7 @@ int spawned_add(const struct spawned *s, const struct sim_host *host, const stru
 		dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), 2);
 		reset_signals();
 		if (setpgid(0, s->group) == 0)
-			execve(spec->command[0], (char **)(uintptr_t)spec->command, v.list);
+			execve(spec->command[0], (char **)(uintptr_t)spec->command, v.with_clock);
 		_exit(127);
 	}
 	free_variables(&v);
@@ -399,7 +387,7 @@ void spawned_signal(const struct spawned *s, int number)
 	     ns < SIM_STRIKE_NS &&
 	     sim_wine_signal(s->group, s->token, !ns || number == SIGKILL ? number : 0);
 	     ns += EXIT_POLL_NS)
-		usleep((useconds_t)(EXIT_POLL_NS / 1000 * sim_clock_rate())); /* in real time */
+		usleep(EXIT_POLL_NS / 1000);
 }
 
 void spawned_end(struct spawned *s)

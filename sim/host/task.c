@@ -9,6 +9,7 @@
 #include <utlist.h>
 
 #include "common/base/checked.h"
+#include "sim/host/host_child.h"
 #include "sim/host/host_private.h"
 
 #if __has_include(<sanitizer/common_interface_defs.h>)
@@ -34,6 +35,8 @@ struct task {
 	sim_task_watch *watch;
 	void *arg;
 	int64_t wake_ns;
+	int64_t skip_limit_ns; /* no time after this may be skipped before it has run */
+	bool skips;	       /* it waits for the cluster */
 	const void *lock[2];
 	bool abandoned, ending, interrupted, ended;
 	char waiting_for[400];
@@ -129,6 +132,16 @@ static bool at_once(void *arg)
 	return true;
 }
 
+static bool is_still_wanted(const struct task *t)
+{
+	struct sim_task_wait wait = { .subject = t->waiting_for,
+				      .left_ns = t->skip_limit_ns - sim_host_now(t->host) };
+
+	if (t->skips && !sim_host_is_virtual(t->host))
+		wait.obstacle = sim_clock_obstacle(host_real_of(t->host)->clock);
+	return t->watch(t->arg, &wait);
+}
+
 void sim_tasks_run(struct sim_host *host)
 {
 	struct task *t, *next;
@@ -138,7 +151,8 @@ void sim_tasks_run(struct sim_host *host)
 	share_broken(sim_host_broken(host));
 	LL_FOREACH_SAFE(tasks, t, next)
 	{
-		t->abandoned = t->abandoned || (t->watch && !t->watch(t->arg, t->waiting_for));
+		if (!t->abandoned && t->watch)
+			t->abandoned = !is_still_wanted(t);
 		resume(t);
 	}
 }
@@ -150,6 +164,21 @@ int sim_tasks_timeout_ms(const struct sim_host *host, int idle_ms)
 	for (const struct task *t = tasks; t; t = t->next)
 		ns = MIN(MIN(ns, WATCH_NS), t->wake_ns - sim_host_now(host));
 	return (int)((MAX(ns, 0) + 999999) / 1000000);
+}
+
+int sim_tasks_poll(struct sim_host *host, struct pollfd *fds, nfds_t n, int idle_ms)
+{
+	struct sim_clock_wait wait = {
+		.until_ns = INT64_MAX,
+		.real_max_ns = sim_tasks_timeout_ms(host, idle_ms) * INT64_C(1000000),
+	};
+
+	host->options.live = true;
+	for (const struct task *t = tasks; t; t = t->next) {
+		wait.until_ns = MIN(wait.until_ns, t->skip_limit_ns);
+		wait.skips = wait.skips || t->skips;
+	}
+	return host_real_poll(host, fds, n, wait);
 }
 
 void sim_tasks_end(struct sim_host *host)
@@ -172,13 +201,20 @@ void sim_tasks_hear(struct sim_program *program, const struct sdl_envelope *e)
 			t->listener(t->listener_arg, program, e);
 }
 
-void sim_task_yield(int64_t wake_ns)
+static void suspend(int64_t wake_ns, int64_t skip_limit_ns)
 {
 	struct task *t = current;
 
 	t->wake_ns = wake_ns;
+	t->skip_limit_ns = skip_limit_ns;
 	switch_to(&supervisor, &t->context);
+	t->skips = false;
 	t->interrupted = t->ending || (t->abandoned && t->lock[0] != t->host);
+}
+
+void sim_task_yield(int64_t wake_ns)
+{
+	suspend(wake_ns, wake_ns);
 }
 
 const char *sim_task_interrupted(const struct sim_host *host)
@@ -202,7 +238,9 @@ enum sim_until sim_host_await(struct sim_host *host, bool (*done)(void *arg), vo
 			return SIM_BROKEN;
 		if (current->interrupted || sim_host_now(host) >= deadline_ns)
 			return SIM_DEADLINE;
-		sim_task_yield(done ? MIN(deadline_ns, sim_host_now(host) + LOOK_NS) : deadline_ns);
+		current->skips = true;
+		suspend(done ? MIN(deadline_ns, sim_host_now(host) + LOOK_NS) : deadline_ns,
+			deadline_ns);
 	}
 	return SIM_DONE;
 }
@@ -221,7 +259,7 @@ void sim_task_lock(const void *object, const void *use)
 		return;
 	while (is_locked(object, use)) {
 		snprintf(current->waiting_for, sizeof(current->waiting_for), "an earlier command");
-		sim_task_yield(sim_host_now(current->host) + LOOK_NS);
+		suspend(sim_host_now(current->host) + LOOK_NS, INT64_MAX);
 	}
 	current->lock[0] = object;
 	current->lock[1] = use;

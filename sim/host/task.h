@@ -11,6 +11,8 @@
 #ifndef SIM_HOST_TASK_H
 #define SIM_HOST_TASK_H
 
+#include <poll.h>
+
 #include "sim/host/host.h"
 
 /* ---- in a command ---- */
@@ -34,8 +36,13 @@ void sim_tasks_forget(void);
 
 /* ---- in the supervisor ---- */
 
-/* Called with the subject of the wait whenever a task is resumed. False interrupts the task. */
-typedef bool sim_task_watch(void *arg, const char *waiting_for);
+struct sim_task_wait {
+	const char *subject;  /* completes "waiting for" */
+	const char *obstacle; /* why the clock cannot skip, or NULL */
+	int64_t left_ns;      /* until its deadline */
+};
+/* Called whenever a task is resumed. False interrupts the task. */
+typedef bool sim_task_watch(void *arg, const struct sim_task_wait *wait);
 /* Runs run(arg) until it first waits or returns. */
 void sim_task_start(struct sim_host *host, void (*run)(void *arg), void *arg);
 /* Sets the watch of the running task, which gets the task's argument. */
@@ -44,6 +51,9 @@ void sim_task_set_watch(sim_task_watch *watch);
 void sim_tasks_run(struct sim_host *host);
 /* The time until sim_tasks_run is due, but no more than idle_ms. */
 int sim_tasks_timeout_ms(const struct sim_host *host, int idle_ms);
+/* Real host: like poll() for that time, with sim_host_fd among the descriptors. It skips idle time
+ * while a task is in sim_host_await, and from now on nothing else does. */
+int sim_tasks_poll(struct sim_host *host, struct pollfd *fds, nfds_t n, int idle_ms);
 /* Interrupts all tasks, and runs them to their end. */
 void sim_tasks_end(struct sim_host *host);
 /* Passes a signal to the listeners (sim_host_listen) of the tasks that are waiting. */

@@ -274,7 +274,7 @@ static void write_run(const struct engine *e, const char *commit)
 		      run->options.real ? "" : hash, "repeat", sim_json_text(run->repeat),
 		      "cluster", e->host ? e->host->options.cluster : 0, "day_ns",
 		      (json_int_t)day_ns(e), "judged", judged);
-	if (run->options.clock_rate > 1)
+	if (run->options.clock_rate)
 		json_object_set_new(o, "clock_rate", json_integer(run->options.clock_rate));
 	if (run->options.real)
 		json_object_set_new(o, "epoch_ns", json_integer(sim_record_epoch_ns()));

@@ -7,11 +7,11 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/clock/clock.h"
 #include "sim/base/beside.h"
 #include "sim/base/blank.h"
 #include "sim/base/data.h"
 #include "sim/base/output.h"
-#include "sim/clock/rate.h"
 #include "sim/report/chart.h"
 #include "sim/script/actions.h"
 #include "sim/script/files.h"
@@ -25,7 +25,7 @@
 #include "sim/topology/topology_unused.h"
 #include "sim/verb/listen.h"
 
-#define READY_NS (30000000000LL * sim_clock_rate()) /* in real time */
+#define READY_NS 30000000000LL
 
 static uint32_t observe(void *arg, const struct sdl_record_entry *entry)
 {
@@ -34,6 +34,21 @@ static uint32_t observe(void *arg, const struct sdl_record_entry *entry)
 	if (e->chart)
 		report_chart_add(e->chart, entry);
 	return actions_observe(e->actions, entry);
+}
+
+static void tell_cannot_skip(void *engine, const char *why, int64_t left_ns)
+{
+	struct sim_run *run = ((struct engine *)engine)->run;
+	const int64_t takes_ns = run->rehearsal_ns ? run->rehearsal_ns : left_ns;
+	const char *takes = run->rehearsal_ns ? "The run takes about" : "This step alone can take";
+	char notice[SIM_CLOCK_NOTICE_SIZE];
+
+	if (*run->cannot_skip || takes_ns < SIM_CLOCK_NOTICE_NS)
+		return;
+	snprintf(run->cannot_skip, sizeof(run->cannot_skip), "%s", why);
+	if (!run->options.quiet)
+		fprintf(stderr, "rehome: %s --speed N shortens the cluster's timers.\n",
+			sim_clock_notice(why, takes, takes_ns, notice));
 }
 
 static void make_host(lua_State *L, struct engine *e)
@@ -49,6 +64,9 @@ static void make_host(lua_State *L, struct engine *e)
 		.watch = e->run->options.watch,
 		.busy_ns = e->run->options.busy_ms * INT64_C(1000000),
 		.relay = e->run->options.relay,
+		.clock_rate = e->run->options.clock_rate,
+		.cannot_skip = tell_cannot_skip,
+		.cannot_skip_arg = e,
 		.all_alarms = e->bundle,
 		.dir = e->dir.path,
 		.cluster = e->dir.cluster,

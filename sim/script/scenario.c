@@ -12,9 +12,6 @@
 #include "sim/admin/admin.h"
 #include "sim/base/secret.h"
 #include "sim/base/secret_table.h"
-#include "sim/clock/rate.h"
-#include "sim/host/clock_check.h"
-#include "sim/host/pace.h"
 #include "sim/script/warnings/account.h"
 #include "sim/report/chart.h"
 #include "sim/script/fiber.h"
@@ -339,7 +336,7 @@ void sim_run_repeat(struct sim_run *run)
 
 	if (o->speed > 1)
 		snprintf(speed, sizeof(speed), " --speed %d", o->speed);
-	if (o->clock_rate > 1)
+	if (o->clock_rate)
 		snprintf(speed + strlen(speed), sizeof(speed) - strlen(speed), " --clock-rate %d",
 			 o->clock_rate);
 	if (o->busy_ms)
@@ -395,26 +392,6 @@ static void looked_back(struct engine *e, bool bundle)
 				  run->options.real ? &e->dir : NULL);
 }
 
-/* A faster clock must not be what fails a run. A probe has checked that for its own findings. */
-static void judge_clock(struct engine *e)
-{
-	struct sim_run *run = e->run;
-	char why[200], failure[2000];
-
-	if (clock_check_result(e->host, &run->err) < 0) {
-		run->verdict = SIM_USAGE;
-		run->blame = SIM_BLAME_NONE;
-		json_object_clear(run->probe);
-	} else if (run->verdict == SIM_FAILED && !json_object_get(run->probe, "code") &&
-		   (!run->action_failed || run->rehearsed) &&
-		   sim_host_outpaced(e->host, run->ready_ns, why, sizeof(why))) {
-		snprintf(failure, sizeof(failure), "%.1999s", run->err.text);
-		sim_fail(&run->err, SIM_UNKNOWN, "%s\n%s", failure, why);
-		run->verdict = SIM_UNKNOWN;
-		run->blame = SIM_BLAME_OVERLOAD;
-	}
-}
-
 /* One run on the host that the options name. bundle: leaves one. */
 static void run_once(struct sim_run *run, bool bundle)
 {
@@ -438,8 +415,6 @@ static void run_once(struct sim_run *run, bool bundle)
 			run->blame = SIM_BLAME_HARNESS;
 	}
 	run->action_failed = e->action_failed;
-	if (e->host)
-		judge_clock(e);
 	strict_recall_rehearsal(e);
 	leave_open(run);
 	sim_run_repeat(run);
@@ -476,10 +451,10 @@ void sim_scenario_run(struct sim_run *run, const char *path, const struct sim_ru
 			return;
 		run->rehearsal_line = run->spawns ? 0 : run->missed_line;
 		run->rehearsed = run->verdict == SIM_PASSED && !run->spawns;
+		run->rehearsal_ns = run->rehearsed ? run->took_ns : 0;
 		strict_note_rehearsal(run);
 		memset(&run->err, 0, sizeof(run->err));
 		run->trace_hash = 0;
-		sim_clock_start(options->clock_rate);
 	}
 	run_once(run, true);
 }

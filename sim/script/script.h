@@ -75,7 +75,7 @@ struct sim_run_options {
 	uint64_t seed;
 	struct mutant_set mutants; /* virtual host only */
 	int speed;
-	int clock_rate;	      /* real host, in a process of its own; 0 or 1 = the real clock */
+	int clock_rate;	      /* as in struct sim_clock_options */
 	const char *topology; /* a file in place of the one that the scenario names; NULL = none */
 	struct sim_relay_options relay; /* real host */
 	const struct sim_watch *watch;	/* virtual host only; NULL = none */
@@ -195,6 +195,8 @@ struct sim_run {
 	bool explained;		     /* err has the `why` of its subject */
 	int missed_line,
 		rehearsal_line; /* of the check that failed, in this run and in virtual time */
+	int64_t rehearsal_ns;	/* real host: how long it took in virtual time; 0 = not known */
+	char cannot_skip[200];	/* real host: why the clock kept real speed in a long wait, or "" */
 	bool rehearsed;		/* real host: all of it has passed in virtual time */
 	bool rehearsal_over;	/* real host: it has exceeded a budget in virtual time */
 	char *rehearsal_mistake; /* real host: why strict mode failed it in virtual time; may be NULL */

@@ -5,6 +5,7 @@
 #include <time.h>
 
 #include "common/base/checked.h"
+#include "sim/host/process_types.h"
 #include "sim/host/host_private.h"
 
 #define ANSWER_NS	 5000000000LL
@@ -168,7 +169,6 @@ static void resynchronize(struct sim_collector *c, struct sim_program *p)
 static void collector_start(struct sim_host *host)
 {
 	struct sim_collector *c;
-	struct timespec wall;
 
 	if (host->collector)
 		return;
@@ -176,10 +176,8 @@ static void collector_start(struct sim_host *host)
 	c->host = host;
 	c->reader = sim_reader_of_servers(host, wants);
 	c->epoch_ns = VIRTUAL_EPOCH_NS;
-	if (!sim_host_is_virtual(host)) {
-		clock_gettime(CLOCK_REALTIME, &wall);
-		c->epoch_ns = wall.tv_sec * 1000000000LL + wall.tv_nsec - sim_host_now(host);
-	}
+	if (!sim_host_is_virtual(host))
+		c->epoch_ns = sim_record_epoch_ns();
 	host->collector = c;
 }
 

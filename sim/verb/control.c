@@ -20,6 +20,7 @@
 #include "sim/base/spelling.h"
 #include "sim/base/table.h"
 #include "sim/host/host_private.h"
+#include "sim/clock/clock.h"
 #include "sim/host/task.h"
 #include "sim/verb/show/review.h"
 
@@ -296,8 +297,20 @@ struct client {
 	bool progress;
 };
 
+static json_t *progress_report(const struct sim_task_wait *wait, int64_t seconds)
+{
+	json_t *report = json_pack("{s:o, s:I}", "waiting", sim_json_text(wait->subject), "seconds",
+				   (json_int_t)seconds);
+
+	if (wait->obstacle) {
+		json_object_set_new(report, "cannot_skip", sim_json_text(wait->obstacle));
+		json_object_set_new(report, "left_ms", json_integer(wait->left_ns / 1000000));
+	}
+	return report;
+}
+
 /* A client that has not read the last report gets no other, so there is always room. */
-static bool watch_client(void *arg, const char *waiting_for)
+static bool watch_client(void *arg, const struct sim_task_wait *wait)
 {
 	struct client *c = arg;
 	const int64_t seconds = (sim_host_now(c->host) - c->began_ns) / SECOND_NS;
@@ -305,8 +318,7 @@ static bool watch_client(void *arg, const char *waiting_for)
 
 	if (c->progress && seconds > c->seconds && ioctl(c->fd, TIOCOUTQ, &unread) == 0 &&
 	    !unread) {
-		json_t *report = json_pack("{s:o, s:I}", "waiting", sim_json_text(waiting_for),
-					   "seconds", (json_int_t)seconds);
+		json_t *report = progress_report(wait, seconds);
 		char line[4096];
 		const size_t n = json_dumpb(report, line, sizeof(line) - 1, JSON_COMPACT);
 
@@ -391,8 +403,24 @@ static char *request_line(const struct sim_verb *verb, const char *subject, cons
 
 struct waiting {
 	struct sim_progress progress;
+	int64_t began_ns; /* in real time, which is what the user waits for */
 	json_int_t noticed_s;
+	bool told_obstacle;
 };
+
+static void tell_obstacle(struct waiting *w, const json_t *report)
+{
+	const char *why = json_string_value(json_object_get(report, "cannot_skip"));
+	const int64_t left_ns = json_integer_value(json_object_get(report, "left_ms")) * 1000000;
+	char notice[SIM_CLOCK_NOTICE_SIZE];
+
+	if (!why || w->told_obstacle || left_ns < SIM_CLOCK_NOTICE_NS)
+		return;
+	w->told_obstacle = true;
+	sim_progress_clear(&w->progress);
+	fprintf(stderr, "rehome: %s 'rehome up --speed N' shortens the cluster's timers.\n",
+		sim_clock_notice(why, "This command can take", left_ns, notice));
+}
 
 /* Shows the progress lines at the start of the text, and removes them. Returns the remaining length. */
 static size_t take_progress(struct waiting *w, char *text, size_t n)
@@ -405,11 +433,13 @@ static size_t take_progress(struct waiting *w, char *text, size_t n)
 		json_t *report = json_loadb(text, (size_t)(end - text), 0, NULL);
 		const json_int_t seconds = json_integer_value(json_object_get(report, "seconds"));
 		const char *what = sim_json_string(report, "waiting");
+		const int64_t real_s = (sim_clock_real_ns() - w->began_ns) / SECOND_NS;
 
+		tell_obstacle(w, report);
 		sim_progress_show(&w->progress, "Waiting %lld s for %s", seconds, what);
-		if (!w->progress.fd && seconds >= w->noticed_s + NOTICE_S) {
+		if (!w->progress.fd && real_s >= w->noticed_s + NOTICE_S) {
 			fprintf(stderr, "rehome: waiting %lld s for %s\n", seconds, what);
-			w->noticed_s = 2 * seconds;
+			w->noticed_s = 2 * real_s;
 		}
 		json_decref(report);
 		n -= (size_t)(end + 1 - text);
@@ -421,7 +451,8 @@ static size_t take_progress(struct waiting *w, char *text, size_t n)
 /* The whole answer, up to the end of the connection; NULL if `cancel` becomes readable first. */
 static char *read_answer(int fd, int cancel)
 {
-	struct waiting w = { .progress = sim_progress_on(STDERR_FILENO) };
+	struct waiting w = { .progress = sim_progress_on(STDERR_FILENO),
+			     .began_ns = sim_clock_real_ns() };
 	size_t n = 0, size = 65536;
 	char *text = malloc(size + 1);
 

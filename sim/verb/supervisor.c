@@ -187,6 +187,7 @@ static int begin(struct supervisor *s, struct sim_error *err)
 	o.listen = s->up->listen;
 	o.allowed = s->up->allowed;
 	o.relay = s->up->relay;
+	o.live = true;
 	o.db = s->db;
 	o.dir = s->dir.path;
 	o.cluster = s->dir.cluster;
@@ -304,7 +305,7 @@ static void serve(struct supervisor *s)
 		};
 		const int idle_ms = sim_collector_runs(s->host) ? COLLECT_MS : LOOK_MS;
 
-		if (poll(fds, 4, sim_tasks_timeout_ms(s->host, idle_ms)) < 0 && errno != EINTR)
+		if (sim_tasks_poll(s->host, fds, 4, idle_ms) < 0 && errno != EINTR)
 			break;
 		if (fds[1].revents || fds[3].revents)
 			break;

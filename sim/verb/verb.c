@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/verb/advance.h"
 #include "sim/base/spelling.h"
 #include "sim/verb/outside.h"
 #include "sim/verb/predicted.h"

@@ -23,7 +23,7 @@ struct certificate {
 int certificate_make(struct certificate *c, const char *dir, struct sim_error *err);
 void certificate_free(struct certificate *c);
 void certificate_fingerprint(const gnutls_datum_t *der, char hex[CERTIFICATE_FINGERPRINT_SIZE]);
-/* Seconds since 1970, unaffected by --clock-rate: other computers check certificates too. */
+/* Seconds since 1970, unaffected by skips: other computers check certificates too. */
 int64_t certificate_now(void);
 
 #endif

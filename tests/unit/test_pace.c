@@ -168,40 +168,6 @@ START_TEST(each_thread_of_a_program_counts)
 }
 END_TEST
 
-START_TEST(what_programs_waited_together_counts_for_who_looks_back_that_far)
-{
-	struct sim_host host = { .ops = &real, .programs_n = 3 };
-	struct sim_pace pace;
-	char text[100];
-	int64_t mark;
-
-	if (access("/proc/self/schedstat", R_OK) < 0)
-		return; /* this kernel does not say */
-	for (int i = 0; i < 3; i++)
-		host.programs[i].pid = spins_on_one_processor();
-	sim_host_pace_begin(&host, &pace);
-	mark = pace.began_ns;
-	sim_host_pace_look(&host);
-	/* Nobody has waited much yet, unless this very process did. */
-	ck_assert(!sim_host_overloaded(&host, &pace, text, sizeof(text)) ||
-		  now_of(&host) - mark > 50000000);
-	while (!host.pace.lost.much_at_ns) {
-		poll(NULL, 0, 10);
-		sim_host_pace_look(&host);
-	}
-	for (int i = 0; i < 3; i++) {
-		kill(host.programs[i].pid, SIGKILL);
-		waitpid(host.programs[i].pid, NULL, 0);
-		host.programs[i].pid = 0;
-	}
-	sim_host_pace_begin(&host, &pace);
-	ck_assert(!sim_host_overloaded(&host, &pace, text, sizeof(text)));
-	pace.since_ns = mark;
-	ck_assert(sim_host_overloaded(&host, &pace, text, sizeof(text)));
-	ck_assert_ptr_nonnull(strstr(text, "ms for a processor within two seconds"));
-}
-END_TEST
-
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -210,7 +176,6 @@ int main(int argc, char **argv)
 		SUITE_CASE(a_harness_that_was_late_while_somebody_waited_can_judge_nothing),
 		SUITE_CASE(a_program_that_gets_no_processor_is_seen_and_extends_the_deadline),
 		SUITE_CASE(each_thread_of_a_program_counts),
-		SUITE_CASE(what_programs_waited_together_counts_for_who_looks_back_that_far),
 	};
 
 	return suite_main(argc, argv, "unit/test_pace", cases, sizeof(cases) / sizeof(cases[0]));

@@ -13,7 +13,7 @@
 #include "sim/host/fault/replication_private.h"
 #include "sim/topology/topology.h"
 
-#define POLL_NS 50000000 /* real time: how often the forwards of other processes are collected */
+#define POLL_NS 50000000 /* how soon a catch-up that has failed is tried again */
 /* In the run directory, for other processes: a symbolic link whose target is the error message. */
 #define READ_ONLY_LINK "%s/read-only-%u"
 
@@ -379,12 +379,15 @@ void sim_replication_changed(struct sim_host *host)
 int64_t sim_replication_next(const struct sim_host *host)
 {
 	const struct sim_replication *r = host->replication;
-	int64_t poll_ns;
 
 	if (!r->replicas || host->standing || host->ending)
 		return INT64_MAX;
-	poll_ns = sim_host_is_virtual(host) ? INT64_MAX : sim_host_now(host) + POLL_NS;
-	return r->due_ns < poll_ns ? r->due_ns : poll_ns;
+	return r->due_ns;
+}
+
+bool sim_replication_has_replicas(const struct sim_host *host)
+{
+	return host->replication->replicas;
 }
 
 /* ---- commands ---- */

@@ -60,6 +60,8 @@ int sim_host_replicate(struct sim_host *host, struct sim_error *err);
 void sim_replication_changed(struct sim_host *host);
 /* When sim_host_replicate must be called next, or INT64_MAX. */
 int64_t sim_replication_next(const struct sim_host *host);
+/* Whether processes can write forwards to replicas, which only sim_host_replicate notices. */
+bool sim_replication_has_replicas(const struct sim_host *host);
 /* Applies the bits of db_break to the harness's connections. */
 void sim_replication_damage(const struct sim_host *host, unsigned how);
 struct sim_replication *sim_replication_new(void);

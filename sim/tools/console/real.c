@@ -20,6 +20,7 @@
 #include "sim/base/json_text.h"
 #include "sim/verb/control.h"
 #include "sim/verb/hint.h"
+#include "sim/clock/clock.h"
 #include "sim/host/run_dir.h"
 
 #define LOOK_NS 200000000LL /* how often new records are looked for */
@@ -57,14 +58,6 @@ struct real {
 static struct real *real_of(const struct stage *stage)
 {
 	return (struct real *)(uintptr_t)stage;
-}
-
-static int64_t now_ns(void)
-{
-	struct timespec t;
-
-	clock_gettime(CLOCK_MONOTONIC, &t);
-	return (int64_t)t.tv_sec * 1000000000 + t.tv_nsec;
 }
 
 /* ---- records ----------------------------------------------------------------------------- */
@@ -125,7 +118,7 @@ static void read_sources(struct real *r, struct news *news)
 static void real_read(struct stage *stage, struct news *news)
 {
 	struct real *r = real_of(stage);
-	int64_t now = now_ns();
+	int64_t now = sim_clock_real_ns();
 	struct source *s, *next;
 
 	if (now - r->looked_ns > LOOK_NS) {
@@ -140,7 +133,7 @@ static void real_read(struct stage *stage, struct news *news)
 		if (r->looked_ns == now && !sim_run_dir_has(r->dir, s->name))
 			drop_source(r, s);
 	}
-	stage->now_ns = now;
+	stage->now_ns = now + sim_clock_skipped_in(r->dir);
 }
 
 /* ---- requests ---------------------------------------------------------------------------- */

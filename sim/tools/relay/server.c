@@ -200,21 +200,18 @@ int relay_serve(const struct relay_options *options)
 
 int relay_main(int argc, char **argv, relay_runner *run)
 {
-	int64_t second_ns;
-
-	if (argc != 5)
+	if (argc != 4)
 		return SIM_USAGE;
 	prctl(PR_SET_NAME, SIM_RELAY_PROGRAM);
 	closefrom(SIM_RELAY_HOST_FD + 1);
-	second_ns = SECOND_NS * strtol(argv[4], NULL, 10); /* a real one, with --clock-rate too */
 	return relay_serve(&(struct relay_options){ .dir = argv[1],
 						    .address = argv[2],
 						    .tls_only = *argv[3] == '1',
 						    .listening = SIM_RELAY_LISTENING_FD,
 						    .host = SIM_RELAY_HOST_FD,
-						    .hello_ns = 10 * second_ns,
-						    .login_ns = 30 * second_ns,
-						    .pending_ns = 240 * second_ns,
-						    .lost_ns = 30 * second_ns,
+						    .hello_ns = 10 * SECOND_NS,
+						    .login_ns = 30 * SECOND_NS,
+						    .pending_ns = 240 * SECOND_NS,
+						    .lost_ns = 30 * SECOND_NS,
 						    .run = run });
 }

@@ -11,8 +11,7 @@
 #include "common/base/mutant.h"
 #include "sim/base/job.h"
 #include "sim/base/output.h"
-#include "sim/clock/preload.h"
-#include "sim/clock/rate.h"
+#include "sim/clock/clock.h"
 #include "sim/tools/run/series.h"
 #include "sim/verb/listen.h"
 
@@ -113,23 +112,20 @@ int series_read_clock_rate(const struct sim_command *c, int *rate, struct sim_er
 {
 	unsigned n = 0;
 
-	if (series_read_count(c, "clock-rate", 1, CLOCK_RATE_MAX, &n, err) < 0)
+	if (series_read_count(c, "clock-rate", SIM_CLOCK_UNLIMITED, SIM_CLOCK_RATE_MAX, &n, err) <
+	    0)
 		return -1;
 	*rate = (int)n;
-	return n > 1 ? sim_clock_available(c->verb->name, err) : 0;
+	return 0;
 }
 
 static int read_clock(const struct sim_command *c, struct sim_run_options *o, struct sim_error *err)
 {
-	if (flag(c, "clock-rate") && (!o->real || flag(c, "parity")))
+	if (flag(c, "clock-rate") && !o->real && !flag(c, "parity"))
 		return sim_fail(
 			err, SIM_USAGE,
 			"run: --clock-rate requires --host=real; virtual time does not wait "
 			"for a clock");
-	if (flag(c, "clock-rate") && flag(c, "keep"))
-		return sim_fail(err, SIM_USAGE,
-				"run: --clock-rate cannot be used with --keep, because other "
-				"commands would not share the cluster's clock");
 	return series_read_clock_rate(c, &o->clock_rate, err);
 }
 

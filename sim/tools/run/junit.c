@@ -101,7 +101,7 @@ int junit_write(const struct series *s, struct sim_error *err)
 		s->results_n + s->skips_n, s->count[SIM_FAILED],
 		s->count[SIM_UNKNOWN] + s->count[SIM_USAGE], s->skips_n,
 		(double)(series_now() - s->began_ns) / 1e9);
-	if (s->options.clock_rate > 1)
+	if (s->options.clock_rate)
 		fprintf(f,
 			"  <properties>\n    <property name=\"clock_rate\" value=\"%d\"/>\n"
 			"  </properties>\n",

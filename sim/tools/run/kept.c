@@ -12,6 +12,7 @@
 
 #include "sim/base/input.h"
 #include "sim/host/task.h"
+#include "sim/verb/advance.h"
 #include "sim/verb/command.h"
 #include "sim/verb/control.h"
 #include "sim/base/words.h"
@@ -50,7 +51,7 @@ void kept_serve(struct sim_host *host, const char *dir)
 			{ .fd = sim_host_fd(host), .events = POLLIN },
 		};
 
-		if (poll(fds, 2, sim_tasks_timeout_ms(host, LOOK_MS)) < 0 && errno != EINTR)
+		if (sim_tasks_poll(host, fds, 2, LOOK_MS) < 0 && errno != EINTR)
 			break;
 		sim_host_until(host, NULL, NULL, 0);
 		sim_tasks_run(host);
@@ -69,21 +70,6 @@ static void show_time(const struct sim_host *host)
 	int64_t ms = sim_host_now(host) / 1000000;
 
 	printf("%lld.%03lld s\n", (long long)(ms / 1000), (long long)(ms % 1000));
-}
-
-static int advance(struct sim_host *host, const char *time, struct sim_error *err)
-{
-	int64_t ns = time ? sim_time_parse(time) : -1;
-	struct sim_program *p;
-
-	if (ns < 0)
-		return sim_fail(err, SIM_USAGE, "advance: write a time as 500ms, 2s or 1m");
-	if (sim_host_until(host, NULL, NULL, sim_host_now(host) + ns) == SIM_BROKEN) {
-		p = sim_host_broken(host);
-		return sim_fail(err, SIM_FAILED, "%s %s (unexpected)", p->name, p->end);
-	}
-	show_time(host);
-	return 0;
 }
 
 /* Also accepts the commands that others print, which begin with "rehome". */
@@ -117,6 +103,8 @@ static int do_verb(struct sim_host *host, struct shell_words *words, const char 
 	}
 	if (result == 0)
 		result = sim_verb_run(&call);
+	if (result == 0 && call.verb->run == sim_do_advance)
+		show_time(host);
 	free(command.rest);
 	return result;
 }
@@ -157,8 +145,6 @@ static bool do_line(struct sim_host *host, const char *line)
 	if (words.n && !over) {
 		if (!strcmp(words.word[0], "help"))
 			help();
-		else if (!strcmp(words.word[0], "advance"))
-			result = advance(host, words.n > 1 ? words.word[1] : NULL, &err);
 		else
 			result = do_verb(host, &words, line, &err);
 	}

@@ -21,7 +21,6 @@ struct series_item {
 	char *bundle; /* the name of its bundles where others are called the same; NULL = its own */
 	bool seeded;  /* it sets the seed of its virtual runs itself */
 	uint64_t seed;
-	int clock_rate; /* 0 = that of the series */
 };
 
 /* A scenario that was selected but not run. */

@@ -117,7 +117,7 @@ void worker_tell(const struct sim_run *run, const char *kept, int to)
 	json_object_set_new(o, "state", sim_json_text(run->state ? run->state : ""));
 	json_object_set_new(o, "ladder", sim_json_text(run->ladder ? run->ladder : ""));
 	json_object_set_new(o, "kept", sim_json_text(kept));
-	if (run->options.clock_rate > 1)
+	if (run->options.clock_rate)
 		json_object_set_new(o, "clock_rate", json_integer(run->options.clock_rate));
 	if (run->options.challenge && run->verdict == SIM_PASSED)
 		json_object_set_new(o, "challenge",
@@ -199,8 +199,6 @@ void worker_run(const struct series *s, const struct series_job *job, int told)
 				    told, 0));
 	crash_tell("rehome");
 	o.seed = job->result.seed;
-	if (job->result.item->clock_rate)
-		o.clock_rate = job->result.item->clock_rate;
 	o.doing = job->page->doing;
 	o.explain = true;
 	o.small_report = s->bundles == BUNDLES_SMALL;

@@ -9,6 +9,7 @@
 #include "common/db/db_cluster.h"
 #include "common/log/alarm_stamp.h"
 #include "common/sql/sql.h"
+#include "sim/host/process_types.h"
 #include "sim/base/json_text.h"
 #include "sim/base/sql.h"
 #include "sim/verb/control.h"
@@ -289,7 +290,7 @@ long long platform_epoch(const struct platform *p, int64_t at_ns)
 
 	if (sim_host_is_virtual(host))
 		return 36000 + at_ns / 1000000000;
-	return (long long)time(NULL) - (sim_host_now(host) - at_ns) / 1000000000;
+	return (sim_record_epoch_ns() + at_ns) / 1000000000;
 }
 
 struct tm platform_date(const struct platform *p, int64_t at_ns)

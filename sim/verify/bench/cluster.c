@@ -8,6 +8,7 @@
 
 #include "common/base/checked.h"
 #include "common/db/db.h"
+#include "sim/clock/clock.h"
 #include "sim/base/proc.h"
 #include "sim/state/mesh.h"
 #include "sim/verb/supervisor.h"
@@ -168,6 +169,7 @@ static int make_host(struct bench_cluster *c, struct sim_error *err)
 		.db = c->db,
 		.seed = 1,
 		.speed = 1,
+		.clock_rate = SIM_CLOCK_REAL,
 		.dir = c->dir.path,
 		.record_size = c->spec.record_size,
 		.cluster = c->dir.cluster,

@@ -1,0 +1,265 @@
+/* Makes the process a follower, and replaces its clocks. */
+#include "sim/clock/library/follower.h"
+
+#include <dlfcn.h>
+#include <fcntl.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+
+/* NOLINTBEGIN(readability-inconsistent-declaration-parameter-name): those of the C library */
+
+/* Without this, a program that was built with AddressSanitizer rejects any preloaded library. */
+/* NOLINTBEGIN(clang-diagnostic-reserved-identifier) */
+const char *__asan_default_options(void);
+const char *__asan_default_options(void)
+{
+	return "verify_asan_link_order=0";
+}
+/* NOLINTEND(clang-diagnostic-reserved-identifier) */
+
+struct libc libc;
+static bool loaded;
+static struct clock_page *page;
+
+/* ---- entries ------------------------------------------------------------------------- */
+
+bool follower_claim(_Atomic pid_t *owner, enum follower_attempt attempt)
+{
+	pid_t before = *owner;
+
+	if (before && attempt == FOLLOWER_IF_FREE)
+		return false;
+	if (before > 0 && (kill(before, 0) == 0 || errno != ESRCH))
+		return false;
+	return atomic_compare_exchange_strong(owner, &before, getpid());
+}
+
+void follower_raise_count(_Atomic int *count, int least)
+{
+	int seen = *count;
+
+	while (seen < least && !atomic_compare_exchange_weak(count, &seen, least))
+		;
+}
+
+struct clock_wait *follower_new_wait(void)
+{
+	for (enum follower_attempt attempt = 0; attempt < FOLLOWER_ATTEMPTS; attempt++) {
+		for (int i = 0; i < CLOCK_WAITS_MAX; i++) {
+			struct clock_wait *wait = &page->waits[i];
+
+			if (!follower_claim(&wait->pid, attempt))
+				continue;
+			wait->at_ns = CLOCK_NEVER;
+			wait->tid = gettid();
+			wait->slack_ns = 0;
+			follower_raise_count(&page->waits_n, i + 1);
+			return wait;
+		}
+	}
+	page->incomplete = true;
+	return nullptr;
+}
+
+/* The entries of this process before its exec. */
+static void free_inherited_entries(void)
+{
+	const pid_t self = getpid();
+
+	for (int i = 0; i < page->waits_n; i++)
+		if (page->waits[i].pid == self)
+			clock_wait_free(&page->waits[i]);
+	for (int i = 0; i < page->sockets_n; i++)
+		if (page->sockets[i].pid == self)
+			clock_socket_abandon(&page->sockets[i]);
+}
+
+/* ---- joining ------------------------------------------------------------------------- */
+
+static void on_signal(int)
+{
+	const int error = errno;
+
+	wait_on_signal();
+	timer_on_signal();
+	errno = error;
+}
+
+static void after_fork(void)
+{
+	const int error = errno;
+
+	wait_after_fork();
+	timer_after_fork();
+	socket_after_fork();
+	follower_new_wait(); /* so that the harness finds a daemon */
+	errno = error;
+}
+
+static struct clock_page *map_page(const char *path)
+{
+	const int fd = open(path, O_RDWR | O_CLOEXEC);
+	struct clock_page *mapped = MAP_FAILED;
+	struct stat file, pids;
+
+	if (fd < 0)
+		return nullptr;
+	if (fstat(fd, &file) == 0 && file.st_size == sizeof(*mapped))
+		mapped = mmap(nullptr, sizeof(*mapped), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+	libc.close(fd);
+	if (mapped == MAP_FAILED)
+		return nullptr;
+	/* In another namespace, our process ids would mean nothing to the harness. */
+	if (stat("/proc/self/ns/pid", &pids) == 0 && pids.st_ino == mapped->pid_namespace)
+		return mapped;
+	munmap(mapped, sizeof(*mapped));
+	return nullptr;
+}
+
+static void join(const char *path)
+{
+	struct sigaction action = { .sa_handler = on_signal, .sa_flags = SA_RESTART | SA_ONSTACK };
+	sigset_t own;
+
+	page = map_page(path);
+	if (!page)
+		return;
+	sigfillset(&action.sa_mask);
+	sigaction(CLOCK_SIGNAL, &action, nullptr);
+	sigemptyset(&own);
+	sigaddset(&own, CLOCK_SIGNAL);
+	libc.pthread_sigmask(SIG_UNBLOCK, &own, nullptr);
+	wait_join();
+	pthread_atfork(nullptr, nullptr, after_fork);
+	free_inherited_entries();
+	follower_new_wait();
+}
+
+/* Wine's processes share their timers with a server that serves other clusters too. */
+static bool is_wine(void)
+{
+	return !strncmp(program_invocation_short_name, "wine", strlen("wine"));
+}
+
+[[gnu::constructor]] void follower_load(void)
+{
+	if (loaded)
+		return;
+
+	const int error = errno;
+
+#define RESOLVE(name) libc.name = (typeof(name) *)dlsym(RTLD_NEXT, #name);
+	REPLACED(RESOLVE)
+#undef RESOLVE
+	loaded = true;
+
+	const char *path = getenv(CLOCK_VARIABLE);
+
+	if (path && !is_wine())
+		join(path);
+	errno = error;
+}
+
+struct clock_page *follower_page(void)
+{
+	follower_load();
+	return page;
+}
+
+/* ---- the signal mask ----------------------------------------------------------------- */
+
+const sigset_t *follower_without_signal(const sigset_t *set, sigset_t *copy)
+{
+	if (!set || !follower_page())
+		return set;
+	*copy = *set;
+	sigdelset(copy, CLOCK_SIGNAL);
+	return copy;
+}
+
+int pthread_sigmask(int how, const sigset_t *set, sigset_t *old)
+{
+	sigset_t copy;
+
+	return LIBC(pthread_sigmask)(how, follower_without_signal(set, &copy), old);
+}
+
+int sigprocmask(int how, const sigset_t *set, sigset_t *old)
+{
+	const int error = pthread_sigmask(how, set, old);
+
+	if (error)
+		errno = error;
+	return error ? -1 : 0;
+}
+
+/* ---- clocks -------------------------------------------------------------------------- */
+
+int64_t follower_offset_ns(void)
+{
+	return follower_page() ? page->offset_ns : 0;
+}
+
+int64_t follower_real_ns(clockid_t clock)
+{
+	struct timespec t = {};
+
+	LIBC(clock_gettime)(clock, &t);
+	return ns_of(&t);
+}
+
+int64_t follower_now_ns(void)
+{
+	return follower_real_ns(CLOCK_MONOTONIC) + follower_offset_ns();
+}
+
+int64_t follower_time_of(clockid_t clock, const struct timespec *t)
+{
+	if (clock == CLOCK_MONOTONIC)
+		return ns_of(t);
+
+	const int64_t from_now_ns = ns_of(t) - follower_real_ns(clock);
+
+	/* In this order of readings, the result is never early. */
+	return from_now_ns + follower_real_ns(CLOCK_MONOTONIC);
+}
+
+int clock_gettime(clockid_t clock, struct timespec *t)
+{
+	const int result = LIBC(clock_gettime)(clock, t);
+
+	if (result == 0 && page && is_cluster_clock(clock))
+		*t = timespec_of(ns_of(t) + page->offset_ns);
+	return result;
+}
+
+int timespec_get(struct timespec *t, int base)
+{
+	return base == TIME_UTC && clock_gettime(CLOCK_REALTIME, t) == 0 ? base : 0;
+}
+
+int gettimeofday(struct timeval *t, void *zone)
+{
+	struct timeval *volatile given = t; /* it is declared nonnull, but null works */
+	const int result = LIBC(gettimeofday)(t, zone);
+	struct timespec now;
+
+	if (result == 0 && given && clock_gettime(CLOCK_REALTIME, &now) == 0)
+		*t = (struct timeval){ now.tv_sec, now.tv_nsec / 1000 };
+	return result;
+}
+
+time_t time(time_t *t)
+{
+	struct timespec now = {};
+
+	clock_gettime(CLOCK_REALTIME, &now);
+	if (t)
+		*t = now.tv_sec;
+	return now.tv_sec;
+}
+
+/* NOLINTEND(readability-inconsistent-declaration-parameter-name) */
