@@ -171,6 +171,22 @@ int rehome_until(int status, const char *words, const char *what)
 	return last;
 }
 
+int rehome_advance_until(const char *words, const char *what)
+{
+	constexpr int STEP_MAX_S = 32;
+	constexpr int TOTAL_MAX_S = 1800;
+	int status = rehome_run("%s", words);
+
+	for (int step_s = 1, total_s = 0; !rehome_said(what) && total_s < TOTAL_MAX_S;) {
+		ck_assert_msg(rehome_run("advance %ds", step_s) == 0, "%s", rehome_output);
+		total_s += step_s;
+		step_s = step_s < STEP_MAX_S ? 2 * step_s : step_s;
+		status = rehome_run("%s", words);
+	}
+	rehome_says(what);
+	return status;
+}
+
 void rehome_tells(const char *const *what)
 {
 	const char *at = rehome_output;

@@ -42,6 +42,8 @@ bool rehome_said(const char *what);
 void rehome_pause(int attempt);
 /* Runs it until it says that. Each time it has to end with that status; -1: with any. The last one. */
 int rehome_until(int status, const char *words, const char *what);
+/* The same for what takes one of the cluster's timers: it skips cluster time between the attempts. */
+int rehome_advance_until(const char *words, const char *what);
 /* It has all of them in that order; the last one is NULL. */
 void rehome_tells(const char *const *what);
 
