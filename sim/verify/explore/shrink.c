@@ -289,21 +289,8 @@ static void write_args(FILE *out, const struct plan_step *s)
 	fputs(options ? " })\n" : ")\n", out);
 }
 
-/* No time passes during a step, whereas a scenario would wait until the cluster is ready. */
-static struct plan_step without_wait(const struct plan_step *s)
-{
-	struct plan_step step = *s;
-
-	if (sim_verb_awaits_ready(s->verb))
-		snprintf(step.args[sim_verb_option(s->verb, "no-wait", strlen("no-wait"))],
-			 PLAN_ARG_SIZE, "true");
-	return step;
-}
-
 static void write_step(FILE *out, const struct plan_step *s)
 {
-	const struct plan_step immediate = without_wait(s);
-
 	if (s->verb->run == sim_do_rest)
 		fputs("c:predicted(\"SERVICE_WORKS\", \"" PROOF_FAULTS_STAY "\")\n", out);
 	switch (s->verb->subject) {
@@ -320,7 +307,7 @@ static void write_step(FILE *out, const struct plan_step *s)
 		fprintf(out, "c:app(\"%s\"):%s", s->subject, s->verb->name);
 		break;
 	}
-	write_args(out, &immediate);
+	write_args(out, s);
 }
 
 void shrink_write(const struct plan *plan, const struct watch_breach *breach, bool prove, FILE *out)

@@ -135,6 +135,7 @@ int plan_draw(struct plan *plan, uint64_t seed, struct sim_error *err)
 
 	if (draw(plan, seed, err) < 0)
 		return -1;
+	plan_time_starts(plan);
 	prng_key(&dice, seed, "explore", "restart");
 	if (plan_chance(&dice, 25) && plan->steps_n < PLAN_STEPS_MAX)
 		plan->steps[plan->steps_n++] =

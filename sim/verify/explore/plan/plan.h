@@ -83,6 +83,9 @@ bool plan_seed_has_default_timers(uint64_t seed);
 void plan_spread(struct plan *plan);
 /* Long enough for a failed link to be detected, and for the deadlines that then begin. */
 int64_t plan_quiet_ns(const struct plan *plan);
+/* Makes each start return at once, and gives the next step a fixed wait instead. A saved scenario would
+ * otherwise wait until the cluster is ready, and no fault could overlap the recovery. */
+void plan_time_starts(struct plan *plan);
 /* Lengthens some waits after faults, so that deadlines expire while those faults are in force. */
 void plan_leave_quiet(struct plan *plan);
 

@@ -1,8 +1,11 @@
-/* Long waits: those of seeds with default timers, where detection and restarts take minutes, and
- * the quiet periods in which deadlines expire. */
+/* Waits between steps: after a start, in seeds with default timers, where detection and restarts take
+ * minutes, and the quiet periods in which deadlines expire. */
 #include "sim/verify/explore/plan/plan_private.h"
 
+#include <string.h>
+
 #define SECOND_NS INT64_C(1000000000)
+#define LAUNCH_NS INT64_C(3000000) /* until a program without a start time runs */
 
 void plan_spread(struct plan *p)
 {
@@ -28,6 +31,22 @@ void plan_spread(struct plan *p)
 int64_t plan_quiet_ns(const struct plan *p)
 {
 	return (p->default_timers ? 32 : 5) * SECOND_NS + 12 * SECOND_NS / p->speed;
+}
+
+void plan_time_starts(struct plan *p)
+{
+	for (size_t i = 0; i < p->steps_n; i++) {
+		struct plan_step *step = &p->steps[i];
+		char *no_wait;
+
+		if (!sim_verb_awaits_ready(step->verb))
+			continue;
+		no_wait = step->args[sim_verb_option(step->verb, "no-wait", strlen("no-wait"))];
+		if (*no_wait)
+			continue;
+		snprintf(no_wait, PLAN_ARG_SIZE, "true");
+		*(i + 1 < p->steps_n ? &step[1].after_ns : &p->rest_ns) += LAUNCH_NS;
+	}
 }
 
 void plan_leave_quiet(struct plan *p)
