@@ -26,7 +26,6 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000002", "SEP000000000003", "CTIP_6001" } },
 	},
-	realistic = true,
 }
 ]], { seed = "7618471", speed = 4 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm3" }, extended = true, wait = false })
@@ -59,7 +58,8 @@ c:phone("trunk1"):call("4000")
 advance "1590ms"
 c:kill("ccm1:callmanager")
 advance "11020ms"
-c:start("ccm1:callmanager")
+c:start("ccm1:callmanager", { no_wait = true })
+advance "2ms"
 advance "83264656us"
 c:phone("trunk2"):hangup()
 advance "1045us"

@@ -14,6 +14,9 @@ return {
 		{ "SEP000000000001", pool = "p2", dn = "1001", sip = true, dial_rules = "plan" },
 		{ "SEP000000000002", pool = "p1", dn = "1002" },
 	},
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+	},
 }
 ]], { seed = "15543963", speed = 4 })
 

@@ -22,6 +22,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000005", "SEP000000000006", "CTIP_6002" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "76007866", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm1", "ccm2", "ccm3" }, wait = false })

@@ -19,6 +19,13 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "CTIRP_5000" } },
 	},
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+		["Node Boot Time"] = 0,
+		["Replication Catch-Up Time"] = 0,
+	},
 }
 ]], { seed = "16053031", speed = 20 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm1", "ccm3" }, wait = false })

@@ -8,6 +8,9 @@ return {
 	ports = { { "CTIP_6001", dn = "6001" } },
 	users = { ivr = { application = true, password = "secret", groups = { "Standard CTI Enabled" },
 		devices = { "CTIP_6001" } } },
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]]
 local stays = c:app("stays", { user = "ivr", ctimanagers = { "ccm1" } })

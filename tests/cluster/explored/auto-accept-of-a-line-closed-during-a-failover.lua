@@ -8,6 +8,10 @@ return {
 	ports = { { "CTIP_6001", dn = "6001" } },
 	users = { ivr = { application = true, password = "secret", groups = { "Standard CTI Enabled" },
 		devices = { "CTIP_6001" } } },
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+	},
 }
 ]]
 local ivr = c:app("ivr", { ctimanagers = { "ccm1" } })
@@ -17,7 +21,8 @@ advance "100ms"
 c:kill "ccm1:ctimanager"
 advance "100ms"
 ivr:lineclose("CTIP_6001", "6001")
-c:start "ccm1:ctimanager"
+c:start("ccm1:ctimanager", { no_wait = true })
+advance "2ms"
 expect(ivr, "DeviceInService", within "1m")
 advance "2s"
 c:phone("1001"):call "6001"

@@ -19,7 +19,6 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "CTIRP_5000" } },
 	},
-	realistic = true,
 }
 ]], { seed = "15899525", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm1", "ccm2" }, extended = true, key = "user1", wait = false })

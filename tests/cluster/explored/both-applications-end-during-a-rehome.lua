@@ -26,6 +26,10 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000001", "SEP000000000002", "CTIP_6001", "CTIP_6002", "CTIRP_5000" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+	},
 }
 ]], { seed = "15160828", speed = 4 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm2" }, key = "user1", wait = false })
@@ -53,7 +57,8 @@ app1:autoaccept("CTIP_6002", "on")
 app2:close("CTIP_6002")
 app2:answer("SEP000000000002")
 advance "100ms"
-c:start("ccm1:callmanager")
+c:start("ccm1:callmanager", { no_wait = true })
+advance "2ms"
 advance "3ms"
 c:kill("app:app1")
 c:kill("app:app2")

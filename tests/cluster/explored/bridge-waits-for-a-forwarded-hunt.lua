@@ -14,18 +14,11 @@ return {
 		{ "SEP000000000002", pool = "p1", dn = "1002" },
 		{ "SEP000000000003", pool = "p1", dn = "1003" },
 	},
-	ports = {
-		{ "CTIP_6002", pool = "p2", dn = "6002" },
-	},
 	route_points = {
 		{ "CTIRP_5000", pool = "p1", dn = "5000", cfna = "7100" },
 	},
-	users = {
-		user1 = { application = true, password = "secret",
-			groups = { "Standard CTI Enabled" },
-			devices = { "SEP000000000002", "CTIP_6002", "CTIRP_5000" } },
-	},
 	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
 		["CDR Enabled Flag"] = true,
 	},
 	numbers = { { "1009" } },
@@ -43,9 +36,7 @@ return {
 	},
 }
 ]], { seed = "76010250", speed = 10 })
-local app2 = c:app("app2", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm2", "ccm3" }, wait = false })
 
-app2:open("CTIP_6002", { media = "watch" })
 c:phone("SEP000000000002"):call("1003")
 advance "10ms"
 c:phone("SEP000000000003"):answer()
@@ -59,5 +50,7 @@ c:phone("SEP000000000001"):transfer("7101")
 advance "1ms"
 c:phone("SEP000000000001"):transfer()
 c:at("ccm3:callmanager", "CcHuntNextRes", "freeze ccm3:callmanager", { nth = "2", moment = "after_handled" })
-advance "5s"
+advance "3s"
+c:drop_link("ccm3:callmanager", "phones")
+advance "2s"
 c:rest({ prove = true })

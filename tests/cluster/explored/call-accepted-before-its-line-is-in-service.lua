@@ -23,6 +23,10 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000003", "CTIRP_5000" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+	},
 }
 ]], { seed = "8013594", speed = 20 })
 local app1 = c:app("app1", { user = "user2", heartbeat = "5s", ctimanagers = { "ccm3" }, wait = false })

@@ -17,6 +17,10 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "CTIP_6001" } },
 	},
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "76068246", speed = 20 })
 local app1 = c:app("app1", { user = "user2", heartbeat = "5s", ctimanagers = { "ccm1", "ccm2" }, key = "user2", wait = false })

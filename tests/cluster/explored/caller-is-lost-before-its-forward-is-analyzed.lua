@@ -16,7 +16,6 @@ return {
 	parameters = {
 		["CDR Enabled Flag"] = true,
 	},
-	realistic = true,
 	line_groups = {
 		{ "lg1", members = { "1081" } },
 		{ "lg2", members = { "1081" } },

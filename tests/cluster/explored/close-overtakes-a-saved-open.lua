@@ -20,6 +20,11 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000003", "CTIP_6001" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+		["Station Registration Rate"] = 0,
+	},
 }
 ]], { seed = "19971", speed = 20 })
 local app1 = c:app("app1", { user = "user2", heartbeat = "30s", ctimanagers = { "ccm2", "ccm1" }, extended = true, wait = false })
@@ -33,7 +38,7 @@ app1:lineclose("SEP000000000003", "1003")
 app1:lineclose("SEP000000000003", "1003")
 advance "500ms"
 c:at("ccm1:callmanager", "DaUnregisterRes", "freeze ccm1:callmanager", { nth = "1", moment = "before_handled" })
-c:start("ccm2:callmanager")
+c:start("ccm2:callmanager", { no_wait = true })
 advance "10ms"
 app1:register("CTIP_6001")
 app1:close("CTIP_6001")

@@ -9,6 +9,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "13102221", speed = 10 })
 local app1 = c:app("app1", { user = "user2", heartbeat = "5s", ctimanagers = { "ccm4", "ccm1" }, key = "user2", wait = false })

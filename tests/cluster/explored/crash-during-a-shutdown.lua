@@ -20,6 +20,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000001", "CTIP_6001" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "14911999", speed = 20 })
 local app2 = c:app("app2", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm2", "ccm1" }, wait = false })

@@ -16,6 +16,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "59021846", speed = 4 })
 local app2 = c:app("app2", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm1" }, wait = false })

@@ -20,6 +20,10 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "CTIP_6001" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+	},
 }
 ]], { seed = "1015", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm1", "ccm3" }, key = "user1", wait = false })
@@ -30,6 +34,7 @@ app1:forward("CTIP_6001")
 advance "3s"
 c:kill("ccm3:callmanager")
 advance "1s"
-c:start("ccm3:callmanager")
+c:start("ccm3:callmanager", { no_wait = true })
+advance "2ms"
 advance "3s"
 c:rest({ prove = true })

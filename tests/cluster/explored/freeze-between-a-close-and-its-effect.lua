@@ -26,6 +26,10 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "CTIP_6002", "CTIRP_5000" } },
 	},
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "15127303", speed = 10 })
 local app1 = c:app("app1", { user = "user2", heartbeat = "5s", ctimanagers = { "ccm4", "ccm1" }, key = "user2", wait = false })
@@ -41,6 +45,8 @@ app1:answer("CTIRP_5000")
 app2:open("CTIRP_5000", { media = "dynamic" })
 advance "10ms"
 app1:provider_close()
-advance "5s"
+advance "3s"
+c:drop_link("ccm1:callmanager", "phones")
+advance "2s"
 c:thaw("ccm1:callmanager", { batch = true })
 c:rest({ prove = true })

@@ -30,23 +30,25 @@ return {
 			devices = { "SEP000000000001", "CTIP_6001", "CTIP_6002", "CTIRP_5000" } },
 	},
 	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
 		["Maximum Number of Registered Devices"] = 3,
 	},
 }
-]], { seed = "13463108", speed = 20 })
+]], { seed = "5", speed = 20 })
 local app1 = c:app("app1", { user = "user2", heartbeat = "5s", ctimanagers = { "ccm1", "ccm2" }, wait = false })
 local app2 = c:app("app2", { user = "user2", heartbeat = "30s", ctimanagers = { "ccm1", "ccm2" }, extended = true, wait = false })
 local app3 = c:app("app3", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm2", "ccm3", "ccm1" }, wait = false })
 
 app1:filter("park")
-advance "100ms"
+advance "10ms"
 app1:open("CTIP_6002", { media = "dynamic" })
 app1:open("CTIRP_5000", { auto_accept = true })
 app2:filter("park")
 app2:open("CTIP_6001", { media = "dynamic" })
 advance "100ms"
 app2:open("CTIP_6002", { media = "dynamic" })
-advance "1ms"
+advance "3ms"
 app1:close("SEP000000000002")
 app2:close("SEP000000000002")
 app2:drop("SEP000000000002")

@@ -24,7 +24,6 @@ return {
 	parameters = {
 		["Maximum Number of Registered Devices"] = 3,
 	},
-	realistic = true,
 }
 ]], { seed = "15750479", speed = 1 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm1", "ccm2" }, key = "user1", wait = false })

@@ -13,7 +13,6 @@ return {
 		{ "SEP000000000001", pool = "p1", dn = "1001" },
 	},
 	gateways = { { "gw1", pool = "p2", protocol = "MGCP", srst_patterns = { "911", "30XX" } }, { "gw2", pool = "p1", protocol = "H.323", srst_patterns = { "911", "31XX" } }, }, route_groups = { { "pstn", trunks = { "gw2", "gw1" } } }, route_lists = { { "emergency", route_groups = { "pstn" }, group = "g1" } }, route_patterns = { { "911" }, { "30XX", gateway = "gw1" } },
-	realistic = true,
 }
 ]], { seed = "76250052", speed = 20 })
 

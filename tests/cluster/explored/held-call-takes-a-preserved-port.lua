@@ -27,6 +27,10 @@ return {
 			groups = { "Standard CTI Enabled", "Standard CTI Allow Control of All Devices" },
 			devices = {} },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["Station Registration Rate"] = 0,
+	},
 }
 ]], { seed = "14405349", speed = 1 })
 local app1 = c:app("app1", { user = "user2", heartbeat = "5s", ctimanagers = { "ccm3", "ccm4" }, extended = true, key = "user2", wait = false })

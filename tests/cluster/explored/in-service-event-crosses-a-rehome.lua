@@ -29,13 +29,15 @@ return {
 			devices = { "CTIP_6801" } },
 	},
 	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
 		["Maximum Outstanding Opens Per CallManager"] = 2,
 	},
 	apps = {
 		desk = { kind = "softphone", ctimanagers = { "ccm1", "ccm2" }, config = { device = "CTIP_6801" } },
 	},
 }
-]], { seed = "76146081", speed = 1 })
+]], { seed = "21", speed = 1 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm1", "ccm2", "ccm3" }, extended = true, wait = false })
 local app2 = c:app("app2", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm2", "ccm3" }, wait = false })
 
@@ -71,7 +73,7 @@ advance "3400ms"
 c:phone("SEP000000000002"):call("5000")
 advance "10ms"
 app2:answer("CTIRP_5000")
-advance "900ms"
+advance "500ms"
 app2:register("CTIP_6001")
 c:phone("SEP000000000001"):call("6801")
 advance "100ms"
@@ -80,7 +82,8 @@ c:phone("SEP000000000001"):hangup()
 advance "6s"
 c:phone("SEP000000000002"):call("6801")
 advance "3400ms"
-c:start("ccm3:callmanager")
+c:start("ccm3:callmanager", { no_wait = true })
+advance "2ms"
 advance "328us"
 c:set_group("g1", "ccm3,ccm2,ccm1")
 advance "1ms"
@@ -95,5 +98,6 @@ advance "242us"
 app2:open("CTIP_6001", { auto_accept = true })
 advance "240us"
 app1:lineopen("CTIP_6001", "6001")
-c:start("ccm3:callmanager")
+c:start("ccm3:callmanager", { no_wait = true })
+advance "2ms"
 c:rest({ prove = true })

@@ -27,6 +27,10 @@ return {
 	apps = {
 		desk = { kind = "autoattendant", ctimanagers = { "ccm1" }, config = { route_point = "CTIRP_5800", ports = { "CTIP_6801" }, menus = { welcome = { say = "Whom?", keys = { ["1"] = "1002" }, dial = { "1XXX", "6XXX" } } } } },
 	},
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "15145631", speed = 1 })
 local app3 = c:app("app3", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm3", "ccm1" }, key = "user1", wait = false })
@@ -38,5 +42,7 @@ c:phone("SEP000000000002"):call("6801")
 advance "10ms"
 c:reset("CTIP_6001")
 c:kill("app:desk")
-advance "5s"
+advance "3s"
+c:drop_link("ccm1:callmanager", "phones")
+advance "2s"
 c:rest({ prove = true })

@@ -20,6 +20,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000001", "CTIP_6002" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "63003998", speed = 1 })
 local app1 = c:app("app1", { user = "user2", heartbeat = "5s", ctimanagers = { "ccm2", "ccm1" }, key = "user2", wait = false })

@@ -17,6 +17,10 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "CTIP_6002" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+	},
 }
 ]], { seed = "362", speed = 10 })
 local app2 = c:app("app2", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm1" }, key = "user1", wait = false })
@@ -25,7 +29,8 @@ app2:open("CTIP_6002", { media = "watch", auto_accept = true })
 advance "10ms"
 c:kill("ccm1:ctimanager")
 advance "8700ms"
-c:start("ccm1:ctimanager")
+c:start("ccm1:ctimanager", { no_wait = true })
+advance "2ms"
 c:slow("app:app2", "ccm1:ctimanager", "160ms")
 advance "1300ms"
 c:freeze("ccm1:callmanager")

@@ -28,6 +28,10 @@ return {
 			devices = { "SEP000000000001", "CTIP_6001", "CTIRP_5000" } },
 	},
 	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+		["Station Registration Rate"] = 0,
 		["Maximum Number of Registered Devices"] = 2,
 	},
 }
@@ -45,15 +49,17 @@ app2:auto("answer")
 c:freeze("ccm2:ctimanager")
 app2:open("SEP000000000002")
 app1:lineopen("SEP000000000002", "1002")
-c:start("ccm1:ctimanager")
+c:start("ccm1:ctimanager", { no_wait = true })
+advance "2ms"
 app2:answer("CTIP_6001")
 c:slow("app:app2", "ccm1:ctimanager", "20ms")
 app2:close("SEP000000000001")
 advance "7s"
 c:at("ccm1:ctimanager", "CtiDeviceCloseDeviceRes", "freeze ccm1:ctimanager", { nth = "1", moment = "before_handled" })
 advance "1ms"
-c:start("ccm2:callmanager")
-advance "100ms"
+c:start("ccm2:callmanager", { no_wait = true })
+advance "2ms"
+advance "500ms"
 c:phone("SEP000000000002"):call("5000")
 app1:close("CTIRP_5000")
 app2:redirect("SEP000000000002", "1002")

@@ -23,6 +23,7 @@ return {
 			devices = { "SEP000000000001", "SEP000000000002", "CTIP_6001" } },
 	},
 	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
 		["Maximum Number of Registered Devices"] = 2,
 	},
 }

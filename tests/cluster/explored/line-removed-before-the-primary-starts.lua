@@ -13,6 +13,11 @@ return {
 		user1 = { password = "secret", groups = { "Standard CTI Enabled" },
 			devices = { "CTIRP_5000" } },
 	},
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+	},
 }
 ]])
 local app1 = c:app("app1", { user = "user1", ctimanagers = { "ccm2" } })
@@ -24,7 +29,8 @@ advance "1s"
 c:administer("remove line CTIRP_5000 2")
 c:freeze("ccm2:callmanager")
 advance "1s"
-c:start("ccm1:callmanager")
+c:start("ccm1:callmanager", { no_wait = true })
+advance "2ms"
 c:lock_database()
 c:kill("ccm2:callmanager")
 advance "8s"

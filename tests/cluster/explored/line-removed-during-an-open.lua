@@ -17,6 +17,11 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "CTIRP_5000" } },
 	},
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+	},
 }
 ]], { seed = "14529410", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm1", "ccm2" }, wait = false })
@@ -28,6 +33,6 @@ c:kill("ccm1:callmanager")
 advance "10ms"
 c:administer("remove line CTIRP_5000 2")
 c:at("ccm2:callmanager", "CcLineCloseRes", "freeze ccm2:callmanager", { nth = "1", moment = "before_handled" })
-c:start("ccm1:callmanager")
+c:start("ccm1:callmanager", { no_wait = true })
 advance "5s"
 c:rest({ prove = true })

@@ -11,11 +11,17 @@ return {
 	phones = {
 		{ "SEP000000000001", pool = "p2", dn = "1001" },
 	},
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+		["Node Boot Time"] = 0,
+	},
 }
 ]], { seed = "2015", speed = 10 })
 
 c:power_off("ccm2")
-c:start("ccm2")
+c:start("ccm2", { no_wait = true })
+advance "2ms"
 c:cut("ccm2:ctimanager", "ccm1:callmanager", { one_way = true })
 advance "45s"
 c:rest({ prove = true })

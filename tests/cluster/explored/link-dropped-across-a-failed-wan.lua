@@ -11,6 +11,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "15886555", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm2" }, extended = true, key = "user1", wait = false })

@@ -11,12 +11,12 @@ return {
 	phones = {
 		{ "SEP000000000001", pool = "p1", dn = "1001" },
 	},
-	realistic = true,
 }
 ]], { seed = "16032308", speed = 20 })
 
 c:kill("ccm2:callmanager")
-c:start("ccm2:callmanager")
+c:start("ccm2:callmanager", { no_wait = true })
+advance "2ms"
 c:freeze("phones")
 advance "5s"
 c:at("ccm1:callmanager", "StationRegister", "freeze phones")

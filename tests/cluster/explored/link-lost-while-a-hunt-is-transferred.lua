@@ -23,6 +23,10 @@ return {
 	line_groups = { { "lg1", members = { "1006" } } },
 	hunt_lists = { { "hl1", group = "g1", line_groups = { "lg1" } } },
 	hunt_pilots = { { "7100", hunt_list = "hl1" } },
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "13000811", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm1", "ccm2" }, extended = true, key = "user1", wait = false })

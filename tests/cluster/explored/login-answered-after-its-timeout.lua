@@ -8,6 +8,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "16048271", speed = 10 })
 local app1 = c:app("app1", { user = "user2", heartbeat = "30s", ctimanagers = { "ccm1", "ccm2" }, key = "user2", wait = false })

@@ -17,7 +17,7 @@ return {
 		alice = { password = false },
 		crm = { password = "crm", groups = { "Standard CTI Enabled" }, devices = { "SCCP", "SIP" } },
 	},
-} ]], { virtual = true, realistic = true })
+} ]], { virtual = true })
 
 local function login_waits(name)
 	local crm = c:app("crm_" .. name, { user = "crm", ctimanagers = { "ccm1" }, extended = true })

@@ -13,6 +13,9 @@ return {
 		user1 = { password = "secret", groups = { "Standard CTI Enabled" },
 			devices = { "]] .. table.concat(ports, '", "') .. [[" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]])
 local app1 = c:app("app1", { user = "user1", ctimanagers = { "ccm1", "ccm2" } })

@@ -8,6 +8,9 @@ return {
 	ports = { { "CTIP_6001", count = 2, dn = "6001" } },
 	users = { ivr = { application = true, password = "secret", groups = { "Standard CTI Enabled" },
 		devices = { "SEP000000000001", "CTIP_6001", "CTIP_6002" } } },
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]]
 local first = c:app("first", { user = "ivr", ctimanagers = { "ccm1" } })

@@ -5,7 +5,6 @@ local c = cluster([[ return {
 	groups = { g1 = { "ccm2" }, g2 = { "ccm3" } },
 	pools = { p1 = "g1", p2 = "g2" },
 	phones = { { "SEP000000000001", pool = "p1", dn = "1001" } },
-	realistic = true,
 } ]], { speed = 20 })
 
 c:break_replication "ccm3"

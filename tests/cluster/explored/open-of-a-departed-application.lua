@@ -17,6 +17,10 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "CTIP_6002" } },
 	},
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "3127", speed = 1 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm1" }, extended = true, key = "user1", wait = false })

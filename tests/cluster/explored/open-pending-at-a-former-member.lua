@@ -17,6 +17,14 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000002" } },
 	},
+	parameters = {
+		["Station Standby KeepAlive Interval"] = 1,
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["Station Registration Rate"] = 0,
+		["Station Failed Node Avoid Time"] = 0,
+		["Replication Catch-Up Time"] = 0,
+	},
 }
 ]], { seed = "13102846", speed = 4 })
 local app3 = c:app("app3", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm1" }, key = "user1", wait = false })
@@ -24,10 +32,12 @@ local app3 = c:app("app3", { user = "user1", heartbeat = "30s", ctimanagers = { 
 app3:open("SEP000000000002")
 c:slow("ccm1:ctimanager", "ccm1:callmanager", "320ms")
 c:freeze("ccm1:callmanager")
-advance "5s"
+advance "3s"
+c:drop_link("ccm1:callmanager", "phones")
+advance "2s"
 c:thaw("ccm1:callmanager", { batch = true })
 advance "1s"
 c:set_group("g1", "ccm3,ccm2")
-advance "1ms"
+advance "100ms"
 c:kill("ccm1:callmanager")
 c:rest({ prove = true })

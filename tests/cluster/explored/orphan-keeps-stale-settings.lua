@@ -25,6 +25,10 @@ return {
 			devices = { "SEP000000000001", "CTIP_6001", "CTIRP_5000" } },
 	},
 	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+		["Node Boot Time"] = 0,
+		["Replication Catch-Up Time"] = 0,
 		["Maximum Number of Registered Devices"] = 4,
 	},
 }
@@ -35,7 +39,8 @@ c:break_replication("ccm3")
 c:set_device("CTIRP_5000", { cti = "restricted" })
 c:administer("change line CTIRP_5000 1 --allowcticontrolflag f")
 c:power_off("ccm2")
-c:start("ccm2")
+c:start("ccm2", { no_wait = true })
+advance "2ms"
 app2:open("CTIP_6001", { auto_accept = true })
 app2:open("CTIRP_5000")
 advance "100ms"

@@ -21,6 +21,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000004", "SEP000000000006", "CTIP_6001" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "13003196", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm2", "ccm1" }, key = "user1", wait = false })

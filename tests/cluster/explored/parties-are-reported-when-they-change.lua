@@ -18,6 +18,9 @@ return {
 	route_patterns = { { "9.XXXX", route_list = "pstn" } },
 	users = { desk = { application = true, password = "secret", groups = { "Standard CTI Enabled" },
 		devices = { "SEP000000000001", "SEP000000000003" } } },
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]]
 local app = c:app("desk", { ctimanagers = { "ccm1" }, extended = true })

@@ -16,7 +16,6 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000003" } },
 	},
-	realistic = true,
 }
 ]], { seed = "15815821", speed = 4 })
 local app3 = c:app("app3", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm4", "ccm2", "ccm3" }, wait = false })
@@ -24,7 +23,8 @@ local app3 = c:app("app3", { user = "user1", heartbeat = "30s", ctimanagers = { 
 c:kill("ccm4:callmanager")
 c:term("ccm4:ctimanager")
 c:set_group("g2", "ccm2")
-c:start("ccm4:callmanager")
+c:start("ccm4:callmanager", { no_wait = true })
+advance "2ms"
 advance "10s"
 app3:open("SEP000000000003")
 c:rest({ prove = true })

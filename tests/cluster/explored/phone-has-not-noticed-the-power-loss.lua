@@ -19,6 +19,11 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "CTIP_6001" } },
 	},
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["Node Boot Time"] = 0,
+	},
 }
 ]], { seed = "15781805", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm2", "ccm1" }, extended = true, key = "user1", wait = false })

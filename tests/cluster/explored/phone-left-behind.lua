@@ -5,7 +5,9 @@ return {
 	groups = { g1 = { "ccm1", "ccm2" } },
 	pools = { p1 = "g1" },
 	phones = { { "SEP000000001001", dn = "1001" } },
-	parameters = { ["Station Independent KeepAlives"] = true },
+	parameters = {
+		["Station Registration Rate"] = 0,
+	},
 }
 ]], { speed = 1 })
 

@@ -5,6 +5,9 @@ return {
 	groups = { g1 = { "ccm1" } },
 	pools = { p1 = "g1" },
 	phones = { { "SEP000000000001", dn = "1001" } },
+	parameters = {
+		["Station Boot Time"] = 3,
+	},
 }
 ]])
 

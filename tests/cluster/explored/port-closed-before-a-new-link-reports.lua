@@ -10,7 +10,10 @@ return {
 		user1 = { password = "secret", groups = { "Standard CTI Enabled" },
 			devices = { "CTIP_6001" } },
 	},
-	parameters = { ["Database Change Poll Interval"] = 100 },
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["Database Change Poll Interval"] = 100,
+	},
 }
 ]])
 local app1 = c:app("app1", { user = "user1", ctimanagers = { "ccm1" } })

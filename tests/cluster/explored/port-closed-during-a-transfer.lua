@@ -22,6 +22,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000002", "SEP000000000004", "CTIP_6002" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "13005627", speed = 10 })
 local app1 = c:app("app1", { user = "user2", heartbeat = "5s", ctimanagers = { "ccm2", "ccm3" }, key = "user2", wait = false })

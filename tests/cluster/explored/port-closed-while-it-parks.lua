@@ -19,6 +19,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "CTIP_6001", "CTIP_6002" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "13009152", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm3" }, key = "user1", wait = false })

@@ -19,13 +19,21 @@ return {
 	apps = {
 		desk = { kind = "autoattendant", ctimanagers = { "ccm2" }, config = { route_point = "CTIRP_5800", ports = { "CTIP_6802" }, menus = { welcome = { say = "Whom?", keys = { ["1"] = "1002" }, dial = { "1XXX", "6XXX" } } } } },
 	},
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["Replication Catch-Up Time"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+		["Node Boot Time"] = 0,
+	},
 }
 ]], { seed = "58022838", speed = 10 })
 
 c:break_replication("ccm2")
 c:set_line("CTIP_6802", { cfa = "off", cfb = "777", cfna = "off", cfof = "777", ring = "51", max_calls = "4", busy_trigger = "2" })
 c:power_off("ccm1")
-c:start("ccm1")
+c:start("ccm1", { no_wait = true })
+advance "2ms"
 advance "10ms"
 c:kill("ccm2:ctimanager")
 c:rest({ prove = true })

@@ -19,6 +19,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000006", "CTIP_6002" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "63002250", speed = 10 })
 local app1 = c:app("app1", { user = "user2", heartbeat = "5s", ctimanagers = { "ccm1", "ccm2" }, extended = true, wait = false })

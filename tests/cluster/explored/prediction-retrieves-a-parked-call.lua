@@ -31,6 +31,10 @@ return {
 			devices = { "SEP000000000002", "CTIP_6001", "CTIRP_5000" } },
 	},
 	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["Station Boot Time"] = 3,
+		["Station Registration Rate"] = 0,
 		["Maximum Devices Per Provider"] = 1,
 		["Maximum Devices Per Node"] = 1,
 		["Owner Alive Timer"] = 51,

@@ -24,6 +24,9 @@ return {
 			devices = { "SEP000000000001", "SEP000000000002", "CTIRP_5000" } },
 	},
 	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["SRST Registration Time"] = 0,
 		["Maximum Number of Registered Devices"] = 2,
 	},
 }

@@ -5,7 +5,7 @@ return {
 	nodes = { "ccm1", "ccm2" },
 	groups = {
 		g1 = { "ccm1", "ccm2" },
-		g2 = { "ccm1", "ccm2" },
+		g2 = { "ccm2", "ccm1" },
 	},
 	pools = { p1 = "g1", p2 = "g2" },
 	phones = {
@@ -20,6 +20,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000003", "CTIRP_5000" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "57017625", speed = 4 })
 local app2 = c:app("app2", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm1", "ccm2" }, key = "user1", wait = false })
@@ -27,8 +30,6 @@ local app2 = c:app("app2", { user = "user1", heartbeat = "30s", ctimanagers = { 
 advance "150ms"
 app2:open("CTIRP_5000", { media = "none" })
 advance "100ms"
-c:kill("ccm1:callmanager")
-c:start("ccm1:callmanager")
 c:phone("SEP000000000003"):call("5000")
 advance "100ms"
 c:kill("app:app2")

@@ -25,6 +25,7 @@ return {
 		{ "dp2", lines = { "4002", "4001" }, users = { "em2" } },
 	},
 	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
 		["CDR Enabled Flag"] = true,
 	},
 }
@@ -37,7 +38,7 @@ advance "1s"
 c:phone("SEP000000000003"):answer()
 advance "1ms"
 app1:consult("SEP000000000003", "3000")
-advance "1ms"
+advance "3ms"
 app1:complete("SEP000000000003")
 c:set_group("g2", "ccm3")
 advance "2s"

@@ -29,7 +29,6 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000081" } },
 	},
-	realistic = true,
 	apps = {
 		desk = { kind = "softphone", ctimanagers = { "ccm1" }, config = { phone = "SEP000000000081" } },
 	},

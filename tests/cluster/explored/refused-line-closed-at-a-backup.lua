@@ -17,6 +17,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "CTIRP_5000" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "6502821", speed = 20 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm3", "ccm4" }, extended = true, wait = false })

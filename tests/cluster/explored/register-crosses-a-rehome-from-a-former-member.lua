@@ -29,13 +29,16 @@ return {
 			devices = { "CTIP_6801" } },
 	},
 	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+		["Replication Catch-Up Time"] = 0,
 		["Maximum Outstanding Opens Per CallManager"] = 2,
 	},
 	apps = {
 		desk = { kind = "softphone", ctimanagers = { "ccm1", "ccm2" }, config = { device = "CTIP_6801" } },
 	},
 }
-]], { seed = "76146081", speed = 1 })
+]], { seed = "5", speed = 1 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm1", "ccm2", "ccm3" }, extended = true, wait = false })
 local app2 = c:app("app2", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm2", "ccm3" }, wait = false })
 
@@ -61,7 +64,8 @@ c:phone("SEP000000000001"):hangup()
 c:phone("SEP000000000002"):call("6801")
 c:phone("SEP000000000002"):dial("1")
 advance "1ms"
-c:start("ccm3:callmanager")
+c:start("ccm3:callmanager", { no_wait = true })
+advance "2ms"
 advance "328us"
 c:set_group("g1", "ccm3,ccm2,ccm1")
 advance "1ms"
@@ -77,7 +81,8 @@ app2:open("CTIP_6001", { auto_accept = true })
 advance "240us"
 app1:lineopen("CTIP_6001", "6001")
 advance "427us"
-c:start("ccm3:callmanager")
+c:start("ccm3:callmanager", { no_wait = true })
+advance "2ms"
 advance "7ms"
 app1:register("CTIP_6001", { media = "static" })
 advance "1ms"

@@ -17,6 +17,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "CTIP_6001" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "97", speed = 10 })
 local app3 = c:app("app3", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm1", "ccm2" }, key = "user1", wait = false })

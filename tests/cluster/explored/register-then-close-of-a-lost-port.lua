@@ -23,6 +23,8 @@ return {
 			devices = { "SEP000000000002", "SEP000000000003", "CTIP_6001" } },
 	},
 	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["Station Registration Rate"] = 0,
 		["Maximum Number of Registered Devices"] = 3,
 	},
 }

@@ -26,10 +26,13 @@ return {
 			devices = { "SEP000000000002", "CTIP_6001", "CTIP_6002", "CTIRP_5000" } },
 	},
 	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+		["Station Registration Rate"] = 0,
 		["Maximum Number of Registered Devices"] = 2,
 	},
 }
-]], { seed = "15485186", speed = 10 })
+]], { seed = "7", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm1" }, wait = false })
 local app2 = c:app("app2", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm2", "ccm3", "ccm1" }, wait = false })
 local app3 = c:app("app3", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm1", "ccm2" }, wait = false })
@@ -48,7 +51,7 @@ app2:filter("park")
 app2:open("SEP000000000002")
 app2:open("CTIP_6001", { media = "watch", auto_accept = true })
 app2:open("CTIP_6002", { media = "dynamic", auto_accept = true })
-advance "10ms"
+advance "2ms"
 app2:open("CTIRP_5000", { media = "watch" })
 advance "10ms"
 app2:auto("redirect:1001")

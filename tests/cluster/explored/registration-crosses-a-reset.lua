@@ -16,6 +16,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "CTIP_6001" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "15913274", speed = 20 })
 local app2 = c:app("app2", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm3" }, wait = false })

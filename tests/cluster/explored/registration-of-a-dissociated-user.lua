@@ -12,6 +12,9 @@ return {
 		user2 = { password = "secret", groups = { "Standard CTI Enabled" },
 			devices = { "CTIP_6001" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]])
 local app1 = c:app("app1", { user = "user1", ctimanagers = { "ccm1" } })

@@ -30,6 +30,9 @@ return {
 			devices = { "CTIP_6001", "CTIP_6002", "CTIRP_5000" } },
 	},
 	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+		["Station Registration Rate"] = 0,
 		["Maximum Outstanding Opens Per CallManager"] = 1,
 		["Maximum Number of Registered Devices"] = 4,
 	},
@@ -55,7 +58,8 @@ app2:devices()
 c:kill("ccm1:ctimanager")
 advance "10ms"
 c:term("ccm2:ctimanager")
-c:start("ccm2:ctimanager")
+c:start("ccm2:ctimanager", { no_wait = true })
+advance "2ms"
 c:term("ccm1:callmanager")
 advance "500ms"
 c:phone("SEP000000000001"):call("1001")

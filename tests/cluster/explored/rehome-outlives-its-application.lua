@@ -28,10 +28,13 @@ return {
 			devices = { "SEP000000000002", "CTIP_6001", "CTIP_6002", "CTIRP_5000" } },
 	},
 	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+		["Station Registration Rate"] = 0,
 		["Maximum Number of Registered Devices"] = 4,
 	},
 }
-]], { seed = "6106779", speed = 4 })
+]], { seed = "1", speed = 4 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm1", "ccm2" }, key = "user1", wait = false })
 local app2 = c:app("app2", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm3", "ccm1" }, wait = false })
 local app3 = c:app("app3", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm3", "ccm1" }, wait = false })
@@ -61,7 +64,8 @@ c:phone("SEP000000000002"):call("6002")
 advance "1891us"
 app2:register("CTIP_6002", { media = "static" })
 app1:open("SEP000000000002")
-c:start("ccm3:callmanager")
+c:start("ccm3:callmanager", { no_wait = true })
+advance "1ms"
 app3:drop("SEP000000000002")
 advance "1ms"
 c:phone("SEP000000000001"):select()
@@ -76,7 +80,8 @@ app1:autoaccept("CTIP_6001", "off")
 advance "10ms"
 c:kill("ccm3:callmanager")
 advance "825us"
-c:start("ccm3:callmanager")
+c:start("ccm3:callmanager", { no_wait = true })
+advance "3ms"
 advance "2ms"
 c:term("app:app3")
 advance "1ms"

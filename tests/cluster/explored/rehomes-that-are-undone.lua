@@ -9,8 +9,18 @@ local c = cluster [[ return {
 	},
 	route_points = { { "CTIRP_5000", pool = "p", dn = "5000" } },
 	users = {
-		user = { password = "secret", groups = { "Standard CTI Enabled" },
+		user = { password = "secret", groups = { "Standard CTI Enabled",
+			"Standard CTI Allow Control of Phones supporting Connected Xfer and conf" },
 			devices = { "CTIRP_5000", "SEP000000000001", "SEP000000000002" } },
+	},
+	parameters = {
+		["Station Standby KeepAlive Interval"] = 5, ["SIP Station KeepAlive Interval"] = 5,
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+		["Station Registration Rate"] = 0,
+		["Station Failed Node Avoid Time"] = 0,
+		["Replication Catch-Up Time"] = 0,
 	},
 } ]]
 local a = c:app("a", { user = "user", ctimanagers = { "ccm2" } })
@@ -48,7 +58,8 @@ end, "ccm1")
 c:break_replication "ccm2"
 c:set_group("g", "ccm2,ccm1")
 advance "3s"
-c:restart "ccm1:callmanager"
+c:restart("ccm1:callmanager", { no_wait = true })
+advance "2ms"
 paced(ALL, function() c:repair_replication "ccm2" end, "ccm2")
 
 -- Each node rejects the phones, and names the other as the only member.
@@ -56,7 +67,8 @@ c:set_group("g", "ccm1")
 advance "3s"
 c:break_replication "ccm2"
 c:set_group("g", "ccm2")
-c:restart "ccm2:callmanager"
+c:restart("ccm2:callmanager", { no_wait = true })
+advance "2ms"
 advance "10s"
 local m = mark()
 advance "20s"

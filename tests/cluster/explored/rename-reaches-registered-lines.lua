@@ -14,6 +14,9 @@ return {
 	local_route_groups = { { "local" } },
 	gateways = { { "gw1", protocol = "H.323", pool = "p1", group = "g1" } },
 	route_groups = { { "rg", trunks = { "gw1" } } },
+	parameters = {
+		["Station Boot Time"] = 3,
+	},
 }
 ]], { speed = 10 })
 

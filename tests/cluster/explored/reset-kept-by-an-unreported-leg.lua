@@ -23,6 +23,7 @@ return {
 			devices = { "SEP000000000001", "CTIRP_5000" } },
 	},
 	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
 		["Auto Call Pickup Enabled"] = true,
 	},
 	line_groups = {

@@ -26,6 +26,10 @@ return {
 	apps = {
 		desk = { kind = "autoattendant", ctimanagers = { "ccm1", "ccm4" }, config = { route_point = "CTIRP_5800", ports = { "CTIP_6801" }, menus = { welcome = { say = "Whom?", keys = { ["1"] = "1002" }, dial = { "1XXX", "6XXX" } } } } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+	},
 }
 ]], { seed = "6303", speed = 4 })
 

@@ -26,6 +26,11 @@ return {
 		{ "dp1", lines = { "4001" }, users = { "em1" } },
 		{ "dp2", lines = { "4002", "4001" }, users = { "em2" } },
 	},
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+	},
 }
 ]], { seed = "76362177", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm2" }, wait = false })

@@ -17,6 +17,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "CTIRP_5000" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "1444", speed = 10 })
 local app2 = c:app("app2", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm2", "ccm3", "ccm1" }, extended = true, wait = false })

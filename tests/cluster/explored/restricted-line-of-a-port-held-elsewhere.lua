@@ -26,6 +26,9 @@ return {
 			devices = { "SEP000000000001", "CTIP_6001", "CTIRP_5000" } },
 	},
 	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+		["Station Registration Rate"] = 0,
 		["Maximum Outstanding Opens Per CallManager"] = 1,
 		["Maximum Number of Registered Devices"] = 4,
 	},
@@ -37,10 +40,12 @@ local app3 = c:app("app3", { user = "user1", heartbeat = "5s", ctimanagers = { "
 app2:open("CTIP_6001", { auto_accept = true })
 app2:open("CTIRP_5000", { media = "dynamic" })
 c:term("ccm1:ctimanager")
-c:start("ccm1:ctimanager")
+c:start("ccm1:ctimanager", { no_wait = true })
+advance "2ms"
 c:slow("ccm2:callmanager", "ccm1:ctimanager", "20ms")
 c:kill("app:app3")
-c:start("app:app3")
+c:start("app:app3", { no_wait = true })
+advance "2ms"
 advance "10ms"
 c:kill("ccm2:callmanager")
 app2:unregister("CTIP_6001")
@@ -50,6 +55,7 @@ advance "1ms"
 c:administer("change line CTIP_6001 1 --allowcticontrolflag f")
 app2:open("CTIP_6001")
 app3:open("CTIP_6001", { media = "dynamic" })
-c:start("ccm2:callmanager")
+c:start("ccm2:callmanager", { no_wait = true })
+advance "2ms"
 advance "1ms"
 c:rest({ prove = true })

@@ -23,6 +23,9 @@ return {
 	line_groups = { { "lg1", members = { "1006/red" } } },
 	hunt_lists = { { "hl1", group = "g1", line_groups = { "lg1" } } },
 	hunt_pilots = { { "7100", hunt_list = "hl1" } },
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "76066185", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm2" }, key = "user1", wait = false })

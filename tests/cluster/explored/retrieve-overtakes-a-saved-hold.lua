@@ -21,6 +21,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000001", "SEP000000000003", "CTIP_6002" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "76003786", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm2" }, wait = false })

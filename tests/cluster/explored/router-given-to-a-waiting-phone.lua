@@ -7,7 +7,10 @@ return {
 	pools = { p1 = "g1", p2 = "g1" },
 	sites = { branch = { pools = { { "p1", srst = true }, "p2" } } },
 	phones = { { "SEP000000001001", dn = "1001", pool = "p2" } },
-	parameters = { ["Station Independent KeepAlives"] = true },
+	parameters = {
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+		["SRST Registration Time"] = 0,
+	},
 }
 ]], { speed = 1 })
 
@@ -22,9 +25,11 @@ advance "10s"
 c:set_device("SEP000000001001", { pool = "p1" })
 registers "branch:srst"
 c:kill "branch:srst"
-c:start "ccm1:callmanager"
+c:start("ccm1:callmanager", { no_wait = true })
+advance "2ms"
 advance "4900ms"
-c:start "branch:srst"
+c:start("branch:srst", { no_wait = true })
+advance "2ms"
 advance "60s"
 registers "ccm1:callmanager"
 c:kill "ccm1:callmanager"

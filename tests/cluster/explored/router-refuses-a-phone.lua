@@ -17,6 +17,9 @@ return {
 		{ "SEP000000000003", pool = "p1", dn = "1003" },
 	},
 	parameters = {
+		["Station Boot Time"] = 3,
+		["Station Registration Rate"] = 0,
+		["SRST Registration Time"] = 0,
 		["Maximum Number of Registered Devices"] = 3,
 	},
 }

@@ -20,13 +20,18 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000001", "SEP000000000002" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["Node Boot Time"] = 0,
+		["Station Registration Rate"] = 0,
+	},
 }
 ]], { seed = "76362670", speed = 1 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm3", "ccm1" }, extended = true, wait = false })
 
 app1:open("SEP000000000002")
 c:power_off("ccm3")
-advance "20s"
+advance "2m"
 c:phone("SEP000000000001"):call("1002")
 advance "1ms"
 app1:unpark("SEP000000000002", "8830")

@@ -7,6 +7,9 @@ return {
 	phones = { { "SEP000000000001", count = 2, dn = "1001" } },
 	users = { desk = { application = true, password = "secret", groups = { "Standard CTI Enabled" },
 		devices = { "SEP000000000001" } } },
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]]
 local app = c:app("desk", { ctimanagers = { "ccm1" }, extended = true })

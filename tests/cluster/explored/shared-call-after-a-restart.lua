@@ -20,6 +20,12 @@ return {
 		user1 = { application = true, password = "secret", groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000006" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+		["Station Registration Rate"] = 0,
+		["Replication Catch-Up Time"] = 0,
+	},
 }
 ]], { seed = "6501897", speed = 1 })
 local app = c:app("app1", { user = "user1", ctimanagers = { "ccm1" }, extended = true })
@@ -33,7 +39,6 @@ local first = expect(app, "CallStateChanged", { state = "CONNECTED", calling = "
 advance "10ms"
 c:kill("ccm2:callmanager")
 c:start("ccm2:callmanager")
-advance "10ms"
 c:phone("SEP000000000003"):call("1001")
 expect(app, "NewCall", { calling = "1003" }, within "1s")
 never(app, "CallClosed", { call_handle = first.call_handle }, within "1s")

@@ -14,6 +14,9 @@ return {
 		{ "SEP000000000003", pool = "p2", dn = "1003" },
 	},
 	park_numbers = { { "8820", node = "ccm2" }, },
+	parameters = {
+		["Station Boot Time"] = 3,
+	},
 }
 ]], { seed = "15786951", speed = 10 })
 

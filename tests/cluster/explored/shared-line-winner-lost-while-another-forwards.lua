@@ -22,6 +22,10 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000001", "SEP000000000004", "CTIP_6002" } },
 	},
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "16004067", speed = 10 })
 local app1 = c:app("app1", { user = "user2", heartbeat = "5s", ctimanagers = { "ccm2" }, wait = false })
@@ -38,6 +42,8 @@ app1:drop("SEP000000000004")
 advance "1s"
 c:at("ccm1:callmanager", "CtiLineCallDisconnectReq", "freeze ccm1:callmanager", { nth = "1", moment = "before_handled" })
 c:thaw("ccm1:callmanager", { batch = true })
-advance "5s"
+advance "3s"
+c:drop_link("ccm1:callmanager", "phones")
+advance "2s"
 c:thaw("ccm1:callmanager", { batch = true })
 c:rest({ prove = true })

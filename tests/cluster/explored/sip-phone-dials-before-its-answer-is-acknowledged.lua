@@ -23,6 +23,10 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000001", "SEP000000000002", "CTIP_6001" } },
 	},
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "16086058", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm3", "ccm1", "ccm2" }, wait = false })
@@ -37,5 +41,7 @@ advance "1ms"
 app1:accept("SEP000000000002")
 c:phone("SEP000000000002"):answer()
 app1:call("SEP000000000002", "1004")
-advance "5s"
+advance "3s"
+c:drop_link("ccm2:callmanager", "phones")
+advance "2s"
 c:rest({ prove = true })

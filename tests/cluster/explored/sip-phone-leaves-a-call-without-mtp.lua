@@ -15,10 +15,14 @@ return {
 		{ "SEP000000000003", pool = "p2", dn = "1003", sip = true, dial_rules = "plan", mtp_required = true },
 	},
 	media_resources = { { "mr0", type = "bridge", pool = "p1" }, { "mr1", type = "mtp", pool = "p2" }, }, media_groups = { { "mg", members = { "mr0", "mr1" } } }, media_lists = { { "ml", groups = { "mg" } } },
+	parameters = {
+		["Station Registration Rate"] = 0,
+	},
 }
 ]], { seed = "67022375", speed = 20 })
 
 c:term("ccm1:callmanager")
+advance "2ms"
 c:phone("SEP000000000003"):call("1002")
 advance "10ms"
 c:phone("SEP000000000002"):answer()

@@ -12,7 +12,6 @@ return {
 	phones = {
 		{ "SEP000000000001", pool = "p1", dn = "1001", sip = true },
 	},
-	realistic = true,
 }
 ]], { seed = "76099955", speed = 1 })
 

@@ -21,6 +21,10 @@ return {
 	apps = {
 		desk = { kind = "softphone", ctimanagers = { "ccm3" }, config = { phone = "SEP000000000081" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+	},
 }
 ]], { seed = "4944", speed = 1 })
 

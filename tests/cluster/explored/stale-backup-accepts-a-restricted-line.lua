@@ -20,6 +20,10 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000001", "CTIP_6001" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["Replication Catch-Up Time"] = 0,
+	},
 }
 ]], { seed = "52003250", speed = 10 })
 local app1 = c:app("app1", { user = "user2", heartbeat = "5s", ctimanagers = { "ccm2", "ccm3" }, wait = false })

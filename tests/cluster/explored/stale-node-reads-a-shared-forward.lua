@@ -12,7 +12,6 @@ return {
 		{ "SEP000000000001", pool = "p2", lines = { { dn = "1001" } } },
 		{ "SEP000000000004", pool = "p1", lines = { { dn = "1001" } } },
 	},
-	realistic = true,
 }
 ]], { seed = "15792414", speed = 20 })
 

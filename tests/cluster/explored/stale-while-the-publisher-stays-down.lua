@@ -16,7 +16,6 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "CTIRP_5000" } },
 	},
-	realistic = true,
 }
 ]], { seed = "15754468", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm1" }, extended = true, key = "user1", wait = false })

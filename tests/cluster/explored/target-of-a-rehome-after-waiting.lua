@@ -10,6 +10,10 @@ return {
 		a = { application = true, password = "secret", groups = { "Standard CTI Enabled" },
 			devices = { "P1" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+	},
 }
 ]], { speed = 10 })
 local a = c:app("a", { ctimanagers = { "ccm1" } })
@@ -21,7 +25,8 @@ a:open("P1")
 advance "200ms"
 c:set_group("g1", "ccm2")
 advance "2s"
-c:start("ccm1:callmanager")
+c:start("ccm1:callmanager", { no_wait = true })
+advance "2ms"
 advance "3s"
 c:predicted("DEVICE_MOVES", "watch only|watch DeviceInService@CtiApplication node")
 c:set_group("g1", "ccm3,ccm1")

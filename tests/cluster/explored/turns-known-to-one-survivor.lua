@@ -16,6 +16,9 @@ return {
 	route_groups = { { "rg", trunks = { "gw1" }, algorithm = "circular" } },
 	route_lists = { { "rl", route_groups = { "rg" }, group = "g1" } },
 	route_patterns = { { "3XXX", route_list = "rl" } },
+	parameters = {
+		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
+	},
 }
 ]], { speed = 10 })
 

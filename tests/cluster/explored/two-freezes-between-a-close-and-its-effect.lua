@@ -23,6 +23,10 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000001", "CTIP_6001", "CTIRP_5000" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0,
+	},
 }
 ]], { seed = "8003738", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm1", "ccm2" }, wait = false })
@@ -31,7 +35,7 @@ local app2 = c:app("app2", { user = "user1", heartbeat = "5s", ctimanagers = { "
 app1:open("CTIP_6001", { media = "static", auto_accept = true })
 app1:open("CTIRP_5000")
 c:kill("ccm1:callmanager")
-c:start("ccm1:callmanager")
+c:start("ccm1:callmanager", { no_wait = true })
 advance "1s"
 c:phone("SEP000000000001"):call("5000")
 advance "10ms"

@@ -8,6 +8,9 @@ local c = cluster [[ return {
 		{ "SEP000000000001", pool = "p", dn = "1001" },
 		{ "SEP000000002001", pool = "p", dn = "2001", digest_user = "2001", digest_password = "secret" },
 	},
+	parameters = {
+		["Replication Catch-Up Time"] = 0,
+	},
 } ]]
 local phone = c:outside("2001", { nodes = "ccm1,ccm2" })
 

@@ -28,6 +28,9 @@ return {
 			groups = { "Standard CTI Enabled", "Standard CTI Allow Control of All Devices" },
 			devices = {} },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "15854097", speed = 1 })
 local app3 = c:app("app3", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm1", "ccm3" }, extended = true, wait = false })

@@ -28,6 +28,10 @@ return {
 		{ "dp1", lines = { "4001" }, users = { "em1" } },
 		{ "dp2", lines = { "4002", "4001" }, users = { "em2" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+		["Station Registration Rate"] = 0,
+	},
 }
 ]], { seed = "76083087", speed = 10 })
 local app1 = c:app("app1", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm3" }, extended = true, key = "user1", wait = false })

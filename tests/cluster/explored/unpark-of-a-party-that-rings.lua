@@ -20,6 +20,9 @@ return {
 			groups = { "Standard CTI Enabled" },
 			devices = { "SEP000000000001", "SEP000000000002", "SEP000000000005" } },
 	},
+	parameters = {
+		["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0,
+	},
 }
 ]], { seed = "76284375", speed = 1 })
 local app2 = c:app("app2", { user = "user2", heartbeat = "30s", ctimanagers = { "ccm2" }, extended = true, key = "user2", wait = false })

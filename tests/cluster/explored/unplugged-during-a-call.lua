@@ -5,6 +5,10 @@ return {
 	groups = { g1 = { "ccm1", "ccm2" } },
 	pools = { p1 = "g1" },
 	phones = { { "SEP000000001001", dn = "1001", count = 2 } },
+	parameters = {
+		["Station Boot Time"] = 3,
+		["Station Registration Rate"] = 0,
+	},
 }
 ]], { speed = 1 })
 

@@ -12,7 +12,6 @@ return {
 		{ "SEP000000000001", pool = "p1", lines = { { dn = "1001" } } },
 		{ "SEP000000000003", pool = "p2", lines = { { dn = "1003" } } },
 	},
-	realistic = true,
 }
 ]], { seed = "5609733", speed = 10 })
 
