@@ -1,9 +1,8 @@
 /* The model of providers (CTF, APF): application d logs in, and fails over along its list. */
 #include "sim/verify/explore/model/probe.h"
 
-/* Each heartbeat interval divides SETTLE_MS into whole quarters, so that wait keeps their phase. */
 enum { CONNECT_MS = 1500, RETRY_MS = 3000, SETTLE_MS = 1200, SIGNALS_MS = 30 };
-enum { FAILOVERS = 3 }; /* each shifts the phase by the time that its signals take */
+enum { FAILOVERS = 3 };
 
 struct providers {
 	struct probe *p;
@@ -36,13 +35,13 @@ static void repair(struct providers *m, unsigned node)
 	m->frozen &= ~(1u << node);
 }
 
-/* Begins and ends SIGNALS_MS after a quarter of the heartbeat interval. */
+/* The request makes the CTIManager send its last message just before the fault. */
 static void fail_over(struct providers *m)
 {
 	static const char *const faults[] = { "drop_link", "freeze", "kill", "term" };
 	struct probe *p = m->p;
 	const unsigned fault = probe_roll(p, 4), lost = m->at;
-	unsigned ms = fault == 1 ? m->heartbeat_ms * 9 / 4 : 0; /* MGR-13 */
+	unsigned ms = fault == 1 ? 2 * m->heartbeat_ms : 0; /* MGR-13 */
 
 	probe_do(p, "d", "capabilities", "%s", "");
 	p->wait_ms = 10;
@@ -59,7 +58,7 @@ static void fail_over(struct providers *m)
 		repair(m, m->list.at[probe_roll(p, m->list.n)]);
 		p->wait_ms += try_list(m, 0, ms + RETRY_MS) - ms - 100;
 	}
-	p->wait_ms += fault == 1 ? 0 : SIGNALS_MS - 10;
+	p->wait_ms += SIGNALS_MS;
 	repair(m, probe_roll(p, PROBE_NODES)); /* CTF-05 */
 	probe_check(p, WATCH_FAILS_OVER, SETTLE_MS);
 }
