@@ -20,6 +20,7 @@ enum {
 	KEY_RECORD,
 	KEY_KEYS,
 	KEY_SECURE_LINKS,
+	KEY_SEED,
 	KEY_DEFINE,
 };
 
@@ -33,6 +34,7 @@ static const struct argp_option options[] = {
 	  "Programs to link to: 2.100 is the CallManager of node 2, 2.200 its CTIManager", 0 },
 	{ "incarnation", KEY_INCARNATION, "N", 0,
 	  "Number that must increase with each restart (default: taken from the clock)", 0 },
+	{ "seed", KEY_SEED, "N", 0, "Seed of the random values (default: a random one)", 0 },
 	{ "speed", KEY_SPEED, "N", 0, "Make long timers N times shorter", 0 },
 	{ "token-file", KEY_TOKEN, "FILE", 0,
 	  "Read the cluster's shared secret from the first line of FILE", 0 },
@@ -164,6 +166,9 @@ static error_t parse_option(int key, char *arg, struct argp_state *state)
 		break;
 	case KEY_INCARNATION:
 		o->config.incarnation = number(state, "incarnation", arg, 1, INT64_MAX);
+		break;
+	case KEY_SEED:
+		o->config.seed = number(state, "seed", arg, 0, UINT64_MAX);
 		break;
 	case KEY_SPEED:
 		o->speed = (int)number(state, "speed", arg, 1, 1000);

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/hash.h"
 #include "common/base/srst.h"
 #include "sdl/real.h"
 #include "sim/apps/framework/kind.h"
@@ -152,6 +153,9 @@ void arguments_of(struct sim_host *host, const char *folder, struct sim_program 
 	add(a, "--name=%s", name);
 	add(a, "--incarnation=%llu", (unsigned long long)p->incarnation);
 	add(a, "--speed=%d", o->speed);
+	/* Phones then time their keepalives as in a simulation. Servers draw secrets, and get none. */
+	if (o->seed && p->app == SDL_APP_PHONES)
+		add(a, "--seed=%llu", (unsigned long long)hash64_u64(o->seed, p->incarnation));
 	add(a, "--token-file=%s/token", o->dir);
 	add(a, "--control-fd=%d", ARGUMENTS_CONTROL_FD);
 	add(a, "--parent=%d", (int)getpid());

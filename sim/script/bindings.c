@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/db/db.h"
 #include "sim/admin/admin.h"
 #include "sim/base/data.h"
@@ -62,13 +63,26 @@ void engine_doing(struct engine *e, int line, const char *what, const char *whom
 			 whom);
 }
 
+/* Real work takes time, which shifts later faults against keepalives. A follower shifts alike. */
+static void act_calmly(struct engine *e)
+{
+	struct sim_run *run = e->run;
+	const struct sim_run *leader = run->options.follows;
+
+	engine_rest(e, CALM_NS, CALM_MOST_NS);
+	if (leader && run->acted_n < leader->acted_n)
+		sim_host_until(e->host, NULL, NULL, run->ready_ns + leader->acted_ns[run->acted_n]);
+	run->acted_ns = checked_realloc(run->acted_ns, (run->acted_n + 1) * sizeof(*run->acted_ns));
+	run->acted_ns[run->acted_n++] = sim_host_now(e->host) - run->ready_ns;
+}
+
 void engine_act(struct engine *e, const char *what, bool fault)
 {
 	if (e->mode == ENGINE_CHECK)
 		return;
 	/* Who acts beside others would hold them up. */
 	if (e->run->options.calm && !fibers_run(e))
-		engine_rest(e, CALM_NS, CALM_MOST_NS);
+		act_calmly(e);
 	if (fault && e->run->options.step && engine_may_ask(e)) {
 		engine_ask(e, what);
 	} else if ((fault && e->run->options.step) ||

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "common/base/checked.h"
 #include "common/msg/address.h"
@@ -47,7 +48,7 @@ static void *grown(void *list, size_t n, size_t size)
 
 /* ---- sorting ------------------------------------------------------------------------- */
 
-static struct stream *find(struct sim_saw *saw, const char *key)
+static struct stream *find(const struct sim_saw *saw, const char *key)
 {
 	for (size_t i = 0; i < saw->n; i++)
 		if (!strcmp(saw->streams[i].key, key))
@@ -255,6 +256,78 @@ char *sim_saw_differ(struct sim_saw *virtual, struct sim_saw *real)
 		     "virtual:%s\n  real:   %s",
 		     first.stream->key, first.at + 1, first.a ? first.a->line : " no more events",
 		     first.b ? first.b->line : " no more events") < 0)
+		abort();
+	return text;
+}
+
+/* ---- comparing times ----------------------------------------------------------------- */
+
+/* The earliest thing that came at different times, which count from the cluster's readiness. */
+struct delay {
+	const struct sim_run *virtual, *real;
+	int64_t tolerance_ns;
+	char what[700];
+	int64_t virtual_ns, real_ns;
+};
+
+static bool is_first_delay(struct delay *first, int64_t virtual_at_ns, int64_t real_at_ns)
+{
+	/* The cluster's start takes no virtual time. */
+	const int64_t virtual_ns = MAX(virtual_at_ns - first->virtual->ready_ns, 0);
+	const int64_t real_ns = MAX(real_at_ns - first->real->ready_ns, 0);
+
+	if (llabs(real_ns - virtual_ns) <= first->tolerance_ns)
+		return false;
+	if (*first->what && first->virtual_ns <= virtual_ns)
+		return false;
+	first->virtual_ns = virtual_ns;
+	first->real_ns = real_ns;
+	return true;
+}
+
+static void compare_event_times(struct delay *first)
+{
+	const struct sim_saw *virtual = first->virtual->saw;
+
+	for (const struct stream *a = virtual->streams; a < virtual->streams + virtual->n; a++) {
+		const struct stream *b = find(first->real->saw, a->key);
+
+		for (size_t i = 0; i < length(a) && i < length(b); i++)
+			if (is_first_delay(first, a->told[i].at_ns, b->told[i].at_ns))
+				snprintf(first->what, sizeof(first->what), "%.*s was sent to %s",
+					 (int)strcspn(a->told[i].text, " "), a->told[i].text,
+					 a->key);
+	}
+}
+
+/* Checks also cover what phones and servers did. */
+static void compare_check_times(struct delay *first)
+{
+	for (size_t i = 0; i < first->virtual->judged_n && i < first->real->judged_n; i++) {
+		const struct sim_judged *a = &first->virtual->judged[i],
+					*b = &first->real->judged[i];
+
+		if (a->line != b->line) /* concurrent actors, or a loop with another length */
+			return;
+		if (a->took_ns >= 0 && b->took_ns >= 0 && is_first_delay(first, a->at_ns, b->at_ns))
+			snprintf(first->what, sizeof(first->what),
+				 "the check at line %d (%s) was met", a->line, a->text);
+	}
+}
+
+char *sim_saw_differ_in_time(const struct sim_run *virtual, const struct sim_run *real,
+			     int64_t tolerance_ns)
+{
+	struct delay first = { .virtual = virtual, .real = real, .tolerance_ns = tolerance_ns };
+	char *text = NULL;
+
+	compare_event_times(&first);
+	compare_check_times(&first);
+	if (*first.what &&
+	    asprintf(&text,
+		     "the backends differ in time: %s after %.1f s in virtual time, and after %.1f "
+		     "s on real processes",
+		     first.what, (double)first.virtual_ns / 1e9, (double)first.real_ns / 1e9) < 0)
 		abort();
 	return text;
 }

@@ -239,6 +239,9 @@ static void forget(struct sim_run *run)
 	free(run->judged);
 	run->judged = NULL;
 	run->judged_n = 0;
+	free(run->acted_ns);
+	run->acted_ns = NULL;
+	run->acted_n = 0;
 	free(run->refusals);
 	run->refusals = NULL;
 	run->refusals_n = 0;

@@ -92,6 +92,8 @@ struct sim_run_options {
 	bool step;		  /* waits for Enter before each fault */
 	bool saw;		  /* what applications were told is kept, to be compared */
 	bool calm;		  /* before each verb all hear out what is under way */
+	/* With calm: no action comes earlier than it did in that run; NULL = none. */
+	const struct sim_run *follows;
 	enum sim_strictness strictness;
 	bool strict_budgets; /* an exceeded budget fails the run in real time too */
 	bool small_report;   /* if the run passes */
@@ -212,6 +214,8 @@ struct sim_run {
 	bool challenge; /* it has a goal */
 	struct sim_told *times;
 	size_t times_n;
+	int64_t *acted_ns; /* with calm: when each action came, counted from ready_ns */
+	size_t acted_n;
 	struct sim_saw *saw; /* of a run that passed, if it was asked for; owned */
 	char bundle[600];    /* its directory, "" = none */
 	char unwritten[800]; /* why a file of the bundle could not be written; "" = all were */
@@ -238,6 +242,10 @@ void sim_run_repeat(struct sim_run *run);
 /* The first difference in what applications were told on both hosts; NULL = there is none. The
  * caller's. saw.h says what is compared. */
 char *sim_saw_differ(struct sim_saw *virtual, struct sim_saw *real);
+/* The first event or check whose times differ by more than tolerance_ns in two runs that were told
+ * the same; NULL = there is none. The caller's. */
+char *sim_saw_differ_in_time(const struct sim_run *virtual, const struct sim_run *real,
+			     int64_t tolerance_ns);
 void sim_saw_destroy(struct sim_saw **saw);
 
 /* run->refusals as a JSON array, which the caller owns. */
