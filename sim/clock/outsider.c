@@ -35,7 +35,8 @@ static bool has_go_header(const char *file, off_t size, const Elf64_Phdr *segmen
 
 	if (segment->p_type != PT_LOAD || !(segment->p_flags & PF_W) || end > size)
 		return false;
-	for (off_t at = (off_t)(segment->p_offset & ~15u); at >= 0 && at + 16 <= end; at += 16)
+	for (off_t at = (off_t)(segment->p_offset & ~15u);
+	     at >= 0 && at + (off_t)sizeof(magic) <= end; at += 16)
 		if (file[at] == '\xff' && !memcmp(file + at + 1, magic, sizeof(magic) - 1))
 			return true;
 	return false;
