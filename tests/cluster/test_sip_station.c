@@ -391,11 +391,17 @@ END_TEST
 
 START_TEST(cmf_17_a_phone_that_is_registered_where_it_belongs_better_is_told_to_restart)
 {
-	struct sdl_pid da = { .node = 1, .type = CM_DA, .app = SDL_APP_CALLMANAGER, .inst = 1 };
+	struct sdl_pid from = { .node = 1, .type = CM_DA, .app = SDL_APP_CALLMANAGER, .inst = 1 };
 	DaDuplicate dup = DA_DUPLICATE__INIT;
 
+	/* Digit analysis knows only of two registrations; the nodes compare their connections. */
 	dup.node = 2;
-	cluster_enqueue(k.c, "ccm1", da, station, SIG_DaDuplicateInd, &dup);
+	cluster_enqueue(k.c, "ccm1", from, station, SIG_DaDuplicateInd, &dup);
+	cluster_turn(k.c, "ccm1");
+	ck_assert(!cm_phone_gets(&k, SIP_PHONE, SIG_SipNotify, SECONDS(1)));
+	/* The registrar has read the phone's group. */
+	from.type = CM_CTI_REGISTRAR;
+	cluster_enqueue(k.c, "ccm1", from, station, SIG_DaDuplicateInd, &dup);
 	cluster_turn(k.c, "ccm1");
 	ck_assert(cm_phone_gets(&k, SIP_PHONE, SIG_SipNotify, SECONDS(1)));
 	ck_assert(cm_phone_gets(&k, SIP_PHONE, SIG_SipRegisterOk, SECONDS(5)));

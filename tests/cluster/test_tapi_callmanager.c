@@ -144,6 +144,7 @@ START_TEST(cmf_07_cmf_15_idle_devices_return_to_their_first_callmanager)
 	tsp_forget();
 	cause("start ccm1:callmanager");
 	tsp_expect(port, "OUTOFSERVICE INSERVICE");
+	tsp_advance(60000); /* a phone returns at its next poll */
 	tsp_expect(line, "OUTOFSERVICE INSERVICE");
 	tsp_expect(phone, "SUSPEND RESUME");
 	assert_node("PORT1", "ccm1");
@@ -304,6 +305,7 @@ START_TEST(cmf_17_a_call_that_a_resumed_callmanager_still_has_must_be_dropped)
 
 	cause("freeze ccm1:callmanager");
 	tsp_expect(call, "DISCONNECTED:TEMPFAILURE IDLE");
+	tsp_advance(90000); /* the phone gives up its CallManager */
 	tsp_try("phone 1005 hangup");
 	cause("thaw ccm1:callmanager");
 	call = tsp_new_call(port);

@@ -484,6 +484,9 @@ START_TEST(grp_10_a_phone_is_listed_while_the_user_is_in_its_group)
 {
 	uint32_t line;
 
+	tsp_do("leave-group ivr " CONNECTED_XFER);
+	tsp_new("later", "ivr", "ccm3");
+	tsp_initialize();
 	ck_assert_uint_eq(tsp_line_id("1301"), UINT32_MAX);
 	tsp_do("join-group ivr " CONNECTED_XFER);
 	tsp_take_one(0, LINE_CREATE);

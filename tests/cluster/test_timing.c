@@ -4,6 +4,7 @@
 #include "common/msg/messages.h"
 #include "sdl/link/link_admin.h"
 #include "tests/lib/cluster.h"
+#include "tests/lib/short_timers.h"
 #include "tests/lib/suite.h"
 
 #define LATENCY_NS 200000
@@ -62,6 +63,7 @@ static struct sdl_virt *linked_programs(void)
 	char why[200];
 
 	param_set_defaults(&params);
+	short_timers_set(&params);
 	for (int i = FIRST; i <= SECOND; i++) {
 		const struct sdl_virt_program spec = {
 			.make = make,

@@ -336,7 +336,7 @@ scene("An application counts the silence of its CTIManager from when it resumes"
 		thaw_batch "app:a"
 		advance(ms(9 * quarter))
 	end, {
-		event("ProviderOutOfService", { at = 9 * quarter, node = primary.number }),
+		event("ProviderOutOfService", { at = 2 * heartbeat, node = primary.number }),
 	})
 end)
 

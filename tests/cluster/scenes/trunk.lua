@@ -362,13 +362,13 @@ end
 
 scene("A call that is queued behind the renaming of its trunk fails", "TRK-01 RTE-06", function()
 	check(function()
-		c:cut(remote.name, host.name)
+		c:cut(remote.callmanager, host.callmanager) -- a cut of the nodes would stop replication
 		freeze_at(host.callmanager, "DaLoadReq")
 		phone(remote.dn):call "3000"
 		change("trunk1", "--name x")
 	end, {})
 	check(function()
-		c:heal(remote.name, host.name)
+		c:heal(remote.callmanager, host.callmanager)
 		freeze_while_loading()
 		thaw_batch(host.callmanager)
 		thaw_batch(host.callmanager)
