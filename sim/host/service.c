@@ -6,6 +6,7 @@
 
 #include "sim/host/cdr.h"
 #include "sim/host/fault/replication.h"
+#include "sim/host/fault/server.h"
 #include "sim/host/host_private.h"
 
 #define NO_ID		SIM_SERVICE_NO_ID
@@ -102,6 +103,10 @@ static struct sim_service_status node_status(const struct sim_host *host, uint8_
 		if (s.state == SIM_SERVICE_STARTED)
 			started_ns = MIN(started_ns, s.started_ns);
 	}
+	if (sim_host_server_fault(host, node) == FAULT_TERM)
+		return (struct sim_service_status){ .state = SIM_SERVICE_STOPPED };
+	if (sim_host_server_fault(host, node) == FAULT_KILL)
+		return (struct sim_service_status){ .state = SIM_SERVICE_FAILED };
 	if (!sim_host_server_up(host, node) && best.state != SIM_SERVICE_NOT_ACTIVATED)
 		return best;
 	return (struct sim_service_status){ SIM_SERVICE_STARTED, false, started_ns };

@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "sim/script/warnings/account.h"
+#include "sim/host/fault/power.h"
+#include "sim/host/fault/server.h"
 #include "sim/script/fiber.h"
 #include "sim/state/ready.h"
 #include "sim/script/sandbox.h"
@@ -323,8 +325,11 @@ static bool is_up(const struct engine *e, const char *target)
 {
 	struct sim_program *found[SIM_PROGRAMS_MAX];
 	struct sim_error err;
+	const uint8_t node = (uint8_t)sim_topology_node(engine_topology(e), target);
 	int n = sim_host_target(e->host, target, found, &err);
 
+	if (node && !sim_host_has_services(e->host, node))
+		return !sim_host_server_fault(e->host, node);
 	for (int i = 0; i < n; i++)
 		if (found[i]->state != SIM_READY && found[i]->state != SIM_STARTING)
 			return false;
@@ -380,6 +385,8 @@ static int down_done(lua_State *L, int status, lua_KContext ctx)
 	n = sim_host_target(host, d->target, found, &unread);
 	for (int i = 0; i < n; i++)
 		sim_ready_add(ready, host, found[i]);
+	sim_ready_add_node(ready, host,
+			   (uint8_t)sim_topology_node(sim_host_options(host)->topology, d->target));
 	return engine_wait_ready(L, ready);
 }
 

@@ -8,6 +8,7 @@
 #include "common/base/checked.h"
 #include "common/msg/address.h"
 #include "sim/host/fault/power.h"
+#include "sim/host/fault/server.h"
 #include "sim/host/host_private.h"
 #include "sim/topology/trunk_place.h"
 
@@ -119,7 +120,8 @@ static bool is_in_force(const struct effects *all, const struct target *t)
 		return true;
 	/* No entry ends the fault of a program that is not meant to run, or of a node without any. */
 	if (t->node)
-		return sim_host_power(all->host, t->node) != SIM_POWER_ON;
+		return sim_host_power(all->host, t->node) != SIM_POWER_ON ||
+		       sim_host_server_fault(all->host, t->node) == t->kind;
 	return t->a && t->a->is && !t->a->is->deactivated && !t->a->is->removed;
 }
 
@@ -143,7 +145,7 @@ static bool undoes(const struct target *repair, const struct target *t)
 	const struct sim_fault_def *def = sim_fault_def(t->kind);
 
 	if (repair->kind == FAULT_START && !(def->properties & (FAULT_HIDES_CHANGES | FAULT_SKEWS)))
-		return t->a == repair->a;
+		return repair->a ? t->a == repair->a : t->node == repair->node;
 	/* A path is either cut or slow, so the repair of one also ends the other. */
 	return (def->end == repair->kind || (def->target == FAULT_ON_PAIR && t->b)) &&
 	       names_same(repair, t);
@@ -186,7 +188,7 @@ void effect_add_targets(struct effects *all, struct effect *e, const struct sim_
 	struct sim_error unread;
 	int site;
 
-	if (on == FAULT_ON_NODE)
+	if (on == FAULT_ON_NODE || sim_fault_is_on_server(f))
 		t.node = (uint8_t)sim_server_number(sim_host_options(all->host)->topology, f->a);
 	for (const struct state_program *p = all->state->programs; p; p = p->next) {
 		const int side = sim_fault_names(f, p->name);

@@ -15,7 +15,9 @@
 #include "sdl/view/text.h"
 #include "sim/base/spelling.h"
 #include "sim/host/fault/outside_cut.h"
+#include "sim/host/fault/server.h"
 #include "sim/host/host_private.h"
+#include "sim/state/explain_server.h"
 
 #define SECOND_NS INT64_C(1000000000)
 #define RECENT_NS (2 * SECOND_NS) /* a link returns, and its first signals arrive */
@@ -421,6 +423,22 @@ void state_explain_program(struct state_explanation *x, const struct state_progr
 		     sim_host_links_to(x->state->host, other->is, p->is) ||
 		     (p->app == SDL_APP_CTIMANAGER && other->app == SDL_APP_CTI)))
 			explain_cut(x, p, other);
+}
+
+void state_explain_server(struct state_explanation *x, uint8_t node)
+{
+	const struct sim_host *host = x->state->host;
+	const enum sim_power power = sim_host_power(host, node);
+	const enum sim_fault_kind fault =
+		power == SIM_POWER_OFF ? FAULT_POWER_OFF : sim_host_server_fault(host, node);
+
+	if (power == SIM_POWER_BOOTING)
+		BECAUSE(CHANGING, NULL, "%s is booting, and will be ready in %s.", NODE(node),
+			LASTS(host->power.nodes[node].booted_ns - x->state->now_ns));
+	if (!fault)
+		return;
+	BECAUSE(DOWN, NULL, "%s %s.", NODE(node), sim_fault_def(fault)->wording);
+	say_remedy(x, fault, NODE(node), "");
 }
 
 void state_explain_links(struct state_explanation *x, const struct state_program *p)

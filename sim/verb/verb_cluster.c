@@ -1,5 +1,6 @@
 /* Verbs that strike programs and the lines between them. */
 #include "sim/admin/admin.h"
+#include "sim/host/fault/server.h"
 #include "sim/verb/verb.h"
 
 #include <stdlib.h>
@@ -37,6 +38,26 @@ static void stop_server(struct sim_call *call)
 
 	if (node > 0 && !call->args[1])
 		sim_host_set_server(call->host, (unsigned)node, false);
+}
+
+/* The target, if that is a whole node without services; otherwise 0. */
+static uint8_t bare_node(const struct sim_call *call)
+{
+	const int node = sim_topology_node(sim_host_options(call->host)->topology, call->args[0]);
+
+	if (node <= 0 || call->args[1] || sim_host_has_services(call->host, (uint8_t)node))
+		return 0;
+	return (uint8_t)node;
+}
+
+static int command_server(struct sim_call *call, enum sim_fault_kind kind)
+{
+	if (sim_require_power(call, call->args[0]) < 0 ||
+	    sim_host_server_command(call->host, bare_node(call), kind, call->err) < 0)
+		return -1;
+	if (kind == FAULT_START && call->ready && !sim_call_value(call, "no-wait"))
+		sim_ready_add_node(call->ready, call->host, bare_node(call));
+	return 0;
 }
 
 typedef int strike(struct sim_host *host, struct sim_program *program, struct sim_error *err);
@@ -123,9 +144,12 @@ int sim_do_poke(struct sim_call *call)
 int sim_do_kill(struct sim_call *call)
 {
 	struct sim_program *found[SIM_PROGRAMS_MAX];
-	int n = targets(call, found);
 	size_t kept = 0;
+	int n;
 
+	if (bare_node(call))
+		return command_server(call, FAULT_KILL);
+	n = targets(call, found);
 	for (int i = 0; i < n; i++)
 		if (n == 1 || runs(found[i]))
 			found[kept++] = found[i];
@@ -141,11 +165,15 @@ int sim_do_kill(struct sim_call *call)
 
 int sim_do_freeze(struct sim_call *call)
 {
+	if (bare_node(call))
+		return command_server(call, FAULT_FREEZE);
 	return each(call, sim_host_freeze, moves);
 }
 
 int sim_do_thaw(struct sim_call *call)
 {
+	if (bare_node(call))
+		return command_server(call, FAULT_THAW);
 	return each(call, call->args[2] ? sim_host_thaw_batch : sim_host_thaw, frozen);
 }
 
@@ -238,6 +266,8 @@ int sim_do_start(struct sim_call *call)
 			sim_ready_add_node(call->ready, call->host, node);
 		return sim_host_boot(call->host, node, call->err) < 0 ? -1 : await_ready(call, &w);
 	}
+	if (bare_node(call))
+		return command_server(call, FAULT_START);
 	w.n = targets(call, w.found);
 	if (w.n == 1 && sim_host_power(call->host, w.found[0]->node) == SIM_POWER_OFF)
 		return sim_fail(call->err, SIM_USAGE,
@@ -259,6 +289,8 @@ int sim_do_restart(struct sim_call *call)
 	const char *name;
 	struct wait w;
 
+	if (bare_node(call))
+		return sim_do_kill(call) < 0 ? -1 : command_server(call, FAULT_START);
 	w.n = targets(call, w.found);
 	name = w.n == 1 && call->args[1] ? w.found[0]->name : call->args[0];
 	if (w.n > 0 && sim_host_remote(call->host, w.found[0]))
@@ -289,6 +321,8 @@ int sim_do_term(struct sim_call *call)
 {
 	struct wait w = { .told_ns = sim_host_now(call->host) };
 
+	if (bare_node(call))
+		return command_server(call, FAULT_TERM);
 	w.n = targets(call, w.found);
 	if (w.n < 0 || each(call, sim_host_term, moves) < 0)
 		return -1;

@@ -1,11 +1,23 @@
 #include "sim/host/fault/clear.h"
 
 #include "common/msg/address.h"
+#include "sim/host/fault/server.h"
 #include "sim/host/host_private.h"
 #include "sim/host/fault/overload.h"
 #include "sim/host/fault/power.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/fault/wiring.h"
+
+static void revive_node(struct sim_host *host, uint8_t node)
+{
+	const enum sim_fault_kind fault = sim_host_server_fault(host, node);
+	struct sim_error unread;
+
+	if (sim_host_power(host, node) == SIM_POWER_OFF)
+		sim_host_boot(host, node, &unread);
+	else if (fault)
+		sim_host_server_command(host, node, sim_fault_def(fault)->end, &unread);
+}
 
 void sim_host_revive(struct sim_host *host, bool servers)
 {
@@ -15,8 +27,7 @@ void sim_host_revive(struct sim_host *host, bool servers)
 	if (host->damage)
 		sim_host_damage(host, 0);
 	for (uint8_t node = 1; servers && node <= SDL_NODES_MAX; node++)
-		if (sim_host_power(host, node) == SIM_POWER_OFF)
-			sim_host_boot(host, node, &unread);
+		revive_node(host, node);
 	for (struct sim_program *p = host->programs; p < host->programs + host->programs_n; p++) {
 		if (p->skew_ppm)
 			sim_host_skew(host, p, 0, &unread);

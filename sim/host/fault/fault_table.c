@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "common/msg/address.h"
+#include "sim/host/fault/server.h"
 #include "sim/host/host_private.h"
 
 /* The value formats come from the table, and a test writes and reads each of them. */
@@ -168,12 +169,19 @@ static const char *after(const char *program, const char *target)
 										       : NULL;
 }
 
+bool sim_fault_is_on_server(const struct sim_fault *f)
+{
+	return rows[f->kind].target == FAULT_ON_PROGRAM && !strchr(f->a, ':') &&
+	       strcmp(f->a, "phones") != 0;
+}
+
 int sim_fault_names(const struct sim_fault *f, const char *program)
 {
 	const char *rest = after(program, f->a);
 
 	switch (rows[f->kind].target) {
 	case FAULT_ON_PROGRAM:
+		return rest && !sim_fault_is_on_server(f);
 	case FAULT_ON_CALLMANAGER:
 	case FAULT_ON_NODE:
 		return rest != NULL;

@@ -1,4 +1,5 @@
 #include "sim/host/gateway.h"
+#include "sim/host/fault/server.h"
 #include "sim/host/host_private.h"
 #include "sim/host/service_alarm.h"
 
@@ -110,6 +111,8 @@ bool sim_host_server_up(const struct sim_host *host, uint8_t node)
 
 void sim_host_set_server(struct sim_host *host, unsigned node, bool up)
 {
+	if (up)
+		sim_host_forget_server_fault(host, node);
 	if (node <= SDL_NODES_MAX && host->power.servers[node].up != up)
 		host->power.servers[node] = (struct sim_server){ up, sim_host_now(host) };
 }
@@ -139,6 +142,7 @@ int sim_host_power_off(struct sim_host *host, uint8_t node, struct sim_error *er
 				name);
 	sim_fault_log(host, FAULT_POWER_OFF, .a = name);
 	host->power.nodes[node].state = SIM_POWER_OFF;
+	sim_host_forget_server_fault(host, node);
 	sim_host_set_server(host, node, false);
 	sim_host_add_barrier(host, without_power, NULL);
 	for (struct sim_program *p = host->programs; p < host->programs + host->programs_n; p++) {
@@ -158,6 +162,7 @@ int sim_host_power_off(struct sim_host *host, uint8_t node, struct sim_error *er
 
 void sim_power_forget(struct sim_host *host, uint8_t node)
 {
+	sim_host_forget_server_fault(host, node);
 	if (sim_host_power(host, node) == SIM_POWER_ON)
 		return;
 	host->power.nodes[node].state = SIM_POWER_ON;

@@ -11,6 +11,7 @@
 #include "common/db/db_recycle.h"
 #include "sdl/database.h"
 #include "sim/host/fault/replication_private.h"
+#include "sim/host/fault/server.h"
 #include "sim/topology/topology.h"
 
 #define POLL_NS 50000000 /* how soon a catch-up that has failed is tried again */
@@ -93,6 +94,8 @@ int64_t sim_host_nodes_connected_since(const struct sim_host *host, uint8_t a, u
 	size_t from_n = programs_of(host, a, from), to_n = programs_of(host, b, to);
 	int64_t oldest_ns = INT64_MAX;
 
+	if (sim_host_server_fault(host, a) || sim_host_server_fault(host, b))
+		return INT64_MAX;
 	if (!from_n || !to_n) {
 		const bool up = (!from_n || keep_live(host, from, from_n)) &&
 				(!to_n || keep_live(host, to, to_n));

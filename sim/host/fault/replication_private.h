@@ -11,6 +11,7 @@
 #define REFUSAL_SIZE (2 * SIM_NAME_SIZE + 80)
 
 struct store {
+	enum sim_fault_kind stopped_by; /* see server.h */
 	struct db *db;	 /* NULL: the node uses the shared database */
 	char path[256];	 /* "" in memory */
 	int64_t base;	 /* see db_replica_base */

@@ -15,6 +15,7 @@
 #include "sim/host/fault/replication.h"
 #include "sim/host/fault/wan.h"
 #include "sim/host/login.h"
+#include "sim/state/explain_server.h"
 #include "sim/topology/nearest.h"
 #include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"
@@ -366,8 +367,10 @@ static bool why_place(struct sim_why *w)
 			state_explain_program(&x, p);
 	if (site)
 		state_explain_site(&x, site);
-	if (!x.reasons)
+	if (!x.reasons) {
 		sim_why_say(w, "No service is activated on %s.", w->name);
+		state_explain_server(&x, node);
+	}
 	sim_why_say_all(w, &x);
 	return true;
 }
