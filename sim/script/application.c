@@ -179,6 +179,8 @@ static int64_t open_ns(const struct engine *e)
 
 	sim_host_params(e->host, 0, &params);
 	return param_ns(&params, PARAM_PROVIDER_OPEN_TIME) +
+	       param_ns(&params, PARAM_DIRECTORY_SERVER_TIMEOUT) *
+		       (int64_t)engine_topology(e)->directory_servers_n +
 	       param_ns(&params, PARAM_PROVIDER_OPEN_DEVICE_TIME) *
 		       (int64_t)engine_topology(e)->devices_n;
 }

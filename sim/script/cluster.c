@@ -21,6 +21,7 @@
 #include "sim/state/film.h"
 #include "sim/state/home.h"
 #include "sim/state/mesh.h"
+#include "sim/state/ready.h"
 #include "sim/topology/site.h"
 #include "sim/topology/topology_unused.h"
 #include "sim/verb/listen.h"
@@ -126,6 +127,20 @@ static void wait_phones(lua_State *L, struct engine *e)
 			     "%zu phones have not registered with their primary CallManager after "
 			     "30 s (CMF-15)",
 			     away);
+}
+
+/* The topology's applications, and services such as WebDialer, need time to open their providers. */
+static void wait_providers(lua_State *L, struct engine *e)
+{
+	struct sim_ready ready = { 0 };
+	size_t n;
+	const struct sim_program *programs = sim_host_programs(e->host, &n);
+
+	for (size_t i = 0; i < n; i++)
+		if (programs[i].app == SDL_APP_CTI)
+			sim_ready_add(&ready, e->host, &programs[i]);
+	if (sim_ready_await(&ready, &e->err) < 0)
+		engine_raise_error(L, &e->err);
 }
 
 static void read_sites(lua_State *L, struct engine *e)
@@ -260,6 +275,7 @@ int engine_new_cluster(lua_State *L)
 		database_make(L, 2);
 		make_host(L, e);
 		wait_phones(L, e);
+		wait_providers(L, e);
 	}
 	if (e->host) {
 		e->run->ready_ns = sim_host_now(e->host);

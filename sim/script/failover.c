@@ -70,8 +70,7 @@ static bool has_news(void *arg)
 		w->news = w->news || !strcmp(label, w->x.subject) ||
 			  (*label && !strcmp(label, w->x.other));
 	}
-	return w->news &&
-	       (!w->e->run->options.real || sim_host_now(w->e->host) > w->looked_ns + PAUSE_NS);
+	return w->news || sim_expectation_has_news(&w->x, w->e->host);
 }
 
 static int finish(lua_State *L, struct waiting *w)
@@ -156,6 +155,9 @@ static int look(lua_State *L, int status, lua_KContext ctx)
 	(void)status;
 	engine_broken(L, e->until);
 	engine_interrupted(L);
+	/* In real time, a look costs the programs work, so a burst of events gets only one. */
+	if (e->run->options.real && sim_host_now(e->host) < w->looked_ns + PAUSE_NS)
+		return engine_wait_again(L, NULL, w, w->looked_ns + PAUSE_NS, look);
 	has_news(w);
 	w->news = false;
 	if (look_at_all(w, &err) < 0)

@@ -61,9 +61,7 @@ static void write_application(FILE *f, const struct sim_topology *t, const struc
 		if (t->nodes[i].ctimanager)
 			fprintf(f, "%s\"%s\"", n++ ? ", " : " ", t->nodes[i].name);
 	fprintf(f, " } })\napp:open \"%s\"\n", device);
-	fprintf(f,
-		"expect(app, \"LineInService\", { device = \"%s\" }, within \"5s\", clause "
-		"\"CMF-01\")\n",
+	fprintf(f, "expect(app, \"LineInService\", { device = \"%s\" }, clause \"CMF-01\")\n",
 		device);
 }
 
@@ -85,8 +83,7 @@ static void write_failover(FILE *f, const struct sim_topology *t, const struct c
 	fprintf(f, "\nsay \"The CallManager of %s is killed.\"\nc:kill \"%s:callmanager\"\n", first,
 		first);
 	if (c->controlled)
-		fprintf(f,
-			"expect_failover(app, \"%s\", \"%s\", within \"10s\", clause \"CMF-06\")\n",
+		fprintf(f, "expect_failover(app, \"%s\", \"%s\", clause \"CMF-06\")\n",
 			c->controlled->name, group->nodes[1]);
 	if (touched)
 		fputs("call:expect_preserved(within \"2s\")\n\ncall:hangup()\n", f);

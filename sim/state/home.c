@@ -4,6 +4,7 @@
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "common/base/checked.h"
 #include "common/base/roster.h"
@@ -174,11 +175,18 @@ static void await_gateways(struct sim_host *host)
 	const struct sim_topology *t = sim_host_options(host)->topology;
 	const int64_t deadline_ns = sim_host_now(host) + GATEWAYS_NS;
 
-	while ((t->gateways_n || t->media_resources_n) && gateways_away(host) &&
-	       sim_host_now(host) < deadline_ns && !sim_host_interrupted(host))
-		if (sim_host_until(host, NULL, NULL, sim_host_now(host) + POLL_NS / 10) ==
+	if (!t->gateways_n && !t->media_resources_n)
+		return;
+	/* They normally register within milliseconds, so the pause doubles. */
+	for (int64_t pause_ns = POLL_NS / 10; gateways_away(host); pause_ns *= 2) {
+		const int64_t now_ns = sim_host_now(host);
+
+		if (now_ns >= deadline_ns || sim_host_interrupted(host))
+			break;
+		if (sim_host_until(host, NULL, NULL, MIN(now_ns + pause_ns, deadline_ns)) ==
 		    SIM_BROKEN)
 			break;
+	}
 }
 
 size_t sim_phones_counted(struct sim_host *host, int64_t deadline_ns, int64_t patience_ns,

@@ -25,10 +25,6 @@ struct sim_ready {
 	int64_t began_ns;
 	int64_t next_ns;       /* look again by then, even without news */
 	char waiting_for[400]; /* "ccm1:callmanager is still starting, 42.0 s left" */
-
-	/* private */
-	bool started[SIM_PROGRAMS_MAX];
-	bool started_nodes[SDL_NODES_MAX + 1];
 	enum {
 		READY_PROGRAMS,
 		READY_BOOTS,
@@ -37,6 +33,10 @@ struct sim_ready {
 		READY_PARTIES,
 		READY_QUIET
 	} stage;
+
+	/* private */
+	bool started[SIM_PROGRAMS_MAX];
+	bool started_nodes[SDL_NODES_MAX + 1];
 	int64_t looked_ns;
 	uint64_t changes;	     /* effects_changes() at the last look */
 	char watched[SIM_NAME_SIZE]; /* the device or application whose return is news */
@@ -48,7 +48,7 @@ struct sim_ready {
 
 /* Adds a program that has just been started or thawed to a wait that is zero at first. */
 void sim_ready_add(struct sim_ready *r, struct sim_host *host, const struct sim_program *program);
-/* The same for a node without services. */
+/* The same for a node, which matters if it has no services. 0 adds nothing. */
 void sim_ready_add_node(struct sim_ready *r, struct sim_host *host, uint8_t node);
 /* Fails if a program did not start, or if the default deadline has passed. Takes a moment on a real
  * host. */

@@ -10,11 +10,13 @@
 #include "sim/host/host_private.h"
 #include "sim/host/task.h"
 #include "sim/state/deadline.h"
+#include "sim/state/ready.h"
 #include "sim/state/state.h"
 #include "sim/topology/topology.h"
 
 #define ROUND_NS      INT64_C(20000000)
 #define CALLS_NS      INT64_C(10000000000) /* for calls that nothing else delays */
+#define BRIEF_NS      INT64_C(500000000)   /* most recoveries take less */
 #define RESTART_ROUND 15
 
 struct survey {
@@ -115,6 +117,30 @@ static void survey(struct survey *s)
 		add(s, "database replication", "has not caught up", "");
 }
 
+/* Sleeps until the next step of a recovery that takes minutes, such as the return of a phone. Returns
+ * false if no such step is known. */
+static bool await_timers(struct sim_host *host, int64_t end_ns)
+{
+	struct sim_ready ready = { 0 };
+	struct sim_error unread;
+
+	for (size_t i = 0; i < host->programs_n; i++)
+		sim_ready_add(&ready, host, &host->programs[i]);
+	if (sim_ready_look(&ready, &unread) != SIM_READY_PENDING || ready.stage == READY_QUIET)
+		return false;
+	sim_host_await(host, sim_ready_has_news, &ready, MIN(ready.next_ns, end_ns), "recovery: %s",
+		       ready.waiting_for);
+	return true;
+}
+
+/* Ending a call takes several key presses, so the rounds stay short while there is one. */
+static int64_t pause_ns(const struct survey *s, int64_t waited_ns)
+{
+	const int64_t most_ns = s->calls || !s->left ? 25 * ROUND_NS : CALLS_NS;
+
+	return MIN(MAX(ROUND_NS, waited_ns / 10), most_ns);
+}
+
 int sim_host_clear_faults(struct sim_host *host, int64_t timeout_ns, struct sim_error *err)
 {
 	const int64_t began_ns = sim_host_now(host);
@@ -139,9 +165,9 @@ int sim_host_clear_faults(struct sim_host *host, int64_t timeout_ns, struct sim_
 					  faulty_ns + CALLS_NS + sim_host_slack(host, NULL));
 		if (!s.left ? was_clean : now >= end_ns || sim_host_interrupted(host))
 			break;
-		sim_host_await(host, NULL, NULL,
-			       now + MIN(MAX(ROUND_NS, (now - began_ns) / 10), 25 * ROUND_NS),
-			       "recovery: %s", s.left ? left : "a final check");
+		if (!s.left || s.calls || now - began_ns < BRIEF_NS || !await_timers(host, end_ns))
+			sim_host_await(host, NULL, NULL, now + pause_ns(&s, now - began_ns),
+				       "recovery: %s", s.left ? left : "a final check");
 	}
 	host->broken = broken ? broken : host->broken;
 	if (!s.left)

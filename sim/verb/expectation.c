@@ -611,6 +611,28 @@ bool sim_expectation_checked(const struct sim_expectation *x, struct sim_checked
 	       (x->kind != EXPECT_TALK || x->step > TALK_DIAL);
 }
 
+static bool asks_phones(const struct sim_expectation *x)
+{
+	return x->kind != EXPECT_NODE && x->kind != EXPECT_FAILOVER && x->kind != EXPECT_READY;
+}
+
+/* The event log has all that the other checks depend on. It lacks some changes of a phone's display and
+ * audio, which follow a key press closely, so those looks become rarer while nothing is pressed. */
+static int64_t next_look_ns(const struct sim_expectation *x, int64_t now_ns)
+{
+	if (!asks_phones(x))
+		return INT64_MAX;
+	return now_ns + MAX(POLL_NS, (now_ns - x->step_ns) / 8);
+}
+
+bool sim_expectation_has_news(const struct sim_expectation *x, struct sim_host *host)
+{
+	struct effects *effects = effects_known(host);
+
+	effects_update(effects);
+	return effects_changes(effects) != x->changes;
+}
+
 static void extend_deadline(struct sim_expectation *x, struct sim_host *host)
 {
 	const char *const parties[] = { x->subject, x->other };
@@ -642,9 +664,9 @@ int sim_expectation_look(struct sim_expectation *x, struct sim_host *host, int64
 	if (!x->began_ns)
 		x->began_ns = x->step_ns = l.now_ns;
 	x->key.verb = NULL;
-	x->next_ns = l.now_ns + POLL_NS;
-	if (x->kind != EXPECT_NODE && x->kind != EXPECT_FAILOVER && x->kind != EXPECT_READY &&
-	    !is_simulated(&l, x->subject))
+	x->changes = effects_changes(l.effects);
+	x->next_ns = next_look_ns(x, l.now_ns);
+	if (asks_phones(x) && !is_simulated(&l, x->subject))
 		return sim_fail(err, SIM_USAGE,
 				"%s: %s is outside the cluster; simulate it with start-outside or "
 				"c:outside",

@@ -53,6 +53,7 @@ struct sim_expectation {
 	char seen[400];
 	char culprit[SIM_NAME_SIZE]; /* the device or application whose `why` explains a timeout */
 	int64_t next_ns;	     /* look again by then, even if nothing happens */
+	uint64_t changes;	     /* effects_changes() at the look */
 	int64_t arrived_ns; /* when the device came into service at its node; 0 = not known */
 	struct sim_key {
 		const struct sim_verb *verb; /* NULL = none */
@@ -73,6 +74,10 @@ void sim_expectation_print(const struct sim_expectation *x, const struct sim_top
 /* The deadline is extended by slack_ns. Takes a moment on a real host. -1 is an input error. */
 int sim_expectation_look(struct sim_expectation *x, struct sim_host *host, int64_t slack_ns,
 			 struct sim_error *err);
+
+/* Whether a device, provider or link has changed since the last look. The events of the check's phones
+ * are news too. */
+bool sim_expectation_has_news(const struct sim_expectation *x, struct sim_host *host);
 
 /* What CallManager makes of a number from that caller, which may be a gateway or trunk. */
 const char *sim_inbound_number(const struct sim_topology *t, const char *caller, const char *dialed,

@@ -252,7 +252,7 @@ static const struct {
 	  "kill ccm2: 4 links lost|kill ccm1: 8 phones lost service|start ccm2: 8 phones moved to "
 	  "ccm2|",
 	  NULL },
-	{ THREE "c:slow('ccm1', 'phones', '1ms') advance '1s' c:reset '1001' advance '1m' " TALK,
+	{ THREE "c:slow('ccm1', 'phones', '1ms') advance '1s' c:reset '1001' advance '2m' " TALK,
 	  "slow ccm1 phones 1ms: no registration, provider or existing call was affected|", NULL },
 	{ THREE "c:at('ccm1:callmanager', 'CcSetupReq', 'kill ccm1') c:phone('1001'):call '1002' "
 		"c:phone('1003'):wait_for_node 'ccm2' advance '1s'",
@@ -272,12 +272,12 @@ static const struct {
 	  "kill ccm2:ctimanager: 3 links lost|", "ivr uses ccm1:ctimanager and ccm1:callmanager" },
 	{ THREE "c:kill 'ccm1' c:phone('1002'):wait_for_state 'IDLE' advance '1s'",
 	  "kill ccm1: 8 phones moved to ccm2|", "has had no call" },
-	{ THREE "local p, m = c:phone '1001', mark() c:reset '1001' advance '1m' c:kill 'ccm1' "
+	{ THREE "local p, m = c:phone '1001', mark() c:reset '1001' advance '2m' c:kill 'ccm1' "
 		"p:wait_for_node 'ccm2' c:start 'ccm1' "
 		"expect(p, 'StationRegisterAck', from(m), within '5s')",
 	  "kill ccm1: 8 phones moved to ccm2|", "the event is from before the fault" },
 	/* The port rehomes after the replicas have caught up. */
-	{ "local c = cluster('three-nodes', { realistic = true }) "
+	{ "local c = cluster 'three-nodes' "
 	  "local ivr = c:app('ivr', { ctimanagers = { 'ccm2' } }) "
 	  "ivr:open 'CTIP_6001' expect(ivr, 'LineInService', within '1m') c:power_off 'ccm1' "
 	  "expect_failover(ivr, 'CTIP_6001', 'ccm2') c:start 'ccm1' "
@@ -329,12 +329,12 @@ static const struct {
 	const char *start, *faulty, *correct, *note;
 } slips[] = {
 	{ THREE "c:freeze 'ccm1' ", "assert(c:node '1001' ~= 'ccm3')",
-	  "advance '9s' assert(c:node '1001' == 'ccm2')", "the run ended 0 ms later" },
-	{ THREE TALK "c:cut('ccm1', 'ccm2') expect(c, 'SDLLinkOOS', within '9s') ",
+	  "advance '91s' assert(c:node '1001' == 'ccm2')", "the run ended 0 ms later" },
+	{ THREE TALK "c:cut('ccm1', 'ccm2') expect(c, 'SDLLinkOOS') ",
 	  "c:phone('1001'):wait_for_state 'CONNECTED'", "", "no checked phone or application" },
 	{ THREE "with_down('ccm1', function() advance '9s' ", "end) " TALK, TALK "end)",
 	  "nothing was checked while 'kill ccm1' lasted" },
-	{ THREE "c:freeze 'ccm1' " AT_BACKUP("9s") "c:thaw 'ccm1' ", "advance '1m'",
+	{ THREE "c:freeze 'ccm1' " AT_BACKUP("91s") "c:thaw 'ccm1' ", "advance '12m'",
 	  "c:phone('1001'):wait_for_node 'ccm1'", "no check follows this repair" },
 	{ IVR "c:kill 'ccm1' " FAILOVER, NO_OUTAGE,
 	  "expect(ivr, 'ProviderOutOfService', within '1s') " NO_OUTAGE, "before the mark" },
@@ -344,15 +344,16 @@ static const struct {
 	{ IVR "c:kill 'ccm1:callmanager' ",
 	  "never(ivr, 'DeviceOutOfService', { cause = 'CTIMANAGER_FAILURE' }, within '1s')",
 	  "never(ivr, 'DeviceInService', { node = 'ccm3' }, within '1s')", "with another cause" },
-	{ IVR "local m = mark() c:freeze 'ccm1:callmanager' advance '9s' "
+	{ IVR "local m = mark() c:freeze 'ccm1:callmanager' advance '40s' "
 	      "never(ivr, 'DeviceOutOfService', { cause = 'CTIMANAGER_FAILURE' }, after(m), ",
-	  "within '5s')", "within '1s')", "with another cause" },
-	{ THREE "c:freeze 'ccm1' advance '9s' ", AT_BACKUP("1s"), AT_BACKUP("4s"),
+	  "within '35s')", "within '1s')", "with another cause" },
+	{ THREE "c:freeze 'ccm1' advance '99s' ", AT_BACKUP("1s"), AT_BACKUP("91s"),
 	  "within counts only from the check" },
-	{ IVR "c:freeze 'ccm1:callmanager' advance '9s' ",
-	  "expect_failover(ivr, '6001', 'ccm2', within '1s')", FAILOVER, "3.0 s after the fault" },
-	{ IVR "c:freeze 'ccm1:callmanager' advance '9s' expect(ivr, 'DeviceInService', ",
-	  "within '1s')", "within '4s')", "3.0 s after the fault" },
+	{ IVR "c:freeze 'ccm1:callmanager' advance '40s' ",
+	  "expect_failover(ivr, '6001', 'ccm2', within '1s')",
+	  "expect_failover(ivr, '6001', 'ccm2', within '31s')", " s after the fault" },
+	{ IVR "c:freeze 'ccm1:callmanager' advance '40s' expect(ivr, 'DeviceInService', ",
+	  "within '1s')", "within '31s')", " s after the fault" },
 	{ IVR "ivr:open '6002' ",
 	  "expect(ivr, 'DeviceInService', within '1s') c:kill 'ccm1' " FAILOVER,
 	  "expect(ivr, 'LineInService', within '1s') c:kill 'ccm1' " FAILOVER,

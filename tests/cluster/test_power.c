@@ -66,9 +66,9 @@ static void refused(const char *name, const char *first, const char *second, con
 	ck_assert_msg(strstr(verbs.err.text, what) != NULL, "%s", verbs.err.text);
 }
 
-static void up_realistic(void)
+static void up_two_nodes(void)
 {
-	verbs_up_as("return { realistic = true, nodes = { 'ccm1', 'ccm2' },\n"
+	verbs_up_as("return { nodes = { 'ccm1', 'ccm2' },\n"
 		    "groups = { g = { 'ccm1', 'ccm2' } }, pools = { p = 'g' },\n"
 		    "phones = { { 'SEP000000000001', dn = '1001' } } }");
 }
@@ -168,7 +168,7 @@ int main(int argc, char **argv)
 		SCENARIO_CASE(mgr_15_a_lost_network_drops_a_link_in_2_to_10_s),
 		SUITE_CASE_WITH(pwr_06_a_server_outlives_its_services, verbs_up, verbs_down),
 		SCENARIO_CASE(pwr_07_link_alarms_have_the_address_of_the_peer),
-		SUITE_CASE_WITH(pwr_04_pwr_05_status_and_why_show_each_phase, up_realistic,
+		SUITE_CASE_WITH(pwr_04_pwr_05_status_and_why_show_each_phase, up_two_nodes,
 				verbs_down),
 		SUITE_CASE_WITH(wrong_names_and_states_are_input_errors, verbs_up, verbs_down),
 		SUITE_CASE_WITH(pwr_06_show_network_cluster_shows_unreachable_nodes, verbs_up,

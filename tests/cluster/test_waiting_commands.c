@@ -81,12 +81,13 @@ static const struct {
 	const char *before, *command;
 } waits[] = {
 	{ "'verb':'kill','args':{'target':'ccm1'}", "'verb':'clear_faults'" },
-	{ "'verb':'kill','args':{'target':'ccm1'}", "'verb':'start','args':{'target':'ccm1'}" },
-	{ NULL, "'verb':'restart','args':{'target':'ccm1'}" },
+	{ "'verb':'kill','args':{'target':'ccm1'}",
+	  "'verb':'start','patient':true,'args':{'target':'ccm1'}" },
+	{ NULL, "'verb':'restart','patient':true,'args':{'target':'ccm1'}" },
 	{ NULL, "'verb':'term','args':{'target':'ccm1'}" },
 	{ NULL, "'verb':'deactivate','args':{'node':'ccm2','service':'ctimanager'}" },
 	{ "'verb':'deactivate','args':{'node':'ccm2','service':'ctimanager'}",
-	  "'verb':'activate','args':{'node':'ccm2','service':'ctimanager'}" },
+	  "'verb':'activate','patient':true,'args':{'node':'ccm2','service':'ctimanager'}" },
 	{ NULL, "'verb':'start_app','args':{'name':'x','user':'ivr'}" },
 	{ NULL, "'verb':'start_outside','args':{'name':'2001'}" },
 	{ NULL, "'verb':'offhook','subject':'phone','name':'1001'" },
@@ -104,6 +105,19 @@ START_TEST(status_is_answered_while_a_command_waits)
 		      text);
 	succeeds("'verb':'status'");
 	sends(fd, OK);
+}
+END_TEST
+
+START_TEST(the_console_starts_a_node_without_a_jump_in_time)
+{
+	int64_t before_ns;
+
+	start("three-nodes");
+	succeeds("'verb':'power_off','args':{'node':'ccm1'}");
+	before_ns = sim_host_now(verbs.host);
+	succeeds("'verb':'start','args':{'target':'ccm1'}");
+	ck_assert_ptr_nonnull(strstr(text, "is booting, ready in 360 s"));
+	ck_assert_int_eq(sim_host_now(verbs.host), before_ns);
 }
 END_TEST
 
@@ -177,6 +191,7 @@ int main(int argc, char **argv)
 		  .test = status_is_answered_while_a_command_waits,
 		  .teardown = tear_down,
 		  .loop_to = COUNT(waits) },
+		SUITE_CASE_WITH(the_console_starts_a_node_without_a_jump_in_time, NULL, tear_down),
 		SUITE_CASE_WITH(commands_of_two_phones_get_their_own_results, NULL, tear_down),
 		SUITE_CASE_WITH(term_sees_the_end_of_a_program_that_another_command_starts_again,
 				NULL, tear_down),

@@ -1,4 +1,4 @@
-local c = cluster("two-groups", { realistic = true })
+local c = cluster "two-groups"
 local LINK = { NodeID = "ccm1" }
 
 -- Whether an outage of that length takes a link of ccm1 out of service.

@@ -4,7 +4,7 @@ c:power_off "ccm1"
 c:deactivate("ccm1", "ctimanager")
 c:activate("ccm1", "ctimanager")
 local m = mark()
-c:start "ccm1"
+c:start("ccm1", { no_wait = true })
 local late = connect(c, "late", { wait = false })
 between(late, "ProviderInService", { node = "ccm2" }, m, 10, 20)
 -- The old connection is reset long before its heartbeats would time out.
@@ -13,7 +13,9 @@ between(c, "SDLLinkISV", { NodeID = "ccm1", LocalApplicationId = 200 }, m, 120, 
 between(c, "SDLLinkISV", CALLMANAGER, m, 140, 142)
 
 -- A second power loss restarts the boot.
-with_down("ccm1", { by = "power_off" }, function() advance "5s" end)
+c:power_off "ccm1"
+advance "5s"
+c:start("ccm1", { no_wait = true })
 advance "90s"
 c:power_off "ccm1"
 m = mark()

@@ -7,7 +7,7 @@ local function closes_only_after(fault, recovery, afterward)
 	recovery()
 	expect(phone, "OutsideUnregistered", from(m), within "100ms")
 	if afterward then afterward() end
-	expect(phone, "OutsideRegistered", from(m), within "60s")
+	expect(phone, "OutsideRegistered", from(m))
 end
 local function cut_and_kill()
 	c:cut("ccm1", "outside")

@@ -5,8 +5,8 @@ c:power_off "ccm1"
 c:heal("ccm1", "app:app")
 advance "1ms"
 c:drop_link("ccm2:ctimanager", "ccm1:callmanager") -- a close that the invariants must allow
-between(c, "SDLLinkOOS", CALLMANAGER, m, 1.9, 4)
-between(phone, "StationRegisterAck", { node = "ccm2" }, m, 1.9, 5)
+between(c, "SDLLinkOOS", CALLMANAGER, m, 1.9, 10.1)
+between(phone, "StationRegisterAck", { node = "ccm2" }, m, 22, 53)
 between(app, "ProviderInService", { node = "ccm2" }, m, 50, 90)
 
 local later = mark()
