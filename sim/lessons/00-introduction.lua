@@ -38,7 +38,7 @@ local q = ask("Phone 1001 is unplugged and plugged in again. Where does it regis
 c:unplug "SEP000000000001"
 advance "3s"
 c:plug "SEP000000000001"
-expect(anna, "StationRegisterAck", { node = "ccm1" }, within "10s")
+expect(anna, "StationRegisterAck", { node = "ccm1" })
 settle "5s"
 reveal(q, "ccm1", [[The first member of the group is the primary, and the others are backups. On the map,
 	the member in use is filled in, and has a wire.]], { on = "1001", shows = "on ccm1" })
@@ -109,7 +109,7 @@ callout("1002", "Failover. The phones have lost ccm1, and moved to the next node
 step("Rehoming", [[The CallManager on ccm1 is about to start again. Moving to an earlier member of the group
 	is called rehoming.
 
-	Nobody visits the phones after a repair. Each one regularly checks the other members of its group.]])
+	Nobody visits the phones after a repair. Each one checks the other members of its group once a minute.]])
 q = ask("What does the idle phone 1002 do?",
 	{ "it stays with ccm2", "it rehomes when its user restarts it", "it rehomes by itself" })
 local m = mark()

@@ -39,7 +39,7 @@ settle "5s"
 callout("6001", "Both ports are on the backup. 6001 has a call, and 6002 is idle.")
 
 step("The primary returns", [[The CallManager on ccm1, the first member of the group, is about to start
-	again.
+	again, which takes a minute.
 
 	A port is briefly out of service whenever it moves, and a call cannot move with it. The application is
 	given a reason.]])

@@ -33,25 +33,25 @@ step("The CallManager hangs", [[The CallManager on ccm1 is about to freeze, with
 
 	Just then, the application requests a call from 6001 to 2001. That request must pass through the frozen CallManager.
 
-	Here, heartbeats come once a second, and two in a row may be missed.]])
+	Here, heartbeats come every 10 s, and two in a row may be missed.]])
 local when = ask("With these settings, when does the CTIManager on ccm3 declare that CallManager failed?",
-	{ "immediately", "after about 3 s", "after 30 s", "never" })
+	{ "immediately", "after 20 to 30 s", "after several minutes", "never" })
 local request = ask("What response does the application get to its request?",
 	{ "no response", "an error, when the link times out", "success, when ccm1 resumes" })
 local m = mark()
 c:freeze "ccm1:callmanager"
 menu:call("CTIP_6001", "2001")
-expect(c, "SDLLinkOOS", { NodeID = "ccm3", RemoteNodeID = 1 }, within "5s", from(m), clause "CMF-12")
+expect(c, "SDLLinkOOS", { NodeID = "ccm3", RemoteNodeID = 1 }, within "31s", from(m), clause "CMF-12")
 expect(menu, "Response", { result = "CLUSTER_LINK_FAILURE" }, within "5s", from(m), clause "CMF-04")
 expect(menu, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "5s", from(m), clause "CMF-01")
 settle "5s"
-reveal(when, "after about 3 s", [[Only a timeout can detect a hang. The 3 s are a setting of the simulator,
-	not a fact about real clusters. Its realistic mode assumes 20 to 30 s.]],
+reveal(when, "after 20 to 30 s", [[Only a timeout can detect a hang. The link fails 30 s after its last
+	heartbeat. Cisco does not publish this time, so it is the simulator's assumption.]],
 	{ on = "6001", shows = "on ccm2 after" })
 reveal(request, "an error, when the link times out",
 	"Every request gets a response: either its result, or an error when the link is lost.",
 	{ on = "menu", shows = "call refused" })
-callout("6001", "Moved to ccm2 after 3 s of silence. Its call request got an error.")
+callout("6001", "Moved to ccm2 after up to 30 s of silence. Its call request got an error.")
 
 step("The CallManager wakes up", [[The CallManager on ccm1 is about to resume where it stopped. It still
 	believes that it has port 6001, and the request for the call is still in its queue. The request came over a link

@@ -39,7 +39,7 @@ local sees = ask("Once the cut is noticed, where does the application far see 60
 local two = ask("Where does the application near see it?", { "ccm1", "ccm2", "nowhere" })
 local m = mark()
 c:cut("ccm1", "ccm2")
-expect(far, "DeviceOutOfService", { device = "CTIP_6001" }, within "10s", from(m), clause "CMF-12")
+expect(far, "DeviceOutOfService", { device = "CTIP_6001" }, within "11s", from(m), clause "CMF-12")
 expect(far, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "10s", from(m), clause "CMF-17")
 never(near, "DeviceOutOfService", within "2s", from(m), clause "CMF-13")
 reveal(sees, "ccm2", "ccm2 cannot distinguish an unreachable node from a failed one, so the port fails over.",

@@ -16,7 +16,6 @@ local c = cluster [[ return {
 		{ "SEP000000000001", count = 2, dn = "1001", pool = "east" },
 		{ "SEP000000000011", dn = "2001", pool = "west" },
 	},
-	parameters = { ["Simulate Database Replication"] = true },
 } ]]
 local ada, ben, cleo = c:phone "1001", c:phone "1002", c:phone "2001"
 local RINGS = { state = "RingIn" }

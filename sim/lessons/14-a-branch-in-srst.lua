@@ -21,7 +21,7 @@ local c = cluster([[ return {
 	},
 	users = { monitor = { application = true, password = "monitor", devices = { "SEP000000002001" },
 		groups = { "Standard CTI Enabled" } } },
-} ]], { realistic = true, virtual = true })
+} ]], { virtual = true })
 local operator, caller = c:phone "1001", c:phone "1002"
 local desk, colleague = c:phone "2001", c:phone "2002"
 local DESK, ROUTER = { device = "SEP000000002001" }, { node = "branch:srst" }

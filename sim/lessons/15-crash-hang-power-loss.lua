@@ -1,4 +1,4 @@
--- Three nodes fail in three ways, with realistic timers.
+-- Three nodes fail in three ways.
 lesson {
 	title = "Crash, hang and power loss",
 	chapter = "Network and power failures",
@@ -23,7 +23,7 @@ local c = cluster([[ return {
 		support = { application = true, password = "support", groups = { "Standard CTI Enabled" } },
 		billing = { application = true, password = "billing", groups = { "Standard CTI Enabled" } },
 	},
-} ]], { realistic = true, speed = 1, virtual = true })
+} ]], { virtual = true })
 
 local TIMES = { "within a second", "after 20 to 55 s", "after 60 to 90 s", "after more than 5 minutes" }
 local REGISTERED, CONNECTED = "StationRegisterAck", "ProviderInService"

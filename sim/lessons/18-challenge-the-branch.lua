@@ -17,7 +17,7 @@ local c = cluster([[ return {
 		{ "SEP000000001001", count = 2, dn = "1001", pool = "headquarters" },
 		{ "SEP000000002001", count = 2, dn = "2001", pool = "branch" },
 	},
-} ]], { realistic = true, virtual = true })
+} ]], { virtual = true })
 local operator, caller = c:phone "1001", c:phone "1002"
 local desk, colleague = c:phone "2001", c:phone "2002"
 local RINGS = { state = "RingIn" }

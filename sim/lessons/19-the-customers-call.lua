@@ -18,7 +18,7 @@ local c = cluster([[ return {
 		{ "mgcp", protocol = "MGCP", pool = "gateways" },
 		{ "h323", protocol = "H.323", pool = "gateways" },
 	},
-} ]], { realistic = true, virtual = true })
+} ]], { virtual = true })
 local mgcp, h323 = c:gateway "mgcp", c:gateway "h323"
 
 step("Two customers call", [[A gateway connects the cluster to the public telephone network (PSTN).

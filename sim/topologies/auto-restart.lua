@@ -1,5 +1,5 @@
 -- As three-nodes, with a service manager on each node: a CallManager or CTIManager that dies is started
--- again at once, three times in a row. Off unless a topology says so: a scenario that kills wants to see
+-- again, three times in a row. Off unless a topology says so: a scenario that kills wants to see
 -- who takes over.
 return {
 	auto_restart = true,

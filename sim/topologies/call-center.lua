@@ -1,7 +1,6 @@
 -- A company with headquarters, two branches, and a call center at 5000.
 -- Phones dial 911, or 9 and a national number. Outside callers dial any number that ends with an extension.
 return {
-	realistic = true,
 	nodes = { "ccm1", "ccm2", "ccm3" },
 	groups = { Office = { "ccm2", "ccm3" }, Boston = { "ccm1", "ccm2" }, Denver = { "ccm3", "ccm2" } },
 	pools = { Office = "Office", CTI = "Office", Boston = "Boston", Denver = "Denver" },

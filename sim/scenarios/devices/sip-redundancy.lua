@@ -52,21 +52,21 @@ old:answer()
 expect(talk, "MediaStreamStarted", within "3s", from(m))
 m = mark()
 c:start("ccm1", "callmanager")
-expect(idle, "SipRegisterOk", { node = "ccm1" }, within "60s", from(m), clause "CMF-15")
+expect(idle, "SipRegisterOk", { node = "ccm1" }, from(m), clause "CMF-15")
 expect(ivr, sequence {
 	{ "DeviceOutOfService", device = "SEP000000000002", cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
 	{ "DeviceInService",    device = "SEP000000000002", node = "ccm1" },
 }, within "5s", from(m), clause "CMF-15")
 never(talk, "SipRegisterOk", { node = "ccm1" }, within "2s", from(m), clause "CMF-15")
 talk:hangup()
-expect(talk, "SipRegisterOk", { node = "ccm1" }, within "60s", from(m), clause "CMF-15")
+expect(talk, "SipRegisterOk", { node = "ccm1" }, from(m), clause "CMF-15")
 
 -- A partition: a phone that reaches the other side only registers there; healed, it is where it belongs, once.
 m = mark()
 c:cut("phones", "ccm1")
-expect(idle, "SipRegisterOk", { node = "ccm2" }, within "20s", from(m), clause "CMF-17")
+expect(idle, "SipRegisterOk", { node = "ccm2" }, within "148s", from(m), clause "CMF-17")
 c:heal("phones", "ccm1")
-expect(idle, "SipRegisterOk", { node = "ccm1" }, within "60s", from(m), clause "CMF-17")
+expect(idle, "SipRegisterOk", { node = "ccm1" }, from(m), clause "CMF-17")
 expect(ivr, "DeviceInService", { device = "SEP000000000002", node = "ccm1" }, within "5s", from(m), clause "CMF-17")
 
 -- Nobody is left to register with.

@@ -18,7 +18,7 @@ m = mark()
 c:freeze "ccm2:callmanager"
 anna:hangup()
 expect(cleo, "MediaStreamStopped", within "1s", from(m), clause "CAL-04")
-expect(cleo, "StationRegisterAck", { node = "ccm3" }, within "6s", from(m), clause "CAL-04")
+expect(cleo, "StationRegisterAck", { node = "ccm3" }, within "91s", from(m), clause "CAL-04")
 expect(ivr, "CallClosed", { device = "SEP000000000011", cause = "CALLMANAGER_FAILURE" }, within "5s", from(m),
 	clause "CMF-04")
 expect(ivr, "DeviceInService", { device = "SEP000000000011", node = "ccm3" }, within "5s", from(m), clause "CMF-06")

@@ -104,9 +104,11 @@ expect(paula, "LineParkStatus", { dn = "7701", status = "CALLPARK", existing = t
 h = mark()
 cleo:hangup()
 expect(watch, "LineParkStatus", { dn = "7701", status = "CALLUNPARK" }, within "3s", from(h))
-parked_by(anna, "1001", cleo) -- anew, or Call Park Reversion Timer gives it back before that
+c:start("ccm3", "ctimanager", { no_wait = true })
+advance(scaled "25s") -- it starts after 30 s, and the call must not revert before that
+parked_by(anna, "1001", cleo)
 h = mark()
-c:start("ccm3", "ctimanager")
+expect(c, "SDLLinkISV", { NodeID = "ccm3", LocalApplicationId = 200 }, from(h))
 c:kill("ccm2", "ctimanager")
 expect(watch, sequence {
 	{ "ProviderInService", node = 3 },

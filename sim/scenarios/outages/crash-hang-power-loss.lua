@@ -17,7 +17,7 @@ end
 local crashed = connect "crashed"
 local m = mark()
 c:kill "ccm1"
-expect(crashed, "ProviderInService", { node = "ccm2" }, from(m), within "1s", clause "CTF-08")
+expect(crashed, "ProviderInService", { node = "ccm2" }, from(m), within "2s", clause "CTF-08")
 c:start "ccm1"
 
 local hung = connect "hung"

@@ -1,6 +1,6 @@
 -- Reports G1 and G2 of docs/reference/gateways.md. The node of an MGCP gateway loses power. The gateway moves to
 -- the next node 30 s after the last response to its keepalives, which it sends every 15 s.
-local c = cluster("gateways", { realistic = true, virtual = true, speed = 1 })
+local c = cluster "gateways"
 local gateway = c:gateway "hq-gw"
 
 local first = expect(gateway, "GatewayKeepAliveAck", from(mark()), within "16s", clause "GWY-01")

@@ -1,6 +1,6 @@
 -- Reports G1 and G2 of docs/reference/gateways.md. The CallManager of an MGCP gateway crashes. The connected call
 -- is preserved, the ringing one is cleared, and new calls fail until the gateway has registered again.
-local c = cluster("gateways", { realistic = true, virtual = true, speed = 1 })
+local c = cluster "gateways"
 local gateway = c:gateway "hq-gw"
 local call = c:talk(gateway, "5551001")
 gateway:call "5551002"

@@ -1,6 +1,6 @@
 -- Report G4 of docs/reference/gateways.md. A branch loses its WAN link, and its MGCP gateways fall back to the
 -- router. Analog and CAS calls survive. ISDN calls drop, and drop again when the link returns.
-local c = cluster([[ return {
+local c = cluster [[ return {
 	nodes = { "ccm1" },
 	groups = { main = { "ccm1" } },
 	pools = { branch = "main" },
@@ -11,7 +11,7 @@ local c = cluster([[ return {
 		{ "S0/SU0/DS1-1@branch", protocol = "MGCP", circuit = "cas", srst_patterns = { "8.XXXX" } },
 		{ "AALN/S0/SU1/0@branch", protocol = "MGCP", srst_patterns = { "911" } },
 	},
-} ]], { realistic = true, virtual = true, speed = 1 })
+} ]]
 local pri, analog = c:gateway "S0/SU0/DS1-0@branch", c:gateway "AALN/S0/SU1/0@branch"
 local on_pri, on_analog = c:talk(pri, "2001"), c:talk(analog, "2002")
 local on_cas = c:talk("S0/SU0/DS1-1@branch", "2003")

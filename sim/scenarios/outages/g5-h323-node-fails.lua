@@ -1,14 +1,14 @@
 -- Reports G2, G4 and G5 of docs/reference/gateways.md. The node of two H.323 calls loses power. New calls wait 15 s
 -- for it, and then use the next node. A call drops when its keepalive expires, unless preservation is
 -- configured on the gateway and in CallManager.
-local c = cluster([[ return {
+local c = cluster [[ return {
 	nodes = { "ccm1", "ccm2" },
 	groups = { main = { "ccm1", "ccm2" } },
 	pools = { office = "main" },
 	phones = { { "SEP000000001001", count = 3, dn = "1001" } },
 	gateways = { { "plain", protocol = "H.323" }, { "preserving", protocol = "H.323", preserve = true } },
 	parameters = { ["Allow Peer to Preserve H.323 Calls"] = true },
-} ]], { realistic = true, virtual = true, speed = 1 })
+} ]]
 local plain = c:gateway "plain"
 local lost, kept = c:talk(plain, "1001"), c:talk("preserving", "1002")
 

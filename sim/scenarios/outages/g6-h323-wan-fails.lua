@@ -1,6 +1,6 @@
 -- Report G6 of docs/reference/gateways.md. A branch loses its WAN link during a call through its own H.323 gateway.
 -- The call lasts about a minute. Once in SRST, the branch can call out and be called again.
-local c = cluster("gateways", { realistic = true, virtual = true, speed = 1 })
+local c = cluster "gateways"
 local gateway, phone = c:gateway "branch-gw", c:phone "2001"
 local call = c:talk(phone, "95550123")
 

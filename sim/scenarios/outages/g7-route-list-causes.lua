@@ -1,6 +1,6 @@
 -- Report G7 of docs/reference/gateways.md. A route list tries its next member after every failure except an
 -- unallocated number (1), a busy user (17) and a lack of bandwidth (125), but not after an answer.
-local c = cluster("gateways", { virtual = true })
+local c = cluster "gateways"
 local first, second, phone = c:gateway "hq-gw", c:gateway "branch-gw", c:phone "1001"
 
 for _, cause in ipairs { 3, 21, 27, 28, 34, 41, 65, 102 } do

@@ -1,7 +1,7 @@
 -- Report R1 of docs/internals/sources.md. How long an SCCP phone takes to fail over depends on the failure.
 -- It moves at once when the service is stopped, after up to 90 s when the process hangs, and after
 -- its next keepalive and the TCP retries when the network fails. Times are divided by 20.
-local c = cluster([[ return {
+local c = cluster [[ return {
 	nodes = { "stopped", "hung", "unreachable", "backup" },
 	groups = { a = { "stopped", "backup" }, b = { "hung", "backup" }, c = { "unreachable", "backup" } },
 	pools = { a = "a", b = "b", c = "c" },
@@ -10,7 +10,7 @@ local c = cluster([[ return {
 		{ "SEP000000000002", dn = "1002", pool = "b" },
 		{ "SEP000000000003", dn = "1003", pool = "c" },
 	},
-} ]], { realistic = true, speed = 20 })
+} ]]
 local first, second, third = c:phone "1001", c:phone "1002", c:phone "1003"
 local moved = { node = "backup" }
 

@@ -3,7 +3,7 @@
 -- retransmits only briefly, so the scenario overrides the retry time. A reply describes the other
 -- case: after three unanswered keepalives, a phone avoids the node for ten minutes. Times are
 -- divided by 100.
-local c = cluster("three-nodes", { realistic = true, speed = 100,
+local c = cluster("three-nodes", {
 	parameters = { ["Station TCP Retry Time"] = 2 } })
 local phone = c:phone "1001"
 

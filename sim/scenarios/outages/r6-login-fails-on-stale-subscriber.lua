@@ -2,12 +2,11 @@
 -- second. After replication breaks, its logins fail, and it never tries the publisher, because the
 -- subscriber still answers. They work again when the subscriber is taken off the list by hand.
 -- The report does not say what the subscriber had missed; here it is the user's right to use CTI.
-local c = cluster([[ return {
-	realistic = true,
+local c = cluster [[ return {
 	nodes = { "pub", "sub" }, groups = { all = { "sub", "pub" } }, pools = { all = "all" },
 	ports = { { "CTIP_6001", dn = "6001" } },
 	users = { uccx = { application = true, password = "uccx", groups = {}, devices = { "CTIP_6001" } } },
-} ]], { speed = 2 }) -- the first login opens the stale copy, and must beat the Directory Login Timer
+} ]] -- the first login opens the stale copy, and must beat the Directory Login Timer
 
 local broken = mark()
 c:break_replication "sub"

@@ -2,14 +2,13 @@
 -- one subscriber. Restarting its CallManager does not help; repairing its replication does.
 -- The report is about release 3, whose phones could not set Forward All then. Later ones can.
 local c = cluster([[ return {
-	realistic = true,
 	nodes = { "pub", "sub" },
 	groups = { near = { "pub" }, far = { "sub" } }, pools = { near = "near", far = "far" },
 	phones = {
 		{ "SEP000000000001", count = 3, dn = "1001", pool = "near" },
 		{ "SEP000000000011", count = 3, dn = "2001", pool = "far" },
 	},
-} ]], { speed = 10, parameters = { ["CallManager Start Time"] = 10 } })
+} ]], { parameters = { ["CallManager Start Time"] = 10 } })
 
 local function rings(from_number, number, ringing, why)
 	local m, caller, called = mark(), c:phone(from_number), c:phone(ringing)

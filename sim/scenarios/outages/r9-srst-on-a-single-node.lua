@@ -1,7 +1,7 @@
 -- Report R9 of docs/internals/sources.md. The only CallManager of a cluster stops. Phones with SRST register with
 -- their router and can still call each other. When the CallManager is back, they return after the
 -- Connection Monitor Duration: 120 s, unless their pool sets another. Times are divided by 50.
-local c = cluster([[ return {
+local c = cluster [[ return {
 	nodes = { "ccm1" },
 	groups = { only = { "ccm1" } },
 	pools = { usual = "only", hasty = "only" },
@@ -13,7 +13,7 @@ local c = cluster([[ return {
 		{ "SEP000000000001", dn = "1001", pool = "usual" },
 		{ "SEP000000000002", dn = "1002", pool = "hasty" },
 	},
-} ]], { realistic = true, speed = 50 })
+} ]]
 local usual, hasty = c:phone "1001", c:phone "1002"
 
 local m = mark()

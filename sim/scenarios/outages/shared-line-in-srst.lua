@@ -1,11 +1,11 @@
 -- In SRST, a call that one phone of a shared line holds can be resumed on the other.
-local c = cluster([[ return {
+local c = cluster [[ return {
 	nodes = { "ccm1" },
 	groups = { main = { "ccm1" } },
 	pools = { branch = "main" },
 	sites = { branch = { pools = { { "branch", srst = true } } } },
 	phones = { { "SEPA", dn = "1001" }, { "SEPB", dn = "1001" }, { "SEPC", dn = "1002" } },
-} ]], { virtual = true })
+} ]]
 local a, b, caller = c:phone "SEPA", c:phone "SEPB", c:phone "SEPC"
 
 c:kill "ccm1"

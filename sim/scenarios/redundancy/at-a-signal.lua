@@ -19,7 +19,8 @@ say "The CTIManager is frozen as it learns that the primary CallManager is back,
 local back = mark()
 m = back
 c:at("ccm3:ctimanager", "CcmInService", "freeze ccm3:ctimanager")
-c:start "ccm1:callmanager"
+c:start("ccm1:callmanager", { no_wait = true })
+expect(c, "SDLLinkISV", { NodeID = "ccm1", RemoteNodeID = 3, RemoteApplicationId = 200 }, from(m))
 never(ivr, "DeviceOutOfService", within "1s", from(m))
 c:thaw "ccm3:ctimanager"
 expect(ivr, sequence { { "DeviceOutOfService", cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
@@ -36,7 +37,7 @@ expect(ivr, sequence { { "DeviceOutOfService", cause = "CTIMANAGER_FAILURE" }, {
                        { "ProviderInService", node = "ccm2" }, { "DeviceInService" } }, within "5s", from(m), clause "CTF-01")
 
 say "A slow connection between the application and the CTIManager only delays the messages."
-expect(c:phone "SEP000000000001", "StationRegisterAck", { node = "ccm1" }, within "10s", from(back), clause "CMF-15")
+expect(c:phone "SEP000000000001", "StationRegisterAck", { node = "ccm1" }, from(back), clause "CMF-15")
 eventually(function() return seen(ivr, "LineInService", { node = "ccm1" }, from(m)) > 0 end, within "5s", clause "CTF-03")
 c:slow("app:ivr", "ccm2:ctimanager", "300ms")
 m = mark()
@@ -52,6 +53,6 @@ m = mark()
 c:lock_database()
 c:restart("ccm1", "callmanager", { no_wait = true })
 expect(ivr, sequence { { "DeviceOutOfService" }, { "DeviceInService", node = "ccm2" } }, within "5s", from(m), clause "CMF-01")
-never(ivr, "DeviceInService", { node = "ccm1" }, within "2s", from(m))
+never(ivr, "DeviceInService", { node = "ccm1" }, within(scaled "70s"), from(m)) -- it starts after 60 s
 c:unlock_database()
-expect(ivr, "DeviceInService", { node = "ccm1" }, within(scaled "20s"), from(m), clause "CMF-07")
+expect(ivr, "DeviceInService", { node = "ccm1" }, from(m), clause "CMF-07")

@@ -37,7 +37,7 @@ c:start "ccm2:ctimanager"
 m = mark()
 c:kill "ccm3:ctimanager"
 for _, port in ipairs(ports) do
-	expect(ivr, "LineInService", { device = port, node = "ccm2" }, within "10s", from(m), clause "CTF-03")
+	expect(ivr, "LineInService", { device = port, node = "ccm2" }, from(m), clause "CTF-03")
 end
 settle "3s" -- until all CallManagers know where the ports are
 talks(during, "6002", "CTIP_6002")

@@ -1,5 +1,5 @@
 -- CallManagers that nobody hears, or that hear nobody, each in another way and all at the same time: frozen, cut off, cut off in
--- one direction. They are alive, and all is noticed within the keepalive limit; when they wake or are healed, devices are
+-- one direction. They are alive, and the other servers notice within 30 s, the phones within 90 s; when they wake or are healed, devices are
 -- registered once again, where they belong, and new calls come there only. One that is only slow is left alone.
 local c = cluster([[
 return {
@@ -96,16 +96,16 @@ for i, way in ipairs(ways) do
 	way[2]()
 end
 for i in ipairs(ways) do
-	expect(c, "SDLLinkOOS", { NodeID = "ccm5", RemoteNodeID = i }, within "4s", from(m), clause "CMF-12")
+	expect(c, "SDLLinkOOS", { NodeID = "ccm5", RemoteNodeID = i }, within "31s", from(m), clause "CMF-12")
 	for _, device in ipairs(devices(i)) do
-		local out = expect(ivr, "LineOutOfService", { device = device }, within "8s", from(m), clause "CMF-02")
+		local out = expect(ivr, "LineOutOfService", { device = device }, from(m), clause "CMF-02")
 		-- Who is deaf misses the phone as soon as it misses the others, and can say so if that comes first.
 		assert(out.cause == "CALLMANAGER_FAILURE" or (device == "SEP000000000004" and out.cause == "DEVICE_FAILURE"), out.cause)
 		expect(ivr, sequence { { "LineOutOfService",   device = device, cause = out.cause },
 		                       { "DeviceOutOfService", device = device, cause = out.cause },
 		                       { "DeviceInService",    device = device, node = "ccm5" },
 		                       { "LineInService",      device = device, node = "ccm5" } },
-		       within "8s", from(m), clause "CMF-01 CMF-02 CMF-06 CMF-12")
+		       from(m), clause "CMF-01 CMF-02 CMF-06 CMF-12")
 	end
 	expect(ivr, sequence { { "CallClosed",       device = "CTIP_600" .. i, cause = "CALLMANAGER_FAILURE" },
 	                       { "LineOutOfService", device = "CTIP_600" .. i } }, within "1s", from(m), clause "CMF-04")
@@ -150,7 +150,7 @@ for i in ipairs(ways) do
 		expect(ivr, sequence { { "DeviceOutOfService", device = device, cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
 		                       { "DeviceInService",    device = device, node = "ccm" .. i },
 		                       { "LineInService",      device = device, node = "ccm" .. i } },
-		       within "15s", from(m), clause "CMF-08 CMF-15 CMF-17")
+		       from(m), clause "CMF-08 CMF-15 CMF-17")
 	end
 end
 settle "10s"

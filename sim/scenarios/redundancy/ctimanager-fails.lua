@@ -69,7 +69,7 @@ for _, way in ipairs(ways) do
 			{ "ProviderInService",    node = there },
 			{ "DeviceInService",      device = device, node = "ccm3" },
 			{ "LineInService",        device = device, node = "ccm3" },
-		}, within(scaled "15s"), from(m), clause "CTF-01 CTF-02 CTF-03")
+		}, within(scaled "17s"), from(m), clause "CTF-01 CTF-02 CTF-03")
 		if not way.ends then
 			expect(ivr, sequence {
 				{ "LineInService", device = device },
@@ -139,6 +139,6 @@ c:kill(here, "ctimanager")
 expect(ivr, "ProviderOutOfService", within "5s", from(m), clause "CTF-01")
 never(ivr, "ProviderInService", within(scaled "5s"), from(m), clause "CTF-02")
 c:start(here, "ctimanager")
-expect(ivr, "ProviderInService", { node = here }, within(scaled "70s"), from(m), clause "CTF-02")
+expect(ivr, "ProviderInService", { node = here }, from(m), clause "CTF-02")
 expect(ivr, "LineInService", { device = "CTIRP_5000" }, within "10s", from(m), clause "CTF-03")
 c:start(there, "ctimanager")

@@ -33,7 +33,7 @@ c:cut("ccm1", "ccm2")
 for _, device in ipairs { "CTIRP_5000", "CTIP_6001" } do
 	expect(east, sequence { { "DeviceOutOfService", device = device, cause = "CALLMANAGER_FAILURE" },
 	                        { "DeviceInService",    device = device, node = "ccm2" },
-	                        { "LineInService",      device = device, node = "ccm2" } }, within "8s", from(m), clause "CMF-17")
+	                        { "LineInService",      device = device, node = "ccm2" } }, within "11s", from(m), clause "CMF-17")
 end
 never(west, "DeviceOutOfService", within "200ms", from(m), clause "CMF-17")
 

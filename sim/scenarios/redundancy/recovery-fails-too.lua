@@ -44,12 +44,12 @@ local cases = {
 	{ "the disk is full during the failover", cti, "SdlLinkOutOfService", "fill_disk", disk = true },
 	{ "the CTIManager fails as it opens the first device", cti, "CtiDeviceOpenDeviceRes", "kill " .. cti, ctimanager = true },
 	{ "the CTIManager restarts when it detects the failure", cti, "SdlLinkOutOfService", "restart " .. cti, again = true },
-	{ "the failed CallManager returns as the next one fails", cti, "CtiDeviceOpenDeviceRes", "start " .. first, back = true },
+	{ "the failed CallManager is starting when the next one fails", cti, "CtiDeviceOpenDeviceRes", "start " .. first, back = true },
 }
 
 local function arrives(m, device, node, why)
 	expect(ivr, sequence { { "DeviceOutOfService", device = device }, { "DeviceInService", device = device, node = node },
-	                       { "LineInService", device = device, node = node } }, within "10s", from(m), clause(why))
+	                       { "LineInService", device = device, node = node } }, from(m), clause(why))
 end
 
 for _, case in ipairs(cases) do
@@ -60,6 +60,7 @@ for _, case in ipairs(cases) do
 	c:kill(first)
 	if case.back then
 		expect(ivr, "DeviceOutOfService", { device = "CTIP_6001" }, within "5s", from(m))
+		expect(ivr, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, from(m))
 		c:kill(second)
 		lost = true
 	end
@@ -69,7 +70,7 @@ for _, case in ipairs(cases) do
 	end
 	-- A phone cannot register with a database that is locked; it tries again.
 	if not case.back and not case.database then
-		expect(ivr, "DeviceInService", { device = phone, node = lost and "ccm3" or "ccm2" }, within "20s", from(m), clause "CMF-02")
+		expect(ivr, "DeviceInService", { device = phone, node = lost and "ccm3" or "ccm2" }, from(m), clause "CMF-02")
 	end
 	if not (case.ctimanager or case.again) then
 		never(ivr, "ProviderOutOfService", within "50ms", from(m), clause "CMF-04")
@@ -108,6 +109,6 @@ for _, case in ipairs(cases) do
 			       within "10s", from(m), clause "CMF-07")
 		end
 	end
-	expect(ivr, "LineInService", { device = phone, node = "ccm1" }, within "20s", from(m), clause "CMF-15")
+	expect(ivr, "LineInService", { device = phone, node = "ccm1" }, from(m), clause "CMF-15")
 	settle "10s"
 end

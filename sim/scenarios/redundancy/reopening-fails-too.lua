@@ -41,7 +41,7 @@ local function has_all(m, node)
 			{ "LineInService", device = device, node = "ccm4" },
 			{ "ExistingCall", device = device, state = state },
 			{ "ExistingCallCompleted", device = device },
-		}, within(scaled "40s"), from(m), clause "CTF-02 CTF-03 CTF-07 CTF-09")
+		}, from(m), clause "CTF-02 CTF-03 CTF-07 CTF-09")
 	end
 	never(ivr, "DeviceClosed", within "10ms", from(m), clause "CTF-10")
 	m = mark()

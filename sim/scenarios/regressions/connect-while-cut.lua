@@ -10,4 +10,4 @@ c:start "app:ivr"
 advance "100ms"
 local m = mark()
 c:heal("app:ivr", "ccm3:ctimanager")
-expect(ivr, "ProviderInService", { node = "ccm3" }, within "1s", from(m), clause "APF-05")
+expect(ivr, "ProviderInService", { node = "ccm3" }, within "2s", from(m), clause "APF-05")

@@ -1,6 +1,6 @@
 -- CAL-02: a consult call whose held call ended before the called line had answered the set-up, or while a shared line rang, was
 -- taken for a consult call by the called side for ever: it ended with the caller's node, with nothing under way.
-local c = cluster([[
+local c = cluster [[
 return {
 	nodes = { "ccm1", "ccm2" },
 	groups = { west = { "ccm1", "ccm2" }, east = { "ccm2", "ccm1" } },
@@ -12,7 +12,7 @@ return {
 		{ "SEP000000000022", dn = "3001", pool = "east" },
 	},
 }
-]], { speed = 10 })
+]]
 local bert = c:phone "SEP000000000002" -- 1002, at ccm1
 local anna = c:phone "SEP000000000001" -- 1001, at ccm1
 local dora = c:phone "SEP000000000011" -- 2001, at ccm2

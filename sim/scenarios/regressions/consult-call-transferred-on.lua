@@ -1,7 +1,7 @@
 -- CAL-03: who was asked gave the consult call to somebody else, and that one's CallManager did not know that it was a consult
 -- call still: when the node of the one who asks died, it kept the call until the stream ended. Seed 74013 had it the other
 -- way round (the new party's node dies); there both legs ended as they should, and exploration took it for a breach.
-local c = cluster([[
+local c = cluster [[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },
 	groups = { west = { "ccm1", "ccm2" }, east = { "ccm2", "ccm1" }, north = { "ccm3", "ccm1" } },
@@ -16,7 +16,7 @@ return {
 			devices = { "SEP000000000001", "SEP000000000003", "SEP000000000011", "SEP000000000021" } },
 	},
 }
-]], { speed = 10 })
+]]
 local app  = c:app("app", { user = "watcher", ctimanagers = { "ccm1" } })
 local anna = c:phone "SEP000000000001" -- 1001, at ccm1
 local bert = c:phone "SEP000000000002" -- 1002, at ccm1

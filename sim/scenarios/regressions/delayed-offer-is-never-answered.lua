@@ -17,7 +17,7 @@ return {
 	route_lists = { { "list", route_groups = { "out" }, group = "g1" } },
 	route_patterns = { { "4XXX", route_list = "list" } },
 }
-]], { seed = "12520864", speed = 1 })
+]], { seed = "12520864" })
 
 c:start_outside("SEP000000002001", { nodes = "ccm1,ccm2,ccm3" })
 c:start_outside("trunk1", { offer = "delayed", respond = "503" })

@@ -21,7 +21,9 @@ return {
 			devices = { "SEP000000000001", "CTIRP_5000" } },
 	},
 }
-]], { seed = "12225460", speed = 10 })
+]], { seed = "12225460", speed = 10,
+	-- The race needs a service that is back at once.
+	parameters = { ["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0 } })
 local app1 = c:app("app1", { user = "user2", heartbeat = "30s", ctimanagers = { "ccm3", "ccm1" }, wait = false })
 
 c:kill("ccm1:ctimanager")
@@ -29,7 +31,7 @@ c:kill("ccm3:ctimanager")
 app1:provider_close()
 app1:provider_open({ password = "guess" })
 advance "1ms"
-c:start("ccm1:ctimanager")
+c:start("ccm1:ctimanager", { no_wait = true })
 app1:provider_open()
 app1:open("CTIRP_5000", { auto_accept = true })
 advance "5s"

@@ -1,7 +1,7 @@
 -- CMF-07: the group of a phone was changed while its CTIManager still waited for an answer of a member of the old group,
 -- which was frozen. When that one answered that the phone is not there, the CTIManager went on waiting for the old
 -- group, and the phone stayed out of service for its applications.
-local c   = cluster("three-nodes", { seed = "1", speed = 10 })
+local c   = cluster("three-nodes", { seed = "1" })
 local sep = "SEP000000000001"
 local two = c:phone "SEP000000000002"
 

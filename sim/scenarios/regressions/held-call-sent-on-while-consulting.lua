@@ -1,7 +1,7 @@
 -- CAL-02: a call that was held for a consult call got another party meanwhile (the one that was held sent it on). The new party
 -- was told that this was a consult call, and never that it was over: the call ended with a node, with nothing under way. As long as
 -- the consulting is under way a lost node ends both calls (CAL-03), which exploration took for a breach (seed 166250).
-local c = cluster([[
+local c = cluster [[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },
 	groups = { west = { "ccm1", "ccm2" }, east = { "ccm2", "ccm1" }, north = { "ccm3", "ccm1" } },
@@ -17,7 +17,7 @@ return {
 			devices = { "SEP000000000001" } },
 	},
 }
-]], { speed = 10 })
+]]
 local app  = c:app("app", { user = "watcher", ctimanagers = { "ccm1" } })
 local anna = c:phone "SEP000000000001" -- 1001, at ccm1
 local bert = c:phone "SEP000000000002" -- 1002, at ccm1

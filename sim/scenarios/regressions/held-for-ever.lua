@@ -1,6 +1,6 @@
 -- CAL-01: the longest time on hold ended while somebody tried to send the call on to a number that there is not: from then on it was
 -- held for ever.
-local c = cluster([[
+local c = cluster [[
 return {
 	nodes = { "ccm1", "ccm2" }, groups = { one = { "ccm1" }, two = { "ccm2" } }, pools = { one = "one", two = "two" },
 	phones = { { "SEP000000000001", dn = "1001", pool = "one" }, { "SEP000000000002", dn = "1002", pool = "two" } },
@@ -9,7 +9,7 @@ return {
 		["Media Exchange Timeout"] = 300, ["Directory Login Timer"] = 600, ["CTI Request Timer"] = 600,
 		["CtiRequestTimeout"] = 3600 },
 }
-]], { speed = 60 })
+]]
 local anna, bert = c:phone "SEP000000000001", c:phone "SEP000000000002"
 local app = c:app("app", { user = "boss", ctimanagers = { "ccm2" } })
 app:open "SEP000000000002"

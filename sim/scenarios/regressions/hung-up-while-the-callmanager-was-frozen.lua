@@ -29,7 +29,7 @@ m = mark()
 c:freeze "ccm1:callmanager"
 caller(1):hangup() -- before anybody has noticed
 for i = 1, 4 do
-	expect(ivr, "LineInService", { device = "CTIP_600" .. i, node = "ccm2" }, within "8s", from(m), clause "CMF-01")
+	expect(ivr, "LineInService", { device = "CTIP_600" .. i, node = "ccm2" }, within "31s", from(m), clause "CMF-01")
 end
 caller(2):hangup()
 ivr:drop "CTIP_6003"

@@ -19,7 +19,7 @@ return {
 ]]
 local caller, desk = c:phone "1001", c:app "desk"
 
-settle "10s"
+c:wait_for_apps()
 caller:call "6801"
 expect(caller, "MediaStreamStarted", within "2s")
 caller:transfer "6802"

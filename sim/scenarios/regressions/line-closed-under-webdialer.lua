@@ -27,6 +27,7 @@ expect(other, "StationRegisterAck", { node = "ccm2" }, within "10s")
 calls_by_click()
 local m = mark()
 c:start("ccm1", "callmanager")
+advance(scaled "61s") -- until the phone has polled it
 c:slow("ccm2:ctimanager", "ccm2:callmanager", "300ms")
 c:kill("ccm1", "ctimanager")
 expect(dialer, "DeviceInService", { node = "ccm2" }, within "10s", from(m))

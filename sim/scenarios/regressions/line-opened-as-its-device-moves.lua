@@ -14,11 +14,11 @@ settle "5s"
 -- The CTIManager hears late that they have left.
 c:slow("ccm2:callmanager", "ccm3:ctimanager", "300ms")
 local m = mark()
-c:start("ccm1", "callmanager")
-expect(c, "SDLLinkISV", { NodeID = "ccm3", LocalApplicationId = "200", RemoteNodeID = "1" }, within "5s", from(m))
+c:start("ccm1", "callmanager", { no_wait = true })
+expect(c, "SDLLinkISV", { NodeID = "ccm3", LocalApplicationId = "200", RemoteNodeID = "1" }, from(m))
 ivr:lineopen("CTIP_6001", "6001")
 ivr:lineopen("CTIRP_5000", "5000")
-expect(c, "DeviceUnregistered", { DeviceName = "SEP000000000001" }, within "60s", from(m))
+expect(c, "DeviceUnregistered", { DeviceName = "SEP000000000001" }, from(m))
 ivr:lineopen("SEP000000000001", "1001")
 for _, device in ipairs { "CTIP_6001", "CTIRP_5000", "SEP000000000001" } do
 	expect(ivr, "LineInService", { device = device, node = "ccm1" }, within "10s", from(m), clause "CMF-07")

@@ -1,13 +1,13 @@
 -- CAL-01: a # is part of a number that an SCCP phone sends en bloc, so 50 digits and a # are too long. The invariant
 -- checker took it for a terminator, and expected digit analysis.
-local c = cluster([[
+local c = cluster [[
 return {
 	nodes = { "ccm1" },
 	groups = { g = { "ccm1" } },
 	pools = { p = "g" },
 	phones = { { "SEP000000000001", dn = "1001", enbloc = true } },
 }
-]], { virtual = true })
+]]
 local phone = c:phone "1001"
 
 phone:offhook()

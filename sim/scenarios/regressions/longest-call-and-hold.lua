@@ -1,12 +1,12 @@
 -- CAL-01: Maximum Call Duration Timer and Maximum Hold Duration Timer could be set, and no call ended because of them.
-local c = cluster([[
+local c = cluster [[
 return {
 	nodes = { "ccm1", "ccm2" }, groups = { one = { "ccm1" }, two = { "ccm2" } }, pools = { one = "one", two = "two" },
 	phones = { { "SEP000000000001", dn = "1001", pool = "one" }, { "SEP000000000002", dn = "1002", pool = "two" } },
 	parameters = { ["Maximum Call Duration Timer"] = 2, ["Maximum Hold Duration Timer"] = 1,
 		["Offhook To First Digit Timer"] = 150000, ["T302 Timer"] = 60000, ["Media Exchange Timeout"] = 300 },
 }
-]], { speed = 60 })
+]]
 local anna, bert = c:phone "SEP000000000001", c:phone "SEP000000000002"
 
 local function talk()

@@ -1,6 +1,6 @@
 -- MRS-06: a trunk's early offer is made before the caller's formats are known. Any two ends that have a
 -- common law still get audio, also after a hold.
-local c = cluster([[
+local c = cluster [[
 return {
 	nodes = { "ccm1" }, groups = { g = { "ccm1" } }, pools = { p = "g" },
 	phones = {
@@ -15,7 +15,7 @@ return {
 	},
 	route_patterns = { { "9XXX", trunk = "carrier" } },
 }
-]], { virtual = true })
+]]
 local function hear(a, a_tone, b, b_tone)
 	advance "500ms"
 	expect_audio(a, { tone = b_tone }, within "2s", clause "MRS-06")

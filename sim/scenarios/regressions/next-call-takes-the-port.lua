@@ -20,6 +20,7 @@ c:kill("ccm1", "callmanager")
 shows("the CallManager of the call with 2001 has failed: you can go on talking, and hang up", m)
 shows("CTIP_6001 is in service at node 2", m)
 
+c:phone "SEP000000000003":wait_for_node "ccm2"
 m = mark()
 c:phone "SEP000000000003":call "6001"
 shows("1003 calls 6001", m)

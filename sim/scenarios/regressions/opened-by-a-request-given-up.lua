@@ -1,7 +1,7 @@
 -- CTF-03, CTF-10: the CTIManager to which an application had failed over answered its devices too late. The application asked
 -- again, heard that it had them open already, by the request that it had given up, and took that for the end: its devices were
 -- closed for good.
-local c   = cluster("three-nodes", { speed = 10 })
+local c   = cluster "three-nodes"
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1", "ccm2" } })
 ivr:open "CTIP_6001"
 expect(ivr, "LineInService", { device = "CTIP_6001" }, within "5s")

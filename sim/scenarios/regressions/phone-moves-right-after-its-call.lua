@@ -24,7 +24,7 @@ expect(ivr, "StartReception", { device = "SEP000000000001" }, within "3s", from(
 
 c:start("ccm1", "callmanager")
 c:slow("ccm2:callmanager", "ccm1:ctimanager", "300ms")
-advance "1s"
+advance(scaled "61s") -- until the phone has polled ccm1
 m = mark()
 anna:hangup()
 expect(ivr, sequence {

@@ -7,10 +7,10 @@ c:set_group("devices", "ccm3")
 c:kill "ccm3:callmanager"
 c:term "ccm2:callmanager"
 c:kill "ccm1:callmanager"
-c:start "ccm1:callmanager"
-advance "10ms"
+c:start("ccm1:callmanager", { no_wait = true })
+expect(c:phone(sep), "StationRegisterReject")
 c:set_group("devices", "ccm1,ccm2")
 local m = mark()
 c:start "ccm2:callmanager"
 c:start "ccm3:callmanager"
-expect(c:phone(sep), "StationRegisterAck", { node = "ccm1" }, within "60s", from(m), clause "CMF-15")
+expect(c:phone(sep), "StationRegisterAck", { node = "ccm1" }, from(m), clause "CMF-15")

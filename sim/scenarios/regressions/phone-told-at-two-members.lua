@@ -1,7 +1,7 @@
 -- CMF-15: a phone went back to its first CallManager; the CTIManager heard from that one that the phone is there
 -- before it heard from the other one, over a slow line, that it is gone. The first news was forgotten, and the phone
 -- stayed out of service for its applications.
-local c   = cluster("three-nodes", { seed = "1", speed = 10 })
+local c   = cluster("three-nodes", { seed = "1" })
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3" } })
 local sep = "SEP000000000001"
 

@@ -31,7 +31,7 @@ return {
 	parameters = {
 	},
 }
-]], { seed = "31630", speed = 1 })
+]], { seed = "31630" })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm3", "ccm1", "ccm2" }, wait = false })
 local app2 = c:app("app2", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm1", "ccm2" }, wait = false })
 

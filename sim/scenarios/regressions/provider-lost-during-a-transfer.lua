@@ -1,7 +1,7 @@
 -- CAL-04: a call is transferred to a port whose application loses its CTIManager before the new
 -- party sends anything. The port has restarted reception but does not transmit, so the end of the
 -- peer's stream is never reported. It must close the stream anyway. Seed 15976725.
-local c = cluster([[
+local c = cluster [[
 return {
 	nodes = { "ccm1", "ccm2" },
 	groups = { all = { "ccm1" } },
@@ -16,9 +16,9 @@ return {
 		menus = { welcome = { say = "Hello", keys = { ["1"] = "1001" } } },
 	} } },
 }
-]], { virtual = true })
+]]
 local agent, caller = c:phone "1001", c:phone "1002"
-advance "1s"
+c:wait_for_apps()
 
 caller:call "1001"
 expect(agent, "StationCallState", { state = "RingIn" }, within "3s")

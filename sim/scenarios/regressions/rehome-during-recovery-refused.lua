@@ -28,7 +28,9 @@ return {
 			devices = { "SEP000000000002", "CTIP_6002", "CTIRP_5000" } },
 	},
 }
-]], { seed = "12119607", speed = 4 })
+]], { seed = "12119607", speed = 4,
+	-- The race needs a service that is back at once.
+	parameters = { ["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0 } })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm1", "ccm2" }, wait = false })
 local app2 = c:app("app2", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm1", "ccm2" }, extended = true, key = "user1", wait = false })
 local app3 = c:app("app3", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm2", "ccm3" }, key = "user1", wait = false })
@@ -70,7 +72,7 @@ advance "400ms"
 app2:dtmf("SEP000000000001", "12#")
 advance "6s"
 c:phone("SEP000000000002"):park()
-c:start("ccm1:ctimanager")
+c:start("ccm1:ctimanager", { no_wait = true })
 c:phone("SEP000000000001"):answer()
 advance "300ms"
 c:phone("SEP000000000002"):call("5000")

@@ -7,5 +7,5 @@ c:administer "add node ccm4"
 c:administer "change group devices --members ccm4,ccm2"
 local m = mark()
 c:reset(sep)
-expect(c, "DeviceRegistered", { DeviceName = sep, NodeID = "ccm4" }, within "10s", from(m), clause "CMF-02")
+expect(c, "DeviceRegistered", { DeviceName = sep, NodeID = "ccm4" }, from(m), clause "CMF-02")
 c:rest()

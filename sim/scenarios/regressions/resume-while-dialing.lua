@@ -1,6 +1,6 @@
 -- CAL-02: a SIP phone that resumes a held call abandons the number that it was collecting. It used to send that number
 -- when the interdigit timer expired, which put the call on hold again.
-local c = cluster([[
+local c = cluster [[
 return {
 	nodes = { "ccm1" },
 	groups = { g = { "ccm1" } },
@@ -11,7 +11,7 @@ return {
 	},
 	users = { user1 = { application = true, password = "secret", groups = { "Standard CTI Enabled" }, devices = { "SEP000000000001" } } },
 }
-]], { virtual = true })
+]]
 local app, phone, other = c:app("app", { user = "user1", ctimanagers = { "ccm1" } }), c:phone "1001", c:phone "1003"
 
 app:open "SEP000000000001"

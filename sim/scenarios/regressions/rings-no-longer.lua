@@ -33,7 +33,7 @@ return {
 		["Auto Call Pickup Enabled"] = true,
 	},
 }
-]], { seed = "201", speed = 1 })
+]], { seed = "201" })
 
 c:phone("SEP000000000003"):call("1004")
 advance "10ms"

@@ -1,6 +1,6 @@
 -- MRS-06: a call without its MTP cannot be held, so it ends when the phone's next call takes the audio.
 -- Otherwise it would stay connected and silent.
-local c = cluster([[
+local c = cluster [[
 return {
 	nodes = { "ccm1" }, groups = { one = { "ccm1" } }, pools = { one = "one" },
 	phones = {
@@ -12,7 +12,7 @@ return {
 	media_resources = { { "mtp", type = "mtp", pool = "one" } },
 	media_groups = { { "in_no_list", members = { "mtp" } } },
 }
-]], { virtual = true })
+]]
 local first, second = c:phone "1003", c:phone "1004"
 
 for _, dn in ipairs { "1001", "1002" } do

@@ -1,6 +1,6 @@
 -- RTP-09, APF-03: the forward of a port whose application did not accept, or died, took the call off the phone that shares the
 -- line and was ringing.
-local c    = cluster("dial-plan", { speed = 5 })
+local c    = cluster "dial-plan"
 local free = c:phone "SEP000000000006"
 local desk = c:phone "SEP000000000023" -- 3021, as CTIP_61
 local ivr  = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1" } })

@@ -23,7 +23,9 @@ return {
 			devices = { "SEP000000000002", "CTIRP_5000" } },
 	},
 }
-]], { seed = "12512103", speed = 4 })
+]], { seed = "12512103", speed = 4,
+	-- The race needs a service that is back at once.
+	parameters = { ["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0 } })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm3", "ccm1", "ccm2" }, key = "user1", wait = false })
 
 app1:open("CTIRP_5000")
@@ -36,7 +38,7 @@ advance "10ms"
 c:phone("SEP000000002002"):blind_transfer("5000")
 advance "10ms"
 c:kill("ccm3:callmanager")
-c:start("ccm3:callmanager")
+c:start("ccm3:callmanager", { no_wait = true })
 c:phone("SEP000000000002"):hangup()
 advance "10ms"
 c:phone("SEP000000002001"):call("1002")

@@ -8,7 +8,9 @@ return {
 	pools = { p = "g" },
 	gateways = { { "gw1", pool = "p", protocol = "MGCP", switchback = "delayed", switchback_delay = 1 } },
 }
-]], { seed = "21000064", speed = 20, virtual = true })
+]], { seed = "21000064", speed = 20,
+	-- The race needs a service that is back at once.
+	parameters = { ["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0 } })
 c:power_off "ccm1"
 c:slow("phones", "ccm2:callmanager", "879ms")
 c:start("ccm1", { no_wait = true })

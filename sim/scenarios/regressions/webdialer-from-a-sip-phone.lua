@@ -5,7 +5,6 @@ return {
 	nodes = { { "ccm1", webdialer = true } },
 	groups = { devices = { "ccm1" } },
 	pools = { devices = "devices" },
-	parameters = { ["Strict Phone Rights"] = true },
 	phones = {
 		{ "SEP000000000001", dn = "1001", model = 8845 },
 		{ "SEP000000000002", dn = "1002" },

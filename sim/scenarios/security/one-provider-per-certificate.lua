@@ -1,13 +1,12 @@
--- In realistic mode, a CTIManager accepts one encrypted connection for each user and instance ID.
-local c = cluster([[
+-- A CTIManager accepts one encrypted connection for each user and instance ID.
+local c = cluster [[
 return {
-	realistic = true,
 	nodes = { "ccm1", "ccm2" },
 	groups = { g = { "ccm1", "ccm2" } },
 	pools = { p = "g" },
 	users = { ivr = { application = true, password = "secret", groups = { "Standard CTI Enabled" } } },
 }
-]], { virtual = true })
+]]
 
 local function login(name, instance, key, result)
 	local app = c:app(name, { user = "ivr", instance = instance, key = key, ctimanagers = { "ccm1", "ccm2" } })

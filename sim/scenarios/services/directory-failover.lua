@@ -1,6 +1,6 @@
 -- The directory fails, and nothing seems wrong until a CTIManager fails too. The server application
 -- fails over; the agent's application, which logs in as an end user, cannot.
-local c = cluster([[ return {
+local c = cluster [[ return {
 	nodes = { "ccm1", { "ccm2", webdialer = true } }, groups = { all = { "ccm2" } }, pools = { all = "all" },
 	directory_servers = { { "ldap1" }, { "ldap2" }, { "ldap3" } },
 	users = {
@@ -8,11 +8,10 @@ local c = cluster([[ return {
 		ivr = { application = true, password = "ivr", groups = { "Standard CTI Enabled" } },
 	},
 	parameters = { ["Maximum Failed Logins"] = 1, ["Failed Login Timer"] = 3600 },
-} ]], { speed = 10 })
+} ]]
 local both = { "ccm1", "ccm2" }
 
 c:fail_directory "ldap1"
-c:fail_directory "ldap2"
 local agent = c:app("agent", { user = "agent", ctimanagers = both })
 expect(agent, "ProviderInService", { node = "ccm1" }, within "5s", clause "DIR-01")
 
@@ -24,15 +23,15 @@ expect_refused(function() c:app("late", { user = "agent", ctimanagers = { "ccm1"
 	"DIRECTORY_LOGIN_TIMEOUT", clause "DIR-02")
 local web = c:app "ccm2:webdialer"
 web:make_call("agent", "secret", "1001")
-expect(web, "WebdialerAnswer", { code = 4 }, within "5s", clause "DIR-02")
+expect(web, "WebdialerAnswer", { code = 4 }, clause "DIR-02")
 never(agent, "ProviderOutOfService", within(scaled "10s"), from(m), clause "DIR-04")
 
 m = mark()
 c:kill("ccm1", "ctimanager")
 expect(ivr, "ProviderInService", { node = "ccm2" }, within "5s", clause "DIR-03")
-expect(c, "LDAPServerUnreachable", { LoginUserId = "agent" }, within "5s", from(m), clause "DIR-02")
+expect(c, "LDAPServerUnreachable", { LoginUserId = "agent" }, from(m), clause "DIR-02")
 never(agent, "ProviderInService", within(scaled "25s"), from(m), clause "DIR-04")
 
 -- One wrong password would have locked the user out.
-c:restore_directory "ldap3"
-expect(agent, "ProviderInService", { node = "ccm2" }, within(scaled "60s"), clause "DIR-04")
+c:restore_directory "ldap2"
+expect(agent, "ProviderInService", { node = "ccm2" }, clause "DIR-04")

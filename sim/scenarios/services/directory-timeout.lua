@@ -1,23 +1,22 @@
--- In realistic mode, a CTI login waits 5 s for each directory server that is down. With two down, it
+-- A CTI login waits 5 s for each directory server that is down. With two down, it
 -- times out before it tries the third.
-local c = cluster([[ return {
+local c = cluster [[ return {
 	nodes = { "ccm1" },
 	directory_servers = { { "west" }, { "east" }, { "central" } },
 	users = {
 		agent = { password = "secret", groups = { "Standard CTI Enabled" } },
 		ivr = { application = true, password = "ivr", groups = { "Standard CTI Enabled" } },
 	},
-	parameters = { ["Provider Open Time"] = 0 },
-} ]], { realistic = true, speed = 10 })
+} ]]
 
 local function log_in(name, user)
 	local m = mark()
 	local app = c:app(name, { user = user, ctimanagers = { "ccm1" } })
-	return expect(app, "ProviderInService", after(m), within "5s", clause "DIR-01").took
+	return expect(app, "ProviderInService", after(m), within "8s", clause "DIR-01").took
 end
 
 c:fail_directory "west"
-assert(log_in("slow", "agent") >= 500, "the login did not wait for the first server")
+assert(log_in("slow", "agent") >= 5000, "the login did not wait for the first server")
 
 c:fail_directory "east"
 expect_refused(function() c:app("late", { user = "agent", ctimanagers = { "ccm1" } }) end,

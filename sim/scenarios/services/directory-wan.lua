@@ -1,11 +1,11 @@
 -- A branch has its own node, but the only directory server is at the main site. While the WAN is down,
 -- end users cannot log in at the branch, unless it gets a directory server of its own.
-local c = cluster([[ return {
+local c = cluster [[ return {
 	nodes = { "hq", "far" }, groups = { all = { "hq", "far" } }, pools = { all = "all" },
 	sites = { branch = { nodes = { "far" }, apps = { "first", "second", "third" } } },
 	directory_servers = { { "ldap1" } },
 	users = { agent = { password = "secret", groups = { "Standard CTI Enabled" } } },
-} ]], { speed = 10 })
+} ]]
 local function log_in(name, node) return c:app(name, { user = "agent", ctimanagers = { node } }) end
 
 c:fail_wan "branch"

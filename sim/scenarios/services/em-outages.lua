@@ -1,6 +1,6 @@
 -- Logins while the login node, the publisher, replication or the WAN has failed.
-local c = cluster("hot-desks", { virtual = true, sites = { branch = { pools = { { "office", srst = true } } } },
-	parameters = { ["Simulate Database Replication"] = true, ["Intra-cluster Multiple Login Behavior"] = 2 } })
+local c = cluster("hot-desks", { sites = { branch = { pools = { { "office", srst = true } } } },
+	parameters = { ["Intra-cluster Multiple Login Behavior"] = 2 } })
 local desk, other, caller, reception = c:phone "1001", c:phone "1002", c:phone "1003", c:phone "1009"
 local function rings(phone, number, requirement)
 	advance "5s"

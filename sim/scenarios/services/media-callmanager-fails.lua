@@ -1,6 +1,6 @@
 -- The resources lose their CallManager. A conference and a call through an MTP are preserved, although
 -- the phones' own node is healthy. Each resource returns to its primary when it is idle.
-local c = cluster("media", { virtual = true })
+local c = cluster "media"
 local a, b, third = c:phone "1001", c:phone "1002", c:phone "2001"
 local caller, callee = c:phone "1003", c:phone "1004"
 local function registers(name, node, m)

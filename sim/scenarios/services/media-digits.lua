@@ -1,5 +1,5 @@
 -- A CTI port takes digits only in signaling, so a caller that sends them in RTP needs an MTP.
-local c = cluster([[
+local c = cluster [[
 return {
 	nodes = { "ccm1", "ccm2" }, groups = { g = { "ccm1" }, media = { "ccm2" } }, pools = { p = "g", media = "media" },
 	phones = { { "SEP000000001001", dn = "1001", pool = "p" } },
@@ -11,7 +11,7 @@ return {
 	},
 	users = { ivr = { application = true, password = "ivr", groups = { "Standard CTI Enabled" }, devices = { "PORT", "RP" } } },
 }
-]], { virtual = true })
+]]
 c:app("ivr", { ctimanagers = { "ccm1" }, kind = "autoattendant", config = {
 	route_point = "RP", ports = { "PORT" }, menus = { welcome = { say = "Hello.", seconds = 60, keys = { ["1"] = "1001" } } } } })
 c:wait_for_apps()

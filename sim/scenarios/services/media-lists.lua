@@ -1,5 +1,5 @@
 -- A device's list is searched first, then its pool's, and then the resources that are in no group.
-local c = cluster([[
+local c = cluster [[
 return {
 	nodes = { "ccm1" }, groups = { g = { "ccm1" } }, pools = { p = { group = "g", media_list = "pool" } },
 	media_resources = {
@@ -13,7 +13,7 @@ return {
 		{ "SEP000000002001", count = 5, dn = "2001" },
 	},
 }
-]], { virtual = true })
+]]
 
 -- In a group, an MTP and a transcoder are equal candidates.
 for i, resource in ipairs { "OWN", "XCODE", "OWN", "POOL", "FREE" } do

@@ -1,5 +1,5 @@
 -- Calls that cannot go on without a resource.
-local c = cluster("media", { virtual = true, parameters = { ["Fail Call If MTP Allocation Fails"] = true } })
+local c = cluster("media", { parameters = { ["Fail Call If MTP Allocation Fails"] = true } })
 local a, b, required = c:phone "1001", c:phone "1002", c:phone "1003"
 local function tells(phone, words) return c:why(phone):gsub("%s+", " "):find(words, 1, true) end
 local function confer()

@@ -1,6 +1,6 @@
 -- A trunk requires an MTP. With CUCM's timing, a dead MTP stays registered for a while, and new calls
 -- connect without audio.
-local c = cluster("media", { realistic = true, virtual = true, speed = 1 })
+local c = cluster "media"
 local phone, far = c:phone "1001", c:outside "carrier"
 local function call()
 	local m = mark()

@@ -16,6 +16,8 @@ c:administer "add line SEP000000000021 1 1021"
 c:administer "add line SEP000000000022 1 1022"
 expect(b, sequence { { "StationReset" }, { "StationRegisterAck" } }, within "5s", from(m), clause "CHK-03")
 expect(s, "SipRegisterOk", within "5s", from(m), clause "CHK-03")
+b:wait_for_node "ccm1"
+s:wait_for_node "ccm1"
 for _, dn in ipairs { "1021", "1022" } do
 	local to = dn == "1021" and b or s
 	a:call(dn)

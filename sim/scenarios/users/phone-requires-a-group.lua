@@ -1,9 +1,8 @@
--- With Strict Phone Rights, a current phone is restricted for a user that lacks the group for its series.
+-- A current phone is restricted for a user that lacks the group for its series.
 local XFER = "Standard CTI Allow Control of Phones supporting Connected Xfer and conf"
 local ROLLOVER = "Standard CTI Allow Control of Phones supporting Rollover Mode"
 local c = cluster [[ return {
 	nodes = { "ccm1" }, groups = { main = { "ccm1" } }, pools = { office = "main" },
-	parameters = { ["Strict Phone Rights"] = true },
 	phones = {
 		{ "NEW", dn = "1001", model = "cisco 8851nr" }, { "OLD", dn = "1002", model = 7965 },
 		{ "P6921", dn = "1003", model = 6921 }, { "P7841", dn = "1004", model = 622 },

@@ -1,4 +1,4 @@
--- By default, a phone opens although its user lacks the group that CUCM requires. One alarm names the group.
+-- A phone does not open for a user that lacks the group that it requires. One alarm names the group.
 local c = cluster [[ return {
 	nodes = { "ccm1" }, groups = { main = { "ccm1" } }, pools = { office = "main" },
 	phones = { { "SEP000000000001", dn = "1001", model = 8841, count = 2 } },
@@ -10,10 +10,9 @@ expect(c, "CtiUserGroupMissing",
 	{ LoginUserId = "crm", UserGroup = "Standard CTI Allow Control of Phones supporting Connected Xfer and conf" },
 	within "2s", from(m), clause "GRP-10")
 crm:open "SEP000000000001"
-expect(crm, "LineInService", within "5s", clause "GRP-10")
+expect(crm, "Response", { result = "DEVICE_RESTRICTED" }, within "5s", clause "GRP-10")
 
 m = mark()
 c:associate("crm", "SEP000000000002")
 expect(crm, "ProviderDeviceConfigurationChanged", within "5s", from(m), clause "USR-04")
 never(c, "CtiUserGroupMissing", within "500ms", from(m), clause "GRP-10")
-never(crm, "DeviceClosed", within "1ms", from(m), clause "GRP-10")

@@ -12,7 +12,7 @@ local function comes_back(device, m, node)
 		{ "DeviceOutOfService", device = device, cause = "DEVICE_UNREGISTERED" },
 		{ "DeviceInService", device = device, node = node or "ccm1" },
 		{ "LineInService", device = device, dn = lines[device] },
-	}, within "20s", from(m), clause "CMF-06")
+	}, from(m), clause "CMF-06")
 end
 
 for _, device in ipairs { POINT, PORT, PHONE } do
@@ -32,7 +32,7 @@ for verb, words in pairs { reset = { "DeviceResetInitiated", "callManagerReset" 
 		expect(c, words[1], { DeviceName = device }, within "3s", from(m))
 		local gone = expect(c, "DeviceUnregistered", { DeviceName = device, Reason = words[2] }, within "3s", from(m))
 		if device == PHONE and verb == "reset" then
-			never(ivr, "DeviceInService", { device = PHONE }, within(scaled "2s"), after(gone), clause "CMF-06")
+			never(ivr, "DeviceInService", { device = PHONE }, within(scaled "55s"), after(gone), clause "CMF-06")
 		end
 		comes_back(device, m)
 		for other in pairs(lines) do
