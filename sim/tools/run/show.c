@@ -179,6 +179,7 @@ static void remark_challenge(const struct series_result *r, FILE *f)
 char *show_remarks(const struct series_result *r)
 {
 	const unsigned warnings = count_warnings(r);
+	const json_int_t speed = json_integer_value(json_object_get(r->told, "speed"));
 	char *text = NULL;
 	size_t n;
 	FILE *f = checked_memstream(&text, &n);
@@ -187,6 +188,8 @@ char *show_remarks(const struct series_result *r)
 		fputs("the scenario has no expectations; only its actions were checked\n", f);
 	if (r->verdict == SIM_PASSED && warnings)
 		fprintf(f, "%u warning%s\n", warnings, warnings > 1 ? "s" : "");
+	if (speed > 1)
+		fprintf(f, "with speed %lld, not CUCM's timers\n", speed);
 	remark_challenge(r, f);
 	if (*series_text(r, "unstruck"))
 		fprintf(f, "a fault was never injected: %s\n", series_text(r, "unstruck"));

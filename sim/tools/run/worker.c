@@ -117,6 +117,8 @@ void worker_tell(const struct sim_run *run, const char *kept, int to)
 	json_object_set_new(o, "state", sim_json_text(run->state ? run->state : ""));
 	json_object_set_new(o, "ladder", sim_json_text(run->ladder ? run->ladder : ""));
 	json_object_set_new(o, "kept", sim_json_text(kept));
+	if (run->options.speed > 1)
+		json_object_set_new(o, "speed", json_integer(run->options.speed));
 	if (run->options.clock_rate)
 		json_object_set_new(o, "clock_rate", json_integer(run->options.clock_rate));
 	if (run->options.challenge && run->verdict == SIM_PASSED)

@@ -45,6 +45,7 @@ static const struct bench_row rows[] = {
 	{ "audit", "time and memory to audit the single failures of that cluster",
 	  bench_row_audit },
 	{ "outage", "time and memory to simulate a power loss with many phones", bench_row_outage },
+	{ "clock", "speed of a power failure and boot on real processes", bench_row_clock },
 	{ "axl", "rate of getPhone over HTTPS, in a small and a large cluster", bench_row_axl },
 	{ "pages", "administration pages that list and find devices", bench_row_pages },
 	{ "report", "size, cost and redraw time of the report of a mass failover",

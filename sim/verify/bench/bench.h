@@ -112,6 +112,7 @@ int bench_row_up(struct bench *bench, struct sim_error *err);	  /* row_up.c */
 int bench_row_why(struct bench *bench, struct sim_error *err);
 int bench_row_audit(struct bench *bench, struct sim_error *err);  /* row_audit.c */
 int bench_row_outage(struct bench *bench, struct sim_error *err); /* row_outage.c */
+int bench_row_clock(struct bench *bench, struct sim_error *err);  /* row_clock.c */
 int bench_row_axl(struct bench *bench, struct sim_error *err);	  /* row_axl.c */
 int bench_row_pages(struct bench *bench, struct sim_error *err);  /* row_pages.c */
 int bench_row_class(struct bench *bench, struct sim_error *err);  /* row_class.c */
