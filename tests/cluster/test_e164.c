@@ -121,7 +121,8 @@ static const struct step {
 	{ SYSTEM, NULL, "4", NULL, "last_redirecting_party=914088142" },
 	{ PHONE("B"), "answer", NULL, NULL, "Connected" },
 	{ PHONE("A"), "hangup", NULL, NULL, "OnHook" },
-	{ SYSTEM, "administer", "change linegroup desks --members '%14086001'", NULL, "" },
+	{ SYSTEM, "administer", "add number '%14086009'", NULL, "" }, /* never registered */
+	{ SYSTEM, "administer", "change linegroup desks --members '%14086009'", NULL, "" },
 	{ SYSTEM, "administer", "change huntpilot '%14088000' --cfbdestination '%14081002'", NULL,
 	  "" },
 	{ PHONE("A"), "call", "%14088000", NULL, RINGS("B") },

@@ -174,7 +174,8 @@ static void check_field(void *arg, const struct topology_field *f)
 	char name[100];
 
 	snprintf(name, sizeof(name), "%s.%s", f->table, f->name);
-	if (!strcmp(name, "route_pattern.css")) /* it only gives a warning */
+	/* These are accepted, and have no effect. */
+	if (!strcmp(name, "route_pattern.css") || !strcmp(name, "topology.realistic"))
 		return;
 	ck_assert_msg(round_trip(name) != all->unchanged,
 		      "%s does not change the database, or " EVERY_FIELD " lacks it", name);

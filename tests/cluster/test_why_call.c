@@ -246,7 +246,11 @@ START_TEST(the_fix_for_a_forward_sets_its_own_search_space)
 	administer("change number 3001 --cfb-css= --cfb-int-css S");
 	verbs_advance(1);
 	predict("3001", "mgcp");
-	verb_says("rehome admin change number 3001 --css S");
+	verb_says("rehome admin change number 3001 --fkcallingsearchspace_cfb S");
+	administer("change number 3001 --fkcallingsearchspace_cfb S");
+	verbs_advance(1);
+	predict("3001", "mgcp");
+	verb_explains("offers the call to 5001");
 }
 END_TEST
 

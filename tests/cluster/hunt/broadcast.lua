@@ -1,4 +1,4 @@
-admin "change linegroup first --distributealgorithm broadcast --members 1011,1012,1013,2000,6002"
+admin "change linegroup first --distributealgorithm broadcast --members 1011,1012,1013,2000,1019"
 act(app, "call", "SEPA", "7000")
 rings "SEP1 SEP2 SEP3 SEPX SEPY"
 act(app, "answer", "SEP2")

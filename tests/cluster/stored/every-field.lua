@@ -16,7 +16,6 @@ local function pattern(of, p)
 end
 
 return {
-	realistic = on "topology.realistic",
 	auto_restart = on "topology.auto_restart",
 	management = on "topology.management",
 	assumed_sites = on "topology.assumed_sites",
