@@ -34,6 +34,15 @@ struct bench {
 	} growth[BENCH_GROWTH_SIZES];
 };
 
+/* Fields of a table of parameters, for rows that measure Rehome's own work and not CUCM's timers. */
+#define BENCH_LINK_TIMEOUT_MS 3000
+#define BENCH_TIMERS                                                                               \
+	"['SDL Link KeepAlive Interval'] = 1000, ['SDL Link KeepAlive Timeout'] = 3000, "          \
+	"['SDL Link TCP Retry Time'] = 0, ['CallManager Start Time'] = 0, "                        \
+	"['CTIManager Start Time'] = 0, ['Provider Open Time'] = 0, "                              \
+	"['Provider Open Time Per Device'] = 0, ['Station Registration Rate'] = 0, "               \
+	"['MaxPhonesFallBackQueueDepth'] = 500, ['Station Boot Time'] = 3, "
+
 /* Returned by a row whose optional software is missing; *err says which. */
 #define BENCH_SKIPPED 1
 
@@ -50,7 +59,8 @@ size_t bench_rows(const struct bench_row **rows);
  * the next start of a cluster removes it. Otherwise call sim_run_dir_remove(). */
 int bench_scratch_dir(struct sim_run_dir *dir, struct sim_error *err);
 
-/* Runs the text in `dir`, with `local N = n` before it. The times that it reports, in ms, go to the
+/* Runs the text in `dir`, with `local N = n` and the cluster options SHORT_TIMERS before it.
+ * The times that it reports, in ms, go to the
  * `kinds` elements of `ms` in turn. */
 int bench_play(const char *dir, const struct sim_run_options *o, const char *text, size_t n,
 	       struct bench_samples *ms, size_t kinds, struct sim_error *err);

@@ -19,7 +19,7 @@ return {
 	parameters = { ["Maximum Number of Registered Devices"] = 1000000,
 		["Maximum Devices Per Provider"] = 1000000, ["Maximum Devices Per Node"] = 1000000 },
 }
-]]):format(PHONES, PHONES, PORTS, PORTS))
+]]):format(PHONES, PHONES, PORTS, PORTS), SHORT_TIMERS)
 local app = c:app("bench", { ctimanagers = { "ccm2" } })
 local SCCP, SIP, PORT, FAR = 100000, 200000, 300000, 400000
 local LIMIT = "60s"

@@ -14,7 +14,7 @@ return {
 		menus = { welcome = { say = "Whom do you want?", seconds = 300 } },
 	} } },
 }
-]]):format(N, N, N))
+]]):format(N, N, N), SHORT_TIMERS)
 
 expect(c:app "aa", "Shown", { text = N .. " of " .. N .. " ports are in service" }, within "60s")
 local m, last = mark(), nil

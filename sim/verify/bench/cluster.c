@@ -79,7 +79,7 @@ static int make_topology(struct bench_cluster *c, struct sim_error *err)
 		write_ports(f, &c->spec);
 	if (c->spec.bridges)
 		fputs("phones = { { \"SEP000000000001\", dn = \"1001\", pool = \"p1\" } },\n", f);
-	fputs("parameters = {\n", f);
+	fputs("parameters = {\n" BENCH_TIMERS "\n", f);
 	if (c->spec.records)
 		fputs("[\"CDR Enabled Flag\"] = \"True\",\n"
 		      "[\"CDR Log Calls with Zero Duration Flag\"] = \"True\",\n",

@@ -8,7 +8,7 @@ for key, entry in pairs { numbers = "{ '2@' },", users = "u@ = { password = fals
 	for i = 1, N do t[#t + 1] = entry:gsub("@", ("%04d"):format(i)) end
 	t[#t + 1] = "},"
 end
-local c = cluster(table.concat(t, "\n") .. "}")
+local c = cluster(table.concat(t, "\n") .. "}", SHORT_TIMERS)
 local m, last = mark(), nil
 for i = 1, N do
 	local phone = c:phone(("SEP%012d"):format(i))

@@ -24,7 +24,7 @@ return {
 	list(1, SITES, function(i)
 		local dn = 100000 + i * each
 		return ("{ 'SEP%012d', count = %d, dn = '%d', pool = 'pool%d' }"):format(dn, each, dn, i)
-	end)))
+	end)), SHORT_TIMERS)
 
 advance "5s"
 c:kill("ccm1", "callmanager")

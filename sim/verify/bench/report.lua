@@ -12,7 +12,7 @@ return {
 		["Maximum Devices Per Provider"] = 1000000, ["Maximum Devices Per Node"] = 1000000,
 		["Alarm Event Level"] = "All" },
 }
-]]):format(N))
+]]):format(N), SHORT_TIMERS)
 local app = c:app("bench", { ctimanagers = { "ccm3" } })
 local LIMIT = "600s"
 

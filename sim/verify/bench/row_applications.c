@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/clock/clock.h"
 #include "sim/script/script.h"
 
 int bench_play(const char *dir, const struct sim_run_options *o, const char *text, size_t n,
@@ -19,7 +20,10 @@ int bench_play(const char *dir, const struct sim_run_options *o, const char *tex
 		abort();
 	snprintf(path, sizeof(path), "%s/bench.lua", dir);
 	f = fopen(path, "we");
-	if (!f || fprintf(f, "local N = %zu\n%s", n, text) < 0 || fclose(f) != 0)
+	if (!f ||
+	    fprintf(f, "local N, SHORT_TIMERS = %zu, { parameters = { " BENCH_TIMERS "} }\n%s", n,
+		    text) < 0 ||
+	    fclose(f) != 0)
 		result = sim_fail(err, SIM_UNKNOWN, "bench: %s cannot be written", path);
 	if (result == 0)
 		sim_scenario_run(run, path, o);
@@ -37,7 +41,9 @@ int bench_play(const char *dir, const struct sim_run_options *o, const char *tex
 static int play(const char *text, size_t n, struct bench_samples *ms, size_t kinds,
 		struct sim_error *err)
 {
-	const struct sim_run_options o = { .real = true, .seed = 1, .speed = 1, .quiet = true };
+	const struct sim_run_options o = {
+		.real = true, .seed = 1, .speed = 1, .clock_rate = SIM_CLOCK_REAL, .quiet = true
+	};
 	struct sim_run_dir dir;
 	int result;
 

@@ -150,7 +150,7 @@ static int silent(struct trouble *t, const char *name,
 		    bench_cluster_until(c, bench_cluster_recovered, err) < 0)
 			return -1;
 	}
-	bench_sample(&allowed, (double)param_def(PARAM_SDL_LINK_KEEPALIVE_TIMEOUT)->value);
+	bench_sample(&allowed, BENCH_LINK_TIMEOUT_MS);
 	snprintf(text, sizeof(text), "failures.%zu.%s.detected", t->n, name);
 	f = bench_figure(&t->bench->report, text, "ms", BENCH_LOWER, &detected);
 	bench_yardstick(f, "the silence that a link allows", &allowed);
