@@ -64,8 +64,8 @@ START_TEST(speed_shortens_long_timers_and_never_the_links)
 	set.speed = 10;
 	ck_assert_int_eq(param_ns(&set, PARAM_T302_TIMER), 15 * NS_PER_S / 10);
 	ck_assert_int_eq(param_ns(&set, PARAM_MAX_CALL_DURATION_TIMER), 72 * 60 * NS_PER_S);
-	ck_assert_int_eq(param_ns(&set, PARAM_SDL_LINK_KEEPALIVE_INTERVAL), NS_PER_S);
-	ck_assert_int_eq(param_ns(&set, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT), 3 * NS_PER_S);
+	ck_assert_int_eq(param_ns(&set, PARAM_SDL_LINK_KEEPALIVE_INTERVAL), 10 * NS_PER_S);
+	ck_assert_int_eq(param_ns(&set, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT), 30 * NS_PER_S);
 	ck_assert_int_eq(param_value(&set, PARAM_T302_TIMER), 15000);
 }
 END_TEST
