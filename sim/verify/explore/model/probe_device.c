@@ -319,8 +319,11 @@ static void toggle(struct devices *m, unsigned node)
 		m->full ^= 1u << node;
 		administer(m, starts ? "add " LIMIT " 1" : "remove " LIMIT, node + 1);
 	}
-	probe_toggle(m->p, node);
-	if (m->full >> node & 1) {
+	if (!(m->full >> node & 1)) {
+		probe_toggle(m->p, node);
+	} else { /* cut at the same instant, before the CTIManager can open a device there */
+		m->p->up |= 1u << node;
+		probe_do(m->p, "", "start", "ccm%u:callmanager||true", node + 1);
 		probe_do(m->p, "", "cut", LINK, node + 1);
 		m->p->wait_ms = 1500;
 		probe_do(m->p, "", "heal", LINK, node + 1);
