@@ -9,7 +9,9 @@
 
 #include "common/base/checked.h"
 #include "sim/base/json_text.h"
+#include "sim/host/host_child.h"
 #include "sim/host/host_private.h"
+#include "sim/host/task.h"
 #include "sim/script/fiber.h"
 
 #define STALL_NS (PROBE_SECOND * 3 / 4)
@@ -50,16 +52,31 @@ static bool has_progressed(void *arg)
 	return progress_of(p) != p->progress;
 }
 
+const char *probe_obstacle(const struct probe *p)
+{
+	return sim_host_is_virtual(p->e->host)
+		       ? NULL
+		       : sim_clock_obstacle(host_real_of(p->e->host)->clock);
+}
+
 static void await_progress(struct probe *p)
 {
 	const struct sim_run_options *options = &p->e->run->options;
+	fiber_done *done = has_progressed;
 
 	p->progress = progress_of(p);
-	if (options->serve)
+	/* At real speed, it is cheaper to look now and then than to have the host watch. */
+	if (probe_obstacle(p) || options->clock_rate == SIM_CLOCK_REAL) {
+		done = NULL;
 		probe_reached(p, probe_now(p) + PROBE_MOMENT_NS);
-	engine_wait(p->e->L, has_progressed, p, p->wake_ns, ticked);
-	if (options->serve)
-		options->serve(options->over_arg);
+	}
+	if (!options->serve) {
+		engine_wait(p->e->L, done, p, p->wake_ns, ticked);
+		return;
+	}
+	p->e->until = sim_host_await(p->e->host, done, p, p->wake_ns, "the drill");
+	options->serve(options->over_arg);
+	engine_interrupted(p->e->L);
 }
 
 /* Includes SIGKILL, which Wine sends to a process that is slow to finish exiting. */

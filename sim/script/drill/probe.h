@@ -133,6 +133,8 @@ void probe_check_load(struct probe *p);
 /* Ends the run. code is a stable name for the cause; docs/reference/drill.md lists them. */
 __attribute__((noreturn, format(printf, 4, 5))) void
 probe_fail(struct probe *p, enum sim_exit verdict, const char *code, const char *format, ...);
+/* Why the clock cannot skip, as a clause; NULL = it can. */
+const char *probe_obstacle(const struct probe *p);
 /* Records a finding, and takes the value. */
 void probe_found(struct probe *p, const char *key, json_t *value);
 json_t *probe_ms(int64_t ns);
@@ -195,6 +197,8 @@ int64_t probe_link_ns(const struct probe *p);
 int64_t probe_detection_ns(const struct probe *p);
 /* Until all devices are on their best CallManagers, once those are running. */
 int64_t probe_rehoming_ns(const struct probe *p);
+/* The timers from which the drill estimates the length of its rows, in seconds. */
+json_t *probe_timers_json(const struct probe *p);
 /* For opening a provider. */
 int64_t probe_opening_ns(const struct probe *p);
 /* Between two attempts to connect. */

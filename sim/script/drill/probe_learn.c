@@ -268,6 +268,9 @@ static void report_behavior(struct probe *p)
 	probe_found(p, "rests_ms", probe_ms(p->work->rests_ns));
 	probe_found(p, "work", probe_work_json(p->work));
 	probe_found(p, "keeps_ms", probe_ms(p->keeps_ns));
+	probe_found(p, "timers", probe_timers_json(p));
+	if (probe_obstacle(p))
+		probe_found(p, "cannot_skip", sim_json_text(probe_obstacle(p)));
 }
 
 static void report_gaps(struct probe *p, bool finishes, bool answers, bool reacts)

@@ -66,6 +66,18 @@ int64_t probe_opening_ns(const struct probe *p)
 	       (int64_t)p->topology->devices_n * ns(p, PARAM_PROVIDER_OPEN_DEVICE_TIME);
 }
 
+json_t *probe_timers_json(const struct probe *p)
+{
+	const int64_t phone_ns = 2 * ns(p, PARAM_STATION_KEEPALIVE_INTERVAL);
+
+	return json_pack("{s:I, s:I, s:I, s:I, s:I}", "link",
+			 (json_int_t)(probe_link_ns(p) / PROBE_SECOND), "phone",
+			 (json_int_t)(phone_ns / PROBE_SECOND), "callmanager",
+			 (json_int_t)(ns(p, PARAM_CCM_START_TIME) / PROBE_SECOND), "ctimanager",
+			 (json_int_t)(ns(p, PARAM_CTIM_START_TIME) / PROBE_SECOND), "boot",
+			 (json_int_t)(ns(p, PARAM_NODE_BOOT_TIME) / PROBE_SECOND));
+}
+
 /* The longer of a timer that the application has set, and its default. */
 static int64_t own_ns(const struct probe *p, unsigned seconds, enum param_id id)
 {

@@ -185,12 +185,11 @@ struct session {
 	volatile sig_atomic_t ended;
 };
 
-/* Lets the supervisor serve other clients, and notices the end of the drill or of the cluster. */
+/* Notices the end of the drill or of the cluster. */
 static void serve(void *arg)
 {
 	struct session *s = arg;
 
-	sim_task_yield(sim_host_now(s->host));
 	poll(&s->drill, 1, 0);
 	s->ended |= (s->drill.revents & ~POLLIN) || sim_host_interrupted(s->host);
 }
@@ -255,8 +254,11 @@ static void run_row(struct session *s, const char *path)
 	struct sim_run *run = checked_calloc(1, sizeof(*run));
 	int tries = 600;
 
-	while (sim_host_clear_faults(s->host, 3 * SECOND_NS, &run->err) < 0 && --tries && !s->ended)
+	while (sim_host_clear_faults(s->host, 3 * SECOND_NS, &run->err) < 0 && --tries &&
+	       !s->ended) {
+		sim_task_yield(sim_host_now(s->host));
 		serve(s);
+	}
 	sim_host_broken(s->host);
 	run->verdict = SIM_UNKNOWN;
 	run->blame = s->ended ? SIM_BLAME_ENDED : SIM_BLAME_HARNESS;
@@ -312,7 +314,8 @@ void drill_serve(int fd, struct sim_host *host)
 				json_pack("{s:s}", "error", "the cluster cannot use this path"));
 		json_decref(r);
 		sim_host_broken(host);
-		sim_host_await(host, NULL, NULL, sim_host_now(host) + SECOND_NS / 100, "the drill");
+		/* The clock must not skip while the drill's own process works. */
+		sim_task_yield(sim_host_now(host) + SECOND_NS / 100);
 	}
 	/* Every row sets that parameter. */
 	if (host->overrides[PARAM_MEDIA_TICK_INTERVAL] && !sim_task_interrupted(host))

@@ -15,6 +15,7 @@
 #include "sim/tools/run/series.h"
 #include "sim/verb/command.h"
 
+#define DRILL_MANY_FAILOVERS 24
 #define DRILL_MATRIX_LINES   9
 #define DRILL_MATRIX_COLUMNS 3
 #define DRILL_NOT_ATTACHED   "Not possible with --attach: the drill must start the application."
@@ -30,7 +31,7 @@ enum drill_kind {
 	DRILL_RESTART,
 	DRILL_START,
 	DRILL_LOGIN,
-	DRILL_START_IN_OUTAGE, /* this and the following rows are long */
+	DRILL_START_IN_OUTAGE,
 	DRILL_REPEATED,
 	DRILL_MANY,
 	DRILL_LONG,
@@ -148,6 +149,12 @@ size_t drill_used_nodes(const struct drill *d, const struct drill_row *row,
 size_t drill_rolling_order(const struct drill *d, const struct drill_row *row,
 			   const char *nodes[SIM_TOPOLOGY_NODES]);
 
+/* ---- duration.c ---------------------------------------------------------------------- */
+
+/* Estimates, in cluster time, from the result of the healthy run. */
+long long drill_row_seconds(const struct drill *d, const struct drill_row *row);
+long long drill_seconds(const struct drill *d);
+
 /* ---- last_failed.c ------------------------------------------------------------------- */
 
 /* Keeps only the rows that did not pass in the previous drill. Unless options have narrowed the
@@ -246,6 +253,8 @@ int drill_find_missing_groups(struct drill *d, struct sim_error *err);
 /* ---- table.c, page.c ----------------------------------------------------------------- */
 
 void drill_show_begin(const struct drill *d);
+/* Says how long the rows will take, if the clock cannot skip. */
+void drill_show_duration(const struct drill *d);
 void drill_show_progress(struct drill *d, const struct series *s, const struct series_job *jobs);
 void drill_show_missing_groups(const struct drill *d, FILE *out);
 void drill_show_end(const struct drill *d, const char *page);

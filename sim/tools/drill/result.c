@@ -162,6 +162,8 @@ json_t *drill_json(const struct drill *d)
 			    drill_used_shortcut(d) ? json_integer(d->heartbeat_s) : json_null());
 	json_object_set_new(all, "attached", json_pack("s?", d->app));
 	json_object_set_new(all, "clock_rate", json_integer(d->clock_rate));
+	json_object_set_new(all, "cannot_skip",
+			    json_pack("O?", drill_finding(&d->healthy, "cannot_skip")));
 	json_object_set_new(all, "numbers", numbers_json(d));
 	json_object_set_new(all, "failures", drill_failures(d));
 	json_object_set_new(all, "unchecked", drill_unchecked(d));

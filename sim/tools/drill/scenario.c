@@ -9,7 +9,6 @@
 
 #define ITEMS_PER_LINE	 4
 #define FAILOVERS	 5
-#define MANY_FAILOVERS	 24
 #define LONG_RECOVERY_MS 75000 /* the application may back off between its attempts */
 #define TARGET_SIZE	 200
 #define APP(d)		 ((d)->app ? (d)->app : "drill")
@@ -36,7 +35,7 @@ static void write_cluster(const struct drill *d, const struct drill_row *row, FI
 		fputs("\t\t[\"Intra-cluster Multiple Login Behavior\"] = 0, -- allowed\n", f);
 	if (drill_shortens_heartbeat(d, row))
 		fprintf(f,
-			"\t\t-- --heartbeat: a silent CTIManager is detected after 2.25 "
+			"\t\t-- --heartbeat: a silent CTIManager is detected after two "
 			"intervals.\n"
 			"\t\t[\"Application Heartbeat Minimum Interval\"] = 1,\n"
 			"\t\t[\"Application Heartbeat Maximum Interval\"] = %u,\n",
@@ -326,7 +325,7 @@ static void write_many(const struct drill_row *row, FILE *f)
 	static const char new_calls[] = "\tp:idles \"300ms\"\n\tp:traffic()\n\tp:idles \"250ms\"\n";
 
 	fprintf(f, "-- Each fault comes just after new calls have begun.\nfor round = 1, %d do\n",
-		MANY_FAILOVERS / (row->spare_callmanager + row->spare_ctimanager));
+		DRILL_MANY_FAILOVERS / (row->spare_callmanager + row->spare_ctimanager));
 	if (row->spare_ctimanager)
 		fprintf(f,
 			"%s\tlocal manager = p:ctimanager()\n\tc:freeze(manager)\n"

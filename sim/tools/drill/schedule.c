@@ -1,6 +1,7 @@
 /*
- * Runs the rows. They mostly wait for timers, so several run at once, each in its own cluster. A row whose
- * result may be due to the others runs again alone. The restart, which can leave state behind, starts last.
+ * Runs the rows, each in its own cluster, and as many at once as the processors allow: a few if the clock
+ * skips, and many if they wait in real time. A row whose result may be due to the others runs again alone.
+ * The restart, which can leave state behind, starts last.
  */
 #include "sim/tools/drill/drill.h"
 
@@ -182,6 +183,7 @@ static void run_batch(struct batch *b)
 	struct series s = {
 		.options = { .real = true,
 			     .allow_spawn = true,
+			     .quiet = true,
 			     .seed = 1,
 			     .speed = 1,
 			     .clock_rate = b->d->clock_rate,
@@ -198,8 +200,7 @@ static void run_batch(struct batch *b)
 
 	for (size_t i = 0; i < b->n; i++)
 		s.items[i].path = checked_strdup(b->rows[i]->path);
-	if (!drill_stopped(b->d))
-		series_run(&s, sim_job_signal);
+	series_run(&s, sim_job_signal);
 	series_forget(&s);
 }
 
@@ -209,29 +210,22 @@ static bool is_due(const struct drill_row *row)
 }
 
 /* The longest rows start first, so that no processor is idle for long at the end. */
-enum rank { LONGEST, LONG, WAITS, USUAL, SHORT, LAST };
-
-static enum rank rank_of(const struct drill_row *row, unsigned jobs)
+static int by_length(const void *a, const void *b, void *drill)
 {
-	if (row->kind == DRILL_RESTART)
-		return LAST;
-	if (jobs == 1)
-		return USUAL;
-	if (row->kind >= DRILL_START_IN_OUTAGE)
-		return row->kind == DRILL_ROLLING_RESTART || row->kind == DRILL_MANY ? LONGEST
-										     : LONG;
-	if (row->kind == DRILL_START)
-		return SHORT;
-	if (row->kind == DRILL_GROUP_DOWN || row->fault != DRILL_KILLED)
-		return WAITS;
-	return row->kind == DRILL_FAILOVER && row->state == DRILL_IDLE ? SHORT : USUAL;
+	const struct drill_row *x = *(struct drill_row *const *)a,
+			       *y = *(struct drill_row *const *)b;
+	const long long longer_s = drill_row_seconds(drill, y) - drill_row_seconds(drill, x);
+
+	if (longer_s)
+		return longer_s > 0 ? 1 : -1;
+	return x < y ? -1 : 1;
 }
 
 /* The restart can leave a lock file that stops all later rows. It joins the others only if some of them
  * must end first, and so have shown that instances do not exclude each other. */
-static bool may_join(const struct batch *b, const struct drill_row *row)
+static bool may_add_restart(const struct batch *b)
 {
-	return row->kind != DRILL_RESTART || b->jobs == 1 || b->n > b->jobs;
+	return b->jobs == 1 || b->n > b->jobs;
 }
 
 static int run_remaining(struct batch b, struct drill_row *rows, size_t n, const char *scenarios,
@@ -241,14 +235,19 @@ static int run_remaining(struct batch b, struct drill_row *rows, size_t n, const
 
 	b.rows = checked_calloc(n + 1, sizeof(struct drill_row *));
 	b.sampled_ns = series_now();
-	for (enum rank rank = LONGEST; rank <= LAST; rank++)
-		for (struct drill_row *row = rows;
-		     row < rows + n && status == 0 && !drill_stopped(b.d); row++)
-			if (is_due(row) && rank_of(row, b.jobs) == rank && may_join(&b, row)) {
-				free(row->path);
-				status = drill_save(b.d, b.rows[b.n++] = row, scenarios, err);
-			}
-	if (status == 0 && b.n)
+	for (struct drill_row *row = rows; row < rows + n; row++)
+		if (is_due(row) && row->kind != DRILL_RESTART)
+			b.rows[b.n++] = row;
+	if (b.jobs > 1)
+		qsort_r(b.rows, b.n, sizeof(struct drill_row *), by_length, b.d);
+	for (struct drill_row *row = rows; row < rows + n; row++)
+		if (is_due(row) && row->kind == DRILL_RESTART && may_add_restart(&b))
+			b.rows[b.n++] = row;
+	for (size_t i = 0; i < b.n && status == 0 && !drill_stopped(b.d); i++) {
+		free(b.rows[i]->path);
+		status = drill_save(b.d, b.rows[i], scenarios, err);
+	}
+	if (status == 0 && b.n && !drill_stopped(b.d))
 		run_batch(&b);
 	free(b.rows);
 	return status;
@@ -302,6 +301,7 @@ int drill_run(struct drill *d, struct sim_error *err)
 	drill_plan_others(d);
 	status = run_rows(d, d->others, d->others_n, err);
 	drill_plan(d);
+	drill_show_duration(d);
 	if (status == 0)
 		status = run_rows(d, d->rows, d->rows_n, err);
 	return status == 0 ? drill_shrink(d, run_trials, err) : status;

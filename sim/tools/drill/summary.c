@@ -168,8 +168,8 @@ static void add_shortcut(const struct drill *d, json_t *all)
 	json_array_append_new(
 		all, json_sprintf("With --heartbeat %us, the outages of silent CTIManagers were "
 				  "shorter than on CUCM. With the application's usual heartbeat of "
-				  "%lld s, detection takes up to %.0f s.",
-				  d->heartbeat_s, usual_s, 2.25 * (double)usual_s));
+				  "%lld s, detection takes up to %lld s.",
+				  d->heartbeat_s, usual_s, 2 * usual_s));
 }
 
 json_t *drill_unchecked(const struct drill *d)

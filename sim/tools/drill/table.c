@@ -7,6 +7,7 @@
 #include "sdl/view/text.h"
 #include "sim/base/json_text.h"
 #include "sim/base/wrap.h"
+#include "sim/clock/clock.h"
 
 #define ROW	    "%-33s  %-9s  %8s  %10s  %-10s  %s\n"
 #define CHECKING    " checking that"
@@ -20,6 +21,21 @@ void drill_show_begin(const struct drill *d)
 	if (!d->json)
 		sim_wrap("Observing the application on a healthy cluster (%s).\n",
 			 d->topology->name);
+}
+
+void drill_show_duration(const struct drill *d)
+{
+	const char *obstacle = drill_text(&d->healthy, "cannot_skip");
+	char notice[SIM_CLOCK_NOTICE_SIZE];
+
+	if (!*obstacle || drill_stopped(d))
+		return;
+	sim_clock_notice(obstacle, "The rows take about", drill_seconds(d) * 1000000000, notice);
+	if (d->terminal)
+		show_clear();
+	fflush(stdout);
+	fprintf(stderr, "rehome: drill: %s To wait less, select rows with --rows%s.\n", notice,
+		d->heartbeat_s ? "" : ", or shorten silent outages with --heartbeat 5s");
 }
 
 void drill_show_progress(struct drill *d, const struct series *s, const struct series_job *jobs)
