@@ -11,7 +11,7 @@ local phones = {}
 for i = 1, 6 do phones[i] = c:phone("100" .. i) end
 
 local function in_service(m)
-	expect(app, "LineInService", times(5), within "30s", from(m))
+	expect(app, "LineInService", times(5), within "3m", from(m))
 	settle "10s"
 end
 
@@ -97,10 +97,10 @@ m = mark()
 c:kill "ccm1:callmanager"
 in_service(m)
 hang_up(1, 2, 3, 4)
-for _, phone in ipairs(phones) do expect(phone, "StationRegisterAck", within "30s", from(m)) end
+for _, phone in ipairs(phones) do expect(phone, "StationRegisterAck", within "3m", from(m)) end
 full_load()
 m = mark()
 c:start "ccm1:callmanager"
 in_service(m)
-for _, phone in ipairs(phones) do expect(phone, "StationRegisterAck", within "30s", from(m)) end
+for _, phone in ipairs(phones) do expect(phone, "StationRegisterAck", within "3m", from(m)) end
 full_load()

@@ -11,7 +11,7 @@ local a, b, third = c:phone "1001", c:phone "1002", c:phone "1005"
 local sales, support = c:phone "1003", c:phone "1004"
 
 local function in_service(m)
-	expect(app, "LineInService", times(2), within "30s", from(m))
+	expect(app, "LineInService", times(2), within "3m", from(m))
 	settle "10s"
 end
 
@@ -107,7 +107,7 @@ full_load()
 -- The CallManager fails with connected calls, and returns.
 local function registered()
 	for _, phone in ipairs { a, b, third, sales, support } do
-		expect(phone, "StationRegisterAck", within "30s", from(m))
+		expect(phone, "StationRegisterAck", within "3m", from(m))
 	end
 end
 

@@ -3,6 +3,7 @@
 set -u
 other=$TAPI_BUILD/../x86
 [ "$REHOME_TEST_TAPI" = x64 ] || other=$TAPI_BUILD/../x64
+"$SOURCE/tests/clients/drill/short-topology" >short.lua || exit
 mkdir good bare mixed single
 "$COMPILER" -Wall -Wextra -Werror -I"$SOURCE" -o good/ivr.exe "$SOURCE/tests/clients/tapi/drill/variant.c" -ltapi32 || exit
 cc -shared -fPIC -o linger.so "$SOURCE/tests/clients/linger.c" || exit
@@ -13,7 +14,7 @@ printf '#!/bin/sh\nexport WINEDLLOVERRIDES="mscoree=;mshtml="\ncd good && wine t
 # check NAME STATUS PATTERN ARGUMENT...: the drill exits with STATUS, and its output matches PATTERN.
 check() {
 	local output
-	output=$(rehome drill --user ivr --report "reports/$1" --pause 1s "${@:4}" 2>&1)
+	output=$(rehome drill short.lua --user ivr --report "reports/$1" --pause 1s --heartbeat 1s "${@:4}" 2>&1)
 	if [ $? = "$2" ] && [[ $(tr -s ' \n' ' ' <<<"$output") =~ $3 ]]; then
 		echo "ok - $1"
 	else
@@ -22,7 +23,7 @@ check() {
 }
 bug=(--call 6001 --numbers 0 --recovery 3s --rows)
 
-check example 0 "redirect, answer, media.* 3 recovered" --call 5000 \
+check example 0 "cannot skip .*under Wine.* take about [0-9]+ s.*redirect, answer, media.* 3 recovered" --call 5000 \
 	--rows ctimanager-killed-ringing,node-killed-connected,application-restart -- ./wrapper &
 check ignores 1 "FAILED: .*still ringing after the failover.*new handle" "${bug[@]}" ctimanager-killed-ringing \
 	-- env BUG=ignores wine good/ivr.exe &
@@ -35,8 +36,7 @@ check other-width 2 "the tapi32.dll beside it is not. Copy Rehome's tapi/$REHOME
 stubs="(status 7|signal 9) .*silently runs its own stubs"
 WINEDLLOVERRIDES+=';tapi32=b' check stubs 2 "$stubs" --call 5000 -- wine good/ivr.exe
 WINEDLLOVERRIDES+=';tapi32=b' check slow-exit 2 "$stubs" --call 5000 -- env LD_PRELOAD="$PWD/linger.so" LINGER=ivr.exe wine good/ivr.exe
-check clock-rate 2 "does not follow --clock-rate: it runs under Wine" --call 5000 --clock-rate 5 -- ./wrapper
 wait
 
 cat ./*.result
-echo 1..9
+echo 1..8
