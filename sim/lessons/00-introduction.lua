@@ -20,7 +20,7 @@ local c = cluster [[ return {
 } ]]
 local anna, ben, cleo = c:phone "1001", c:phone "1002", c:phone "1003"
 local NODES = { "ccm1", "ccm2", "ccm3" }
-expect(ben, "StationRegisterAck", { node = "ccm1" }, within "5s")
+expect(ben, "StationRegisterAck", { node = "ccm1" })
 settle "5s"
 
 step("Nodes and phones", [[Cisco Unified Communications Manager (CUCM) is an office telephone system.
@@ -48,10 +48,10 @@ step("A call", [[Phone 1001 is about to call 1002. A phone knows only its own Ca
 	digits that are dialed.]])
 q = ask("Who tells 1002 to ring?", { "phone 1001", "the CallManager on ccm1", "the CallManager on ccm2" })
 anna:call "1002"
-expect(ben, "StationCallState", { state = "RingIn" }, within "5s")
+expect(ben, "StationCallState", { state = "RingIn" })
 advance "2s"
 ben:answer()
-expect(anna, "MediaStreamStarted", within "5s")
+expect(anna, "MediaStreamStarted")
 settle "5s"
 reveal(q, "the CallManager on ccm1", [[Phones set up calls only through their CallManager. The audio
 	then travels directly between the phones.]], { on = "caption", shows = "ccm1 tells 1002 to ring" })
@@ -66,7 +66,7 @@ q = ask("The application menu connects to the CTIManager on ccm3. Can it open ph
 	{ "yes", "no, because 1001 is registered with ccm1" })
 local menu = c:app("menu", { ctimanagers = { "ccm3" } })
 menu:open "SEP000000000001"
-expect(menu, "LineInService", { device = "SEP000000000001", node = "ccm1" }, within "5s")
+expect(menu, "LineInService", { device = "SEP000000000001", node = "ccm1" })
 settle "5s"
 reveal(q, "yes", [[Links between the nodes (SDL links) connect every CTIManager to every CallManager. A
 	device that the application can use is "in service".]], { on = "menu", shows = "sees 1001 on ccm1" })
@@ -79,14 +79,14 @@ q = ask("The application opens 6001, but not 5000. On which number can it receiv
 	{ "5000", "6001", "both" })
 anna:hangup()
 menu:open "CTIP_6001"
-expect(menu, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
+expect(menu, "DeviceInService", { device = "CTIP_6001", node = "ccm1" })
 settle "5s"
 cleo:call "5000"
 never(menu, "NewCall", within "2s")
 cleo:hangup()
 settle "5s"
 cleo:call "6001"
-expect(menu, "NewCall", { device = "CTIP_6001" }, within "5s")
+expect(menu, "NewCall", { device = "CTIP_6001" })
 settle "5s"
 reveal(q, "6001", [[A port or route point is registered only while an application has it open. On the map,
 	6001 now has the color of ccm1, and 5000 has none.]], { on = "6001", shows = "rings from 1003" })
@@ -100,7 +100,7 @@ q = ask("Where does phone 1002 register?", NODES)
 cleo:hangup()
 settle "5s"
 c:kill "ccm1:callmanager"
-expect(ben, "StationRegisterAck", { node = "ccm2" }, within "60s", clause "PHN-02")
+expect(ben, "StationRegisterAck", { node = "ccm2" }, clause "PHN-02")
 settle "10s"
 reveal(q, "ccm2", [[ccm2 is next in the group; ccm3 is running, but it is not a member. The phones stay
 	in place on the map. Only their wire and color change.]], { on = "1002", shows = "on ccm2" })
@@ -115,7 +115,7 @@ q = ask("What does the idle phone 1002 do?",
 local m = mark()
 c:start "ccm1:callmanager"
 for _, phone in ipairs { anna, ben, cleo } do
-	expect(phone, "StationRegisterAck", { node = "ccm1" }, within "60s", from(m), clause "CMF-15")
+	expect(phone, "StationRegisterAck", { node = "ccm1" }, from(m), clause "CMF-15")
 end
 settle "10s"
 reveal(q, "it rehomes by itself", [[A phone always takes the earliest member that works, so the cluster returns to normal without help.]], { on = "1002", shows = "on ccm1" })

@@ -24,7 +24,7 @@ step("The cast", [[The application menu plays announcements to callers. It conne
 	The port registers with the first CallManager of its group: ccm1, then ccm2.]])
 local menu = c:app("menu", { ctimanagers = { "ccm3" } })
 menu:open "CTIP_6001"
-expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
+expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" })
 settle "5s"
 callout("6001", "Registered with ccm1. Its application is connected to ccm3.")
 
@@ -61,10 +61,10 @@ step("Calls work again", [[Phone 1001 has also moved to ccm2. It calls 6001, and
 
 	Nobody had to repair or reopen anything. This automatic move to a backup is a failover.]])
 c:phone "1001":call "6001"
-expect(menu, "NewCall", { device = "CTIP_6001" }, within "5s")
+expect(menu, "NewCall", { device = "CTIP_6001" })
 menu:accept "CTIP_6001"
 advance "1s"
 menu:answer "CTIP_6001"
-expect(c:phone "1001", "MediaStreamStarted", within "5s")
+expect(c:phone "1001", "MediaStreamStarted")
 settle "5s"
 callout("6001", "Calls work again. Nobody had to reopen the port.")

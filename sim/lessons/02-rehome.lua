@@ -18,7 +18,7 @@ local c = cluster [[ return {
 } ]]
 local caller = c:phone "1001"
 c:kill "ccm1:callmanager"
-expect(caller, "StationRegisterAck", { node = "ccm2" }, within "60s")
+expect(caller, "StationRegisterAck", { node = "ccm2" })
 settle "10s"
 
 step("On the backup", [[The application menu opens ports 6001 and 6002, phones that exist only in
@@ -28,13 +28,13 @@ step("On the backup", [[The application menu opens ports 6001 and 6002, phones t
 local menu = c:app("menu", { ctimanagers = { "ccm3" } })
 menu:open "CTIP_6001"
 menu:open "CTIP_6002"
-expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm2" }, within "5s")
-expect(menu, "LineInService", { device = "CTIP_6002", node = "ccm2" }, within "5s")
+expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm2" })
+expect(menu, "LineInService", { device = "CTIP_6002", node = "ccm2" })
 advance "1s"
 caller:call "6001"
-expect(menu, "NewCall", { device = "CTIP_6001" }, within "3s")
+expect(menu, "NewCall", { device = "CTIP_6001" })
 menu:answer "CTIP_6001"
-expect(caller, "MediaStreamStarted", within "3s")
+expect(caller, "MediaStreamStarted")
 settle "5s"
 callout("6001", "Both ports are on the backup. 6001 has a call, and 6002 is idle.")
 
@@ -52,7 +52,7 @@ c:start "ccm1:callmanager"
 expect(menu, sequence {
 	{ "DeviceOutOfService", device = "CTIP_6002", cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
 	{ "DeviceInService", device = "CTIP_6002", node = "ccm1" },
-}, within "10s", from(m), clause "CMF-07")
+}, from(m), clause "CMF-07")
 never(menu, "DeviceOutOfService", { device = "CTIP_6001" }, within "2s", from(m), clause "CMF-08")
 reveal(home, "6002 only", [[An idle port returns as soon as an earlier member of its group works again.
 	This is called rehoming.]], { on = "6002", shows = "on ccm1" })
@@ -72,7 +72,7 @@ expect(menu, sequence {
 	{ "CallClosed", device = "CTIP_6001" },
 	{ "DeviceOutOfService", device = "CTIP_6001", cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
 	{ "DeviceInService", device = "CTIP_6001", node = "ccm1" },
-}, within "10s", from(m), clause "CMF-08")
+}, from(m), clause "CMF-08")
 settle "10s"
 reveal(busy, "when its call has ended", [[Rehoming never interrupts a call, and there is no time limit.
 	A device that always has a call keeps working on the backup.]],

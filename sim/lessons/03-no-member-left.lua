@@ -22,7 +22,7 @@ step("The cast", [[The application menu connects to the CTIManager on ccm3 and o
 	All three nodes run a CallManager. The port's group is ccm1, then ccm2.]])
 local menu = c:app("menu", { ctimanagers = { "ccm3" } })
 menu:open "CTIP_6001"
-expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
+expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" })
 settle "5s"
 callout("6001", "Registered with ccm1. Its backup is ccm2.")
 
@@ -46,7 +46,7 @@ step("The backup returns", [[The CallManager on ccm2 is about to start again. Th
 local closed = ask("Does the application have to open 6001 again?",
 	{ "yes: it was closed", "no: it stays open and returns to service automatically" })
 c:start "ccm2:callmanager"
-expect(menu, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "10s", from(m), clause "CMF-10")
+expect(menu, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, from(m), clause "CMF-10")
 never(menu, "DeviceClosed", within "1s", from(m), clause "CMF-10")
 reveal(closed, "no: it stays open and returns to service automatically", [[CTIManager waits for a member
 	of the group, however long that takes. It closes a device only if running CallManagers reject it.]],

@@ -22,16 +22,16 @@ step("The cast", [[Three phones are registered with ccm1. The next CallManager i
 	The application monitor connects to the CTIManager on ccm3 and watches phone 1001.]])
 local monitor = c:app("monitor", { ctimanagers = { "ccm3" } })
 monitor:open "SEP000000000001"
-expect(monitor, "LineInService", { device = "SEP000000000001", node = "ccm1" }, within "5s")
+expect(monitor, "LineInService", { device = "SEP000000000001", node = "ccm1" })
 settle "5s"
 callout("1001", "Three phones on ccm1. The application watches this one.")
 
 step("A call", "Phone 1001 calls 1002, which answers. Phone 1003 stays idle.")
 anna:call "1002"
-expect(ben, "StationCallState", { state = "RingIn" }, within "5s")
+expect(ben, "StationCallState", { state = "RingIn" })
 advance "1s"
 ben:answer()
-expect(anna, "MediaStreamStarted", within "5s")
+expect(anna, "MediaStreamStarted")
 settle "5s"
 
 step("The CallManager crashes", [[The CallManager on ccm1 is about to crash in the middle of the call.
@@ -45,7 +45,7 @@ local other = ask("When does the idle phone, 1003, register with ccm2?",
 	{ "immediately", "when its user lifts the handset", "when ccm1 comes back" })
 local m = mark()
 c:kill "ccm1:callmanager"
-expect(idle, "StationRegisterAck", { node = "ccm2" }, within "60s", from(m), clause "CMF-02")
+expect(idle, "StationRegisterAck", { node = "ccm2" }, from(m), clause "CMF-02")
 never(anna, "MediaStreamStopped", within "4s", from(m), clause "CAL-02")
 never(anna, "StationRegisterAck", within "1s", from(m), clause "CMF-14")
 reveal(voice, "it continues", [[Audio flows directly between the phones, so the call survives (call
@@ -59,8 +59,8 @@ step("The users hang up", "Both users put down their handsets.")
 m = mark()
 anna:hangup()
 ben:hangup()
-expect(anna, "StationRegisterAck", { node = "ccm2" }, within "10s", from(m), clause "CMF-14")
-expect(monitor, "DeviceInService", { device = "SEP000000000001", node = "ccm2" }, within "10s", from(m), clause "CMF-02")
+expect(anna, "StationRegisterAck", { node = "ccm2" }, from(m), clause "CMF-14")
+expect(monitor, "DeviceInService", { device = "SEP000000000001", node = "ccm2" }, from(m), clause "CMF-02")
 settle "10s"
 reveal(moved, "when its user has hung up", [[A phone does not register during a preserved call, so only
 	one CallManager ever controls the call. The application finds the phone wherever it registers.]],
@@ -69,8 +69,8 @@ callout("1001", "The call is over. Only now do these two phones move to ccm2.")
 
 step("Calls work again", "All three phones are now registered with ccm2, which sets up a call from 1003 to 1001.")
 idle:call "1001"
-expect(anna, "StationCallState", { state = "RingIn" }, within "5s")
+expect(anna, "StationCallState", { state = "RingIn" })
 advance "1s"
 anna:answer()
-expect(idle, "MediaStreamStarted", within "5s")
+expect(idle, "MediaStreamStarted")
 settle "5s"

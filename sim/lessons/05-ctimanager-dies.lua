@@ -25,17 +25,17 @@ step("The cast", [[An application reaches the cluster through a session (provide
 	It opens port 6001, a software phone, which registers with the CallManager on ccm1.]])
 local menu = c:app("menu", { ctimanagers = { "ccm1", "ccm2" } })
 menu:open "CTIP_6001"
-expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
+expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" })
 settle "5s"
 callout("menu", "Its session is on ccm1. The CTIManager on ccm2 is its backup.")
 
 step("A call", "Phone 1001 calls 6001, and the application answers.")
 caller:call "6001"
-expect(menu, "NewCall", { device = "CTIP_6001" }, within "5s")
+expect(menu, "NewCall", { device = "CTIP_6001" })
 menu:accept "CTIP_6001"
 advance "1s"
 menu:answer "CTIP_6001"
-expect(caller, "MediaStreamStarted", within "5s")
+expect(caller, "MediaStreamStarted")
 settle "5s"
 
 step("The CTIManager crashes", [[The CTIManager on ccm1 is about to crash. That node's CallManager,
@@ -72,5 +72,5 @@ callout("6001", "The call never stopped. The application has it again, through c
 step("In control again", [[The application now works through ccm2. To show that it controls the call
 	again, it puts the caller on hold.]])
 menu:hold "CTIP_6001"
-expect(menu, "CallStateChanged", { device = "CTIP_6001", state = "ONHOLD" }, within "5s")
+expect(menu, "CallStateChanged", { device = "CTIP_6001", state = "ONHOLD" })
 settle "5s"

@@ -22,13 +22,13 @@ step("The cast", [[An application reaches the cluster through a session (provide
 	It opens port 6001, a phone that exists only in software.]])
 local menu = c:app("menu", { ctimanagers = { "ccm1", "ccm2" } })
 menu:open "CTIP_6001"
-expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
+expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" })
 settle "5s"
 callout("menu", "Its primary CTIManager is on ccm1. The backup is on ccm2.")
 
 step("The primary crashes", "The CTIManager on ccm1 crashes, and the application fails over to ccm2.")
 c:kill "ccm1:ctimanager"
-expect(menu, "ProviderInService", { node = "ccm2" }, within "10s")
+expect(menu, "ProviderInService", { node = "ccm2" })
 settle "5s"
 
 step("The primary returns", [[The CTIManager on ccm1 is about to start again. The application has no calls.

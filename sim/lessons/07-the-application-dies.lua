@@ -25,15 +25,15 @@ step("The cast", [[The application menu opens route point 5000, a number whose c
 	its "forward on failure" (CFOF).]])
 local menu = c:app("menu", { ctimanagers = { "ccm1" } })
 menu:open "CTIRP_5000"
-expect(menu, "LineInService", { device = "CTIRP_5000" }, within "5s")
+expect(menu, "LineInService", { device = "CTIRP_5000" })
 settle "5s"
 callout("5000", "It has two fallbacks. 1007 is for no answer, and 1008 for a failure.")
 
 step("A call waits", "Phone 1001 calls 5000. The application lets the call ring while it decides where to send it.")
 caller:call "5000"
-expect(menu, "NewCall", { device = "CTIRP_5000" }, within "5s")
+expect(menu, "NewCall", { device = "CTIRP_5000" })
 menu:accept "CTIRP_5000"
-expect(caller, "StationCallState", { state = "RingOut" }, within "5s")
+expect(caller, "StationCallState", { state = "RingOut" })
 settle "5s"
 callout("5000", "The call waits here. The application has not answered it.")
 
@@ -53,7 +53,7 @@ step("A new call", [[The application is still down, so nobody has 5000 open, and
 local second = ask("Where does the call from 1002 go?",
 	{ "1007, the no-answer number", "1008, the failure number", "the caller hears a busy tone" })
 later:call "5000"
-expect(no_answer, "StationCallState", { state = "RingIn" }, within "10s", clause "APF-04")
+expect(no_answer, "StationCallState", { state = "RingIn" }, clause "APF-04")
 settle "5s"
 reveal(second, "1007, the no-answer number", [[Forward on no answer applies to calls that arrive while no
 	application has the route point open. They are forwarded at once, without ringing at 5000.]], { on = "1007", shows = "rings from 1002 forwarded from 5000" })

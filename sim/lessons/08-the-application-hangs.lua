@@ -26,15 +26,15 @@ step("The cast", [[The application menu opens route point 5000. If it fails, wai
 	heartbeat, but not two.]])
 local menu = c:app("menu", { ctimanagers = { "ccm1" }, heartbeat = "5s" })
 menu:open "CTIRP_5000"
-expect(menu, "LineInService", { device = "CTIRP_5000" }, within "5s")
+expect(menu, "LineInService", { device = "CTIRP_5000" })
 settle "5s"
 callout("menu", "It sends a heartbeat every 5 s. That tells its CTIManager that it is alive.")
 
 step("A call waits", "Phone 1001 calls 5000. The application lets the call ring while it decides where to send it.")
 caller:call "5000"
-expect(menu, "NewCall", { device = "CTIRP_5000" }, within "5s")
+expect(menu, "NewCall", { device = "CTIRP_5000" })
 menu:accept "CTIRP_5000"
-expect(caller, "StationCallState", { state = "RingOut" }, within "5s")
+expect(caller, "StationCallState", { state = "RingOut" })
 advance(scaled "500ms")
 callout("5000", "The call waits here. The application has not answered it.")
 
@@ -46,7 +46,7 @@ local m = mark()
 c:freeze "app:menu"
 never(on_failure, "StationCallState", RINGS, within(scaled "5s"), after(m), clause "APF-06")
 expect(c, "CtiProviderCloseHeartbeatTimeout", {}, within(scaled "12s"), from(m), clause "APF-02")
-expect(on_failure, "StationCallState", RINGS, within "5s", from(m), clause "APF-03")
+expect(on_failure, "StationCallState", RINGS, from(m), clause "APF-03")
 settle "5s"
 reveal(early, "nothing", "One missed heartbeat does not count as a failure.", { on = "menu", shows = "times out in" })
 reveal(when, "after about 10 s", [[After two heartbeat intervals without a message, CTIManager declares the
@@ -62,9 +62,9 @@ c:thaw "app:menu"
 expect(menu, "LineInService", { device = "CTIRP_5000" }, within "60s", from(m))
 settle "5s"
 caller:call "5000"
-expect(menu, "NewCall", { device = "CTIRP_5000" }, within "5s")
+expect(menu, "NewCall", { device = "CTIRP_5000" })
 menu:accept "CTIRP_5000"
-expect(caller, "StationCallState", { state = "RingOut" }, within "5s")
+expect(caller, "StationCallState", { state = "RingOut" })
 settle "5s"
 callout("5000", "A call waits again. The application is back.")
 

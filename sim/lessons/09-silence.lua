@@ -37,19 +37,19 @@ step("The CallManager hangs", [[The CallManager on ccm1 is about to freeze, with
 local when = ask("With these settings, when does the CTIManager on ccm3 declare that CallManager failed?",
 	{ "immediately", "after 20 to 30 s", "after several minutes", "never" })
 local request = ask("What response does the application get to its request?",
-	{ "no response", "an error, when the link times out", "success, when ccm1 resumes" })
+	{ "no response", "an error, after a timeout", "success, when ccm1 resumes" })
 local m = mark()
 c:freeze "ccm1:callmanager"
 menu:call("CTIP_6001", "2001")
-expect(c, "SDLLinkOOS", { NodeID = "ccm3", RemoteNodeID = 1 }, within "31s", from(m), clause "CMF-12")
-expect(menu, "Response", { result = "CLUSTER_LINK_FAILURE" }, within "5s", from(m), clause "CMF-04")
+expect(menu, "Response", { result = "TIMEOUT" }, within "21s", after(m), clause "CMF-04")
+expect(c, "SDLLinkOOS", { NodeID = "ccm3", RemoteNodeID = 1 }, within "31s", after(m), clause "CMF-12")
 expect(menu, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "5s", from(m), clause "CMF-01")
 settle "5s"
 reveal(when, "after 20 to 30 s", [[Only a timeout can detect a hang. The link fails 30 s after its last
 	heartbeat. Cisco does not publish this time, so it is the simulator's assumption.]],
 	{ on = "6001", shows = "on ccm2 after" })
-reveal(request, "an error, when the link times out",
-	"Every request gets a response: either its result, or an error when the link is lost.",
+reveal(request, "an error, after a timeout",
+	"Every request gets a response: its result, or an error after 20 s or when the link is lost.",
 	{ on = "menu", shows = "call refused" })
 callout("6001", "Moved to ccm2 after up to 30 s of silence. Its call request got an error.")
 

@@ -27,9 +27,9 @@ step("The cast", [[Port 6001 has the group ccm1, then ccm2. Each CTIManager that
 local near = c:app("near", { ctimanagers = { "ccm1" } })
 local far = c:app("far", { ctimanagers = { "ccm2" } })
 near:open("CTIP_6001", { media = "none" })
-expect(near, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
+expect(near, "LineInService", { device = "CTIP_6001", node = "ccm1" })
 far:open("CTIP_6001", { media = "none" })
-expect(far, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
+expect(far, "LineInService", { device = "CTIP_6001", node = "ccm1" })
 settle "5s"
 callout("6001", "One port, on ccm1. Two applications have it open, each through a different node.")
 
@@ -40,7 +40,7 @@ local two = ask("Where does the application near see it?", { "ccm1", "ccm2", "no
 local m = mark()
 c:cut("ccm1", "ccm2")
 expect(far, "DeviceOutOfService", { device = "CTIP_6001" }, within "11s", from(m), clause "CMF-12")
-expect(far, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "10s", from(m), clause "CMF-17")
+expect(far, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, from(m), clause "CMF-17")
 never(near, "DeviceOutOfService", within "2s", from(m), clause "CMF-13")
 reveal(sees, "ccm2", "ccm2 cannot distinguish an unreachable node from a failed one, so the port fails over.",
 	{ on = "far", shows = "sees 6001 on ccm2" })
@@ -53,7 +53,7 @@ step("The network heals", "The network is about to be repaired. Each node will l
 local healed = ask("Where is the port registered afterwards?", { "ccm1", "ccm2", "each side keeps its own registration" })
 m = mark()
 c:heal("ccm1", "ccm2")
-expect(far, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, within "20s", from(m), clause "CMF-17")
+expect(far, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, from(m), clause "CMF-17")
 settle "10s"
 reveal(healed, "ccm1", [[The registration on the earlier member of the group wins. The other is removed
 	once it has no calls.]], { on = "6001", shows = "on ccm1" })

@@ -23,7 +23,7 @@ step("The cast", [[The application menu has a session (provider) with the CTIMan
 	The backup for both is ccm2.]])
 local menu = c:app("menu", { ctimanagers = { "ccm1", "ccm2" } })
 menu:open "CTIRP_5000"
-expect(menu, "LineInService", { device = "CTIRP_5000", node = "ccm1" }, within "5s")
+expect(menu, "LineInService", { device = "CTIRP_5000", node = "ccm1" })
 settle "5s"
 callout("ccm1", "Both depend on this node. It has the application's session and the route point.")
 
@@ -59,7 +59,7 @@ local returns = ask("What returns to ccm1?",
 	{ "the application and the route point", "the route point only", "the application only", "nothing" })
 m = mark()
 c:start "ccm1"
-expect(menu, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, within "10s", from(m), clause "CMF-07")
+expect(menu, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, from(m), clause "CMF-07")
 never(menu, "ProviderOutOfService", within "3s", from(m), clause "CTF-05")
 reveal(returns, "the route point only", [[Devices return to the earliest working member of their group.
 	Applications stay with their current CTIManager.]], { on = "5000", shows = "on ccm1" })

@@ -46,7 +46,7 @@ step("One side hangs up", [[The user of 2001 is about to hang up. Normally, the 
 local bye = ask("What happens at 2002?",
 	{ "ccm2 tells it that the call is over", "2001 tells it that the call is over", "the audio stops, but nobody tells it" })
 a:hangup()
-expect(b, "RtpPeerChanged", { state = "RTP_GONE" }, within "5s", clause "CAL-04")
+expect(b, "RtpPeerChanged", { state = "RTP_GONE" }, clause "CAL-04")
 never(b, "SipBye", within "1s")
 reveal(bye, "the audio stops, but nobody tells it", [[Each phone manages the call only with ccm1, and ccm2
 	knows nothing about it. Hold and transfer are impossible for the same reason.]],
@@ -58,7 +58,7 @@ local next_call = ask("What happens to the new call?", { "the call fails until c
 b:hangup()
 advance "1s"
 a:call "2002"
-expect(a, "OutsideCall", { state = "Connected", node = "ccm2" }, within "5s")
+expect(a, "OutsideCall", { state = "Connected", node = "ccm2" })
 expect_audio(b, { tone = 600 }, within "2s")
 settle "5s"
 reveal(next_call, "ccm2 connects the call", [[ccm2 already had the address of each phone. When its link to

@@ -32,7 +32,7 @@ local call = ask("What happens to the call?", { "1001 rings", "the call fails, b
 c:power_off "pub"
 advance "5s"
 cleo:call "1001"
-expect(ada, "StationCallState", RINGS, within "5s", clause "REP-01")
+expect(ada, "StationCallState", RINGS, clause "REP-01")
 settle "5s"
 reveal(call, "1001 rings", "Each subscriber works from its own copy. Calls and registrations do not need the publisher.",
 	{ on = "1001", shows = "rings from 2001" })
@@ -44,7 +44,7 @@ step("An administrator's change", [[The caller hangs up. With the publisher stil
 local change = ask("What happens to the change?",
 	{ "sub1 becomes the publisher and stores the change", "the change waits for the publisher", "the change is refused" })
 cleo:hangup()
-expect(ada, "StationCallState", { state = "OnHook" }, within "5s")
+expect(ada, "StationCallState", { state = "OnHook" })
 expect_refused(function() c:set_line("SEP000000000001", { cfb = "1002" }) end,
 	"the publisher pub is down", clause "REP-03")
 settle "5s"
@@ -59,10 +59,10 @@ step("A user's change", [[The user of 1001 presses a key on the phone to forward
 local forward = ask("Which phone rings?",
 	{ "1001 rings, because the forward is refused", "1001 rings, because only sub1 knows the forward", "1002 rings" })
 ada:forward "1002"
-expect(ada, "StationForwardStat", { on = true }, within "30s")
+expect(ada, "StationForwardStat", { on = true })
 settle "5s"
 cleo:call "1001"
-expect(ben, "StationCallState", RINGS, within "5s", clause "REP-04")
+expect(ben, "StationCallState", RINGS, clause "REP-04")
 settle "5s"
 reveal(forward, "1002 rings", [[User features are the exception: any node accepts them and passes them to
 	the nodes that it reaches. If two nodes change the same forward, the later change wins.]],

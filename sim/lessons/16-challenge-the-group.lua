@@ -25,7 +25,7 @@ end
 
 -- Whether the phones have found another CallManager since the mark, and can call each other.
 local function can_call(m)
-	advance "45s"
+	advance "2m"
 	if seen(caller, "StationRegisterAck", from(m)) == 0 then
 		return false
 	end

@@ -25,7 +25,7 @@ local RINGS = { state = "RingIn" }
 local function open_devices()
 	hotline:open "CTIRP_5000"
 	hotline:open "CTIP_6001"
-	expect(hotline, "LineInService", { device = "CTIRP_5000" }, within "10s")
+	expect(hotline, "LineInService", { device = "CTIRP_5000" })
 	settle "10s"
 end
 
@@ -108,9 +108,9 @@ c:start "ccm2:ctimanager"
 advance "2m"
 local m = mark()
 caller:call "5000"
-expect(hotline, "NewCall", { device = "CTIRP_5000" }, within "5s", from(m))
+expect(hotline, "NewCall", { device = "CTIRP_5000" }, from(m))
 hotline:accept "CTIRP_5000"
-expect(caller, "StationCallState", { state = "RingOut" }, within "5s", from(m))
+expect(caller, "StationCallState", { state = "RingOut" }, from(m))
 c:kill "app:hotline"
 advance "3s"
 local rescued = seen(operator, "StationCallState", RINGS, from(m)) > 0

@@ -66,10 +66,10 @@ step("The node returns", [[The third customer gives up, and ccm1 is about to boo
 local back = ask("When does mgcp return to ccm1?", { "as soon as ccm1 is ready", "when it has no call" })
 h323:hangup()
 c:start "ccm1"
-expect(c, "CallManagerOnline", { NodeID = "ccm1" }, within "7m")
+expect(c, "CallManagerOnline", { NodeID = "ccm1" })
 never(mgcp, "GatewayRegistered", within "1m", clause "GWY-03")
 mgcp:hangup()
-mgcp:wait_for_node("ccm1", within "5s", clause "GWY-03")
+mgcp:wait_for_node("ccm1", clause "GWY-03")
 settle "5s"
 reveal(back, "when it has no call", [[By default, the switchback waits until the gateway is idle. A busy
 	gateway can stay on its backup all day.]],

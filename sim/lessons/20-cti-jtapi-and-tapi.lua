@@ -40,8 +40,8 @@ local desk = c:app("desk", { kind = "TAPI", ctimanagers = { "ccm2" } })
 menu:open "CTIRP_5000"
 menu:open "CTIP_6001"
 desk:open(AGENT)
-expect(menu, "LineInService", times(2), within "5s")
-expect(desk, "LineInService", { device = AGENT }, within "5s", clause "MGR-11")
+expect(menu, "LineInService", times(2))
+expect(desk, "LineInService", { device = AGENT }, clause "MGR-11")
 settle "5s"
 callout("desk", "Two interfaces, one service. JTAPI and TAPI both connect to a CTIManager.")
 
@@ -52,7 +52,7 @@ local q = ask("What happens to the two calls?",
 menu:auto("accept", "CTIRP_5000")
 for _, phone in ipairs { first, second } do
 	phone:call "5000"
-	expect(phone, "StationCallState", { state = "RingOut" }, within "5s", clause "RTP-01")
+	expect(phone, "StationCallState", { state = "RingOut" }, clause "RTP-01")
 end
 settle "5s"
 reveal(q, "both ring at 5000", "A route point holds many calls at once, while its application decides where each should go.",
@@ -64,10 +64,10 @@ step("A port", [[menu has also opened port 6001, a software phone for one conver
 q = ask("Which calls are still at 5000 afterwards?", { "only the call from 1002", "both", "neither" })
 local m = mark()
 menu:redirect("CTIRP_5000", "6001", { party = "1001" })
-expect(menu, "NewCall", { device = "CTIP_6001", calling = "1001", original_called = "5000" }, within "5s", clause "RTP-05")
+expect(menu, "NewCall", { device = "CTIP_6001", calling = "1001", original_called = "5000" }, clause "RTP-05")
 menu:answer "CTIP_6001"
-expect(first, "MediaStreamStarted", within "5s")
-expect(menu, "CallClosed", { device = "CTIRP_5000", calling = "1001" }, within "5s", from(m))
+expect(first, "MediaStreamStarted")
+expect(menu, "CallClosed", { device = "CTIRP_5000", calling = "1001" }, from(m))
 never(menu, "CallClosed", { calling = "1002" }, within "2s", from(m))
 reveal(q, "only the call from 1002", [[A redirected call leaves the route point. One public number can thus
 	feed many ports and phones.]], { on = "5000", shows = "rings from 1002" })
@@ -80,11 +80,11 @@ q = ask("Where does the audio from 1002 go?", { "to the application desk", "to p
 first:hangup()
 settle "5s"
 menu:redirect("CTIRP_5000", "1003")
-expect(desk, "NewCall", { device = AGENT, calling = "1002" }, within "5s", clause "RTP-05")
+expect(desk, "NewCall", { device = AGENT, calling = "1002" }, clause "RTP-05")
 advance "1s"
 desk:answer(AGENT)
-expect(agent, "MediaStreamStarted", within "5s", clause "USR-02")
-expect(second, "MediaStreamStarted", within "5s")
+expect(agent, "MediaStreamStarted", clause "USR-02")
+expect(second, "MediaStreamStarted")
 settle "5s"
 reveal(q, "to phone 1003", [[An application only controls a phone, and the audio stays with the handset. At a port,
 	the application itself sends and receives the audio.]], { on = "1003", shows = "talks to 1002" })
@@ -99,7 +99,7 @@ second:hangup()
 settle "5s"
 expect_refused(function() desk:open "CTIP_6002" end, "exactly one line", clause "PRT-04")
 menu:open "CTIP_6002"
-expect(menu, "LineInService", { device = "CTIP_6002" }, times(2), within "5s", clause "PRT-01")
+expect(menu, "LineInService", { device = "CTIP_6002" }, times(2), clause "PRT-01")
 settle "5s"
 reveal(q, "only menu", "Both interfaces control phones, ports and route points, but a port for TAPI must have exactly one line.",
 	{ on = "desk", shows = "opening port 6002 refused: TAPI can use only CTI ports with exactly one line" })

@@ -33,7 +33,7 @@ step("Two ports", [[At a port, the application sends and receives the audio (med
 local menu = c:app("menu", { ctimanagers = { "ccm1" } })
 menu:open("CTIP_6001", STATIC)
 menu:open("CTIP_6002", DYNAMIC)
-expect(menu, "LineInService", times(2), within "5s")
+expect(menu, "LineInService", times(2))
 settle "5s"
 callout("6001", "Static: one address for all calls. 6002 is dynamic, with an address for each call.")
 
@@ -44,8 +44,8 @@ menu:media "hand"
 menu:auto "answer"
 first:call "6001"
 second:call "6002"
-expect(first, "MediaStreamStarted", within "5s", clause "MED-01")
-expect(menu, "DeviceCallOpenLogicalChannel", { device = "CTIP_6002" }, within "5s", clause "MED-03")
+expect(first, "MediaStreamStarted", clause "MED-01")
+expect(menu, "DeviceCallOpenLogicalChannel", { device = "CTIP_6002" }, clause "MED-03")
 never(second, "MediaStreamStarted", within "2s", from(m), clause "MED-03")
 reveal(q, "only the call at 6001", [[CallManager already knows the static address. For the dynamic port, it has asked
 	menu for an address, and is still waiting.]], { on = "6002", shows = "hears nothing" })
@@ -54,7 +54,7 @@ callout("6002", "No audio yet: this dynamic port has not given an address. The s
 step("The address arrives", [[menu replies with an address for the call at 6002, and the audio starts.
 	Without a reply, the call would fail.]])
 menu:setrtp "CTIP_6002"
-expect(second, "MediaStreamStarted", within "5s", clause "MED-03")
+expect(second, "MediaStreamStarted", clause "MED-03")
 settle "5s"
 callout("6002", "The address has arrived. Now both calls have audio.")
 
@@ -68,7 +68,7 @@ local spare = c:app("spare", { ctimanagers = { "ccm2" } })
 expect_refused(function() spare:open("CTIP_6001", STATIC) end, "MEDIA_ALREADY_TERMINATED_STATIC", clause "MED-02")
 advance "2s"
 spare:open("CTIP_6002", DYNAMIC)
-expect(spare, "LineInService", { device = "CTIP_6002" }, within "5s", clause "MED-05")
+expect(spare, "LineInService", { device = "CTIP_6002" }, clause "MED-05")
 settle "5s"
 reveal(q, "only 6002", [[A static port has one address, so only one application can terminate its media. Applications
 	with the same capabilities can share a dynamic port.]],
@@ -82,10 +82,10 @@ expect_refused(function() menu:open("CTIRP_5000", STATIC) end, clause "MED-06")
 advance "2s"
 menu:media "auto"
 menu:open("CTIRP_5000", DYNAMIC)
-expect(menu, "LineInService", { device = "CTIRP_5000" }, within "5s", clause "MED-06")
+expect(menu, "LineInService", { device = "CTIRP_5000" }, clause "MED-06")
 for _, phone in ipairs { first, second } do
 	phone:call "5000"
-	expect(phone, "MediaStreamStarted", within "5s", clause "RTP-04")
+	expect(phone, "MediaStreamStarted", clause "RTP-04")
 end
 settle "5s"
 reveal(q, "dynamic", "A route point has many calls at once. To keep their audio apart, each call needs its own address.",

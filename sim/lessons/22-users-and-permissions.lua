@@ -44,9 +44,9 @@ c:join_group("monitor", "Standard CTI Enabled")
 advance "1s"
 q = ask("Which phones can it open?", { "only 1001", "both", "neither" })
 monitor:provider_open()
-expect(monitor, "ProviderInService", within "5s", clause "GRP-01")
+expect(monitor, "ProviderInService", clause "GRP-01")
 monitor:open(FIRST)
-expect(monitor, "LineInService", { device = FIRST }, within "5s", clause "USR-01")
+expect(monitor, "LineInService", { device = FIRST }, clause "USR-01")
 expect_refused(function() monitor:open(SECOND) end, "ACCESS_TO_DEVICE_DENIED", clause "USR-01")
 settle "5s"
 reveal(q, "only 1001", "The group only allows the login. The Controlled Devices decide what the application can open.",
@@ -59,10 +59,10 @@ q = ask("What happens to the request for 1002?",
 	{ "it is refused again", "1002 opens, and 1001 stays open", "1002 opens in place of 1001" })
 local m = mark()
 c:join_group("monitor", "Standard CTI Allow Control of All Devices")
-expect(monitor, "ProviderUserChanged", within "5s")
+expect(monitor, "ProviderUserChanged")
 monitor:acquire(SECOND)
 monitor:open(SECOND)
-expect(monitor, "LineInService", { device = SECOND }, within "5s", clause "SUP-01")
+expect(monitor, "LineInService", { device = SECOND }, clause "SUP-01")
 never(monitor, "DeviceClosed", within "1s", from(m))
 reveal(q, "1002 opens, and 1001 stays open", [[A super provider can take any controllable device, whatever its list says.
 	Its user should therefore also be in Standard CTI Secure Connection, which requires encryption.]],
@@ -79,8 +79,8 @@ q = ask("What happens to the request for 1003?", { "it is refused", "1003 opens 
 m = mark()
 monitor:acquire(THIRD)
 monitor:open(THIRD)
-expect(monitor, "LineInService", { device = THIRD }, within "5s", clause "MGR-09")
-expect(c, "MaxDevicesPerProviderExceeded", within "5s", from(m), clause "MGR-07")
+expect(monitor, "LineInService", { device = THIRD }, clause "MGR-09")
+expect(c, "MaxDevicesPerProviderExceeded", from(m), clause "MGR-07")
 never(monitor, "DeviceClosed", within "1s", from(m), clause "MGR-09")
 reveal(q, "1003 opens, and all three stay in service", [[Exceeding either limit raises an alarm for the administrator,
 	but the extra devices work.]], { on = "monitor", shows = "3 devices open" })
@@ -89,6 +89,6 @@ callout("1003", "It opens, although that exceeds the limit. The administrator on
 step("Within the limit", [[The application releases 1002, and is within its limit again. By opening and releasing
 	devices in batches, a super provider can work through a cluster of any size.]])
 monitor:deacquire(SECOND)
-expect(monitor, "jtapi.CiscoTermRemovedEv", { terminal = SECOND }, within "5s", clause "SUP-02")
+expect(monitor, "jtapi.CiscoTermRemovedEv", { terminal = SECOND }, clause "SUP-02")
 settle "5s"
 callout("1002", "Released. Two devices are open, which is within the limit.")

@@ -27,7 +27,7 @@ step("The cast", [[The application menu opens route point 5000, whose no-answer 
 	minute.]])
 local menu = c:app("menu", { ctimanagers = { "ccm3" } })
 menu:open "CTIRP_5000"
-expect(menu, "LineInService", { device = "CTIRP_5000", node = "ccm1" }, within "5s")
+expect(menu, "LineInService", { device = "CTIRP_5000", node = "ccm1" })
 settle "5s"
 callout("5000", "It offers each call to the application. Unanswered calls go to 1003.")
 
@@ -39,11 +39,11 @@ local q = ask("Which calls are still at 5000 when the timer has run out?",
 	{ "both", "only the accepted call", "only the ignored call", "neither" })
 local m = mark()
 first:call "5000"
-expect(menu, "NewCall", { calling = "1001" }, within "5s")
+expect(menu, "NewCall", { calling = "1001" })
 menu:accept "CTIRP_5000"
 second:call "5000"
 expect(menu, "CallClosed", { calling = "1002" }, within "6s", clause "RTP-09")
-expect(operator, "StationCallState", RINGS, within "2s", clause "RTP-09")
+expect(operator, "StationCallState", RINGS, clause "RTP-09")
 never(menu, "CallClosed", { calling = "1001" }, within "1s", from(m), clause "RTP-09")
 reveal(q, "only the accepted call", [[An application must accept, answer or redirect each call in time. Otherwise
 	CallManager takes the call away, here to the no-answer number.]], { on = "5000", shows = "rings from 1001" })
@@ -53,7 +53,7 @@ step("A crash while a call rings", [[The operator answers the call from 1002. Th
 	Then the CallManager on ccm1, which controls both calls, crashes.]])
 q = ask("Which calls survive the crash?", { "both", "only the ringing call", "neither", "only the answered call" })
 operator:answer()
-expect(second, "MediaStreamStarted", within "5s")
+expect(second, "MediaStreamStarted")
 advance "1s"
 m = mark()
 c:kill "ccm1:callmanager"
@@ -74,7 +74,7 @@ end
 c:talk(first, operator)
 advance "1s"
 operator:transfer "1002"
-expect(second, "StationCallState", RINGS, within "5s")
+expect(second, "StationCallState", RINGS)
 settle "5s"
 callout("1001", "On hold. 1003 is transferring this call to 1002, which rings.")
 

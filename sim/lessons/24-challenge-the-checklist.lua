@@ -18,7 +18,7 @@ local c = cluster([[ return {
 } ]], { virtual = true })
 local caller = c:phone "1001"
 local hotline
-expect(caller, "StationRegisterAck", { node = "ccm1" }, within "5s")
+expect(caller, "StationRegisterAck", { node = "ccm1" })
 
 -- Lets the cluster recover, and calls 5000. Returns whether the application is offered the call.
 local function call_reaches_application()

@@ -5,25 +5,25 @@ local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm2" } })
 local a   = c:phone "SEP000000000001"
 
 a:call "5000"
-expect(c:phone "SEP000000000007", "StationCallState", { state = "RingIn" }, within "5s", clause "APF-04")
+expect(c:phone "SEP000000000007", "StationCallState", { state = "RingIn" }, clause "APF-04")
 a:hangup()
 
 c:set_line("CTIRP_5000", { cfna = "1003" })
 settle "10s"
 a:call "5000"
-expect(c:phone "SEP000000000003", "StationCallState", { state = "RingIn" }, within "5s", clause "APF-04")
+expect(c:phone "SEP000000000003", "StationCallState", { state = "RingIn" }, clause "APF-04")
 a:hangup()
 
 c:set_device("CTIRP_5000", { cti = "restricted" })
 ivr:open "CTIRP_5000"
-expect(ivr, "Response", { result = "DEVICE_RESTRICTED" }, within "2s", clause "USR-06")
+expect(ivr, "Response", { result = "DEVICE_RESTRICTED" }, clause "USR-06")
 c:set_device("CTIRP_5000", { cti = "allowed" })
 c:dissociate("ivr", "CTIRP_5000")
 ivr:open "CTIRP_5000"
-expect(ivr, "Response", { result = "ACCESS_TO_DEVICE_DENIED" }, within "2s", clause "USR-01")
+expect(ivr, "Response", { result = "ACCESS_TO_DEVICE_DENIED" }, clause "USR-01")
 c:associate("ivr", "CTIRP_5000")
 ivr:open "CTIRP_5000"
-expect(ivr, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, within "5s", clause "USR-01")
+expect(ivr, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, clause "USR-01")
 
 -- The order of the group counts when the device registers next.
 local m = mark()

@@ -5,12 +5,12 @@ local anna = c:phone "SEP000000000001"
 local ivr  = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1", "ccm2" }, heartbeat = "30s" })
 
 ivr:open "CTIP_6001"
-expect(ivr, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "2s", clause "CMF-01")
+expect(ivr, "LineInService", { device = "CTIP_6001", node = "ccm1" }, clause "CMF-01")
 local m = mark()
 anna:call "6001"
-expect(ivr, "NewCall", { device = "CTIP_6001" }, within "3s", from(m))
+expect(ivr, "NewCall", { device = "CTIP_6001" }, from(m))
 ivr:answer "CTIP_6001"
-expect(anna, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(anna, "MediaStreamStarted", from(m), clause "CAL-01")
 
 m = mark()
 c:kill("ccm1", "ctimanager")

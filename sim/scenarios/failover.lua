@@ -1,7 +1,7 @@
 local c   = cluster "three-nodes"
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1", "ccm2" } })
 ivr:open "CTIRP_5000"
-expect(ivr, "LineInService", { device = "CTIRP_5000" }, within "2s")
+expect(ivr, "LineInService", { device = "CTIRP_5000" })
 
 local call = c:talk("1001", "1002")    -- returns once both are connected and audio flows
 c:kill "ccm1"

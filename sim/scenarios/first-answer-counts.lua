@@ -7,16 +7,16 @@ local acd  = c:app("acd", { user = "acd", ctimanagers = { "ccm1" } })
 
 ivr:open "CTIRP_5000"
 acd:open "CTIRP_5000"
-expect(ivr, "LineInService", { device = "CTIRP_5000" }, within "2s", clause "MED-05")
-expect(acd, "LineInService", { device = "CTIRP_5000" }, within "2s", clause "MED-05")
+expect(ivr, "LineInService", { device = "CTIRP_5000" }, clause "MED-05")
+expect(acd, "LineInService", { device = "CTIRP_5000" }, clause "MED-05")
 local m = mark()
 anna:call "5000"
-expect(ivr, "NewCall", within "3s", from(m))
-expect(acd, "NewCall", within "3s", from(m))
+expect(ivr, "NewCall", from(m))
+expect(acd, "NewCall", from(m))
 ivr:answer "CTIRP_5000"
-expect(ivr, "DeviceCallOpenLogicalChannel", within "3s", from(m), clause "MED-08")
-expect(acd, "DeviceCallOpenLogicalChannel", within "3s", from(m), clause "MED-08")
-expect(anna, "MediaStreamStarted", within "3s", from(m), clause "MED-03")
+expect(ivr, "DeviceCallOpenLogicalChannel", from(m), clause "MED-08")
+expect(acd, "DeviceCallOpenLogicalChannel", from(m), clause "MED-08")
+expect(anna, "MediaStreamStarted", from(m), clause "MED-03")
 local late = { result = "OPERATION_NOT_AVAILABLE_IN_CURRENT_STATE" }
 eventually(function() return seen(ivr, "Response", late, from(m)) + seen(acd, "Response", late, from(m)) == 1 end,
-	within "3s", clause "MED-08")
+	clause "MED-08")

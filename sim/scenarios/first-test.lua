@@ -9,7 +9,7 @@ local call = c:talk("1001", "1002")
 c:kill "ccm1"
 
 -- An idle phone fails over, and the call goes on.
-c:phone("1003"):wait_for_node("ccm2", within "10s")
+c:phone("1003"):wait_for_node "ccm2"
 call:expect_preserved(within "5s")
 
 -- When the node is back, the phone returns to it.

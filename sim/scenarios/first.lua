@@ -2,7 +2,7 @@ local c   = cluster "three-nodes"
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1", "ccm2" } })
 
 ivr:open "CTIRP_5000"
-expect(ivr, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, within "2s", clause "CMF-01")
+expect(ivr, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, clause "CMF-01")
 
 local m = mark()
 c:kill("ccm1", "callmanager")

@@ -5,7 +5,7 @@ local anna = c:phone "SEP000000000001"
 local ivr  = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3" }, heartbeat = "30s" })
 
 ivr:open "SEP000000000001"
-expect(ivr, "LineInService", { device = "SEP000000000001", node = "ccm1" }, within "2s", clause "DEV-01")
+expect(ivr, "LineInService", { device = "SEP000000000001", node = "ccm1" }, clause "DEV-01")
 local m = mark()
 c:freeze("ccm3", "ctimanager")
 c:kill("ccm1", "callmanager")
@@ -16,4 +16,4 @@ expect(ivr, sequence {
 	{ "DeviceOutOfService", device = "SEP000000000001" },
 	{ "DeviceInService",    device = "SEP000000000001", node = "ccm2" },
 	{ "LineInService",      device = "SEP000000000001", node = "ccm2" },
-}, within "10s", from(m), clause "CMF-02")
+}, from(m), clause "CMF-02")

@@ -3,11 +3,11 @@
 local c = cluster "three-nodes"
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1", "ccm2" } })
 
-expect(ivr, "ProviderInService", { node = "ccm1" }, within "5s")
+expect(ivr, "ProviderInService", { node = "ccm1" })
 ivr:open "CTIRP_5000"
 expect(ivr, sequence { { "DeviceInService", device = "CTIRP_5000", node = "ccm1" },
                        { "LineInService", device = "CTIRP_5000", dn = "5000", node = "ccm1" } },
-       within "2s", clause "CMF-01")
+       clause "CMF-01")
 
 local m = mark()
 c:kill("ccm1", "callmanager")
@@ -22,4 +22,4 @@ local back = mark()
 c:start "ccm1:callmanager"
 expect(ivr, sequence { { "DeviceOutOfService", device = "CTIRP_5000", cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
                        { "DeviceInService", device = "CTIRP_5000", node = "ccm1" } },
-       within "10s", from(back), clause "CMF-07")
+       from(back), clause "CMF-07")

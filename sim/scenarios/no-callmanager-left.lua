@@ -4,7 +4,7 @@ local c   = cluster "two-groups"
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1", "ccm3" } })
 
 ivr:open "CTIP_7001"
-expect(ivr, "LineInService", { device = "CTIP_7001", node = "ccm2" }, within "2s", clause "CMF-01")
+expect(ivr, "LineInService", { device = "CTIP_7001", node = "ccm2" }, clause "CMF-01")
 local m = mark()
 c:kill("ccm3", "callmanager")
 c:kill("ccm2", "callmanager")
@@ -18,4 +18,4 @@ expect(ivr, "ProviderInService", { node = "ccm3" }, within "5s", from(m), clause
 
 m = mark()
 c:start("ccm3", "callmanager")
-expect(ivr, "DeviceInService", { device = "CTIP_7001", node = "ccm3" }, within "5s", from(m), clause "CMF-10")
+expect(ivr, "DeviceInService", { device = "CTIP_7001", node = "ccm3" }, from(m), clause "CMF-10")

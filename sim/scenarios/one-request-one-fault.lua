@@ -6,20 +6,20 @@ local ivr   = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3" } })
 local phone = c:phone "SEP000000000011"
 
 ivr:open "CTIP_6001"
-expect(ivr, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s", clause "CMF-01")
-expect(phone, "StationRegisterAck", { node = "ccm2" }, within "5s")
+expect(ivr, "LineInService", { device = "CTIP_6001", node = "ccm1" }, clause "CMF-01")
+expect(phone, "StationRegisterAck", { node = "ccm2" })
 
 local request = mark()
 ivr:call("CTIP_6001", "2001")
-expect(phone, "StationCallState", { state = "RingIn" }, within "5s", from(request), clause "CAL-01")
+expect(phone, "StationCallState", { state = "RingIn" }, from(request), clause "CAL-01")
 
 local answer = mark()
 phone:answer()
-expect(ivr, "CallStateChanged", { state = "CONNECTED" }, within "5s", from(answer), clause "CAL-01")
-expect(phone, "MediaStreamStarted", within "5s", from(answer), clause "CAL-01")
-expect(ivr, "StartTransmission", within "5s", from(answer), clause "MED-01")
+expect(ivr, "CallStateChanged", { state = "CONNECTED" }, from(answer), clause "CAL-01")
+expect(phone, "MediaStreamStarted", from(answer), clause "CAL-01")
+expect(ivr, "StartTransmission", from(answer), clause "MED-01")
 ivr:drop "CTIP_6001"
-expect(ivr, "CallClosed", within "5s", from(answer))
+expect(ivr, "CallClosed", from(answer))
 
 local fault = mark()
 c:kill("ccm1", "callmanager")

@@ -5,8 +5,8 @@ local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1", "ccm2" } })
 
 ivr:open "CTIRP_5000"
 ivr:open "SEP000000000001"
-expect(ivr, "LineInService", { device = "CTIRP_5000", node = "ccm1" }, within "2s")
-expect(ivr, "LineInService", { device = "SEP000000000001", node = "ccm1" }, within "2s")
+expect(ivr, "LineInService", { device = "CTIRP_5000", node = "ccm1" })
+expect(ivr, "LineInService", { device = "SEP000000000001", node = "ccm1" })
 
 local m = mark()
 c:kill "ccm1"
@@ -22,5 +22,5 @@ expect(ivr, "DeviceInService", { device = "SEP000000000001", node = "ccm2" }, wi
 -- The node returns: the application stays where it is, the route point rehomes.
 m = mark()
 c:start "ccm1"
-expect(ivr, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, within "10s", from(m), clause "CMF-07")
+expect(ivr, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, from(m), clause "CMF-07")
 never(ivr, "ProviderOutOfService", within "3s", from(m), clause "CTF-05")

@@ -3,9 +3,9 @@
 local c   = cluster "one-ctimanager"
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm2", "ccm1" } })
 
-expect(ivr, "ProviderInService", { node = "ccm1" }, within "5s", clause "MGR-10")
+expect(ivr, "ProviderInService", { node = "ccm1" }, clause "MGR-10")
 ivr:open "CTIP_6001"
-expect(ivr, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "2s", clause "MGR-10")
+expect(ivr, "LineInService", { device = "CTIP_6001", node = "ccm1" }, clause "MGR-10")
 
 local m = mark()
 c:activate("ccm2", "ctimanager")
@@ -20,7 +20,7 @@ expect(ivr, sequence {
 }, within "10s", from(m), clause "MGR-10 CTF-01")
 local a = c:phone "SEP000000000001"
 a:call "6001"
-expect(ivr, "NewCall", { device = "CTIP_6001" }, within "2s", clause "MGR-05")
+expect(ivr, "NewCall", { device = "CTIP_6001" }, clause "MGR-05")
 a:hangup()
 a:wait_for_state "IDLE"
 
@@ -32,4 +32,4 @@ c:kill("ccm2", "ctimanager")
 expect(ivr, "ProviderOutOfService", within "5s", from(m), clause "CTF-01")
 never(ivr, "ProviderInService", within "3s", from(m), clause "MGR-10")
 c:activate("ccm1", "ctimanager")
-expect(ivr, "ProviderInService", { node = "ccm1" }, within "60s", from(m), clause "MGR-10")
+expect(ivr, "ProviderInService", { node = "ccm1" }, from(m), clause "MGR-10")

@@ -11,11 +11,11 @@ local function waits(who, number)
 	local m = mark()
 	who:call "5000"
 	shows(number .. " is waiting", m)
-	expect(who, "MediaStreamStarted", within "5s", from(m))
+	expect(who, "MediaStreamStarted", from(m))
 end
 
-expect(rita, "LineInService", { device = "CTIRP_5000" }, within "5s")
-expect(rita, "Shown", { text = "6 of 6 phones that are watched are in service" }, within "5s")
+expect(rita, "LineInService", { device = "CTIRP_5000" })
+expect(rita, "Shown", { text = "6 of 6 phones that are watched are in service" })
 waits(ada, "1002")
 local m = mark()
 rita:take()
@@ -27,7 +27,7 @@ m = mark()
 c:kill("ccm1", "ctimanager")
 shows("the CTIManager of node 1 is lost; going to the next one", m)
 shows("the call with 1002 is back", m)
-expect(rita, "ExistingCall", { device = "CTIRP_5000" }, within "10s", from(m))
+expect(rita, "ExistingCall", { device = "CTIRP_5000" }, from(m))
 m = mark()
 rita:take()
 shows("connected with 1003", m)
@@ -39,7 +39,7 @@ waits(eve, "1006")
 m = mark()
 c:kill("ccm2", "callmanager")
 shows("1006 waits no longer: the queue's CallManager has failed", m)
-expect(eve, "MediaStreamStopped", within "5s", from(m), clause "APP-08")
+expect(eve, "MediaStreamStopped", from(m), clause "APP-08")
 shows("CTIRP_5000 is in service at node 1", m)
 eve:hangup()
 waits(eve, "1006")
@@ -50,7 +50,7 @@ rita:retrieve()
 shows("connected with 1002", m)
 m = mark()
 c:start("ccm2", "callmanager")
-expect(c, "SDLLinkISV", { NodeID = "ccm1", RemoteNodeID = "2" }, within "10s", from(m))
+expect(c, "SDLLinkISV", { NodeID = "ccm1", RemoteNodeID = "2" }, from(m))
 m = mark()
 c:kill("ccm1", "callmanager")
 shows("the CallManager of the call with 1002 has failed: you can go on talking, and hang up at the phone", m)
@@ -63,16 +63,16 @@ ben:wait_for_node "ccm2"
 m = mark()
 c:kill "app:rita"
 ben:call "5000"
-expect(phone, "StationCallState", { state = "RingIn" }, within "40s", from(m), clause "APP-08")
+expect(phone, "StationCallState", { state = "RingIn" }, from(m), clause "APP-08")
 phone:answer()
 c:start "app:rita"
 shows("connected with 1003", m)
 rita:redirect "1006"
-expect(eve, "StationCallState", { state = "RingIn" }, within "5s", from(m), clause "APP-08")
+expect(eve, "StationCallState", { state = "RingIn" }, from(m), clause "APP-08")
 shows("1003 is sent on", m)
 m = mark()
 rita:history()
-eventually(function() return seen(rita, "Shown", from(m)) > 1 end, within "5s", clause "APP-08") -- and those from before
+eventually(function() return seen(rita, "Shown", from(m)) > 1 end, clause "APP-08") -- and those from before
 
 say "No CTIManager is left: the console cannot tell which colleagues are free."
 m = mark()

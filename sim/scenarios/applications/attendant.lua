@@ -7,33 +7,33 @@ local ada, ben, eve, fay = c:phone "SEP000000000002", c:phone "SEP000000000003",
 	c:phone "SEP000000000011"
 
 local function shows(text, m)
-	return expect(rita, "Shown", { text = text }, within "5s", from(m), clause "APP-05")
+	return expect(rita, "Shown", { text = text }, from(m), clause "APP-05")
 end
 local function rings(who, m)
-	expect(who, "StationCallState", { state = "RingIn" }, within "5s", from(m), clause "APP-05")
+	expect(who, "StationCallState", { state = "RingIn" }, from(m), clause "APP-05")
 end
 
-expect(rita, "LineInService", { device = "CTIRP_5000" }, within "5s")
-expect(rita, "Shown", { text = "6 of 6 phones that are watched are in service" }, within "5s", clause "APP-05")
+expect(rita, "LineInService", { device = "CTIRP_5000" })
+expect(rita, "Shown", { text = "6 of 6 phones that are watched are in service" }, clause "APP-05")
 
 local m = mark()
 ada:call "5000"
 shows("1002 is waiting", m)
 expect(ada, "MediaHeard", { said = "Good day. Please hold the line, somebody will be with you in a moment." },
-	within "5s", from(m), clause "APP-05")
+	from(m), clause "APP-05")
 fay:call "5000"
 shows("2001 is waiting", m)
 
 m = mark()
 rita:take()
 shows("connected with 1002", m)
-expect(ada, "MediaStreamStarted", within "5s", from(m), clause "APP-05")
+expect(ada, "MediaStreamStarted", from(m), clause "APP-05")
 rita:search "ben"
-expect(rita, "Response", { person = "Ben Okri", dn = "1003" }, within "5s", from(m), clause "APP-05")
+expect(rita, "Response", { person = "Ben Okri", dn = "1003" }, from(m), clause "APP-05")
 rita:redirect "1003"
 rings(ben, m)
 ben:answer()
-expect(ada, "StationCallInfo", { called_party = "1003" }, within "5s", from(m), clause "APP-05")
+expect(ada, "StationCallInfo", { called_party = "1003" }, from(m), clause "APP-05")
 
 m = mark()
 rita:take { party = "2001" }
@@ -44,7 +44,7 @@ eve:answer()
 shows("connected with 1006", m)
 rita:transfer()
 shows("2001 is transferred", m)
-expect(fay, "StationCallInfo", { called_party = "1006" }, within "5s", from(m), clause "APP-05")
+expect(fay, "StationCallInfo", { called_party = "1006" }, from(m), clause "APP-05")
 fay:hangup()
 ada:hangup()
 

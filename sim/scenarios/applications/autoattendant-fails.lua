@@ -25,19 +25,19 @@ local function shows(text, by, m)
 	return expect(aa, "Shown", { text = text }, within(by), from(m), clause "APP-08")
 end
 local function is_asked(phone, m)
-	expect(phone, "MediaHeard", { said = "Whom do you want?" }, within "5s", from(m), clause "APP-03")
+	expect(phone, "MediaHeard", { said = "Whom do you want?" }, from(m), clause "APP-03")
 end
 local function reaches(phone, other, number)
 	local m = mark()
 	phone:dial(number)
-	expect(other, "StationCallState", { state = "RingIn" }, within "5s", from(m), clause "APP-08")
+	expect(other, "StationCallState", { state = "RingIn" }, from(m), clause "APP-08")
 	other:answer()
-	expect(other, "MediaStreamStarted", within "5s", from(m))
+	expect(other, "MediaStreamStarted", from(m))
 	phone:hangup()
-	expect(other, "StationCallState", { state = "OnHook" }, within "5s", from(m))
+	expect(other, "StationCallState", { state = "OnHook" }, from(m))
 end
 
-expect(aa, "Shown", { text = "2 of 2 ports are in service" }, within "5s")
+expect(aa, "Shown", { text = "2 of 2 ports are in service" })
 local m = mark()
 a:call "5000"
 is_asked(a, m)
@@ -57,7 +57,7 @@ is_asked(a, m)
 m = mark()
 c:kill("ccm1", "callmanager")
 shows("CTIRP_5000 is out of service: CALLMANAGER_FAILURE", "5s", m)
-expect(a, "MediaHeard", { said = "We are sorry, this call cannot go on. Please call again." }, within "5s", from(m),
+expect(a, "MediaHeard", { said = "We are sorry, this call cannot go on. Please call again." }, from(m),
 	clause "APP-08")
 shows("CTIRP_5000 is in service at node 2", "10s", m)
 shows("2 of 2 ports are in service", "10s", m)
@@ -71,7 +71,7 @@ c:kill "app:aa"
 a:wait_for_state "IDLE"
 m = mark()
 b:call "5000"
-expect(operator, "StationCallState", { state = "RingIn" }, within "20s", from(m), clause "APF-04")
+expect(operator, "StationCallState", { state = "RingIn" }, from(m), clause "APF-04")
 b:hangup()
 m = mark()
 c:start "app:aa"

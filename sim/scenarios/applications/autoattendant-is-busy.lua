@@ -20,19 +20,19 @@ return {
 ]]):format(callers + 1, callers, callers))
 local aa = c:app "aa"
 
-expect(aa, "Shown", { text = callers .. " of " .. callers .. " ports are in service" }, within "10s")
+expect(aa, "Shown", { text = callers .. " of " .. callers .. " ports are in service" })
 local m = mark()
 for i = 1, callers do
 	c:phone(("SEP%012d"):format(i)):call "5000"
 end
 local latest
 for i = 1, callers do
-	local heard = expect(c:phone(("SEP%012d"):format(i)), "MediaHeard", within "10s", from(m), clause "APP-03")
+	local heard = expect(c:phone(("SEP%012d"):format(i)), "MediaHeard", from(m), clause "APP-03")
 	latest = latest and latest.at > heard.at and latest or heard
 end
 took("first call to last greeting", m, latest)
 local last = c:phone(("SEP%012d"):format(callers + 1))
 last:call "5000"
-expect(aa, "Shown", { text = (1001 + callers) .. " waits: no port is free" }, within "5s", clause "APP-03")
+expect(aa, "Shown", { text = (1001 + callers) .. " waits: no port is free" }, clause "APP-03")
 c:phone("SEP000000000001"):hangup()
-expect(last, "MediaHeard", within "5s", clause "APP-03")
+expect(last, "MediaHeard", clause "APP-03")

@@ -23,19 +23,19 @@ local file = {
 local aa = c:app("aa", {
 	kind = "autoattendant", user = "ivr", ctimanagers = { "ccm1", "ccm2" }, config = file, clock = "Mon 10:00",
 })
-expect(aa, "Shown", { text = "CTIRP_5000 is in service at node 1" }, within "5s")
-expect(aa, "Shown", { text = "2 of 2 ports are in service" }, within "5s")
+expect(aa, "Shown", { text = "CTIRP_5000 is in service at node 1" })
+expect(aa, "Shown", { text = "2 of 2 ports are in service" })
 
 local function hears(phone, said)
-	return expect(phone, "MediaHeard", { said = said }, within "5s", clause "APP-03")
+	return expect(phone, "MediaHeard", { said = said }, clause "APP-03")
 end
 local function talks_with(phone, other, number)
 	expect(other, "StationCallState", { state = "RingIn" }, within "5s", clause "APP-03")
 	other:answer()
-	expect(phone, "StationCallInfo", { called_party = number }, within "5s")
-	expect(other, "MediaStreamStarted", within "5s", clause "APP-03")
+	expect(phone, "StationCallInfo", { called_party = number })
+	expect(other, "MediaStreamStarted", clause "APP-03")
 	phone:hangup()
-	expect(other, "StationCallState", { state = "OnHook" }, within "5s")
+	expect(other, "StationCallState", { state = "OnHook" })
 end
 
 say "A caller dials an extension."
@@ -67,7 +67,7 @@ c:kill "app:aa"
 local night = c:app("night", {
 	kind = "autoattendant", user = "ivr", ctimanagers = { "ccm2" }, config = file, clock = "Sat 10:00",
 })
-expect(night, "Shown", { text = "2 of 2 ports are in service" }, within "20s")
+expect(night, "Shown", { text = "2 of 2 ports are in service" })
 a:call "5000"
 hears(a, menus.closed.say)
-expect(a, "StationCallState", { state = "OnHook" }, within "5s", clause "APP-03")
+expect(a, "StationCallState", { state = "OnHook" }, clause "APP-03")

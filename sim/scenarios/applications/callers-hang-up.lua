@@ -23,14 +23,14 @@ local function is_asked(phone, m)
 	expect(phone, "MediaHeard", { said = "Your order?" }, within "12s", from(m), clause "APP-03")
 end
 
-expect(ivr, "Shown", { text = "1 of 1 ports are in service" }, within "5s")
-expect(ivr, "LineInService", { device = "SEP000000000001" }, within "5s")
+expect(ivr, "Shown", { text = "1 of 1 ports are in service" })
+expect(ivr, "LineInService", { device = "SEP000000000001" })
 c:slow("app:hotline", "ccm1:ctimanager", "100ms")
 
 say "A caller hangs up during the redirect to a port: the next caller gets that port."
 local m = mark()
 rash:call "5100"
-expect(ivr, "CallRedirect", within "5s", from(m))
+expect(ivr, "CallRedirect", from(m))
 rash:hangup()
 m = mark()
 patient:call "5100"
@@ -38,7 +38,7 @@ is_asked(patient, m)
 
 say "A caller hangs up during the redirect to an agent: the agent sees the next caller's record."
 patient:dial "1"
-expect(ivr, "Shown", { text = "1003 goes to 1001" }, within "5s", from(m))
+expect(ivr, "Shown", { text = "1003 goes to 1001" }, from(m))
 patient:hangup()
 m = mark()
 rash:call "5100"
@@ -46,4 +46,4 @@ is_asked(rash, m)
 rash:dial "2"
 expect(ivr, "Shown", { to = "1001", text = "number: 1002, order: 2" }, within "15s", from(m), clause "APP-04")
 agent:answer()
-expect(agent, "MediaStreamStarted", within "5s", from(m))
+expect(agent, "MediaStreamStarted", from(m))

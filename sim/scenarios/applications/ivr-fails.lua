@@ -24,21 +24,21 @@ local function shows(text, by, m)
 	return expect(ivr, "Shown", { text = text }, within(by), from(m), clause "APP-08")
 end
 local function is_asked(phone, m)
-	expect(phone, "MediaHeard", { said = "Your order?" }, within "5s", from(m), clause "APP-04")
+	expect(phone, "MediaHeard", { said = "Your order?" }, from(m), clause "APP-04")
 end
 -- As data for a phone are shown in its event.
 local function hex(text)
 	return (text:gsub(".", function(letter) return ("%02x"):format(letter:byte()) end))
 end
 local function agent_talks_with(order, m)
-	local sees = expect(agent, "StationUserToDeviceData", within "10s", from(m), clause "APP-08")
+	local sees = expect(agent, "StationUserToDeviceData", from(m), clause "APP-08")
 	assert(sees.data:find(hex("order: " .. order), 1, true), sees.data)
 	agent:answer()
-	expect(agent, "MediaStreamStarted", within "5s", from(m))
+	expect(agent, "MediaStreamStarted", from(m))
 end
 
-expect(ivr, "Shown", { text = "2 of 2 ports are in service" }, within "5s")
-expect(ivr, "LineInService", { device = "SEP000000000004" }, within "5s")
+expect(ivr, "Shown", { text = "2 of 2 ports are in service" })
+expect(ivr, "LineInService", { device = "SEP000000000004" })
 
 say "The IVR's CTIManager fails: the caller hears the prompt again and reaches an agent."
 local m = mark()
@@ -61,7 +61,7 @@ shows("1003 waits for an agent of all", "5s", m)
 m = mark()
 c:kill("ccm1", "callmanager")
 shows("CTIRP_5100 is out of service: CALLMANAGER_FAILURE", "5s", m)
-expect(b, "MediaHeard", { said = "We are sorry, this call cannot go on. Please call again." }, within "5s", from(m),
+expect(b, "MediaHeard", { said = "We are sorry, this call cannot go on. Please call again." }, from(m),
 	clause "APP-08")
 shows("2 of 2 ports are in service", "10s", m)
 b:hangup()
@@ -79,7 +79,7 @@ c:kill "app:hotline"
 m = mark()
 c:start "app:hotline"
 shows("2 of 2 ports are in service", "20s", m)
-expect(ivr, "LineInService", { device = "SEP000000000004" }, within "5s", from(m))
+expect(ivr, "LineInService", { device = "SEP000000000004" }, from(m))
 m = mark()
 a:call "5100"
 is_asked(a, m)

@@ -25,7 +25,7 @@ return {
 local ada, ben, cleo = c:app "ada", c:app "ben", c:app "cleo"
 
 local function shows(who, text, m)
-	return expect(who, "Shown", { text = text }, within "5s", from(m), clause "APP-01 DEV-12")
+	return expect(who, "Shown", { text = text }, from(m), clause "APP-01 DEV-12")
 end
 
 local function talk(number, other, phone)
@@ -37,11 +37,11 @@ local function talk(number, other, phone)
 	other:answer()
 	shows(ada, "connected with " .. number, m)
 	shows(other, "connected with 1001", m)
-	expect(c:phone(phone), "MediaStreamStarted", within "5s", from(m))
-	expect(c:phone "SEP000000000001", "MediaStreamStarted", within "5s", from(m))
+	expect(c:phone(phone), "MediaStreamStarted", from(m))
+	expect(c:phone "SEP000000000001", "MediaStreamStarted", from(m))
 end
 
-for _, app in ipairs { ada, ben, cleo } do expect(app, "LineInService", within "5s") end
+for _, app in ipairs { ada, ben, cleo } do expect(app, "LineInService") end
 talk("1002", ben, "SEP000000000002")
 local m = mark()
 ada:note "order 4711"
@@ -65,4 +65,4 @@ ada:hangup()
 shows(cleo, "the call with 1001 is over", m)
 m = mark()
 cleo:history()
-assert(expect(cleo, "Shown", within "5s", from(m)).text:find "gone by Friday$")
+assert(expect(cleo, "Shown", from(m)).text:find "gone by Friday$")

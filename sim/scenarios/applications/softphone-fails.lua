@@ -5,20 +5,20 @@ local ada, ben = c:app "ada", c:app "ben"
 local cleo, dan, eve = c:phone "SEP000000000003", c:phone "SEP000000000004", c:phone "SEP000000000011"
 
 local function shows(who, text, m)
-	return expect(who, "Shown", { text = text }, within "10s", from(m), clause "APP-08")
+	return expect(who, "Shown", { text = text }, from(m), clause "APP-08")
 end
 -- desk calls phone, and they talk.
 local function talk(desk, phone, number)
 	local m = mark()
 	desk:call(number)
-	expect(phone, "StationCallState", { state = "RingIn" }, within "5s", from(m))
+	expect(phone, "StationCallState", { state = "RingIn" }, from(m))
 	phone:answer()
 	shows(desk, "connected with " .. number, m)
-	expect(phone, "MediaStreamStarted", within "5s", from(m))
+	expect(phone, "MediaStreamStarted", from(m))
 end
 
-expect(ada, "LineInService", { node = "ccm1" }, within "10s")
-expect(ben, "LineInService", { node = "ccm1" }, within "10s")
+expect(ada, "LineInService", { node = "ccm1" })
+expect(ben, "LineInService", { node = "ccm1" })
 talk(ada, cleo, "1003")
 talk(ben, dan, "1004")
 
@@ -40,7 +40,7 @@ ada:retrieve()
 ben:retrieve()
 shows(ada, "connected with 1003", m)
 shows(ben, "connected with 1004", m)
-expect(dan, "MediaStreamStarted", within "5s", from(m))
+expect(dan, "MediaStreamStarted", from(m))
 settle "5s"
 
 say "Their CallManager fails: the calls continue until Ada hangs up in the softphone and Ben on his phone."
@@ -51,7 +51,7 @@ shows(ben, "the CallManager of the call with 1004 has failed: you can go on talk
 shows(ada, "CTIP_6001 is in service at node 2", m)
 never(cleo, "MediaStreamStopped", within "2s", from(m), clause "APP-08")
 ada:hangup()
-expect(cleo, "MediaStreamStopped", within "5s", from(m), clause "APP-08")
+expect(cleo, "MediaStreamStopped", from(m), clause "APP-08")
 shows(ada, "the call with 1003 is over", m)
 c:phone "SEP000000000002":hangup()
 shows(ben, "SEP000000000002 is in service at node 2", m)
@@ -67,7 +67,7 @@ ben:hold()
 shows(ben, "hold: the request cannot be carried out in this state; if the other side's CallManager has failed, you can go on " ..
 	"talking, and hang up", m)
 ben:hangup()
-expect(eve, "MediaStreamStopped", within "5s", from(m), clause "APP-08")
+expect(eve, "MediaStreamStopped", from(m), clause "APP-08")
 
 say "The softphones fail and restart: Ben recovers his call, and Ada calls again."
 talk(ada, cleo, "1003")
@@ -75,17 +75,17 @@ talk(ben, dan, "1004")
 m = mark()
 c:kill "app:ada"
 c:kill "app:ben"
-expect(cleo, "StationCallState", { state = "OnHook" }, within "40s", from(m), clause "APP-08")
+expect(cleo, "StationCallState", { state = "OnHook" }, from(m), clause "APP-08")
 m = mark()
 c:start "app:ada"
 c:start "app:ben"
 shows(ben, "connected with 1004", m)
 ben:hangup()
-expect(dan, "StationCallState", { state = "OnHook" }, within "5s", from(m), clause "APP-08")
-expect(ada, "LineInService", { node = "ccm2" }, within "10s", from(m), clause "APP-08")
+expect(dan, "StationCallState", { state = "OnHook" }, from(m), clause "APP-08")
+expect(ada, "LineInService", { node = "ccm2" }, from(m), clause "APP-08")
 talk(ada, cleo, "1003")
 ada:hangup()
 shows(ada, "the call with 1003 is over", m)
 m = mark()
 ada:history()
-eventually(function() return seen(ada, "Shown", from(m)) == 2 end, within "5s", clause "APP-01 APP-08") -- one from before
+eventually(function() return seen(ada, "Shown", from(m)) == 2 end, clause "APP-01 APP-08") -- one from before

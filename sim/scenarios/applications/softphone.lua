@@ -5,14 +5,14 @@ local ada, ben, fay = c:app "ada", c:app "ben", c:app "fay"
 local cleo, dan = c:phone "SEP000000000003", c:phone "SEP000000000004"
 
 local function shows(who, text, m)
-	return expect(who, "Shown", { text = text }, within "5s", from(m), clause "APP-01 APP-02")
+	return expect(who, "Shown", { text = text }, from(m), clause "APP-01 APP-02")
 end
 local function rings(phone, m)
-	expect(phone, "StationCallState", { state = "RingIn" }, within "5s", from(m), clause "APP-01 APP-02")
+	expect(phone, "StationCallState", { state = "RingIn" }, from(m), clause "APP-01 APP-02")
 end
 
-expect(ada, "LineInService", within "5s")
-expect(ben, "LineInService", within "5s")
+expect(ada, "LineInService")
+expect(ben, "LineInService")
 
 local m
 for i, case in ipairs { { ada, "6001" }, { ben, "1002" } } do
@@ -24,7 +24,7 @@ for i, case in ipairs { { ada, "6001" }, { ben, "1002" } } do
 	shows(desk, "1003 calls " .. number, m)
 	desk:answer()
 	shows(desk, "connected with 1003", m)
-	expect(cleo, "MediaStreamStarted", within "5s", from(m))
+	expect(cleo, "MediaStreamStarted", from(m))
 	m = mark()
 	desk:note "wants a new offer"
 	desk:hold()
@@ -39,7 +39,7 @@ for i, case in ipairs { { ada, "6001" }, { ben, "1002" } } do
 	shows(desk, "connected with 1004", m)
 	desk:transfer()
 	shows(desk, "1003 is transferred", m)
-	expect(dan, "StationCallInfo", { calling_party = "1003" }, within "5s", from(m))
+	expect(dan, "StationCallInfo", { calling_party = "1003" }, from(m))
 	cleo:hangup()
 
 	m = mark()
@@ -49,15 +49,15 @@ for i, case in ipairs { { ada, "6001" }, { ben, "1002" } } do
 	shows(desk, "connected with 1003", m)
 	m = mark()
 	desk:dial "12#"
-	expect(cleo, "StationNotifyDtmfTone", { digits = "12#" }, within "5s", from(m), clause "APP-01 APP-02")
+	expect(cleo, "StationNotifyDtmfTone", { digits = "12#" }, from(m), clause "APP-01 APP-02")
 	desk:conference "1004"
 	rings(dan, m)
 	dan:answer()
 	shows(desk, "connected with 1004", m)
 	m = mark()
 	desk:conference()
-	expect(dan, "MediaStreamStarted", within "5s", from(m))
-	expect(cleo, "MediaStreamStarted", within "5s", from(m), clause "APP-01 APP-02")
+	expect(dan, "MediaStreamStarted", from(m))
+	expect(cleo, "MediaStreamStarted", from(m), clause "APP-01 APP-02")
 	m = mark()
 	cleo:hangup()
 	shows(desk, "connected with 1004", m)
@@ -100,14 +100,14 @@ m = mark()
 ada:call "6002"
 shows(fay, "6001 calls 6002", m)
 fay:answer()
-expect(fay, "MediaStreamStarted", within "5s", from(m))
+expect(fay, "MediaStreamStarted", from(m))
 fay:note "order 4711"
 shows(ada, "6002 notes: order 4711", m)
 ada:hangup()
 shows(ada, "the call with 6002 is over", m)
 m = mark()
 ada:history()
-local latest = expect(ada, "Shown", within "5s", from(m), clause "APP-01")
+local latest = expect(ada, "Shown", from(m), clause "APP-01")
 assert(latest.text:find "^placed: 6002 Fay Arnault, .* order 4711$", latest.text)
 
 say "A note is shared through the desk phone that carries the audio."
@@ -116,8 +116,8 @@ ada:call "1002"
 shows(ben, "6001 calls 1002", m)
 ben:answer()
 shows(ben, "connected with 6001", m)
-expect(ada, "MediaStreamStarted", within "5s", from(m))
-expect(c:phone "SEP000000000002", "MediaStreamStarted", within "5s", from(m))
+expect(ada, "MediaStreamStarted", from(m))
+expect(c:phone "SEP000000000002", "MediaStreamStarted", from(m))
 ben:note "order 4712"
 shows(ada, "1002 notes: order 4712", m)
 ada:note "paid"

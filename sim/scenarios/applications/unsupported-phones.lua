@@ -28,15 +28,15 @@ local a, agent = c:phone "SEP000000000001", c:phone "SEP000000000003"
 
 expect(ivr, "Shown", { text = "SEP000000000002 is restricted or not supported. Agents may have any SCCP phone, and SIP phones of the " ..
 	"models 7911, 7941, 7961, 7970 and 7971; over SIP by UDP they are shown no records. Callers may have any phone." },
-	within "5s", clause "APP-09")
+	clause "APP-09")
 expect(c:app "ben", "Shown", { text = "SEP000000000002 is restricted or not supported. A softphone has a CTI port of its own, or " ..
-	"controls an SCCP phone, or a SIP phone of the models 7911, 7941, 7961, 7970 and 7971." }, within "5s", clause "APP-09")
-expect(ivr, "Shown", { text = "1 of 1 ports are in service" }, within "5s")
-expect(ivr, "LineInService", { device = "SEP000000000003" }, within "5s")
+	"controls an SCCP phone, or a SIP phone of the models 7911, 7941, 7961, 7970 and 7971." }, clause "APP-09")
+expect(ivr, "Shown", { text = "1 of 1 ports are in service" })
+expect(ivr, "LineInService", { device = "SEP000000000003" })
 a:call "5100"
-expect(a, "MediaHeard", within "5s")
+expect(a, "MediaHeard")
 a:dial "1"
 expect(ivr, "Shown", { text = "SEP000000000003 shows no records: it speaks SIP over UDP; SCCP phones and SIP phones over TCP do" },
-	within "5s", clause "APP-09")
+	clause "APP-09")
 agent:answer()
-expect(agent, "MediaStreamStarted", within "5s", clause "APP-04")
+expect(agent, "MediaStreamStarted", clause "APP-04")

@@ -21,16 +21,16 @@ end
 local function calls_bob()
 	local m = mark()
 	web:make_call("ada", "lovelace", "1002")
-	expect(bob, "StationCallState", { state = "RingIn" }, within "5s", from(m), clause "APP-08")
+	expect(bob, "StationCallState", { state = "RingIn" }, from(m), clause "APP-08")
 	is_told(0, m)
 	bob:answer()
-	expect(ada, "MediaStreamStarted", within "5s", from(m))
+	expect(ada, "MediaStreamStarted", from(m))
 end
 local function ends_it()
 	local m = mark()
 	web:end_call("ada", "lovelace")
 	is_told(0, m)
-	expect(bob, "StationCallState", { state = "OnHook" }, within "5s", from(m), clause "APP-08")
+	expect(bob, "StationCallState", { state = "OnHook" }, from(m), clause "APP-08")
 end
 local function has_to_wait()
 	local m = mark()
@@ -38,7 +38,7 @@ local function has_to_wait()
 	is_told(6, m)
 end
 
-expect(web, "Shown", { text = "connected to the CTIManager of node 1" }, within "5s")
+expect(web, "Shown", { text = "connected to the CTIManager of node 1" })
 calls_bob()
 
 say "WebDialer's CTIManager fails: the call continues, and is ended through the backup."
@@ -61,7 +61,7 @@ bob:hangup()
 m = mark()
 c:start "ccm3:callmanager"
 for _, phone in ipairs { ada, bob } do
-	expect(phone, "StationRegisterAck", within "20s", from(m))
+	expect(phone, "StationRegisterAck", from(m))
 end
 calls_bob()
 

@@ -17,25 +17,25 @@ local web = c:app "ccm1:webdialer"
 local ada, bob = c:phone "SEP000000000001", c:phone "SEP000000000002"
 
 local function is_told(user, code, text, m)
-	return expect(web, "WebdialerAnswer", { user = user, code = code, text = text }, within "5s", from(m),
+	return expect(web, "WebdialerAnswer", { user = user, code = code, text = text }, from(m),
 		clause "APP-06")
 end
 
-expect(web, "Shown", { text = "connected to the CTIManager of node 1" }, within "5s")
+expect(web, "Shown", { text = "connected to the CTIManager of node 1" })
 
 say "Ada clicks a number."
 local m = mark()
 web:make_call("ada", "lovelace", "10 02")
-expect(bob, "StationCallState", { state = "RingIn" }, within "5s", from(m), clause "APP-06")
+expect(bob, "StationCallState", { state = "RingIn" }, from(m), clause "APP-06")
 is_told("ada", 0, "Calling 1002 from SEP000000000001, line 1001.", m)
 bob:answer()
-expect(ada, "MediaStreamStarted", within "5s", from(m), clause "APP-06")
+expect(ada, "MediaStreamStarted", from(m), clause "APP-06")
 
 say "She ends the call."
 m = mark()
 web:end_call("ada", "lovelace")
 is_told("ada", 0, "The call has ended.", m)
-expect(bob, "StationCallState", { state = "OnHook" }, within "5s", from(m), clause "APP-06")
+expect(bob, "StationCallState", { state = "OnHook" }, from(m), clause "APP-06")
 m = mark()
 web:end_call("ada", "lovelace")
 is_told("ada", 1, "There is no call to end on SEP000000000001.", m)
@@ -85,7 +85,7 @@ c:unlock_database()
 say "The service's own user loses the right to control phones, which an administrator must fix."
 m = mark()
 c:leave_group("WDSysUser", "Standard CTI Allow Control of All Devices")
-expect(web, "ProviderInService", within "20s", from(m))
+expect(web, "ProviderInService", from(m))
 m = mark()
 web:make_call("ada", "lovelace", "1002")
 is_told("ada", 8, "SEP000000000001 cannot be used: the user has no control of the device.", m)

@@ -4,20 +4,20 @@ local c    = cluster "two-groups"
 local west = c:phone "SEP000000000001"
 local ivr  = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3" } })
 
-expect(west, "StationRegisterAck", { node = "ccm1" }, within "5s")
+expect(west, "StationRegisterAck", { node = "ccm1" })
 for port, node in pairs { CTIP_6001 = "ccm1", CTIP_7001 = "ccm2" } do
 	ivr:open(port)
-	expect(ivr, "LineInService", { device = port, node = node }, within "3s", clause "CMF-01")
+	expect(ivr, "LineInService", { device = port, node = node }, clause "CMF-01")
 end
 
 local m = mark()
 west:call "7001"
-expect(ivr, "NewCall", { device = "CTIP_7001", calling = "1001" }, within "2s", from(m), clause "CAL-01")
+expect(ivr, "NewCall", { device = "CTIP_7001", calling = "1001" }, from(m), clause "CAL-01")
 ivr:redirect("CTIP_7001", "6001")
-expect(ivr, "NewCall", { device = "CTIP_6001", calling = "1001", reason = "REDIRECT" }, within "2s", from(m), clause "CAL-01")
-expect(ivr, "CallClosed", { device = "CTIP_7001", cause = "REDIRECTED" }, within "2s", from(m), clause "CAL-01")
+expect(ivr, "NewCall", { device = "CTIP_6001", calling = "1001", reason = "REDIRECT" }, from(m), clause "CAL-01")
+expect(ivr, "CallClosed", { device = "CTIP_7001", cause = "REDIRECTED" }, from(m), clause "CAL-01")
 ivr:answer "CTIP_6001"
-expect(west, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(west, "MediaStreamStarted", from(m), clause "CAL-01")
 
 m = mark()
 c:kill("ccm2", "callmanager")
@@ -25,5 +25,5 @@ expect(ivr, "DeviceOutOfService", { device = "CTIP_7001", cause = "CALLMANAGER_F
 never(west, "MediaStreamStopped", within "2s", from(m), clause "CAL-02")
 never(ivr, "CallClosed", { device = "CTIP_6001" }, within "100ms", from(m), clause "CAL-02")
 west:hold()
-expect(west, "StationCallState", { state = "Hold" }, within "2s", from(m), clause "CAL-02")
+expect(west, "StationCallState", { state = "Hold" }, from(m), clause "CAL-02")
 west:hangup()

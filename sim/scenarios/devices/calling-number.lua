@@ -7,18 +7,18 @@ local acd = c:app("acd", { ctimanagers = { "ccm2" } })
 
 ivr:open "CTIRP_5000"
 acd:open "CTIRP_5000"
-expect(ivr, "LineInService", { dn = "5000" }, within "2s")
-expect(acd, "LineInService", { dn = "5000" }, within "2s")
+expect(ivr, "LineInService", { dn = "5000" })
+expect(acd, "LineInService", { dn = "5000" })
 
 local m = mark()
 a:call "5000"
-expect(ivr, "NewCall", within "3s", from(m))
-expect(acd, "NewCall", within "3s", from(m))
+expect(ivr, "NewCall", from(m))
+expect(acd, "NewCall", from(m))
 ivr:accept "CTIRP_5000" -- or CTI New Call Accept Timer ends it while they try
-expect(a, "StationCallState", { state = "RingOut" }, within "3s", from(m))
+expect(a, "StationCallState", { state = "RingOut" }, from(m))
 ivr:redirect("CTIRP_5000", "2002", { calling = "9000" })
-expect(ivr, "Response", { result = "REDIRECT_UNAUTHORIZED_COMMAND_USAGE" }, within "3s", from(m), clause "GRP-03")
+expect(ivr, "Response", { result = "REDIRECT_UNAUTHORIZED_COMMAND_USAGE" }, from(m), clause "GRP-03")
 never(b, "StationCallState", { state = "RingIn" }, within "300ms", from(m), clause "GRP-03")
 acd:redirect("CTIRP_5000", "2002", { calling = "9000" })
-expect(acd, "Response", { result = "SUCCESS" }, within "3s", from(m), clause "GRP-03")
-expect(b, "StationCallInfo", { calling_party = "9000" }, within "3s", from(m), clause "GRP-03")
+expect(acd, "Response", { result = "SUCCESS" }, from(m), clause "GRP-03")
+expect(b, "StationCallInfo", { calling_party = "9000" }, from(m), clause "GRP-03")

@@ -8,24 +8,24 @@ local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1" } })
 
 for _, device in ipairs { "SEP000000000001", "SEP000000000003", "SEP000000000005" } do
 	ivr:open(device)
-	expect(ivr, "DeviceInService", { device = device }, within "3s", clause "DEV-01")
+	expect(ivr, "DeviceInService", { device = device }, clause "DEV-01")
 end
 
 local m = mark()
 ivr:passthrough("SEP000000000001", "hello")
-expect(tcp, "SipNotify", { event = "SIP_DEVICE_DATA" }, within "2s", from(m), clause "DEV-12")
+expect(tcp, "SipNotify", { event = "SIP_DEVICE_DATA" }, from(m), clause "DEV-12")
 ivr:passthrough("SEP000000000005", "hello")
-expect(old, "StationUserToDeviceData", within "2s", from(m), clause "DEV-12")
+expect(old, "StationUserToDeviceData", from(m), clause "DEV-12")
 m = mark()
 ivr:passthrough("SEP000000000003", "hello")
-expect(ivr, "Response", { result = "UDP_PASS_THROUGH_NOT_SUPPORTED" }, within "2s", from(m), clause "DEV-12")
+expect(ivr, "Response", { result = "UDP_PASS_THROUGH_NOT_SUPPORTED" }, from(m), clause "DEV-12")
 never(udp, "SipNotify", within "1s", from(m), clause "DEV-12")
 
 m = mark()
 tcp:qrt "3"
-expect(ivr, "DeviceDataPassThroughEvent", { device = "SEP000000000001" }, within "2s", from(m), clause "DEV-12")
+expect(ivr, "DeviceDataPassThroughEvent", { device = "SEP000000000001" }, from(m), clause "DEV-12")
 old:qrt "1"
-expect(ivr, "DeviceDataPassThroughEvent", { device = "SEP000000000005" }, within "2s", from(m), clause "DEV-12")
+expect(ivr, "DeviceDataPassThroughEvent", { device = "SEP000000000005" }, from(m), clause "DEV-12")
 m = mark()
 expect_refused(function() udp:qrt "3" end, "UDP_PASS_THROUGH_NOT_SUPPORTED")
 never(ivr, "DeviceDataPassThroughEvent", within "1s", from(m), clause "DEV-12")
@@ -33,4 +33,4 @@ never(ivr, "DeviceDataPassThroughEvent", within "1s", from(m), clause "DEV-12")
 -- A SIP phone of a model that may not be controlled is refused, an SCCP phone of any model is not.
 m = mark()
 ivr:open "SEP000000000004"
-expect(ivr, "Response", { result = "DEVICE_RESTRICTED" }, within "2s", from(m), clause "DEV-02")
+expect(ivr, "Response", { result = "DEVICE_RESTRICTED" }, from(m), clause "DEV-02")

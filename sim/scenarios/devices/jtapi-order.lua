@@ -5,16 +5,16 @@ local ivr = c:app("ivr", { ctimanagers = { "ccm1" } })
 
 ivr:open "SEP000000000001"
 ivr:open "CTIP_6001"
-expect(ivr, "LineInService", { device = "SEP000000000001" }, within "2s")
-expect(ivr, "LineInService", { device = "CTIP_6001" }, within "2s")
+expect(ivr, "LineInService", { device = "SEP000000000001" })
+expect(ivr, "LineInService", { device = "CTIP_6001" })
 
 local m = mark()
 ivr:call("SEP000000000001", "6001")
-expect(ivr, "NewCall", { device = "CTIP_6001" }, within "3s", from(m))
+expect(ivr, "NewCall", { device = "CTIP_6001" }, from(m))
 ivr:accept "CTIP_6001"
-expect(ivr, "CallStateChanged", { device = "SEP000000000001", state = "RINGBACK" }, within "3s", from(m))
+expect(ivr, "CallStateChanged", { device = "SEP000000000001", state = "RINGBACK" }, from(m))
 ivr:answer "CTIP_6001"
-expect(ivr, "StartReception", { device = "CTIP_6001" }, within "3s", from(m))
+expect(ivr, "StartReception", { device = "CTIP_6001" }, from(m))
 ivr:drop "CTIP_6001"
 
 expect(ivr, sequence {
@@ -27,7 +27,7 @@ expect(ivr, sequence {
 	{ "jtapi.CallCtlTermConnTalkingEv", terminal = "SEP000000000001" },
 	{ "jtapi.CallCtlConnDialingEv", address = "1001" },
 	{ "jtapi.CallCtlConnEstablishedEv", address = "1001" },
-}, within "3s", from(m), clause "CAL-01")
+}, from(m), clause "CAL-01")
 expect(ivr, sequence {
 	{ "jtapi.ConnCreatedEv", address = "6001" },
 	{ "jtapi.ConnInProgressEv", address = "6001" },
@@ -41,7 +41,7 @@ expect(ivr, sequence {
 	{ "jtapi.CallCtlConnEstablishedEv", address = "6001" },
 	{ "jtapi.TermConnActiveEv", terminal = "CTIP_6001" },
 	{ "jtapi.CallCtlTermConnTalkingEv", terminal = "CTIP_6001" },
-}, within "3s", from(m), clause "CAL-01")
+}, from(m), clause "CAL-01")
 for _, party in ipairs { { "1001", "SEP000000000001" }, { "6001", "CTIP_6001" } } do
 	expect(ivr, sequence {
 		{ "jtapi.TermConnDroppedEv", terminal = party[2] },
@@ -50,7 +50,7 @@ for _, party in ipairs { { "1001", "SEP000000000001" }, { "6001", "CTIP_6001" } 
 		{ "jtapi.CallCtlConnDisconnectedEv", address = party[1] },
 		{ "jtapi.CallInvalidEv" },
 		{ "jtapi.CallObservationEndedEv" },
-	}, within "3s", from(m), clause "CAL-01")
+	}, from(m), clause "CAL-01")
 end
 eventually(function()
 	return seen(ivr, "jtapi.CallActiveEv", from(m)) == 1 and seen(ivr, "jtapi.ConnCreatedEv", from(m)) == 2
@@ -59,10 +59,10 @@ end, within "100ms", clause "CAL-01")
 say "An application that observes only the callee sees the caller's connection, but not its terminal connection."
 local acd = c:app("acd", { ctimanagers = { "ccm2" } })
 acd:open "CTIRP_5000"
-expect(acd, "LineInService", { dn = "5000" }, within "2s")
+expect(acd, "LineInService", { dn = "5000" })
 m = mark()
 c:phone("SEP000000000011"):call "5000"
-expect(acd, "NewCall", within "3s", from(m))
+expect(acd, "NewCall", from(m))
 acd:answer "CTIRP_5000"
 expect(acd, sequence {
 	{ "jtapi.CallActiveEv" },
@@ -73,5 +73,5 @@ expect(acd, sequence {
 	{ "jtapi.CallCtlConnOfferedEv", address = "5000" },
 	{ "jtapi.CallCtlConnEstablishedEv", address = "5000" },
 	{ "jtapi.TermConnActiveEv", terminal = "CTIRP_5000" },
-}, within "3s", from(m), clause "CAL-01")
+}, from(m), clause "CAL-01")
 never(acd, "jtapi.TermConnCreatedEv", { terminal = "SEP000000000011" }, within "100ms", from(m))

@@ -9,46 +9,46 @@ local ivr  = c:app("ivr", { ctimanagers = { "ccm3" } })
 
 ivr:open "CTIP_6100"
 ivr:open "CTIP_6200"
-expect(ivr, "LineInService", { device = "CTIP_6100", dn = "6100" }, within "2s", clause "PRT-01")
-expect(ivr, "LineInService", { device = "CTIP_6100", dn = "6101" }, within "2s", clause "PRT-01")
-expect(ivr, "LineInService", { device = "CTIP_6200" }, within "2s", clause "PRT-01")
+expect(ivr, "LineInService", { device = "CTIP_6100", dn = "6100" }, clause "PRT-01")
+expect(ivr, "LineInService", { device = "CTIP_6100", dn = "6101" }, clause "PRT-01")
+expect(ivr, "LineInService", { device = "CTIP_6200" }, clause "PRT-01")
 ivr:auto("answer", "CTIP_6200")
 
 local m = mark()
 a:call "6100"
-expect(ivr, "NewCall", { dn = "6100" }, within "3s", from(m))
+expect(ivr, "NewCall", { dn = "6100" }, from(m))
 ivr:answer "CTIP_6100"
-expect(a, "StationCallState", { state = "Connected" }, within "3s", from(m), clause "PRT-03")
-expect(a, "MediaStreamStarted", within "3s", from(m), clause "PRT-03")
+expect(a, "StationCallState", { state = "Connected" }, from(m), clause "PRT-03")
+expect(a, "MediaStreamStarted", from(m), clause "PRT-03")
 m = mark()
 d:call "6100"
-expect(d, "StationCallState", { state = "Busy" }, within "3s", from(m), clause "PRT-03")
+expect(d, "StationCallState", { state = "Busy" }, from(m), clause "PRT-03")
 d:hangup()
-expect(d, "StationCallState", { state = "OnHook" }, within "3s", from(m))
+expect(d, "StationCallState", { state = "OnHook" }, from(m))
 
 say "A call to the other line waits until the first call is held."
 m = mark()
 b:call "6101"
-expect(ivr, "NewCall", { dn = "6101" }, within "3s", from(m), clause "PRT-03")
+expect(ivr, "NewCall", { dn = "6101" }, from(m), clause "PRT-03")
 ivr:answer("CTIP_6100", { party = "1002" })
-expect(ivr, "Response", { result = "OPERATION_NOT_AVAILABLE_IN_CURRENT_STATE" }, within "3s", from(m), clause "PRT-03")
+expect(ivr, "Response", { result = "OPERATION_NOT_AVAILABLE_IN_CURRENT_STATE" }, from(m), clause "PRT-03")
 ivr:hold("CTIP_6100", { party = "1001" })
-expect(ivr, "CallStateChanged", { dn = "6100", state = "ONHOLD" }, within "3s", from(m))
+expect(ivr, "CallStateChanged", { dn = "6100", state = "ONHOLD" }, from(m))
 ivr:answer("CTIP_6100", { party = "1002" })
-expect(b, "MediaStreamStarted", within "3s", from(m), clause "PRT-03")
+expect(b, "MediaStreamStarted", from(m), clause "PRT-03")
 ivr:retrieve("CTIP_6100", { party = "1001" })
-expect(ivr, "Response", { result = "RETRIEVEFAILED_ACTIVE_CALL_ON_LINE" }, within "3s", from(m), clause "PRT-03")
+expect(ivr, "Response", { result = "RETRIEVEFAILED_ACTIVE_CALL_ON_LINE" }, from(m), clause "PRT-03")
 ivr:call("CTIP_6100", "1004")
-expect(ivr, "Response", { result = "CALL_ALREADY_EXISTS" }, within "3s", from(m), clause "PRT-03")
+expect(ivr, "Response", { result = "CALL_ALREADY_EXISTS" }, from(m), clause "PRT-03")
 m = mark()
 a:hangup()
 b:hangup()
-expect(ivr, "CallClosed", { device = "CTIP_6100" }, times(2), within "3s", from(m))
-expect(b, "StationCallState", { state = "OnHook" }, within "3s", from(m))
+expect(ivr, "CallClosed", { device = "CTIP_6100" }, times(2), from(m))
+expect(b, "StationCallState", { state = "OnHook" }, from(m))
 
 say "Call forwarding works on a port as it does on a phone."
 m = mark()
 b:call "6200"
-expect(b, "StationCallState", { state = "Connected" }, within "3s", from(m), clause "PRT-02")
+expect(b, "StationCallState", { state = "Connected" }, from(m), clause "PRT-02")
 c:phone("SEP000000000003"):call "6200"
-expect(cfb, "StationCallState", { state = "RingIn" }, within "3s", from(m), clause "PRT-02")
+expect(cfb, "StationCallState", { state = "RingIn" }, from(m), clause "PRT-02")

@@ -25,7 +25,7 @@ local other = c:phone "SEP000000000002"
 local ivr   = c:app("ivr", { user = "ivr", ctimanagers = { "ccm2" } })
 
 ivr:open "SEP000000000001"
-expect(ivr, "LineInService", { device = "SEP000000000001" }, within "3s", clause "DEV-01")
+expect(ivr, "LineInService", { device = "SEP000000000001" }, clause "DEV-01")
 
 -- What the rules make of it: the number that is answered, that which leads nowhere, when it is sent.
 local rules = {
@@ -69,30 +69,30 @@ for _, order in ipairs(orders) do
 	for _, rule in ipairs(rules) do
 		say(order[1] .. ", " .. rule[1])
 		local m = dials(order, rule, rule[1])
-		expect(other, "StationCallState", { state = "RingIn" }, within "2s", from(m), clause "DEV-08")
+		expect(other, "StationCallState", { state = "RingIn" }, from(m), clause "DEV-08")
 		other:answer()
-		expect(sip, "MediaStreamStarted", within "3s", from(m), clause "DEV-08")
+		expect(sip, "MediaStreamStarted", from(m), clause "DEV-08")
 		sip:hangup()
-		expect(ivr, "CallClosed", within "2s", from(m), clause "DEV-08")
-		expect(other, "StationCallState", { state = "OnHook" }, within "2s", from(m), clause "DEV-08")
+		expect(ivr, "CallClosed", from(m), clause "DEV-08")
+		expect(other, "StationCallState", { state = "OnHook" }, from(m), clause "DEV-08")
 
 		say(order[1] .. ", reorder")
 		m = dials(order, rule, rule[2])
-		expect(sip, "PhoneTone", { tone = "ReorderTone" }, within "2s", from(m), clause "DEV-09")
+		expect(sip, "PhoneTone", { tone = "ReorderTone" }, from(m), clause "DEV-09")
 		expect(ivr, sequence {
 			{ "CallStateChanged", device = "SEP000000000001", state = "IDLE" },
 			{ "CallClosed",       device = "SEP000000000001" },
-		}, within "2s", from(m), clause "DEV-09")
+		}, from(m), clause "DEV-09")
 		-- The line takes one call: the tone is none.
 		m = mark()
 		other:call "1001"
-		expect(ivr, "NewCall", { device = "SEP000000000001", state = "OFFERING" }, within "2s", from(m),
+		expect(ivr, "NewCall", { device = "SEP000000000001", state = "OFFERING" }, from(m),
 			clause "DEV-10", clause "DEV-11")
 		other:hangup()
-		expect(ivr, "CallClosed", within "2s", from(m), clause "DEV-11")
+		expect(ivr, "CallClosed", from(m), clause "DEV-11")
 		never(sip, "PhoneTone", { tone = "Silence" }, within "200ms", from(m), clause "DEV-09")
 		m = mark()
 		sip:hangup()
-		expect(sip, "PhoneTone", { tone = "Silence" }, within "2s", from(m), clause "DEV-09")
+		expect(sip, "PhoneTone", { tone = "Silence" }, from(m), clause "DEV-09")
 	end
 end

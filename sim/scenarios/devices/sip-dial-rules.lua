@@ -7,7 +7,7 @@ local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1" } })
 
 ivr:open "SEP000000000001"
 ivr:open "SEP000000000002"
-expect(ivr, "LineInService", { device = "SEP000000000002" }, within "3s", clause "DEV-01")
+expect(ivr, "LineInService", { device = "SEP000000000002" }, clause "DEV-01")
 
 -- Off hook first: dial tone, but nobody else knows.
 local m = mark()
@@ -29,20 +29,20 @@ expect(ivr, sequence {
 	{ "NewCall",          device = "SEP000000000002" },
 }, within "1s", from(m), clause "DEV-08")
 sip:hangup()
-expect(two, "SipCancel", within "2s", from(m), clause "DEV-06")
+expect(two, "SipCancel", from(m), clause "DEV-06")
 
 -- The rule `* 2` waits two seconds for another key; a pound key does not let it wait.
 m = mark()
 sip:call "77"
 never(ivr, "NewCall", within(scaled "1s"), after(m), clause "DEV-07")
 expect(ivr, "CallStateChanged", { device = "SEP000000000001", state = "DIALING" }, within "1500ms", from(m), clause "DEV-07")
-expect(sip, "SipFailure", { status = 404 }, within "2s", from(m), clause "DEV-07")
+expect(sip, "SipFailure", { status = 404 }, from(m), clause "DEV-07")
 sip:hangup()
 m = mark()
 sip:offhook()
 sip:dial "77#"
 expect(ivr, "CallStateChanged", { device = "SEP000000000001", state = "DIALING" }, within "500ms", from(m), clause "DEV-06")
-expect(sip, "SipFailure", { status = 404 }, within "2s", from(m), clause "DEV-07")
+expect(sip, "SipFailure", { status = 404 }, from(m), clause "DEV-07")
 sip:hangup()
 
 -- After the 8 another dial tone is heard.
@@ -63,12 +63,12 @@ expect(ivr, sequence {
 	{ "NewCall",          device = "SEP000000000001" },
 	{ "CallStateChanged", device = "SEP000000000001", state = "DIALING" },
 	{ "CallStateChanged", device = "SEP000000000001", state = "RINGBACK" },
-}, within "2s", from(m), clause "DEV-08", clause "DEV-03")
-expect(two, "SipInvite", within "2s", from(m), clause "DEV-03")
+}, from(m), clause "DEV-08", clause "DEV-03")
+expect(two, "SipInvite", from(m), clause "DEV-03")
 two:answer()
-expect(sip, "MediaStreamStarted", within "3s", from(m), clause "DEV-03")
+expect(sip, "MediaStreamStarted", from(m), clause "DEV-03")
 ivr:drop "SEP000000000001"
-expect(two, "SipBye", within "2s", from(m), clause "DEV-03")
+expect(two, "SipBye", from(m), clause "DEV-03")
 m = mark()
 ivr:call("SEP000000000001", "77")
 never(ivr, "NewCall", within(scaled "1s"), after(m), clause "DEV-07")

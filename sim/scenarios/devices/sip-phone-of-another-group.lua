@@ -6,11 +6,11 @@ local sep = "SEP000000000031" -- group ccm2, ccm3
 
 ivr:open(sep)
 expect(ivr, "DeviceInService", { device = sep, node = "ccm2" }, within "5s")
+c:restart("ccm3:callmanager", { no_wait = true })
+advance(scaled "40s") -- it is back before the phone reboots to read its new group
 c:kill "ccm2:callmanager"
-c:kill "ccm3:callmanager"
 c:set_group("second", "ccm1")
 local m = mark()
-c:start "ccm3:callmanager"
 expect(c:phone(sep), "SipRegisterFailure", { status = 403, group = "1" }, from(m), clause "USR-07")
 expect(c:phone(sep), "SipRegisterOk", { node = "ccm1" }, from(m), clause "USR-07")
 expect(ivr, "DeviceInService", { device = sep, node = "ccm1" }, from(m), clause "USR-07")

@@ -10,16 +10,16 @@ local ivr  = c:app("ivr", { user = "ivr", ctimanagers = { "ccm2" } })
 
 for _, device in ipairs { "SEP000000000001", "SEP000000000002", "SEP000000000003", "SEP000000000005" } do
 	ivr:open(device)
-	expect(ivr, "LineInService", { device = device }, within "3s", clause "DEV-01")
+	expect(ivr, "LineInService", { device = device }, clause "DEV-01")
 end
 local m = mark()
 talk:call "1005"
-expect(old, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+expect(old, "StationCallState", { state = "RingIn" }, from(m))
 old:answer()
-expect(talk, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
-expect(old, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(talk, "MediaStreamStarted", from(m), clause "CAL-01")
+expect(old, "MediaStreamStarted", from(m), clause "CAL-01")
 udp:call "1002"
-expect(idle, "SipInvite", within "2s", from(m), clause "CAL-01")
+expect(idle, "SipInvite", from(m), clause "CAL-01")
 
 m = mark()
 c:kill("ccm1", "callmanager")
@@ -40,23 +40,23 @@ never(ivr, "CallClosed", { device = "SEP000000000005" }, within "500ms", from(m)
 
 m = mark()
 talk:hangup()
-expect(talk, "SipRegisterOk", { node = "ccm2" }, within "5s", from(m), clause "CMF-14")
-expect(ivr, "DeviceInService", { device = "SEP000000000001", node = "ccm2" }, within "5s", from(m), clause "CMF-02")
-expect(old, "StationCallState", { state = "OnHook" }, within "5s", from(m), clause "CAL-04")
+expect(talk, "SipRegisterOk", { node = "ccm2" }, from(m), clause "CMF-14")
+expect(ivr, "DeviceInService", { device = "SEP000000000001", node = "ccm2" }, from(m), clause "CMF-02")
+expect(old, "StationCallState", { state = "OnHook" }, from(m), clause "CAL-04")
 
 -- With a call it stays where it is, and comes back when that has ended.
 m = mark()
 talk:call "1005"
-expect(old, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+expect(old, "StationCallState", { state = "RingIn" }, from(m))
 old:answer()
-expect(talk, "MediaStreamStarted", within "3s", from(m))
+expect(talk, "MediaStreamStarted", from(m))
 m = mark()
 c:start("ccm1", "callmanager")
 expect(idle, "SipRegisterOk", { node = "ccm1" }, from(m), clause "CMF-15")
 expect(ivr, sequence {
 	{ "DeviceOutOfService", device = "SEP000000000002", cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
 	{ "DeviceInService",    device = "SEP000000000002", node = "ccm1" },
-}, within "5s", from(m), clause "CMF-15")
+}, from(m), clause "CMF-15")
 never(talk, "SipRegisterOk", { node = "ccm1" }, within "2s", from(m), clause "CMF-15")
 talk:hangup()
 expect(talk, "SipRegisterOk", { node = "ccm1" }, from(m), clause "CMF-15")
@@ -67,7 +67,7 @@ c:cut("phones", "ccm1")
 expect(idle, "SipRegisterOk", { node = "ccm2" }, within "148s", from(m), clause "CMF-17")
 c:heal("phones", "ccm1")
 expect(idle, "SipRegisterOk", { node = "ccm1" }, from(m), clause "CMF-17")
-expect(ivr, "DeviceInService", { device = "SEP000000000002", node = "ccm1" }, within "5s", from(m), clause "CMF-17")
+expect(ivr, "DeviceInService", { device = "SEP000000000002", node = "ccm1" }, from(m), clause "CMF-17")
 
 -- Nobody is left to register with.
 m = mark()

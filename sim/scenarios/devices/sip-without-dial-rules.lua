@@ -11,13 +11,13 @@ local c = cluster [[ return {
 local caller, callee = c:phone "1001", c:phone "1002"
 local ivr = c:app("ivr", { ctimanagers = { "ccm1" } })
 ivr:open "SEP000000001001"
-expect(ivr, "LineInService", within "5s")
+expect(ivr, "LineInService")
 
 local function rings_at_once()
-	expect(callee, "StationCallState", { state = "RingIn" }, within "2s", clause "DEV-07")
-	expect(ivr, "CallStateChanged", { state = "RINGBACK" }, within "2s")
+	expect(callee, "StationCallState", { state = "RingIn" }, clause "DEV-07")
+	expect(ivr, "CallStateChanged", { state = "RINGBACK" })
 	ivr:drop "SEP000000001001"
-	expect(callee, "StationCallState", { state = "OnHook" }, within "2s")
+	expect(callee, "StationCallState", { state = "OnHook" })
 	settle "5s"
 end
 

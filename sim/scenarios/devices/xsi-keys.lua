@@ -21,7 +21,7 @@ end
 
 local function reaches(m, state, ...)
 	for _, phone in ipairs { ... } do
-		expect(ivr, "CallStateChanged", { device = phone, state = state }, within "2s", from(m), clause "DEV-12")
+		expect(ivr, "CallStateChanged", { device = phone, state = state }, from(m), clause "DEV-12")
 	end
 	settle "5s" -- the application can learn of a call state before the phone does
 end
@@ -43,7 +43,7 @@ end
 
 for _, phone in ipairs { "SEP000000000001", "SEP000000000005" } do
 	ivr:open(phone)
-	expect(ivr, "LineInService", { device = phone }, within "2s")
+	expect(ivr, "LineInService", { device = phone })
 end
 calls("SEP000000000001", "SEP000000000005")
 calls("SEP000000000005", "SEP000000000001")

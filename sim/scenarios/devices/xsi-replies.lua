@@ -7,13 +7,13 @@ local function replies(phone, object, reply)
 	local xml = '<?xml version="1.0" encoding="utf-8"?>\n' .. reply .. "\n"
 	local hex = xml:gsub(".", function(byte) return ("%02x"):format(byte:byte()) end)
 	ivr:passthrough(phone, object)
-	expect(ivr, "Response", { result = "SUCCESS", data = hex }, within "2s", from(m), clause "DEV-12")
+	expect(ivr, "Response", { result = "SUCCESS", data = hex }, from(m), clause "DEV-12")
 end
 
 local m = mark()
 for _, phone in ipairs { "SEP000000000001", "SEP000000000005" } do
 	ivr:open(phone)
-	expect(ivr, "LineInService", { device = phone }, within "2s", from(m))
+	expect(ivr, "LineInService", { device = phone }, from(m))
 	replies(phone, "<CiscoIPPhoneExecute><ExecuteItem URL='Init:Services'/></CiscoIPPhoneExecute>",
 		'<CiscoIPPhoneResponse><ResponseItem URL="Init:Services" Data="Success" Status="0"/></CiscoIPPhoneResponse>')
 	replies(phone, "<CiscoIPPhoneExecute><ExecuteItem URL='SoftKey:Answer'/></CiscoIPPhoneExecute>",

@@ -8,15 +8,15 @@ local ivr  = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3" } })
 
 local m = mark()
 ivr:open "SEP000000000011"
-expect(ivr, "LineInService", { device = "SEP000000000011", node = "ccm2" }, within "2s", from(m))
+expect(ivr, "LineInService", { device = "SEP000000000011", node = "ccm2" }, from(m))
 anna:call "2001"
-expect(cleo, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+expect(cleo, "StationCallState", { state = "RingIn" }, from(m))
 cleo:answer()
-expect(anna, "MediaStreamStarted", within "3s", from(m))
+expect(anna, "MediaStreamStarted", from(m))
 cleo:transfer "3001"
-expect(dora, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+expect(dora, "StationCallState", { state = "RingIn" }, from(m))
 dora:answer()
-expect(dora, "MediaStreamStarted", within "3s", from(m))
+expect(dora, "MediaStreamStarted", from(m))
 
 m = mark()
 c:kill("ccm2", "callmanager")

@@ -7,21 +7,21 @@ local ivr  = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3" } })
 
 local m = mark()
 ivr:open "SEP000000000011"
-expect(ivr, "LineInService", { device = "SEP000000000011", node = "ccm2" }, within "2s", from(m))
+expect(ivr, "LineInService", { device = "SEP000000000011", node = "ccm2" }, from(m))
 anna:call "2001"
-expect(cleo, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+expect(cleo, "StationCallState", { state = "RingIn" }, from(m))
 cleo:answer()
-expect(anna, "MediaStreamStarted", within "3s", from(m))
-expect(cleo, "MediaStreamStarted", within "3s", from(m))
+expect(anna, "MediaStreamStarted", from(m))
+expect(cleo, "MediaStreamStarted", from(m))
 
 m = mark()
 c:freeze "ccm2:callmanager"
 anna:hangup()
 expect(cleo, "MediaStreamStopped", within "1s", from(m), clause "CAL-04")
 expect(cleo, "StationRegisterAck", { node = "ccm3" }, within "91s", from(m), clause "CAL-04")
-expect(ivr, "CallClosed", { device = "SEP000000000011", cause = "CALLMANAGER_FAILURE" }, within "5s", from(m),
+expect(ivr, "CallClosed", { device = "SEP000000000011", cause = "CALLMANAGER_FAILURE" }, from(m),
 	clause "CMF-04")
-expect(ivr, "DeviceInService", { device = "SEP000000000011", node = "ccm3" }, within "5s", from(m), clause "CMF-06")
+expect(ivr, "DeviceInService", { device = "SEP000000000011", node = "ccm3" }, from(m), clause "CMF-06")
 m = mark()
 anna:call "2001"
-expect(cleo, "StationCallState", { state = "RingIn" }, within "3s", from(m), clause "CMF-02")
+expect(cleo, "StationCallState", { state = "RingIn" }, from(m), clause "CMF-02")

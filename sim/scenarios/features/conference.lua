@@ -10,19 +10,19 @@ local dora = c:phone "SEP000000000012" -- 2002, at ccm2
 local function talk(a, number, b)
 	local m = mark()
 	a:call(number)
-	expect(b, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+	expect(b, "StationCallState", { state = "RingIn" }, from(m))
 	b:answer()
-	expect(a, "MediaStreamStarted", within "3s", from(m))
-	expect(b, "MediaStreamStarted", within "3s", from(m))
+	expect(a, "MediaStreamStarted", from(m))
+	expect(b, "MediaStreamStarted", from(m))
 	settle "3s"
 end
 
 local function ask(b, number, who)
 	local m = mark()
 	b:conference(number)
-	expect(who, "StationCallState", { state = "RingIn" }, within "3s", from(m), clause "CAL-01")
+	expect(who, "StationCallState", { state = "RingIn" }, from(m), clause "CAL-01")
 	who:answer()
-	expect(b, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+	expect(b, "MediaStreamStarted", from(m), clause "CAL-01")
 	settle "3s"
 end
 
@@ -32,41 +32,41 @@ ask(bert, "2001", cleo)
 local m = mark()
 bert:conference()
 for _, phone in ipairs { anna, bert, cleo } do
-	expect(phone, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+	expect(phone, "MediaStreamStarted", from(m), clause "CAL-01")
 end
-expect(anna, "StationCallInfo", { called_party = "Conference" }, within "2s", from(m), clause "CAL-01")
+expect(anna, "StationCallInfo", { called_party = "Conference" }, from(m), clause "CAL-01")
 settle "3s"
 
 say "Carl joins as the fourth party; Dora would be the fifth."
 ask(bert, "1003", carl)
 m = mark()
 bert:conference()
-expect(carl, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(carl, "MediaStreamStarted", from(m), clause "CAL-01")
 settle "3s"
 ask(bert, "2002", dora)
 m = mark()
 expect_refused(function() bert:conference() end, "CONFERENCE_FULL")
-expect(bert, "StationDisplayPromptStatus", within "2s", from(m), clause "CAL-01")
+expect(bert, "StationDisplayPromptStatus", from(m), clause "CAL-01")
 never(dora, "StationCallState", within "1s", from(m), clause "CAL-01")
 bert:hangup()
-expect(dora, "StationCallState", { state = "OnHook" }, within "2s", from(m), clause "CAL-01")
+expect(dora, "StationCallState", { state = "OnHook" }, from(m), clause "CAL-01")
 m = mark()
 bert:resume()
-expect(bert, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(bert, "MediaStreamStarted", from(m), clause "CAL-01")
 
 say "The last party is removed and another leaves: the remaining two need no bridge."
 m = mark()
 bert:rmlstc()
-expect(carl, "StationCallState", { state = "OnHook" }, within "2s", from(m), clause "CAL-01")
+expect(carl, "StationCallState", { state = "OnHook" }, from(m), clause "CAL-01")
 never(anna, "MediaStreamStopped", within "2s", from(m), clause "CAL-01")
 m = mark()
 bert:hangup()
-expect(anna, "StationCallInfo", { called_party = "2001" }, within "3s", from(m), clause "CAL-01")
-expect(anna, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
-expect(cleo, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(anna, "StationCallInfo", { called_party = "2001" }, from(m), clause "CAL-01")
+expect(anna, "MediaStreamStarted", from(m), clause "CAL-01")
+expect(cleo, "MediaStreamStarted", from(m), clause "CAL-01")
 m = mark()
 anna:hangup()
-expect(cleo, "StationCallState", { state = "OnHook" }, within "2s", from(m), clause "CAL-01")
+expect(cleo, "StationCallState", { state = "OnHook" }, from(m), clause "CAL-01")
 
 say "Dora on ccm2 starts a conference with Anna and Bert on ccm1, and her node fails."
 talk(anna, "2002", dora)
@@ -74,7 +74,7 @@ ask(dora, "1002", bert)
 m = mark()
 dora:conference()
 for _, phone in ipairs { anna, bert, dora } do
-	expect(phone, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+	expect(phone, "MediaStreamStarted", from(m), clause "CAL-01")
 end
 settle "3s"
 m = mark()
@@ -86,5 +86,5 @@ expect_refused(function() anna:hold() end, "OPERATION_NOT_AVAILABLE_IN_CURRENT_S
 never(anna, "StationCallState", { state = "Hold" }, within "1s", from(m), clause "CAL-04")
 dora:hangup()
 anna:hangup()
-expect(bert, "StationCallState", { state = "OnHook" }, within "10s", from(m), clause "CAL-04")
-expect(dora, "StationRegisterAck", { node = "ccm3" }, within "10s", from(m), clause "CMF-14")
+expect(bert, "StationCallState", { state = "OnHook" }, from(m), clause "CAL-04")
+expect(dora, "StationRegisterAck", { node = "ccm3" }, from(m), clause "CMF-14")

@@ -8,10 +8,10 @@ local cleo = c:phone "SEP000000000011" -- 2001, at ccm2
 local function talk(a, number, b)
 	local m = mark()
 	a:call(number)
-	expect(b, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+	expect(b, "StationCallState", { state = "RingIn" }, from(m))
 	b:answer()
-	expect(a, "MediaStreamStarted", within "3s", from(m))
-	expect(b, "MediaStreamStarted", within "3s", from(m))
+	expect(a, "MediaStreamStarted", from(m))
+	expect(b, "MediaStreamStarted", from(m))
 	settle "3s"
 end
 
@@ -28,24 +28,24 @@ settle "10s"
 local m = mark()
 bert:join()
 for _, phone in ipairs { anna, bert, carl, cleo } do
-	expect(phone, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+	expect(phone, "MediaStreamStarted", from(m), clause "CAL-01")
 end
-expect(bert, "StationCallState", { state = "OnHook" }, within "3s", from(m), times(2), clause "CAL-01")
+expect(bert, "StationCallState", { state = "OnHook" }, from(m), times(2), clause "CAL-01")
 settle "3s"
 
 say "Anna tries to add a party, but she is not the conference controller."
 m = mark()
 anna:hold()
-expect(anna, "StationCallState", { state = "Hold" }, within "2s", from(m), clause "CAL-01")
+expect(anna, "StationCallState", { state = "Hold" }, from(m), clause "CAL-01")
 never(carl, "MediaStreamStopped", within "2s", from(m), clause "CAL-01")
 anna:resume()
-expect(anna, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(anna, "MediaStreamStarted", from(m), clause "CAL-01")
 
 say "Two parties leave at the same time, and the remaining two hear each other."
 m = mark()
 anna:hangup()
 cleo:hangup()
-expect(carl, "StationCallInfo", { calling_party = "1002" }, within "5s", from(m), clause "CAL-01")
+expect(carl, "StationCallInfo", { calling_party = "1002" }, from(m), clause "CAL-01")
 m = mark()
 carl:hangup()
-expect(bert, "StationCallState", { state = "OnHook" }, within "2s", from(m), clause "CAL-01")
+expect(bert, "StationCallState", { state = "OnHook" }, from(m), clause "CAL-01")

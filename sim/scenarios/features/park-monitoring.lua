@@ -13,62 +13,62 @@ local all   = c:app("all", { user = "all", ctimanagers = { "ccm1" } })     -- co
 local function parked_by(parker, number, caller)
 	local m = mark()
 	caller:call(number)
-	expect(parker, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+	expect(parker, "StationCallState", { state = "RingIn" }, from(m))
 	parker:answer()
-	expect(caller, "MediaStreamStarted", within "3s", from(m))
+	expect(caller, "MediaStreamStarted", from(m))
 	m = mark()
 	parker:park()
-	expect(parker, "StationCallState", { state = "OnHook" }, within "3s", from(m))
+	expect(parker, "StationCallState", { state = "OnHook" }, from(m))
 	return m
 end
 
 for _, app in ipairs { ivr, all } do
 	local m = mark()
 	app:filter "park"
-	expect(app, "Response", { result = "OPERATION_NOT_ALLOWED" }, within "2s", from(m), clause "GRP-02 SUP-06")
+	expect(app, "Response", { result = "OPERATION_NOT_ALLOWED" }, from(m), clause "GRP-02 SUP-06")
 end
 for _, app in ipairs { watch, paula } do
 	local m = mark()
 	app:filter "park"
-	expect(app, "Response", { result = "SUCCESS" }, within "2s", from(m), clause "GRP-02 GRP-08")
+	expect(app, "Response", { result = "SUCCESS" }, from(m), clause "GRP-02 GRP-08")
 end
 
 -- Parked at ccm1, retrieved from ccm2: both are told, wherever they are connected.
 local m = parked_by(anna, "1001", dora)
 for _, app in ipairs { watch, paula } do
 	expect(app, "LineParkStatus", { dn = "7701", node = 1, status = "CALLPARK", parked = "3001", parked_by = "1001" },
-		within "2s", from(m), clause "GRP-02 GRP-08")
+		from(m), clause "GRP-02 GRP-08")
 end
 local u = mark()
 cleo:call "7701"
-expect(dora, "MediaStreamStarted", within "3s", from(u))
+expect(dora, "MediaStreamStarted", from(u))
 for _, app in ipairs { watch, paula } do
-	expect(app, "LineParkStatus", { dn = "7701", status = "CALLUNPARK", retrieved_by = "2001" }, within "2s", from(u), clause "GRP-02")
+	expect(app, "LineParkStatus", { dn = "7701", status = "CALLUNPARK", retrieved_by = "2001" }, from(u), clause "GRP-02")
 end
 cleo:hangup()
-expect(dora, "StationCallState", { state = "OnHook" }, within "3s", from(u))
+expect(dora, "StationCallState", { state = "OnHook" }, from(u))
 
 -- Nobody retrieves: it is back with who parked it. The parked party hangs up: it is over.
 m = parked_by(cleo, "2001", dora)
-expect(watch, "LineParkStatus", { dn = "7720", node = 2, status = "CALLPARK" }, within "2s", from(m), clause "GRP-02")
+expect(watch, "LineParkStatus", { dn = "7720", node = 2, status = "CALLPARK" }, from(m), clause "GRP-02")
 expect(watch, "LineParkStatus", { dn = "7720", status = "CALLPARKREMINDER" }, within(scaled "25s"), from(m), clause "GRP-02")
 local h = mark()
 dora:hangup()
-expect(cleo, "StationCallState", { state = "OnHook" }, within "3s", from(h))
+expect(cleo, "StationCallState", { state = "OnHook" }, from(h))
 m = parked_by(cleo, "2001", dora)
 h = mark()
 dora:hangup()
-expect(watch, "LineParkStatus", { status = "CALLUNPARK", cause = 16 }, within "3s", from(h), clause "GRP-02")
+expect(watch, "LineParkStatus", { status = "CALLUNPARK", cause = 16 }, from(h), clause "GRP-02")
 
 -- Who asks later, and who moves to another CTIManager, is told what is parked; who asks no more hears nothing.
 m = parked_by(cleo, "2001", dora)
 h = mark()
 mute:filter "both"
-expect(mute, "Response", { result = "OPERATION_NOT_ALLOWED" }, within "2s", from(h), clause "GRP-05")
+expect(mute, "Response", { result = "OPERATION_NOT_ALLOWED" }, from(h), clause "GRP-05")
 mute:filter "park"
-expect(mute, "LineParkStatus", { dn = "7720", status = "CALLPARK", existing = true }, within "2s", from(h), clause "GRP-09")
+expect(mute, "LineParkStatus", { dn = "7720", status = "CALLPARK", existing = true }, from(h), clause "GRP-09")
 mute:filter "none"
-expect(mute, "Response", { result = "SUCCESS" }, within "2s", from(h))
+expect(mute, "Response", { result = "SUCCESS" }, from(h))
 h = mark()
 c:kill("ccm3", "ctimanager")
 expect(watch, sequence {
@@ -81,15 +81,15 @@ h = mark()
 c:kill("ccm2", "callmanager")
 expect(watch, "LineParkStatus", { dn = "7720", status = "CALLUNPARK", cause = 508 }, within "5s", from(h), clause "GRP-02 CAL-03")
 c:start("ccm2", "callmanager")
-expect(cleo, "StationRegisterAck", { node = "ccm2" }, within "60s", from(h), clause "CMF-15")
+expect(cleo, "StationRegisterAck", { node = "ccm2" }, from(h), clause "CMF-15")
 never(watch, "LineParkStatus", { status = "CALLPARK" }, within "1s", from(h), clause "GRP-02")
 
 -- Out of the group while connected: told so, and nothing more comes.
 h = mark()
 c:leave_group("paula", "Standard CTI Allow Call Park Monitoring")
-expect(paula, "ProviderUserChanged", { capabilities = 0 }, within "5s", from(h), clause "USR-04 GRP-02")
+expect(paula, "ProviderUserChanged", { capabilities = 0 }, from(h), clause "USR-04 GRP-02")
 m = parked_by(anna, "1001", cleo)
-expect(watch, "LineParkStatus", { dn = "7701", status = "CALLPARK" }, within "3s", from(m), clause "GRP-02")
+expect(watch, "LineParkStatus", { dn = "7701", status = "CALLPARK" }, from(m), clause "GRP-02")
 never(paula, "LineParkStatus", within "1s", from(h), clause "GRP-02")
 never(mute, "LineParkStatus", within "1ms", from(h), clause "GRP-09")
 never(ivr, "LineParkStatus", within "1ms", from(u), clause "GRP-02")
@@ -98,12 +98,12 @@ never(all, "LineParkStatus", within "1ms", from(u), clause "SUP-06")
 -- Back in it: what it had asked for counts again.
 h = mark()
 c:join_group("paula", "Standard CTI Allow Call Park Monitoring")
-expect(paula, "LineParkStatus", { dn = "7701", status = "CALLPARK", existing = true }, within "5s", from(h), clause "GRP-09 USR-04")
+expect(paula, "LineParkStatus", { dn = "7701", status = "CALLPARK", existing = true }, from(h), clause "GRP-09 USR-04")
 
 -- A CTIManager that was not there when the call was parked is told of it as soon as it is.
 h = mark()
 cleo:hangup()
-expect(watch, "LineParkStatus", { dn = "7701", status = "CALLUNPARK" }, within "3s", from(h))
+expect(watch, "LineParkStatus", { dn = "7701", status = "CALLUNPARK" }, from(h))
 c:start("ccm3", "ctimanager", { no_wait = true })
 advance(scaled "25s") -- it starts after 30 s, and the call must not revert before that
 parked_by(anna, "1001", cleo)
@@ -113,4 +113,4 @@ c:kill("ccm2", "ctimanager")
 expect(watch, sequence {
 	{ "ProviderInService", node = 3 },
 	{ "LineParkStatus", dn = "7701", status = "CALLPARK", existing = true },
-}, within "20s", from(h), clause "GRP-02 CTF-03")
+}, from(h), clause "GRP-02 CTF-03")

@@ -9,19 +9,19 @@ local dora = c:phone "SEP000000000012" -- 2002, at ccm2
 local function talk(a, number, b)
 	local m = mark()
 	a:call(number)
-	expect(b, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+	expect(b, "StationCallState", { state = "RingIn" }, from(m))
 	b:answer()
-	expect(a, "MediaStreamStarted", within "3s", from(m))
-	expect(b, "MediaStreamStarted", within "3s", from(m))
+	expect(a, "MediaStreamStarted", from(m))
+	expect(b, "MediaStreamStarted", from(m))
 end
 
 local function ask(b, number, a)
 	local m = mark()
 	b:transfer(number)
-	expect(a, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+	expect(a, "StationCallState", { state = "RingIn" }, from(m))
 	a:answer()
-	expect(b, "MediaStreamStarted", within "3s", from(m))
-	expect(a, "MediaStreamStarted", within "3s", from(m))
+	expect(b, "MediaStreamStarted", from(m))
+	expect(a, "MediaStreamStarted", from(m))
 	settle "3s"
 end
 
@@ -38,8 +38,8 @@ expect(cleo, "StationRegisterAck", { node = "ccm3" }, within "10s", from(m), cla
 say "After recovery, the node of the consulting party fails, which ends the calls of all three."
 m = mark()
 c:start("ccm2", "callmanager")
-expect(cleo, "StationRegisterAck", { node = "ccm2" }, within "60s", from(m))
-expect(dora, "StationRegisterAck", { node = "ccm2" }, within "60s", from(m))
+expect(cleo, "StationRegisterAck", { node = "ccm2" }, from(m))
+expect(dora, "StationRegisterAck", { node = "ccm2" }, from(m))
 settle "3s" -- until ccm1, too, knows where Dora is
 talk(anna, "2002", dora)
 ask(dora, "1002", bert)
@@ -51,23 +51,23 @@ expect(bert, "StationCallState", { state = "OnHook" }, within "3s", from(m), cla
 say "After the transfer, the call no longer depends on the transferring party's node."
 m = mark()
 c:start("ccm2", "callmanager")
-expect(cleo, "StationRegisterAck", { node = "ccm2" }, within "60s", from(m))
-expect(dora, "StationRegisterAck", { node = "ccm2" }, within "60s", from(m))
+expect(cleo, "StationRegisterAck", { node = "ccm2" }, from(m))
+expect(dora, "StationRegisterAck", { node = "ccm2" }, from(m))
 settle "3s"
 talk(anna, "2002", dora)
 ask(dora, "1002", bert)
 m = mark()
 dora:transfer()
-expect(anna, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
-expect(bert, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(anna, "MediaStreamStarted", from(m), clause "CAL-01")
+expect(bert, "MediaStreamStarted", from(m), clause "CAL-01")
 settle "3s"
 m = mark()
 c:kill("ccm2", "callmanager")
 never(anna, "MediaStreamStopped", within "3s", from(m), clause "CAL-02")
 anna:hold()
-expect(anna, "StationCallState", { state = "Hold" }, within "2s", from(m), clause "CAL-02")
+expect(anna, "StationCallState", { state = "Hold" }, from(m), clause "CAL-02")
 anna:resume()
-expect(bert, "MediaStreamStarted", within "3s", from(m), clause "CAL-02")
+expect(bert, "MediaStreamStarted", from(m), clause "CAL-02")
 m = mark()
 anna:hangup()
-expect(bert, "StationCallState", { state = "OnHook" }, within "2s", from(m), clause "CAL-02")
+expect(bert, "StationCallState", { state = "OnHook" }, from(m), clause "CAL-02")

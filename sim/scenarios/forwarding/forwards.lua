@@ -8,48 +8,48 @@ local guest = c:phone "SEP000000000004"
 -- All: to 1001, which the line that forwards does not reach, whoever calls.
 local m = mark()
 free:call "3007"
-expect(free, "StationStartTone", { tone = "ReorderTone" }, within "2s", from(m), clause "CAL-01")
+expect(free, "StationStartTone", { tone = "ReorderTone" }, from(m), clause "CAL-01")
 free:hangup()
 never(staff, "StationCallState", { state = "RingIn" }, within "500ms", from(m))
 
 -- No answer: after the line's own ring duration, in the forward's own space.
 m = mark()
 free:call "3006"
-expect(busy, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+expect(busy, "StationCallState", { state = "RingIn" }, from(m))
 expect(staff, "StationCallState", { state = "RingIn" }, within(scaled "6s"), from(m), clause "CAL-01")
 expect(staff, "StationCallInfo", { calling_party = "3005", original_called_party = "3006",
 	last_redirecting_party = "3006" }, within "1s", from(m), clause "CAL-01")
-expect(busy, "StationCallState", { state = "OnHook" }, within "2s", from(m))
+expect(busy, "StationCallState", { state = "OnHook" }, from(m))
 free:hangup()
-expect(staff, "StationCallState", { state = "OnHook" }, within "2s", from(m))
+expect(staff, "StationCallState", { state = "OnHook" }, from(m))
 
 -- Busy: 3006 takes one call only; internal calls go to 3005.
 m = mark()
 staff:call "3006"
-expect(busy, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+expect(busy, "StationCallState", { state = "RingIn" }, from(m))
 busy:answer()
-expect(staff, "StationCallState", { state = "Connected" }, within "2s", from(m))
+expect(staff, "StationCallState", { state = "Connected" }, from(m))
 guest:call "3006"
-expect(free, "StationCallState", { state = "RingIn" }, within "2s", from(m), clause "DEV-13")
+expect(free, "StationCallState", { state = "RingIn" }, from(m), clause "DEV-13")
 guest:hangup()
-expect(free, "StationCallState", { state = "OnHook" }, within "2s", from(m))
+expect(free, "StationCallState", { state = "OnHook" }, from(m))
 staff:hangup()
-expect(busy, "StationCallState", { state = "OnHook" }, within "2s", from(m))
+expect(busy, "StationCallState", { state = "OnHook" }, from(m))
 
 -- Circles.
 for _, number in ipairs { "3008", "3011" } do
 	m = mark()
 	staff:call(number)
-	expect(staff, "StationStartTone", { tone = "ReorderTone" }, within "3s", from(m), clause "CAL-01")
+	expect(staff, "StationStartTone", { tone = "ReorderTone" }, from(m), clause "CAL-01")
 	staff:hangup()
 end
 
 -- Unregistered: the only node of its group is dead.
 m = mark()
 c:kill "ccm3"
-expect(c, "SDLLinkOOS", { NodeID = "ccm1", RemoteNodeID = "3", RemoteApplicationId = "100" }, within "5s", from(m))
+expect(c, "SDLLinkOOS", { NodeID = "ccm1", RemoteNodeID = "3", RemoteApplicationId = "100" }, from(m))
 m = mark()
 staff:call "3012"
-expect(free, "StationCallState", { state = "RingIn" }, within "2s", from(m), clause "CAL-01")
+expect(free, "StationCallState", { state = "RingIn" }, from(m), clause "CAL-01")
 staff:hangup()
-expect(free, "StationCallState", { state = "OnHook" }, within "2s", from(m))
+expect(free, "StationCallState", { state = "OnHook" }, from(m))

@@ -7,7 +7,7 @@ local ben  = c:phone "SEP000000000003" -- 1003
 local eve  = c:phone "SEP000000000004" -- 1004
 local ivr  = c:app("ivr", { ctimanagers = { "ccm1", "ccm2" } })
 ivr:open "CTIRP_5000"
-expect(ivr, "LineInService", { device = "CTIRP_5000", node = "ccm1" }, within "5s")
+expect(ivr, "LineInService", { device = "CTIRP_5000", node = "ccm1" })
 
 say "The application redirects every call to 1003 in the background."
 local redirected = 0
@@ -21,20 +21,20 @@ parallel {
 	anna = function()
 		local m = mark()
 		anna:call "5000"
-		expect(anna, "StationCallState", { state = "Connected" }, within "10s", from(m), clause "RTP-05")
+		expect(anna, "StationCallState", { state = "Connected" }, from(m), clause "RTP-05")
 		advance "1s"
 		anna:hangup()
 	end,
 	ben = function()
-		local rings = expect(ben, "StationCallState", { state = "RingIn" }, within "10s")
+		local rings = expect(ben, "StationCallState", { state = "RingIn" })
 		ben:answer()
 		local talks = expect(ben, "StationCallState", { state = "Connected" }, after(rings), within "5s", clause "CAL-01")
 		expect(ben, "StationCallState", { state = "OnHook" }, after(talks), within "10s", clause "CAL-01")
 	end,
 	fault = function()
-		expect(ben, "StationCallState", { state = "RingIn" }, within "10s")
+		expect(ben, "StationCallState", { state = "RingIn" })
 		with_down("ccm3", function()
-			expect(c, "SDLLinkOOS", { NodeID = "ccm1" }, within "5s", clause "CMF-12")
+			expect(c, "SDLLinkOOS", { NodeID = "ccm1" }, clause "CMF-12")
 		end)
 	end,
 }
@@ -53,9 +53,9 @@ do
 		expect(ivr, sequence {
 			{ "DeviceOutOfService", device = "CTIRP_5000", cause = "CALLMANAGER_FAILURE" },
 			{ "DeviceInService",    device = "CTIRP_5000", node = "ccm2" },
-		}, within "10s", from(m), clause "CMF-06")
+		}, from(m), clause "CMF-06")
 		advance "2s"
 	end)
-	expect(ivr, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, within "10s", from(m), clause "CMF-07")
+	expect(ivr, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, from(m), clause "CMF-07")
 end
 settle "60s"

@@ -20,9 +20,9 @@ local caller, target = c:phone "1001", c:phone "1002"
 local function call(number, phone, event, fields)
 	local m = mark()
 	caller:call(number)
-	expect(phone, event, fields, within "5s", from(m), clause "DEV-13")
+	expect(phone, event, fields, from(m), clause "DEV-13")
 	caller:hangup()
-	expect(caller, "StationCallState", { state = "OnHook" }, within "5s", from(m))
+	expect(caller, "StationCallState", { state = "OnHook" }, from(m))
 	advance "200ms"
 end
 

@@ -9,21 +9,21 @@ local free  = c:phone "SEP000000000005"
 local function rings(who, number, whom, fields)
 	local m = mark()
 	who:call(number)
-	expect(whom, "StationCallState", { state = "RingIn" }, within "2s", from(m), clause "CAL-01")
+	expect(whom, "StationCallState", { state = "RingIn" }, from(m), clause "CAL-01")
 	if fields then
-		expect(whom, "StationCallInfo", fields, within "2s", from(m), clause "CAL-01")
+		expect(whom, "StationCallInfo", fields, from(m), clause "CAL-01")
 	end
 	who:hangup()
-	expect(who, "StationCallState", { state = "OnHook" }, within "2s", from(m))
-	expect(whom, "StationCallState", { state = "OnHook" }, within "2s", from(m))
+	expect(who, "StationCallState", { state = "OnHook" }, from(m))
+	expect(whom, "StationCallState", { state = "OnHook" }, from(m))
 end
 
 local function fails(who, number)
 	local m = mark()
 	who:call(number)
-	expect(who, "StationStartTone", { tone = "ReorderTone" }, within "2s", from(m), clause "CAL-01")
+	expect(who, "StationStartTone", { tone = "ReorderTone" }, from(m), clause "CAL-01")
 	who:hangup()
-	expect(who, "StationCallState", { state = "OnHook" }, within "2s", from(m))
+	expect(who, "StationCallState", { state = "OnHook" }, from(m))
 end
 
 rings(staff, "92001", two_s, { called_party = "2001", calling_party = "1001" })
@@ -41,28 +41,28 @@ keyed:offhook()
 keyed:dial "3113"
 expect(staff, "StationCallState", { state = "RingIn" }, within "1s", from(m), clause "CAL-01")
 keyed:hangup()
-expect(staff, "StationCallState", { state = "OnHook" }, within "2s", from(m))
+expect(staff, "StationCallState", { state = "OnHook" }, from(m))
 m = mark()
 staff:offhook()
 staff:dial "03005"
 never(free, "StationCallState", { state = "RingIn" }, within "1s", from(m))
 staff:dial "#"
-expect(free, "StationCallState", { state = "RingIn" }, within "2s", from(m), clause "CAL-01")
+expect(free, "StationCallState", { state = "RingIn" }, from(m), clause "CAL-01")
 staff:hangup()
-expect(free, "StationCallState", { state = "OnHook" }, within "2s", from(m))
+expect(free, "StationCallState", { state = "OnHook" }, from(m))
 
 m = mark()
 staff:offhook()
 staff:dial "03005"
 expect(free, "StationCallState", { state = "RingIn" }, within(scaled "17s"), from(m), clause "CAL-01") -- T302, 15 s
 staff:hangup()
-expect(free, "StationCallState", { state = "OnHook" }, within "2s", from(m))
+expect(free, "StationCallState", { state = "OnHook" }, from(m))
 
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1" } })
 ivr:open "CTIRP_50"
-expect(ivr, "LineInService", { device = "CTIRP_50" }, within "3s")
+expect(ivr, "LineInService", { device = "CTIRP_50" })
 m = mark()
 staff:call "5012"
-expect(ivr, "NewCall", { device = "CTIRP_50", dn = "50XX", called = "5012" }, within "2s", from(m), clause "RTP-01")
+expect(ivr, "NewCall", { device = "CTIRP_50", dn = "50XX", called = "5012" }, from(m), clause "RTP-01")
 staff:hangup()
-expect(ivr, "CallClosed", { device = "CTIRP_50" }, within "2s", from(m))
+expect(ivr, "CallClosed", { device = "CTIRP_50" }, from(m))

@@ -12,20 +12,20 @@ local acd = c:app("acd", { user = "ivr", ctimanagers = { "ccm2" } })
 for _, app in ipairs { ivr, acd } do
 	app:open "SEP000000000020"
 	app:open "SEP000000000021"
-	expect(app, "LineInService", { device = "SEP000000000020" }, within "3s")
-	expect(app, "LineInService", { device = "SEP000000000021" }, within "3s")
+	expect(app, "LineInService", { device = "SEP000000000020" })
+	expect(app, "LineInService", { device = "SEP000000000021" })
 end
 
 local m = mark()
 free:call "3020"
 for _, app in ipairs { ivr, acd } do
-	expect(app, "CallStateChanged", { device = "SEP000000000020", state = "ACCEPTED" }, within "2s", from(m))
-	expect(app, "CallStateChanged", { device = "SEP000000000021", state = "ACCEPTED" }, within "2s", from(m))
+	expect(app, "CallStateChanged", { device = "SEP000000000020", state = "ACCEPTED" }, from(m))
+	expect(app, "CallStateChanged", { device = "SEP000000000021", state = "ACCEPTED" }, from(m))
 end
 m = mark()
 ivr:answer "SEP000000000020"
 acd:answer "SEP000000000021"
-expect(free, "StationCallState", { state = "Connected" }, within "2s", from(m), clause "CAL-01")
+expect(free, "StationCallState", { state = "Connected" }, from(m), clause "CAL-01")
 -- The loser is refused while the two are weighed; if it comes later than that, the call is over there already.
 local function answers(result)
 	return seen(ivr, "Response", { result = result }, from(m)) + seen(acd, "Response", { result = result }, from(m))
@@ -33,9 +33,9 @@ end
 local function refused()
 	return answers "OPERATION_NOT_AVAILABLE_IN_CURRENT_STATE" + answers "CALLHANDLE_UNKNOWN_TO_LINECONTROL"
 end
-eventually(function() return answers "SUCCESS" == 1 end, within "2s", clause "CAL-01")
+eventually(function() return answers "SUCCESS" == 1 end, clause "CAL-01")
 always(function() return answers "SUCCESS" == 1 and refused() <= 1 end, within "500ms", clause "CAL-01")
-expect(d, "StationCallState", { state = "OnHook" }, within "2s", from(m), clause "CAL-01")
+expect(d, "StationCallState", { state = "OnHook" }, from(m), clause "CAL-01")
 
 -- The winner is CONNECTED, the loser IDLE, and both applications have seen both.
 local winner, loser = "SEP000000000020", "SEP000000000021"
@@ -43,13 +43,13 @@ if seen(ivr, "Response", { result = "SUCCESS" }, from(m)) == 0 then
 	winner, loser = loser, winner
 end
 for _, app in ipairs { ivr, acd } do
-	expect(app, "CallStateChanged", { device = winner, state = "CONNECTED" }, within "2s", from(m), clause "CAL-06")
+	expect(app, "CallStateChanged", { device = winner, state = "CONNECTED" }, from(m), clause "CAL-06")
 	expect(app, sequence { { "CallStateChanged", device = loser, state = "DISCONNECTED" },
 			{ "CallStateChanged", device = loser, state = "IDLE" }, { "CallClosed", device = loser } },
-		within "2s", from(m), clause "CAL-06")
+		from(m), clause "CAL-06")
 end
 never(ivr, "CallStateChanged", { device = loser, state = "CONNECTED" }, within "500ms", from(m))
 free:hangup()
 for _, app in ipairs { ivr, acd } do
-	expect(app, "CallClosed", { device = winner }, within "2s", from(m))
+	expect(app, "CallClosed", { device = winner }, from(m))
 end

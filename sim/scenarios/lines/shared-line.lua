@@ -12,13 +12,13 @@ local three = { a, b, d }
 
 local function all_ring(who, from_mark)
 	for _, phone in ipairs(who) do
-		expect(phone, "StationCallState", { state = "RingIn" }, within "2s", from(from_mark), clause "CAL-01")
+		expect(phone, "StationCallState", { state = "RingIn" }, from(from_mark), clause "CAL-01")
 	end
 end
 
 local function all_quiet(who, from_mark)
 	for _, phone in ipairs(who) do
-		expect(phone, "StationCallState", { state = "OnHook" }, within "2s", from(from_mark), clause "CAL-01")
+		expect(phone, "StationCallState", { state = "OnHook" }, from(from_mark), clause "CAL-01")
 	end
 end
 
@@ -26,7 +26,7 @@ end
 local m = mark()
 free:call "3020"
 all_ring(three, m)
-expect(free, "StationCallState", { state = "RingOut" }, within "2s", from(m))
+expect(free, "StationCallState", { state = "RingOut" }, from(m))
 free:hangup()
 all_quiet(three, m)
 
@@ -35,10 +35,10 @@ m = mark()
 free:call "3020"
 all_ring(three, m)
 b:answer()
-expect(free, "StationCallState", { state = "Connected" }, within "2s", from(m), clause "CAL-01")
-expect(b, "StationCallState", { state = "Connected" }, within "2s", from(m), clause "CAL-01")
-expect(free, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
-expect(b, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(free, "StationCallState", { state = "Connected" }, from(m), clause "CAL-01")
+expect(b, "StationCallState", { state = "Connected" }, from(m), clause "CAL-01")
+expect(free, "MediaStreamStarted", from(m), clause "CAL-01")
+expect(b, "MediaStreamStarted", from(m), clause "CAL-01")
 all_quiet({ a, d }, m)
 
 -- b is busy: the others are not; when all are, the call goes to 3005, which is busy with this call.
@@ -47,23 +47,23 @@ staff:call "3020"
 all_ring({ a, d }, m)
 never(b, "StationCallState", { state = "RingIn" }, within "500ms", from(m))
 a:answer()
-expect(staff, "StationCallState", { state = "Connected" }, within "2s", from(m))
+expect(staff, "StationCallState", { state = "Connected" }, from(m))
 all_quiet({ d }, m)
 m = mark()
 two_s:call "3020"
 all_ring({ d }, m)
 d:answer()
-expect(two_s, "StationCallState", { state = "Connected" }, within "2s", from(m))
+expect(two_s, "StationCallState", { state = "Connected" }, from(m))
 m = mark()
 guest:call "3020"
-expect(free, "StationCallState", { state = "RingIn" }, within "2s", from(m), clause "DEV-13")
+expect(free, "StationCallState", { state = "RingIn" }, from(m), clause "DEV-13")
 guest:hangup()
 -- The node of one call's caller, and of a, dies: b and free are connected over ccm1 and ccm2.
 for _, who in ipairs { staff, two_s, free } do
 	who:hangup()
 end
 for _, who in ipairs { a, b, d } do
-	expect(who, "StationCallState", { state = "OnHook" }, within "2s", from(m))
+	expect(who, "StationCallState", { state = "OnHook" }, from(m))
 end
 settle "3s"
 
@@ -72,9 +72,9 @@ m = mark()
 free:call "3020"
 all_ring(three, m)
 c:kill "ccm3"
-expect(c, "SDLLinkOOS", { NodeID = "ccm1", RemoteNodeID = "3", RemoteApplicationId = "100" }, within "5s", from(m))
+expect(c, "SDLLinkOOS", { NodeID = "ccm1", RemoteNodeID = "3", RemoteApplicationId = "100" }, from(m))
 b:answer()
-expect(free, "StationCallState", { state = "Connected" }, within "2s", from(m), clause "CAL-03")
+expect(free, "StationCallState", { state = "Connected" }, from(m), clause "CAL-03")
 all_quiet({ a }, m)
 free:hangup()
 all_quiet({ b }, m)

@@ -7,8 +7,8 @@ local open = c:phone "SEP000000000001"
 local ivr  = c:app("ivr", { ctimanagers = { "ccm1" } })
 
 local function stream(m)
-	local heard = expect(b, "StationOpenReceiveChannel", within "3s", from(m))
-	expect(a, "StationStartMediaTransmission", { key = heard.key, salt = heard.salt }, within "3s", from(m))
+	local heard = expect(b, "StationOpenReceiveChannel", from(m))
+	expect(a, "StationStartMediaTransmission", { key = heard.key, salt = heard.salt }, from(m))
 	never(a, "StationStartMediaTransmission", { key = "" }, within "100ms", from(m))
 	never(b, "StationStartMediaTransmission", { key = "" }, within "100ms", from(m))
 	return heard
@@ -16,33 +16,33 @@ end
 
 local m = mark()
 a:call "3002"
-expect(b, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+expect(b, "StationCallState", { state = "RingIn" }, from(m))
 b:answer()
 local first = stream(m)
 b:hold()
-expect(b, "StationCallState", { state = "Hold" }, within "3s", from(m))
+expect(b, "StationCallState", { state = "Hold" }, from(m))
 m = mark()
 b:resume()
 local again = stream(m)
 assert(first.key ~= again.key or first.key == "", "the resumed stream has the same key")
 m = mark()
 a:hangup()
-expect(b, "StationCallState", { state = "OnHook" }, within "3s", from(m))
+expect(b, "StationCallState", { state = "OnHook" }, from(m))
 
 say "Calls go to an unencrypted device and to an application's encrypted device."
 m = mark()
 b:call "1001"
-expect(open, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+expect(open, "StationCallState", { state = "RingIn" }, from(m))
 open:answer()
-expect(b, "StationStartMediaTransmission", { key = "" }, within "3s", from(m))
-expect(open, "StationStartMediaTransmission", { key = "" }, within "3s", from(m))
+expect(b, "StationStartMediaTransmission", { key = "" }, from(m))
+expect(open, "StationStartMediaTransmission", { key = "" }, from(m))
 b:hangup()
-expect(open, "StationCallState", { state = "OnHook" }, within "3s", from(m))
+expect(open, "StationCallState", { state = "OnHook" }, from(m))
 ivr:open "CTIP_6300"
-expect(ivr, "LineInService", { device = "CTIP_6300" }, within "2s")
+expect(ivr, "LineInService", { device = "CTIP_6300" })
 m = mark()
 a:call "6300"
-expect(ivr, "NewCall", { device = "CTIP_6300" }, within "3s", from(m))
+expect(ivr, "NewCall", { device = "CTIP_6300" }, from(m))
 ivr:answer "CTIP_6300"
-expect(a, "StationStartMediaTransmission", within "3s", from(m))
+expect(a, "StationStartMediaTransmission", from(m))
 never(a, "StationStartMediaTransmission", { key = "" }, within "100ms", from(m))

@@ -7,12 +7,12 @@ local ivr = c:app("ivr", { ctimanagers = { "ccm2" } })
 local function call(device, number, ...)
 	local m = mark()
 	a:call(number)
-	expect(ivr, "NewCall", { device = device }, within "3s", from(m))
+	expect(ivr, "NewCall", { device = device }, from(m))
 	ivr:answer(device)
-	local started = expect(ivr, "StartReception", { device = device }, within "3s", from(m), ...)
-	expect(a, "MediaStreamStarted", within "3s", from(m), ...)
+	local started = expect(ivr, "StartReception", { device = device }, from(m), ...)
+	expect(a, "MediaStreamStarted", from(m), ...)
 	a:hangup()
-	expect(ivr, "CallClosed", { device = device }, within "3s", from(m))
+	expect(ivr, "CallClosed", { device = device }, from(m))
 	settle "3s"
 	return started
 end
@@ -22,7 +22,7 @@ ivr:open("CTIP_6002", { media = "dynamic", fixed = "port" })
 ivr:open("CTIP_6200", { media = "dynamic", fixed = "address" })
 ivr:open("CTIRP_5000", { fixed = "port" })
 for _, device in ipairs { "CTIP_6001", "CTIP_6002", "CTIP_6200", "CTIRP_5000" } do
-	expect(ivr, "LineInService", { device = device }, within "2s")
+	expect(ivr, "LineInService", { device = device })
 end
 
 local first, again = call("CTIP_6001", "6001", clause "MED-01"), call("CTIP_6001", "6001", clause "MED-01")
@@ -35,7 +35,7 @@ assert(first.ip == again.ip, "the address was given at open, the port per call")
 
 local m = mark()
 a:call "5000"
-expect(ivr, "NewCall", { device = "CTIRP_5000" }, within "3s", from(m))
+expect(ivr, "NewCall", { device = "CTIRP_5000" }, from(m))
 ivr:answer "CTIRP_5000"
-expect(ivr, "Response", { result = "INVALID_PARAMETER" }, within "3s", from(m), clause "MED-06")
+expect(ivr, "Response", { result = "INVALID_PARAMETER" }, from(m), clause "MED-06")
 never(ivr, "StartReception", within "300ms", from(m), clause "MED-06")

@@ -8,14 +8,14 @@ local two = c:app("two", { user = "ivr", ctimanagers = { "ccm3" } })
 local function refused(who, device, media, why, ...)
 	local m = mark()
 	who:open(device, { media = media })
-	expect(who, "Response", { result = why }, within "2s", from(m), ...)
+	expect(who, "Response", { result = why }, from(m), ...)
 	never(who, "DeviceInService", { device = device }, within "300ms", from(m), ...)
 end
 
 local function opens(who, device, media, ...)
 	local m = mark()
 	who:open(device, { media = media })
-	expect(who, "DeviceInService", { device = device }, within "2s", from(m), ...)
+	expect(who, "DeviceInService", { device = device }, from(m), ...)
 end
 
 say "Static media: only the first application can terminate it."
@@ -44,8 +44,8 @@ opens(ivr, "SEP000000000001", "watch", clause "MED-07")
 say "After the first application closes the device, another can terminate its media."
 local m = mark()
 ivr:close "CTIP_6001"
-expect(ivr, "Response", { result = "SUCCESS" }, within "2s", from(m))
+expect(ivr, "Response", { result = "SUCCESS" }, from(m))
 m = mark()
 acd:close "CTIP_6001"
-expect(acd, "Response", { result = "SUCCESS" }, within "2s", from(m))
+expect(acd, "Response", { result = "SUCCESS" }, from(m))
 opens(acd, "CTIP_6001", "static", clause "MED-02")

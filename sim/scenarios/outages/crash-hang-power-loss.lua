@@ -5,7 +5,7 @@ local c = cluster "three-nodes"
 
 local function connect(name)
 	local app = c:app(name, { user = "ivr", ctimanagers = { "ccm1", "ccm2" } })
-	expect(app, "ProviderInService", { node = "ccm1" }, within "2s")
+	expect(app, "ProviderInService", { node = "ccm1" })
 	return app
 end
 

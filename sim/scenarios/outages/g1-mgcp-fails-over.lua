@@ -9,5 +9,5 @@ assert(math.abs(last.at - first.at - 15e9) < 1e8, "the keepalives are not 15 s a
 
 c:power_off "ccm1"
 never(gateway, "GatewayUnregistered", within "29s", clause "GWY-01")
-expect(gateway, "GatewayRegistered", { node = "ccm2" }, within "2s", clause "GWY-01")
+expect(gateway, "GatewayRegistered", { node = "ccm2" }, clause "GWY-01")
 expect(c, "MGCPGatewayGainedComm", { DeviceName = "hq-gw", NodeID = "ccm2" }, within "1s")

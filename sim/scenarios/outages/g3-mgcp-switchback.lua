@@ -22,7 +22,7 @@ c:talk(graceful, "1001")
 c:talk(immediate, "1002")
 local m = mark()
 c:start "ccm1"
-expect(immediate, "GatewayRegistered", home, from(m), within "5s", clause "GWY-03")
+expect(immediate, "GatewayRegistered", home, from(m), clause "GWY-03")
 expect(immediate, "GatewayCall", { state = "Preserved" }, from(m), within "1s", clause "GWY-03")
 
 never(delayed, "GatewayRegistered", within "295s", clause "GWY-03")

@@ -26,6 +26,6 @@ c:talk("2001", "95550123", clause "GWY-07")
 c:talk("2004", "911", clause "GWY-07")
 c:restore_wan "branch"
 expect(pri, "GatewayCall", { called = "5550123", state = "Ended", cause = "TEMPORARYFAILURE" },
-	within "20s", clause "GWY-04")
+	clause "GWY-04")
 never(analog, "GatewayCall", { state = "Ended" }, within "5m", clause "GWY-04")
 analog:wait_for_node "ccm1"

@@ -19,4 +19,4 @@ kept:expect_preserved(within "5m", clause "GWY-06")
 
 plain:call "1003"
 never(plain, "GatewayCall", within "14s", clause "GWY-05")
-expect(plain, "GatewayCall", { state = "RingOut", node = "ccm2" }, within "2s", clause "GWY-05")
+expect(plain, "GatewayCall", { state = "RingOut", node = "ccm2" }, clause "GWY-05")

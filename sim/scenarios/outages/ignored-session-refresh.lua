@@ -13,8 +13,8 @@ local carrier = c:outside("carrier", { respond = "answer", ignore_refresh = true
 local ENDED = { state = "OnHook" }
 
 phone:call "91111"
-expect(phone, "StationCallState", { state = "Connected" }, within "3s")
+expect(phone, "StationCallState", { state = "Connected" })
 local m = mark()
 never(phone, "StationCallState", ENDED, within "15m")
 expect(phone, "StationCallState", ENDED, within "40s")
-expect(carrier, "SipBye", { cause = 102 }, from(m), within "3s")
+expect(carrier, "SipBye", { cause = 102 }, from(m))

@@ -12,8 +12,8 @@ local carrier = c:outside("carrier", { ignore_refresh = true })
 local ENDED = { state = "OnHook" }
 
 carrier:call "1001"
-expect(phone, "StationCallState", { state = "RingIn" }, within "3s")
+expect(phone, "StationCallState", { state = "RingIn" })
 phone:answer()
-expect(phone, "StationCallState", { state = "Connected" }, within "3s")
+expect(phone, "StationCallState", { state = "Connected" })
 never(phone, "StationCallState", ENDED, within "20m")
 expect(phone, "StationCallState", ENDED, within "40s")

@@ -1,6 +1,6 @@
 -- Report R1 of docs/internals/sources.md. How long an SCCP phone takes to fail over depends on the failure.
 -- It moves at once when the service is stopped, after up to 90 s when the process hangs, and after
--- its next keepalive and the TCP retries when the network fails. Times are divided by 20.
+-- its next keepalive and the TCP retries when the network fails.
 local c = cluster [[ return {
 	nodes = { "stopped", "hung", "unreachable", "backup" },
 	groups = { a = { "stopped", "backup" }, b = { "hung", "backup" }, c = { "unreachable", "backup" } },

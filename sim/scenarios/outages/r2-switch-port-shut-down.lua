@@ -1,8 +1,7 @@
 -- Report R2 of docs/internals/sources.md. A lab shuts down the switch port of the primary CallManager and
 -- expects to wait for three keepalives, but the phone moves right after the first. That phone
 -- retransmits only briefly, so the scenario overrides the retry time. A reply describes the other
--- case: after three unanswered keepalives, a phone avoids the node for ten minutes. Times are
--- divided by 100.
+-- case: after three unanswered keepalives, a phone avoids the node for ten minutes.
 local c = cluster("three-nodes", {
 	parameters = { ["Station TCP Retry Time"] = 2 } })
 local phone = c:phone "1001"

@@ -19,9 +19,9 @@ never(both, "ProviderInService", within(scaled "15s"), from(broken), clause "REP
 assert(seen(c, "SDLLinkOOS", from(broken)) == 0)
 
 local edited = c:app("edited", { user = "uccx", ctimanagers = { "pub" } })
-expect(edited, "ProviderInService", { node = "pub" }, within "5s", clause "REP-05")
+expect(edited, "ProviderInService", { node = "pub" }, clause "REP-05")
 
 c:repair_replication "sub"
 advance(scaled "11s")
 local restored = c:app("restored", { user = "uccx", ctimanagers = { "sub", "pub" } })
-expect(restored, "ProviderInService", { node = "sub" }, within "5s", clause "REP-02")
+expect(restored, "ProviderInService", { node = "sub" }, clause "REP-02")

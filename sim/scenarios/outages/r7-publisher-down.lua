@@ -1,13 +1,13 @@
 -- Report R7 of docs/internals/sources.md. The publisher loses power. Calls go on, and a subscriber starts
 -- from its own copy of the database, but no subscriber takes over its administration.
-local c = cluster([[ return {
+local c = cluster [[ return {
 	nodes = { "pub", "sub1", "sub2" },
 	groups = { one = { "sub1" }, two = { "sub2" } }, pools = { one = "one", two = "two" },
 	phones = {
 		{ "SEP000000000001", count = 2, dn = "1001", pool = "one" },
 		{ "SEP000000000011", dn = "2001", pool = "two" },
 	},
-} ]], { parameters = { ["CallManager Start Time"] = 10 } })
+} ]]
 local ada, ben, cleo = c:phone "1001", c:phone "1002", c:phone "2001"
 
 local function rings(caller, number, called, why)

@@ -1,14 +1,14 @@
 -- Report R8 of docs/internals/sources.md. Changes made by the administrator have no effect on the phones of
 -- one subscriber. Restarting its CallManager does not help; repairing its replication does.
 -- The report is about release 3, whose phones could not set Forward All then. Later ones can.
-local c = cluster([[ return {
+local c = cluster [[ return {
 	nodes = { "pub", "sub" },
 	groups = { near = { "pub" }, far = { "sub" } }, pools = { near = "near", far = "far" },
 	phones = {
 		{ "SEP000000000001", count = 3, dn = "1001", pool = "near" },
 		{ "SEP000000000011", count = 3, dn = "2001", pool = "far" },
 	},
-} ]], { parameters = { ["CallManager Start Time"] = 10 } })
+} ]]
 
 local function rings(from_number, number, ringing, why)
 	local m, caller, called = mark(), c:phone(from_number), c:phone(ringing)

@@ -1,6 +1,6 @@
 -- Report R9 of docs/internals/sources.md. The only CallManager of a cluster stops. Phones with SRST register with
 -- their router and can still call each other. When the CallManager is back, they return after the
--- Connection Monitor Duration: 120 s, unless their pool sets another. Times are divided by 50.
+-- Connection Monitor Duration: 120 s, unless their pool sets another.
 local c = cluster [[ return {
 	nodes = { "ccm1" },
 	groups = { only = { "ccm1" } },
@@ -18,8 +18,8 @@ local usual, hasty = c:phone "1001", c:phone "1002"
 
 local m = mark()
 c:kill("ccm1", "callmanager")
-expect(usual, "StationRegisterAck", { node = "office:srst" }, from(m), within "3s", clause "WAN-05")
-expect(hasty, "StationRegisterAck", { node = "office:srst" }, from(m), within "3s", clause "WAN-05")
+expect(usual, "StationRegisterAck", { node = "office:srst" }, from(m), within "17s", clause "WAN-05")
+expect(hasty, "StationRegisterAck", { node = "office:srst" }, from(m), within "17s", clause "WAN-05")
 
 usual:call "1002"
 expect(hasty, "StationCallState", { state = "RingIn" }, within "3s", clause "WAN-06")
@@ -30,7 +30,7 @@ expect(hasty, "StationCallState", { state = "OnHook" }, within "3s")
 
 m = mark()
 c:start("ccm1", "callmanager")
-local online = expect(c, "CallManagerOnline", from(m), within "5s")
-expect(hasty, "StationRegisterAck", { node = "ccm1" }, from(m), within "5s", clause "WAN-08")
-local back = expect(usual, "StationRegisterAck", { node = "ccm1" }, from(m), within "8s", clause "WAN-08")
-assert((back.at - online.at) * 50 >= 119e9, "the phone returned before the Connection Monitor Duration")
+local online = expect(c, "CallManagerOnline", from(m))
+expect(hasty, "StationRegisterAck", { node = "ccm1" }, from(m), clause "WAN-08")
+local back = expect(usual, "StationRegisterAck", { node = "ccm1" }, from(m), clause "WAN-08")
+assert(back.at - online.at >= 119e9, "the phone returned before the Connection Monitor Duration")

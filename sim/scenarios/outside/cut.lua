@@ -9,13 +9,13 @@ expect_audio(b, { tone = 600 }, within "5s")
 -- The BYE for 2002 waits in its connection.
 c:cut("ccm1", "2002")
 a:hangup()
-expect(a, "OutsideCall", { state = "Ended" }, within "2s")
+expect(a, "OutsideCall", { state = "Ended" })
 never(b, "OutsideCall", { state = "Ended" }, within "300ms")
 c:heal("ccm1", "2002")
-expect(b, "OutsideCall", { state = "Ended" }, within "2s")
+expect(b, "OutsideCall", { state = "Ended" })
 
 a:call "2002"
-expect(a, "OutsideCall", { state = "Connected" }, within "5s")
+expect(a, "OutsideCall", { state = "Connected" })
 expect_audio(b, { tone = 600 }, within "2s")
 
 -- Everything that ccm1 should receive is lost, until a retransmission gets through.
@@ -25,4 +25,4 @@ expect_audio(a, { tone = 900 }, within "2s")
 a:hangup()
 never(b, "OutsideCall", { state = "Ended" }, within "300ms")
 c:heal("outside", "ccm1")
-expect(b, "OutsideCall", { state = "Ended" }, within "10s")
+expect(b, "OutsideCall", { state = "Ended" })

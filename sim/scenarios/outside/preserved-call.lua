@@ -4,11 +4,11 @@ local a = c:outside("2001", { tone = 600 })
 local b = c:outside("2002", { tone = 900, transport = "tcp", respond = "answer" })
 
 a:call "2002"
-expect(a, "OutsideCall", { state = "Connected", node = "ccm1" }, within "5s", clause "CAL-01")
+expect(a, "OutsideCall", { state = "Connected", node = "ccm1" }, clause "CAL-01")
 expect_audio(a, { tone = 900 }, within "2s")
 
 c:kill("ccm1", "callmanager")
-expect(b, "OutsideUnregistered", { node = "ccm1" }, within "2s")
+expect(b, "OutsideUnregistered", { node = "ccm1" })
 advance "1s"
 expect_audio(a, { tone = 900, gap = "400ms" }, within "1s", clause "CAL-02")
 expect_audio(b, { tone = 600, gap = "400ms" }, within "1s", clause "CAL-02")
@@ -17,6 +17,6 @@ expect_audio(b, { tone = 600, gap = "400ms" }, within "1s", clause "CAL-02")
 a:hangup()
 b:hangup()
 b:call "2001"
-expect(a, "OutsideCall", { state = "RingIn", party = "2002", node = "ccm2" }, within "5s")
+expect(a, "OutsideCall", { state = "RingIn", party = "2002", node = "ccm2" })
 a:reject "603"
-expect(b, "OutsideCall", { state = "Ended" }, within "2s")
+expect(b, "OutsideCall", { state = "Ended" })

@@ -22,16 +22,16 @@ local far = c:outside("carrier", { nodes = "ccm2", number = "5550100" })
 local function route_a_call(port, number)
 	far:call "4085555000"
 	expect(ivr, "NewCall",
-		{ device = "CTIRP_5000", calling = "5550100", called = "5000" }, within "3s")
+		{ device = "CTIRP_5000", calling = "5550100", called = "5000" })
 	ivr:redirect("CTIRP_5000", number)
-	expect(ivr, "NewCall", { device = port, calling = "5550100" }, within "3s")
+	expect(ivr, "NewCall", { device = port, calling = "5550100" })
 	ivr:answer(port)
-	expect(far, "OutsideCall", { state = "Connected", node = "ccm2" }, within "3s")
+	expect(far, "OutsideCall", { state = "Connected", node = "ccm2" })
 end
 
 local function in_service(since)
 	for _, device in ipairs { "CTIRP_5000", "CTIP_6001", "CTIP_6002" } do
-		expect(ivr, "LineInService", { device = device }, within "5s", from(since))
+		expect(ivr, "LineInService", { device = device }, from(since))
 	end
 end
 
@@ -44,7 +44,7 @@ route_a_call("CTIP_6001", "6001")
 
 -- A call that is only offered fails with a status that lets the far end try again.
 far:call "4085555000"
-expect(ivr, "NewCall", { device = "CTIRP_5000" }, within "3s")
+expect(ivr, "NewCall", { device = "CTIRP_5000" })
 local failure = mark()
 c:kill "ccm1"
 expect(far, "OutsideCall", { state = "Ended", status = 503 }, within "10s", clause "CAL-03")

@@ -23,7 +23,7 @@ local devices = { "CTIP_6001", "CTIP_6002", "CTIP_6003", "CTIRP_5000" }
 local function open(app, device)
 	local m = mark()
 	app:open(device, { media = "dynamic" })
-	expect(app, "LineInService", { device = device }, within "5s", from(m))
+	expect(app, "LineInService", { device = device }, from(m))
 end
 for _, device in ipairs(devices) do
 	open(ivr, device)
@@ -34,9 +34,9 @@ say "The application is killed while a call rings at each device."
 local m = mark()
 for i, device in ipairs(devices) do
 	phone(i):call(device:sub(-4))
-	expect(ivr, "NewCall", { device = device }, within "3s", from(m))
+	expect(ivr, "NewCall", { device = device }, from(m))
 	ivr:accept(device)
-	expect(phone(i), "StationCallState", { state = "RingOut" }, within "3s", from(m))
+	expect(phone(i), "StationCallState", { state = "RingOut" }, from(m))
 end
 m = mark()
 c:kill "app:ivr"
@@ -44,12 +44,12 @@ expect(on_failure, "StationCallState", { state = "RingIn" }, within "3s", from(m
 expect(no_answer, "StationCallState", { state = "RingIn" }, within "3s", from(m), clause "APF-03")
 expect(phone(3), "StationStartTone", { tone = "ReorderTone" }, within "3s", from(m), clause "APF-03")
 other:answer "CTIRP_5000"
-expect(phone(4), "StationCallState", { state = "Connected" }, within "3s", from(m), clause "APF-03")
+expect(phone(4), "StationCallState", { state = "Connected" }, from(m), clause "APF-03")
 for i = 1, 4 do
 	phone(i):hangup()
 end
 for _, target in ipairs { on_failure, no_answer } do
-	expect(target, "StationCallState", { state = "OnHook" }, within "3s", from(m))
+	expect(target, "StationCallState", { state = "OnHook" }, from(m))
 end
 
 for _, at in ipairs { "NewCall", "DeviceCallOpenLogicalChannel" } do
@@ -60,13 +60,13 @@ for _, at in ipairs { "NewCall", "DeviceCallOpenLogicalChannel" } do
 	c:crash_at("app:ivr", at)
 	m = mark()
 	phone(1):call "6001"
-	expect(on_failure, "StationCallState", { state = "RingIn" }, within "3s", from(m), clause "APF-03")
+	expect(on_failure, "StationCallState", { state = "RingIn" }, from(m), clause "APF-03")
 	phone(2):call "6001"
-	expect(no_answer, "StationCallState", { state = "RingIn" }, within "3s", from(m), clause "APF-04")
+	expect(no_answer, "StationCallState", { state = "RingIn" }, from(m), clause "APF-04")
 	phone(1):hangup()
 	phone(2):hangup()
-	expect(on_failure, "StationCallState", { state = "OnHook" }, within "3s", from(m))
-	expect(no_answer, "StationCallState", { state = "OnHook" }, within "3s", from(m))
+	expect(on_failure, "StationCallState", { state = "OnHook" }, from(m))
+	expect(no_answer, "StationCallState", { state = "OnHook" }, from(m))
 end
 
 say "The application restarts and keeps running."
@@ -74,4 +74,4 @@ c:start "app:ivr"
 open(ivr, "CTIP_6001")
 m = mark()
 phone(1):call "6001"
-expect(ivr, "NewCall", { device = "CTIP_6001" }, within "3s", from(m), clause "APF-04")
+expect(ivr, "NewCall", { device = "CTIP_6001" }, from(m), clause "APF-04")

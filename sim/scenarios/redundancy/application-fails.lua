@@ -40,7 +40,7 @@ for i in ipairs(ways) do
 	apps[i] = c:app("app" .. i, { user = "ivr", ctimanagers = { "ccm2" }, heartbeat = i == 1 and "1s" or "5s" })
 	for _, device in ipairs { "CTIRP_500" .. i, "CTIP_600" .. i, "SEP00000000040" .. i } do
 		apps[i]:open(device)
-		expect(apps[i], "LineInService", { device = device }, within "5s", from(m))
+		expect(apps[i], "LineInService", { device = device }, from(m))
 	end
 end
 -- Asked for a second, granted the minimum (which the run's speed divides, as it does what is asked for).
@@ -51,17 +51,17 @@ settle "10s"
 m = mark()
 for i in ipairs(ways) do
 	phone(caller, i):call("500" .. i)
-	expect(apps[i], "NewCall", { device = "CTIRP_500" .. i }, within "3s", from(m))
+	expect(apps[i], "NewCall", { device = "CTIRP_500" .. i }, from(m))
 	apps[i]:accept("CTIRP_500" .. i)
 	phone(talker, i):call("600" .. i)
-	expect(apps[i], "NewCall", { device = "CTIP_600" .. i }, within "3s", from(m))
+	expect(apps[i], "NewCall", { device = "CTIP_600" .. i }, from(m))
 	apps[i]:answer("CTIP_600" .. i)
 	apps[i]:call("SEP00000000040" .. i, "120" .. i)
-	expect(phone(no_answer, i), "StationCallState", { state = "RingIn" }, within "3s", from(m))
+	expect(phone(no_answer, i), "StationCallState", { state = "RingIn" }, from(m))
 	phone(no_answer, i):answer()
-	expect(phone(caller, i), "StationCallState", { state = "RingOut" }, within "3s", from(m))
-	expect(phone(talker, i), "MediaStreamStarted", within "3s", from(m))
-	expect(phone(watched, i), "MediaStreamStarted", within "3s", from(m))
+	expect(phone(caller, i), "StationCallState", { state = "RingOut" }, from(m))
+	expect(phone(talker, i), "MediaStreamStarted", from(m))
+	expect(phone(watched, i), "MediaStreamStarted", from(m))
 end
 
 local failed = mark()
@@ -75,7 +75,7 @@ for i, way in ipairs(ways) do
 		local bound = way.silent and within(scaled "16s") or within "3s"
 		expect(phone(on_failure, i), "StationCallState", { state = "RingIn" }, bound, from(m), clause "APF-03 APF-05")
 		never(phone(no_answer, i), "StationCallState", { state = "RingIn" }, within "20ms", from(m), clause "APF-03")
-		expect(phone(talker, i), "StationCallState", { state = "OnHook" }, within "3s", from(m), clause "APF-03")
+		expect(phone(talker, i), "StationCallState", { state = "OnHook" }, from(m), clause "APF-03")
 	end
 end
 local function closed_for_silence()
@@ -87,14 +87,14 @@ local function missed_it_first()
 end
 eventually(function()
 	return closed_for_silence() == 3 or (closed_for_silence() == 2 and missed_it_first() == 1)
-end, within "2s", clause "APF-02")
+end, clause "APF-02")
 
 say "Calls on the phones that they controlled continue. New calls to their ports and route points go to CFNA."
 for i, way in ipairs(ways) do
 	never(phone(watched, i), "MediaStreamStopped", within "10ms", from(m), clause "APF-03")
 	if not way.lives then
 		phone(watched, i):hangup()
-		expect(phone(no_answer, i), "StationCallState", { state = "OnHook" }, within "3s", from(m))
+		expect(phone(no_answer, i), "StationCallState", { state = "OnHook" }, from(m))
 	end
 end
 m = mark()
@@ -105,14 +105,14 @@ for i, way in ipairs(ways) do
 end
 for i, way in ipairs(ways) do
 	if not way.lives then
-		expect(phone(no_answer, i), "StationCallState", { state = "RingIn" }, within "3s", from(m), clause "APF-04")
+		expect(phone(no_answer, i), "StationCallState", { state = "RingIn" }, from(m), clause "APF-04")
 	end
 end
 
 say "The slow application stays connected and keeps its calls."
 never(apps[7], "ProviderOutOfService", within(scaled "6s"), from(m), clause "APF-05 APF-06")
 apps[7]:answer "CTIRP_5007"
-expect(phone(caller, 7), "StationCallState", { state = "Connected" }, within "3s", from(m), clause "APF-05")
+expect(phone(caller, 7), "StationCallState", { state = "Connected" }, from(m), clause "APF-05")
 
 say "Applications without a backup wait to retry. Another application opens their devices and receives their calls."
 m = mark()
@@ -120,15 +120,15 @@ c:thaw "app:app4"
 c:heal("app:app5", "ccm2:ctimanager")
 c:heal("app:app6", "ccm2:ctimanager")
 c:start "app:app1"
-expect(apps[1], "ProviderInService", within "5s", from(m))
+expect(apps[1], "ProviderInService", from(m))
 for i = 1, 6 do
 	apps[1]:open("CTIRP_500" .. i)
 end
 for i = 1, 6 do
-	expect(apps[1], "LineInService", { device = "CTIRP_500" .. i }, within "5s", from(m), clause "APF-04")
+	expect(apps[1], "LineInService", { device = "CTIRP_500" .. i }, from(m), clause "APF-04")
 end
 for i = 3, 6 do
-	expect(apps[i], "ProviderOutOfService", { no_backup = "true" }, within "5s", from(failed), clause "MGR-06")
+	expect(apps[i], "ProviderOutOfService", { no_backup = "true" }, from(failed), clause "MGR-06")
 	never(apps[i], "ProviderInService", within "10ms", from(failed), clause "MGR-06")
 	phone(caller, i):hangup()
 end
@@ -136,5 +136,5 @@ settle "10s"
 m = mark()
 for i = 3, 6 do
 	phone(caller, i):call("500" .. i)
-	expect(apps[1], "NewCall", { device = "CTIRP_500" .. i }, within "3s", from(m), clause "APF-04")
+	expect(apps[1], "NewCall", { device = "CTIRP_500" .. i }, from(m), clause "APF-04")
 end

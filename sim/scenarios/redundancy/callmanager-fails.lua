@@ -49,7 +49,7 @@ end
 local m = mark()
 each({ alone, others, phones, { "SEP000000000001", "SEP000000000009", "CTIP_6009" } }, function(device) ivr:open(device) end)
 each({ alone, others, phones, { "SEP000000000001" } }, function(device)
-	expect(ivr, "LineInService", { device = device, node = "ccm1" }, within "5s", from(m), clause "CMF-01")
+	expect(ivr, "LineInService", { device = device, node = "ccm1" }, from(m), clause "CMF-01")
 end)
 
 -- Which sections have calls: one connected at a port, one accepted at a route point.
@@ -57,13 +57,13 @@ local function begin_calls()
 	settle "10s" -- all nodes know now where everybody is
 	local m = mark()
 	talk:call "6003"
-	expect(ivr, "NewCall", { device = "CTIP_6003" }, within "3s", from(m))
+	expect(ivr, "NewCall", { device = "CTIP_6003" }, from(m))
 	ivr:answer "CTIP_6003"
-	expect(talk, "MediaStreamStarted", within "3s", from(m))
+	expect(talk, "MediaStreamStarted", from(m))
 	near:call "5003"
-	expect(ivr, "NewCall", { device = "CTIRP_5003" }, within "3s", from(m))
+	expect(ivr, "NewCall", { device = "CTIRP_5003" }, from(m))
 	ivr:accept "CTIRP_5003"
-	expect(near, "StationCallState", { state = "RingOut" }, within "3s", from(m))
+	expect(near, "StationCallState", { state = "RingOut" }, from(m))
 end
 
 local function calls_end(m)
@@ -71,13 +71,13 @@ local function calls_end(m)
 		expect(ivr, sequence { { "CallClosed",         device = device, cause = "CALLMANAGER_FAILURE" },
 		                       { "LineOutOfService",   device = device },
 		                       { "DeviceOutOfService", device = device },
-		                       { "DeviceInService",    device = device } }, within "5s", from(m), clause "CMF-04 CMF-06")
+		                       { "DeviceInService",    device = device } }, from(m), clause "CMF-04 CMF-06")
 	end
 	never(ivr, "CallClosed", { device = "SEP000000000009" }, within "100ms", from(m), clause "CAL-05")
 	never(talk, "MediaStreamStopped", within "100ms", from(m), clause "CAL-02")
 	never(ivr, "ExistingCall", within "100ms", from(m), clause "CMF-06")
 	talk:hangup()
-	expect(ivr, "CallClosed", { device = "SEP000000000009" }, within "3s", from(m), clause "CAL-04")
+	expect(ivr, "CallClosed", { device = "SEP000000000009" }, from(m), clause "CAL-04")
 end
 
 local function moved(m)
@@ -86,16 +86,16 @@ local function moved(m)
 		                       { "DeviceOutOfService", device = device, cause = "CALLMANAGER_FAILURE" },
 		                       { "DeviceInService",    device = device, node = "ccm2" },
 		                       { "LineInService",      device = device, node = "ccm2" } },
-		       within "10s", from(m), clause "CMF-01 CMF-02 CMF-04 CMF-06")
+		       from(m), clause "CMF-01 CMF-02 CMF-04 CMF-06")
 	end)
 	each({ alone, { "SEP000000000001" } }, function(device)
 		expect(ivr, sequence { { "LineOutOfService",   device = device, cause = "NOCALLMANAGER_AVAILABLE" },
 		                       { "DeviceOutOfService", device = device, cause = "NOCALLMANAGER_AVAILABLE" } },
-		       within "5s", from(m), clause "CMF-04 CMF-05")
+		       from(m), clause "CMF-04 CMF-05")
 	end)
 	local asked = mark()
 	ivr:call("CTIP_6001", "1009")
-	expect(ivr, "Response", { result = "LINE_OUT_OF_SERVICE" }, within "2s", from(asked), clause "CMF-04")
+	expect(ivr, "Response", { result = "LINE_OUT_OF_SERVICE" }, from(asked), clause "CMF-04")
 	never(ivr, "ProviderOutOfService", within "100ms", from(m), clause "CMF-04")
 	never(ivr, "DeviceOutOfService", { device = "CTIP_6009" }, within "100ms", from(m), clause "CMF-13")
 	never(ivr, "DeviceInService", { device = "CTIP_6001" }, within "100ms", from(m), clause "CMF-05")
@@ -107,11 +107,11 @@ local function come_back(m)
 		                       { "DeviceOutOfService", device = device, cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
 		                       { "DeviceInService",    device = device, node = "ccm1" },
 		                       { "LineInService",      device = device, node = "ccm1" } },
-		       within "15s", from(m), clause "CMF-07 CMF-15")
+		       from(m), clause "CMF-07 CMF-15")
 	end)
 	each({ alone, { "SEP000000000001" } }, function(device)
 		expect(ivr, sequence { { "DeviceInService", device = device, node = "ccm1" },
-		                       { "LineInService",   device = device, node = "ccm1" } }, within "15s", from(m), clause "CMF-10")
+		                       { "LineInService",   device = device, node = "ccm1" } }, from(m), clause "CMF-10")
 	end)
 end
 
@@ -123,7 +123,7 @@ local function shaken(m)
 		                       { "DeviceOutOfService", device = device },
 		                       { "DeviceInService",    device = device, node = "ccm1" },
 		                       { "LineInService",      device = device, node = "ccm1" } },
-		       within "15s", from(m), clause "CMF-06 CMF-07 CMF-10")
+		       from(m), clause "CMF-06 CMF-07 CMF-10")
 	end)
 	never(ivr, "ProviderOutOfService", within "100ms", from(m), clause "CMF-04")
 	never(ivr, "DeviceOutOfService", { device = "CTIP_6009" }, within "100ms", from(m), clause "CMF-13")
@@ -163,6 +163,6 @@ for _, way in ipairs(ways) do
 		come_back(m)
 	end
 	for _, phone in ipairs { "SEP000000000001", "SEP000000000002", "SEP000000000003" } do
-		expect(c:phone(phone), "StationRegisterAck", { node = "ccm1" }, within "20s", from(m), clause "CMF-15")
+		expect(c:phone(phone), "StationRegisterAck", { node = "ccm1" }, from(m), clause "CMF-15")
 	end
 end

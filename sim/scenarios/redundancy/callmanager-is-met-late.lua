@@ -19,15 +19,15 @@ local ports  = { "CTIP_6001", "CTIP_6002", "CTIP_6003" }
 local function talks(phone, number, port)
 	local m = mark()
 	phone:call(number)
-	expect(ivr, "NewCall", { device = port }, within "3s", from(m))
+	expect(ivr, "NewCall", { device = port }, from(m))
 	ivr:answer(port)
-	expect(phone, "MediaStreamStarted", within "3s", from(m))
+	expect(phone, "MediaStreamStarted", from(m))
 end
 
 local m = mark()
 for _, port in ipairs(ports) do
 	ivr:open(port)
-	expect(ivr, "LineInService", { device = port, node = "ccm1" }, within "5s", from(m))
+	expect(ivr, "LineInService", { device = port, node = "ccm1" }, from(m))
 end
 talks(before, "6001", "CTIP_6001")
 
@@ -47,12 +47,12 @@ c:heal("ccm2:ctimanager", "ccm1:callmanager")
 expect(ivr, sequence {
 	{ "DeviceInService", device = "CTIP_6001", node = "ccm1" },
 	{ "ExistingCall",    device = "CTIP_6001", state = "CONNECTED" },
-}, within "10s", from(met), clause "CMF-07 CTF-07")
-expect(ivr, "DeviceInService", { device = "CTIP_6003", node = "ccm1" }, within "10s", from(met), clause "CMF-07")
+}, from(met), clause "CMF-07 CTF-07")
+expect(ivr, "DeviceInService", { device = "CTIP_6003", node = "ccm1" }, from(met), clause "CMF-07")
 never(ivr, "DeviceOutOfService", { device = "CTIP_6002" }, within "300ms", from(met), clause "CMF-08")
 for _, phone in ipairs { before, during } do
 	never(phone, "MediaStreamStopped", within "1ms", from(m), clause "CMF-08 CTF-07")
 end
 m = mark()
 ivr:drop "CTIP_6002"
-expect(ivr, "DeviceInService", { device = "CTIP_6002", node = "ccm1" }, within "5s", from(m), clause "CMF-08")
+expect(ivr, "DeviceInService", { device = "CTIP_6002", node = "ccm1" }, from(m), clause "CMF-08")

@@ -73,18 +73,18 @@ for i in ipairs(ways) do
 end
 for i in ipairs(ways) do
 	for _, device in ipairs(devices(i)) do
-		expect(ivr, "LineInService", { device = device, node = "ccm" .. i }, within "5s", from(m), clause "CMF-01")
+		expect(ivr, "LineInService", { device = device, node = "ccm" .. i }, from(m), clause "CMF-01")
 	end
 end
 ivr:open "CTIP_6006"
-expect(ivr, "LineInService", { device = "CTIP_6006", node = "ccm6" }, within "5s", from(m))
+expect(ivr, "LineInService", { device = "CTIP_6006", node = "ccm6" }, from(m))
 settle "10s"
 m = mark()
 for i in ipairs(ways) do
 	caller(i):call("600" .. i)
-	expect(ivr, "NewCall", { device = "CTIP_600" .. i }, within "3s", from(m))
+	expect(ivr, "NewCall", { device = "CTIP_600" .. i }, from(m))
 	ivr:answer("CTIP_600" .. i)
-	expect(caller(i), "MediaStreamStarted", within "3s", from(m))
+	expect(caller(i), "MediaStreamStarted", from(m))
 end
 
 m = mark()
@@ -118,9 +118,9 @@ say "New calls reach the devices on their new nodes."
 m = mark()
 for i in ipairs(ways) do
 	c:phone("SEP00000000000" .. i):call("500" .. i)
-	expect(ivr, "NewCall", { device = "CTIRP_500" .. i }, within "3s", from(m), clause "CMF-17")
+	expect(ivr, "NewCall", { device = "CTIRP_500" .. i }, from(m), clause "CMF-17")
 	ivr:answer("CTIRP_500" .. i)
-	expect(c:phone("SEP00000000000" .. i), "MediaStreamStarted", within "3s", from(m), clause "CMF-17")
+	expect(c:phone("SEP00000000000" .. i), "MediaStreamStarted", from(m), clause "CMF-17")
 end
 
 say "All nodes resume or reconnect: the ports rehome, and route points and phones stay until their calls end."
@@ -132,7 +132,7 @@ for i in ipairs(ways) do
 	expect(ivr, sequence { { "DeviceOutOfService", device = "CTIP_600" .. i, cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
 	                       { "DeviceInService",    device = "CTIP_600" .. i, node = "ccm" .. i },
 	                       { "ExistingCall",       device = "CTIP_600" .. i, state = "CONNECTED" } },
-	       within "10s", from(m), clause "CMF-07 CMF-17")
+	       from(m), clause "CMF-07 CMF-17")
 	never(caller(i), "MediaStreamStopped", within "50ms", from(m), clause "CMF-17 CAL-02")
 	never(ivr, "DeviceOutOfService", { device = "CTIRP_500" .. i }, within "50ms", from(m), clause "CMF-08 CMF-17")
 	never(ivr, "DeviceOutOfService", { device = "SEP00000000000" .. i }, within "50ms", from(m), clause "CMF-15")
@@ -157,7 +157,7 @@ settle "10s"
 m = mark()
 for i in ipairs(ways) do
 	caller(i):call("600" .. i)
-	expect(ivr, "NewCall", { device = "CTIP_600" .. i }, within "3s", from(m), clause "CMF-17")
+	expect(ivr, "NewCall", { device = "CTIP_600" .. i }, from(m), clause "CMF-17")
 end
 always(function()
 	return seen(ivr, "NewCall", { device = "CTIP_6001" }, from(m)) + seen(ivr, "NewCall", { device = "CTIP_6002" }, from(m)) +

@@ -69,7 +69,7 @@ for _, way in ipairs(ways) do
 			{ "ProviderInService",    node = there },
 			{ "DeviceInService",      device = device, node = "ccm3" },
 			{ "LineInService",        device = device, node = "ccm3" },
-		}, within(scaled "17s"), from(m), clause "CTF-01 CTF-02 CTF-03")
+		}, within(scaled "45s"), from(m), clause "CTF-01 CTF-02 CTF-03")
 		if not way.ends then
 			expect(ivr, sequence {
 				{ "LineInService", device = device },

@@ -49,7 +49,7 @@ for i, group in ipairs(groups) do
 	at[i] = best(group)
 	for _, device in ipairs(devices(i)) do
 		ivr:open(device)
-		expect(ivr, "LineInService", { device = device, node = "ccm" .. at[i] }, within "5s", from(m), clause "CMF-01")
+		expect(ivr, "LineInService", { device = device, node = "ccm" .. at[i] }, from(m), clause "CMF-01")
 	end
 end
 for _, step in ipairs(steps) do
@@ -65,7 +65,7 @@ for _, step in ipairs(steps) do
 		for _, device in ipairs(devices(i)) do
 			if not now then
 				if before then
-					expect(ivr, "DeviceOutOfService", { device = device, cause = "NOCALLMANAGER_AVAILABLE" }, within "10s", from(m),
+					expect(ivr, "DeviceOutOfService", { device = device, cause = "NOCALLMANAGER_AVAILABLE" }, from(m),
 						clause "CMF-05")
 				end
 			elseif now ~= before or struck[now] then

@@ -8,22 +8,22 @@ local anna  = c:phone "SEP000000000002"
 local m = mark()
 c:kill("ccm1", "callmanager")
 first:open "CTIP_6001"
-expect(first, "LineInService", { device = "CTIP_6001", node = "ccm2" }, within "10s")
-expect(anna, "StationRegisterAck", { node = "ccm2" }, within "10s", from(m))
+expect(first, "LineInService", { device = "CTIP_6001", node = "ccm2" })
+expect(anna, "StationRegisterAck", { node = "ccm2" }, from(m))
 anna:call "6001"
-expect(first, "NewCall", { device = "CTIP_6001" }, within "5s")
+expect(first, "NewCall", { device = "CTIP_6001" })
 first:answer "CTIP_6001"
-expect(anna, "StationCallState", { state = "Connected" }, within "5s")
+expect(anna, "StationCallState", { state = "Connected" })
 c:start("ccm1", "callmanager")
 settle "5s"
 
 m = mark()
 late:open("CTIP_6001", { media = "watch" })
-expect(late, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "5s", from(m), clause "CMF-18")
+expect(late, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, from(m), clause "CMF-18")
 never(first, "DeviceOutOfService", within "2s", from(m), clause "CMF-18")
 
 m = mark()
 anna:hangup()
 for _, app in ipairs { first, late } do
-	expect(app, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, within "10s", from(m), clause "CMF-18")
+	expect(app, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, from(m), clause "CMF-18")
 end

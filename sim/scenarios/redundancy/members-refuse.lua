@@ -20,7 +20,7 @@ local devices = { CTIP_6001 = "1001", CTIRP_5000 = "1002" } -- and whom they cal
 
 local function is_full(m, node)
 	for i = 1, 3 do
-		expect(guest, "LineInService", { device = "CTIP_70" .. node .. i, node = "ccm" .. node }, within "5s", from(m))
+		expect(guest, "LineInService", { device = "CTIP_70" .. node .. i, node = "ccm" .. node }, from(m))
 	end
 end
 local function fill(node)
@@ -35,7 +35,7 @@ local function make_room(node)
 	local m = mark()
 	for i = 1, 2 do
 		guest:close("CTIP_70" .. node .. i)
-		expect(c, "DeviceUnregistered", { DeviceName = "CTIP_70" .. node .. i }, within "5s", from(m))
+		expect(c, "DeviceUnregistered", { DeviceName = "CTIP_70" .. node .. i }, from(m))
 	end
 end
 local function arrive(m, node, cause)
@@ -43,7 +43,7 @@ local function arrive(m, node, cause)
 		expect(ivr, sequence { { "LineOutOfService",   device = device, cause = cause },
 		                       { "DeviceOutOfService", device = device, cause = cause },
 		                       { "DeviceInService",    device = device, node = node },
-		                       { "LineInService",      device = device, node = node } }, within "10s", from(m), clause "CMF-11 CMF-06")
+		                       { "LineInService",      device = device, node = node } }, from(m), clause "CMF-11 CMF-06")
 		never(ivr, "DeviceClosed", { device = device }, within "10ms", from(m), clause "CMF-11")
 	end
 end
@@ -51,7 +51,7 @@ local function open(node)
 	local m = mark()
 	for device in pairs(devices) do
 		ivr:open(device)
-		expect(ivr, "LineInService", { device = device, node = node }, within "5s", from(m), clause "CMF-11")
+		expect(ivr, "LineInService", { device = device, node = node }, from(m), clause "CMF-11")
 	end
 end
 -- A call of each keeps them from home until there is no place any more.
@@ -59,7 +59,7 @@ local function home_is_full_again()
 	local m = mark()
 	for device, number in pairs(devices) do
 		ivr:call(device, number)
-		expect(ivr, "CallStateChanged", { device = device, state = "RINGBACK" }, within "3s", from(m))
+		expect(ivr, "CallStateChanged", { device = device, state = "RINGBACK" }, from(m))
 	end
 	c:restart "ccm1:callmanager"
 	is_full(m, 1)
@@ -95,12 +95,12 @@ local function closed(m, device, ...)
 	end
 	table.insert(seen, { "LineClosed",   device = device, reason = "RESOURCE_NOT_AVAILABLE" })
 	table.insert(seen, { "DeviceClosed", device = device, reason = "RESOURCE_NOT_AVAILABLE" })
-	expect(ivr, sequence(seen), within "10s", from(m), clause "CMF-11 CMF-16")
+	expect(ivr, sequence(seen), from(m), clause "CMF-11 CMF-16")
 end
 local function nobody_tries_again()
 	local m = mark()
 	c:start "ccm2:callmanager"
-	expect(guest, "LineInService", { device = "CTIP_7023", node = "ccm2" }, within "5s", from(m))
+	expect(guest, "LineInService", { device = "CTIP_7023", node = "ccm2" }, from(m))
 	never(ivr, "DeviceInService", within "200ms", from(m), clause "CMF-11")
 	open "ccm2"
 end

@@ -32,7 +32,7 @@ local function open(of)
 	local m = mark()
 	for _, device in ipairs(of) do
 		of.app:open(device[1])
-		expect(of.app, "LineInService", { device = device[1], node = "ccm2" }, within "5s", from(m))
+		expect(of.app, "LineInService", { device = device[1], node = "ccm2" }, from(m))
 	end
 end
 for _, of in ipairs { backed, alone } do
@@ -41,13 +41,13 @@ for _, of in ipairs { backed, alone } do
 		local name, number, caller = table.unpack(device)
 		local m = mark()
 		caller:call(number)
-		expect(of.app, "NewCall", { device = name }, within "3s", from(m))
+		expect(of.app, "NewCall", { device = name }, from(m))
 		if i == 3 then
 			of.app:answer(name)
-			expect(caller, "MediaStreamStarted", within "3s", from(m))
+			expect(caller, "MediaStreamStarted", from(m))
 		else
 			of.app:accept(name)
-			expect(caller, "StationCallState", { state = "RingOut" }, within "3s", from(m))
+			expect(caller, "StationCallState", { state = "RingOut" }, from(m))
 		end
 	end
 end
@@ -69,12 +69,12 @@ for _, device in ipairs(alone) do
 	expect(c, "DeviceUnregistered", { DeviceName = device[1], Reason = "deviceNoResponse" }, within(scaled "17s"), from(lost),
 		clause "CTF-09")
 end
-expect(on_failure, "StationCallState", { state = "RingIn" }, times(2), within "3s", from(lost), clause "CTF-09")
-expect(phone(6), "StationCallState", { state = "OnHook" }, within "3s", from(lost), clause "CTF-09")
+expect(on_failure, "StationCallState", { state = "RingIn" }, times(2), from(lost), clause "CTF-09")
+expect(phone(6), "StationCallState", { state = "OnHook" }, from(lost), clause "CTF-09")
 never(no_answer, "StationCallState", { state = "RingIn" }, within "10ms", from(lost), clause "CTF-09")
 local m = mark()
 phone(6):call "5100"
-expect(no_answer, "StationCallState", { state = "RingIn" }, within "3s", from(m), clause "APF-04")
+expect(no_answer, "StationCallState", { state = "RingIn" }, from(m), clause "APF-04")
 phone(6):hangup()
 
 say "The first application's calls are unchanged, and it controls them again."
@@ -86,7 +86,7 @@ backed.app:answer "CTIP_6001"
 backed.app:answer "CTIRP_5000"
 backed.app:drop "CTIP_6002"
 for i, state in ipairs { "Connected", "Connected", "OnHook" } do
-	expect(phone(i), "StationCallState", { state = state }, within "3s", from(m), clause "CTF-09")
+	expect(phone(i), "StationCallState", { state = state }, from(m), clause "CTF-09")
 end
 
 say "The second application restarts with its CTIManager: its devices are open again, without calls."

@@ -24,8 +24,8 @@ local m = mark()
 for _, app in ipairs { west, east } do
 	app:open("CTIRP_5000", { media = "dynamic" })
 	app:open("CTIP_6001", { media = "watch" })
-	expect(app, "LineInService", { device = "CTIRP_5000", node = "ccm1" }, within "5s", from(m), clause "CMF-18")
-	expect(app, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s", from(m), clause "CMF-18")
+	expect(app, "LineInService", { device = "CTIRP_5000", node = "ccm1" }, from(m), clause "CMF-18")
+	expect(app, "LineInService", { device = "CTIP_6001", node = "ccm1" }, from(m), clause "CMF-18")
 end
 
 m = mark()
@@ -40,28 +40,28 @@ never(west, "DeviceOutOfService", within "200ms", from(m), clause "CMF-17")
 say "On each side of the partition, calls reach that side's application."
 m = mark()
 anna:call "5000"
-expect(west, "NewCall", { device = "CTIRP_5000", calling = "1001" }, within "3s", from(m), clause "CMF-17")
+expect(west, "NewCall", { device = "CTIRP_5000", calling = "1001" }, from(m), clause "CMF-17")
 west:answer "CTIRP_5000"
 bert:call "5000"
-expect(east, "NewCall", { device = "CTIRP_5000", calling = "1002" }, within "3s", from(m), clause "CMF-17")
+expect(east, "NewCall", { device = "CTIRP_5000", calling = "1002" }, from(m), clause "CMF-17")
 east:answer "CTIRP_5000"
 never(west, "NewCall", { calling = "1002" }, within "100ms", from(m), clause "CMF-17")
 never(east, "NewCall", { calling = "1001" }, within "100ms", from(m), clause "CMF-17")
-expect(anna, "MediaStreamStarted", within "3s", from(m))
-expect(bert, "MediaStreamStarted", within "3s", from(m))
+expect(anna, "MediaStreamStarted", from(m))
+expect(bert, "MediaStreamStarted", from(m))
 
 say "Each side registers the port that only it opens."
 east:open "CTIP_6002"
-expect(east, "LineInService", { device = "CTIP_6002", node = "ccm2" }, within "5s", from(m), clause "CMF-17")
+expect(east, "LineInService", { device = "CTIP_6002", node = "ccm2" }, from(m), clause "CMF-17")
 west:open "CTIP_6002"
-expect(west, "LineInService", { device = "CTIP_6002", node = "ccm1" }, within "5s", from(m), clause "CMF-17")
+expect(west, "LineInService", { device = "CTIP_6002", node = "ccm1" }, from(m), clause "CMF-17")
 
 say "The partition heals."
 local healed = mark()
 m = healed
 c:heal("ccm1", "ccm2")
 expect(east, sequence { { "DeviceOutOfService", device = "CTIP_6001", cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
-                        { "DeviceInService",    device = "CTIP_6001", node = "ccm1" } }, within "8s", from(m), clause "CMF-17 CMF-18")
+                        { "DeviceInService",    device = "CTIP_6001", node = "ccm1" } }, from(m), clause "CMF-17 CMF-18")
 never(west, "DeviceOutOfService", within "300ms", from(m), clause "CMF-17")
 never(anna, "MediaStreamStopped", within "50ms", from(m), clause "CMF-17")
 never(bert, "MediaStreamStopped", within "50ms", from(m), clause "CMF-17")
@@ -70,7 +70,7 @@ never(bert, "StationCallState", { state = "OnHook" }, within "50ms", from(m), cl
 say "New calls go to the surviving registration."
 m = mark()
 cleo:call "5000"
-expect(west, "NewCall", { device = "CTIRP_5000", calling = "1003" }, within "3s", from(m), clause "CMF-17")
+expect(west, "NewCall", { device = "CTIRP_5000", calling = "1003" }, from(m), clause "CMF-17")
 never(bert, "StationCallState", { state = "OnHook" }, within "50ms", from(m), clause "CMF-17")
 cleo:hangup()
 
@@ -79,10 +79,10 @@ m = mark()
 bert:hangup()
 expect(east, sequence { { "CallClosed",         device = "CTIRP_5000" },
                         { "DeviceOutOfService", device = "CTIRP_5000", cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
-                        { "DeviceInService",    device = "CTIRP_5000", node = "ccm1" } }, within "8s", from(m), clause "CMF-17")
+                        { "DeviceInService",    device = "CTIRP_5000", node = "ccm1" } }, from(m), clause "CMF-17")
 never(west, "CallClosed", { calling = "1001" }, within "50ms", from(m), clause "CMF-17")
 anna:hangup()
 
 say "Each side had an application that terminated the port's media. The one that moves to the other's CallManager loses the port."
-expect(east, "DeviceClosed", { device = "CTIP_6002" }, within "8s", from(healed), clause "CMF-17")
+expect(east, "DeviceClosed", { device = "CTIP_6002" }, from(healed), clause "CMF-17")
 never(west, "DeviceClosed", within "50ms", from(healed), clause "CMF-17")

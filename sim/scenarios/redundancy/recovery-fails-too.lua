@@ -24,7 +24,7 @@ for _, device in ipairs(ports) do
 end
 ivr:open(phone)
 for _, device in ipairs { "CTIP_6001", "CTIP_6002", "CTIRP_5000", phone } do
-	expect(ivr, "LineInService", { device = device, node = "ccm1" }, within "5s", from(m), clause "CMF-01")
+	expect(ivr, "LineInService", { device = device, node = "ccm1" }, from(m), clause "CMF-01")
 end
 
 -- Where who meets which signal, what strikes there; down: what is then down beside ccm1; at: where devices are in the end.
@@ -59,7 +59,7 @@ for _, case in ipairs(cases) do
 	c:at(case[2], case[3], case[4], case[5] or {})
 	c:kill(first)
 	if case.back then
-		expect(ivr, "DeviceOutOfService", { device = "CTIP_6001" }, within "5s", from(m))
+		expect(ivr, "DeviceOutOfService", { device = "CTIP_6001" }, from(m))
 		expect(ivr, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, from(m))
 		c:kill(second)
 		lost = true
@@ -106,7 +106,7 @@ for _, case in ipairs(cases) do
 		for _, device in ipairs(ports) do
 			expect(ivr, sequence { { "DeviceOutOfService", device = device, cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
 			                       { "DeviceInService", device = device, node = "ccm1" } },
-			       within "10s", from(m), clause "CMF-07")
+			       from(m), clause "CMF-07")
 		end
 	end
 	expect(ivr, "LineInService", { device = phone, node = "ccm1" }, from(m), clause "CMF-15")

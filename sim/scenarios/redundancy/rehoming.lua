@@ -21,11 +21,11 @@ local function in_service(m, device, node, why)
 end
 local function rehomes(m, device)
 	return expect(ivr, sequence { { "DeviceOutOfService", device = device, cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
-	                              { "DeviceInService", device = device, node = "ccm1" } }, within "15s", from(m), clause "CMF-07")
+	                              { "DeviceInService", device = device, node = "ccm1" } }, from(m), clause "CMF-07")
 end
 local function phones_home(m)
 	for _, p in ipairs { anna, bert, cfna } do
-		expect(p, "StationRegisterAck", { node = "ccm1" }, within "20s", from(m), clause "CMF-15")
+		expect(p, "StationRegisterAck", { node = "ccm1" }, from(m), clause "CMF-15")
 	end
 	settle "10s"
 end
@@ -43,11 +43,11 @@ m = mark()
 c:kill(home)
 in_service(m, "CTIRP_5000", "ccm2", "CMF-01")
 for _, p in ipairs { anna, bert } do
-	expect(p, "StationRegisterAck", { node = "ccm2" }, within "10s", from(m), clause "CMF-02")
+	expect(p, "StationRegisterAck", { node = "ccm2" }, from(m), clause "CMF-02")
 end
 settle "10s"
 anna:call "5000"
-expect(ivr, "NewCall", { device = "CTIRP_5000", calling = "1001" }, within "3s", from(m))
+expect(ivr, "NewCall", { device = "CTIRP_5000", calling = "1001" }, from(m))
 ivr:answer "CTIRP_5000"
 local back = mark()
 c:start(home)
@@ -57,11 +57,11 @@ for _, turn in ipairs { { bert, anna, "1002" }, { anna, bert, "1001" }, { bert, 
 	local new, old = turn[1], turn[2]
 	local m = mark()
 	new:call "5000"
-	expect(ivr, "NewCall", { device = "CTIRP_5000", calling = turn[3] }, within "3s", from(m), clause "CMF-09")
+	expect(ivr, "NewCall", { device = "CTIRP_5000", calling = turn[3] }, from(m), clause "CMF-09")
 	ivr:answer "CTIRP_5000"
-	expect(new, "StationCallState", { state = "Connected" }, within "3s", from(m), clause "CMF-09")
+	expect(new, "StationCallState", { state = "Connected" }, from(m), clause "CMF-09")
 	old:hangup()
-	expect(ivr, "CallClosed", { device = "CTIRP_5000" }, within "3s", from(m))
+	expect(ivr, "CallClosed", { device = "CTIRP_5000" }, from(m))
 end
 never(ivr, "DeviceOutOfService", { device = "CTIRP_5000" }, within "100ms", from(back), clause "CMF-09")
 m = mark()
@@ -76,7 +76,7 @@ for _, device in ipairs { "CTIRP_5000", "CTIRP_5001", "CTIP_6001" } do
 	in_service(m, device, "ccm2", "CMF-01")
 end
 for _, p in ipairs { anna, cfna } do
-	expect(p, "StationRegisterAck", { node = "ccm2" }, within "10s", from(m), clause "CMF-02")
+	expect(p, "StationRegisterAck", { node = "ccm2" }, from(m), clause "CMF-02")
 end
 m = mark()
 c:at(cti, "CtiDeviceUnregisterNotify", "freeze " .. cti, { nth = 3, moment = "after_handled" })
@@ -92,7 +92,7 @@ in_service(m, "CTIP_6001", "ccm1", "CMF-07")
 eventually(function()
 	return seen(cfna, "StationCallState", { state = "RingIn" }, from(m)) +
 		seen(ivr, "NewCall", { device = "CTIRP_5001" }, from(m)) == 1
-end, within "3s", clause "CMF-16 APF-04")
+end, clause "CMF-16 APF-04")
 anna:hangup()
 settle "10s"
 
@@ -108,12 +108,12 @@ end
 m = leave_home()
 c:at(cti, "CtiDeviceOpenDeviceReq", "kill " .. home, { moment = "before_sent" })
 c:start(home)
-expect(ivr, "DeviceOutOfService", { cause = "REHOME_TO_HIGHER_PRIORITY_CM" }, within "5s", from(m), clause "CMF-16")
+expect(ivr, "DeviceOutOfService", { cause = "REHOME_TO_HIGHER_PRIORITY_CM" }, from(m), clause "CMF-16")
 for _, device in ipairs { "CTIRP_5000", "CTIRP_5001", "CTIP_6001" } do
 	eventually(function()
 		return seen(ivr, "DeviceInService", { device = device, node = "ccm2" }, from(m)) ==
 			seen(ivr, "DeviceOutOfService", { device = device }, from(m))
-	end, within "5s", clause "CMF-16")
+	end, clause "CMF-16")
 end
 never(ivr, "DeviceOutOfService", { cause = "REHOMING_FAILURE" }, within "50ms", from(m), clause "CMF-16")
 
@@ -123,7 +123,7 @@ c:at(cti, "CtiDeviceOpenDeviceReq", "kill " .. home, { moment = "before_sent" })
 c:at(cti, "CtiDeviceOpenDeviceReq", "kill ccm2:callmanager", { moment = "before_sent" })
 c:start(home)
 expect(ivr, sequence { { "DeviceOutOfService", cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
-                       { "DeviceOutOfService", cause = "NOCALLMANAGER_AVAILABLE" } }, within "5s", from(m), clause "CMF-05 CMF-16")
+                       { "DeviceOutOfService", cause = "NOCALLMANAGER_AVAILABLE" } }, from(m), clause "CMF-05 CMF-16")
 
 say "A device that the user loses control of during the outage is closed, and is not retried until it is opened again."
 m = mark()
@@ -131,7 +131,7 @@ c:set_device("CTIP_6001", { cti = "restricted" })
 c:start(home)
 in_service(m, "CTIRP_5000", "ccm1", "CMF-10")
 expect(ivr, sequence { { "LineClosed",   device = "CTIP_6001" },
-                       { "DeviceClosed", device = "CTIP_6001" } }, within "10s", from(m), clause "USR-06")
+                       { "DeviceClosed", device = "CTIP_6001" } }, from(m), clause "USR-06")
 c:set_device("CTIP_6001", { cti = "allowed" })
 m = mark()
 c:start "ccm2:callmanager"

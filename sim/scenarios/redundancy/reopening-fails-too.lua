@@ -11,6 +11,7 @@ return {
 	route_points = { { "CTIRP_5000", dn = "5000" } },
 	users = { ivr = { application = true, password = "ivr", groups = { "Standard CTI Enabled" },
 		devices = { "CTIP_6001", "CTIRP_5000", "SEP000000000001" } } },
+	parameters = { ["CTIManager Start Time"] = 2 }, -- one case needs it back within a heartbeat interval
 }
 ]])
 local ivr    = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1", "ccm2", "ccm3" }, heartbeat = "5s" })

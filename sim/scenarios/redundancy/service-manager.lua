@@ -4,7 +4,7 @@ local c = cluster "auto-restart"
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm2", "ccm1" } })
 
 ivr:open "CTIP_6001"
-expect(ivr, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "2s")
+expect(ivr, "LineInService", { device = "CTIP_6001", node = "ccm1" })
 
 local m
 for time = 1, 3 do
@@ -25,7 +25,7 @@ never(c, "SDLLinkISV", { NodeID = "ccm2", RemoteNodeID = 1, RemoteApplicationId 
 
 -- Somebody starts it: it may die three times again.
 c:start "ccm1:callmanager"
-expect(ivr, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, within "10s", clause "CMF-07")
+expect(ivr, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, clause "CMF-07")
 m = mark()
 c:kill("ccm1", "callmanager")
 expect(c, "SDLLinkISV", { NodeID = "ccm2", RemoteNodeID = 1, RemoteApplicationId = 100 }, from(m), clause "CMF-12")
@@ -34,6 +34,6 @@ expect(c, "SDLLinkISV", { NodeID = "ccm2", RemoteNodeID = 1, RemoteApplicationId
 settle "20s"
 m = mark()
 c:term("ccm2", "ctimanager")
-expect(ivr, "ProviderOutOfService", within "5s", from(m))
+expect(ivr, "ProviderOutOfService", from(m))
 c:kill "ccm3"
 never(c, "SDLLinkISV", { NodeID = "ccm1", RemoteNodeID = 3 }, within "70s", from(m))

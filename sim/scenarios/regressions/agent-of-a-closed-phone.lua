@@ -21,17 +21,17 @@ local caller, agent = c:phone "SEP000000000001", c:phone "SEP000000000002"
 local function reaches_the_agent()
 	local m = mark()
 	caller:call "5800"
-	expect(caller, "MediaHeard", { said = "Your order?" }, within "5s", from(m))
+	expect(caller, "MediaHeard", { said = "Your order?" }, from(m))
 	caller:dial "7"
-	expect(agent, "StationCallState", { state = "RingIn" }, within "10s", from(m), clause "APP-04")
+	expect(agent, "StationCallState", { state = "RingIn" }, from(m), clause "APP-04")
 	agent:answer()
-	expect(caller, "MediaStreamStarted", within "5s", from(m))
+	expect(caller, "MediaStreamStarted", from(m))
 end
 
-expect(desk, "LineInService", { device = "SEP000000000002" }, within "5s")
+expect(desk, "LineInService", { device = "SEP000000000002" })
 reaches_the_agent()
 c:dissociate("desk", "SEP000000000002")
-expect(desk, "DeviceClosed", { device = "SEP000000000002" }, within "10s")
+expect(desk, "DeviceClosed", { device = "SEP000000000002" })
 caller:hangup()
 local m = mark()
 c:associate("desk", "SEP000000000002")

@@ -17,11 +17,11 @@ return {
 ]])
 local ivr, caller, agent = c:app "hotline", c:phone "SEP000000000001", c:phone "SEP000000000002"
 
-expect(ivr, "Shown", { text = "1 of 1 ports are in service" }, within "5s")
-expect(ivr, "LineInService", { device = "SEP000000000002", dn = "1502" }, within "5s")
+expect(ivr, "Shown", { text = "1 of 1 ports are in service" })
+expect(ivr, "LineInService", { device = "SEP000000000002", dn = "1502" })
 local m = mark()
 caller:call "5100"
-expect(caller, "MediaHeard", { said = "Your order?" }, within "5s", from(m))
+expect(caller, "MediaHeard", { said = "Your order?" }, from(m))
 caller:dial "1"
-expect(ivr, "Shown", { text = "1001 goes to 1002" }, within "5s", from(m), clause "APP-04")
-expect(agent, "StationCallState", { state = "RingIn" }, within "5s", from(m), clause "APP-04")
+expect(ivr, "Shown", { text = "1001 goes to 1002" }, from(m), clause "APP-04")
+expect(agent, "StationCallState", { state = "RingIn" }, from(m), clause "APP-04")

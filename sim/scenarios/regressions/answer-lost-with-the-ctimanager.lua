@@ -22,10 +22,10 @@ local function is_asked_after(caller, ctimanager, signal)
 	local m = mark()
 	c:crash_at(ctimanager, signal)
 	caller:call "5000"
-	expect(caller, "MediaHeard", { said = "Whom do you want?" }, within "10s", from(m), clause "APP-08")
+	expect(caller, "MediaHeard", { said = "Whom do you want?" }, from(m), clause "APP-08")
 end
 
-expect(aa, "Shown", { text = "2 of 2 ports are in service" }, within "5s")
+expect(aa, "Shown", { text = "2 of 2 ports are in service" })
 say "The CTIManager fails before the call is answered."
 is_asked_after(a, "ccm1:ctimanager", "CallAnswer")
 c:start "ccm1:ctimanager"

@@ -18,18 +18,18 @@ local called = c:app("called", { user = "both", ctimanagers = { "ccm2" } })
 
 caller:open(port)
 called:open(phone)
-expect(caller, "LineInService", { device = port }, within "10s")
-expect(called, "LineInService", { device = phone }, within "10s")
+expect(caller, "LineInService", { device = port })
+expect(called, "LineInService", { device = phone })
 
 local function answers_and(leaves)
 	local m = mark()
 	caller:call(port, "1002")
-	expect(called, "NewCall", within "10s", from(m))
+	expect(called, "NewCall", from(m))
 	c:slow("ccm1:callmanager", "ccm2:callmanager", "300ms")
 	c:phone(phone):answer()
-	expect(caller, "CallStateChanged", { state = "CONNECTED" }, within "10s", from(m))
+	expect(caller, "CallStateChanged", { state = "CONNECTED" }, from(m))
 	leaves()
-	expect(caller, "CallClosed", within "30s", from(m), clause "CAL-01")
+	expect(caller, "CallClosed", from(m), clause "CAL-01")
 	c:slow("ccm1:callmanager", "ccm2:callmanager", "0ms")
 	advance "2s"
 end

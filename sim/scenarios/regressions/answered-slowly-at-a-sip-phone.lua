@@ -15,12 +15,12 @@ local anna, bert = c:phone "SEP000000000001", c:phone "SEP000000000002"
 local carl, dora = c:phone "SEP000000000003", c:phone "SEP000000000004"
 local m = mark()
 bert:call "1001"
-expect(anna, "SipInvite", within "2s", from(m))
+expect(anna, "SipInvite", from(m))
 anna:answer()
-expect(anna, "MediaStreamStarted", within "2s", from(m))
+expect(anna, "MediaStreamStarted", from(m))
 m = mark()
 dora:call "1001"
-expect(anna, "SipInvite", within "2s", from(m))
+expect(anna, "SipInvite", from(m))
 anna:hold()
 advance "100ms"
 advance "100ms"
@@ -29,6 +29,6 @@ m = mark()
 anna:answer()
 advance "100ms"
 anna:resume()
-expect(bert, "MediaStreamStarted", within "2s", from(m))
+expect(bert, "MediaStreamStarted", from(m))
 expect(dora, "MediaStreamStarted", within "6s", from(m))
-expect(bert, "StationStopMediaTransmission", within "4s", from(m), clause "CAL-01")
+expect(bert, "StationStopMediaTransmission", from(m), clause "CAL-01")

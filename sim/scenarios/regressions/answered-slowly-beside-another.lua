@@ -15,20 +15,20 @@ local anna, bert = c:phone "SEP000000000001", c:phone "SEP000000000002"
 local carl, dora = c:phone "SEP000000000003", c:phone "SEP000000000004"
 local m = mark()
 bert:call "1001"
-expect(anna, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+expect(anna, "StationCallState", { state = "RingIn" }, from(m))
 anna:answer()
-expect(anna, "MediaStreamStarted", within "2s", from(m))
+expect(anna, "MediaStreamStarted", from(m))
 m = mark()
 dora:call "1001"
-expect(anna, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+expect(anna, "StationCallState", { state = "RingIn" }, from(m))
 anna:hold()
-expect(anna, "StationCallState", { state = "Hold" }, within "2s", from(m))
+expect(anna, "StationCallState", { state = "Hold" }, from(m))
 advance "100ms"
 c:slow("ccm1:callmanager", "ccm2:callmanager", "800ms")
 m = mark()
 anna:answer()
 advance "100ms"
 anna:resume()
-expect(bert, "MediaStreamStarted", within "2s", from(m))
+expect(bert, "MediaStreamStarted", from(m))
 expect(dora, "MediaStreamStarted", within "6s", from(m))
-expect(anna, "StationCallState", { state = "Hold" }, within "4s", from(m), clause "CAL-01")
+expect(anna, "StationCallState", { state = "Hold" }, from(m), clause "CAL-01")

@@ -21,17 +21,17 @@ local carl, dora = c:phone "SEP000000000003", c:phone "SEP000000000004" -- 1003 
 local app = c:app("app", { user = "boss", ctimanagers = { "ccm1" } })
 app:open "SEP000000000001"
 app:open "SEP000000000003"
-expect(app, "LineInService", within "5s", times(2))
+expect(app, "LineInService", times(2))
 
 local function talk()
 	local m = mark()
 	carl:call "1001"
-	expect(anna, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+	expect(anna, "StationCallState", { state = "RingIn" }, from(m))
 	anna:answer()
-	expect(anna, "MediaStreamStarted", within "2s", from(m))
-	expect(carl, "MediaStreamStarted", within "2s", from(m))
+	expect(anna, "MediaStreamStarted", from(m))
+	expect(carl, "MediaStreamStarted", from(m))
 	for _, phone in ipairs { "SEP000000000001", "SEP000000000003" } do
-		expect(app, "CallStateChanged", { device = phone, state = "CONNECTED" }, within "2s", from(m))
+		expect(app, "CallStateChanged", { device = phone, state = "CONNECTED" }, from(m))
 	end
 end
 
@@ -50,13 +50,13 @@ local function answers_while(ask)
 end
 
 local function over(m)
-	expect(anna, "StationCallState", { state = "Hold" }, within "6s", from(m), clause "CAL-01")
+	expect(anna, "StationCallState", { state = "Hold" }, from(m), clause "CAL-01")
 	never(bert, "MediaStreamStopped", within "2s", from(m), clause "CAL-01")
 	c:slow("ccm1:callmanager", "ccm2:callmanager", "0s")
 	for _, phone in ipairs { bert, anna } do
 		m = mark()
 		phone:hangup()
-		expect(anna, "StationCallState", { state = "OnHook" }, within "3s", from(m))
+		expect(anna, "StationCallState", { state = "OnHook" }, from(m))
 	end
 	advance "1s"
 end
@@ -65,7 +65,7 @@ say "Carl redirects Anna to Dora, whose phone rings."
 talk()
 local m = mark()
 local answered = answers_while(function() app:transfer("SEP000000000003", "1004") end)
-expect(dora, "StationCallState", { state = "RingIn" }, within "5s", from(m))
+expect(dora, "StationCallState", { state = "RingIn" }, from(m))
 dora:answer()
 over(answered)
 

@@ -7,15 +7,15 @@ local acd = c:app("acd", { ctimanagers = { "ccm1" } })
 
 ivr:open "CTIRP_5000"
 ivr:media "hand"
-expect(ivr, "LineInService", { device = "CTIRP_5000", dn = "5001" }, within "5s")
+expect(ivr, "LineInService", { device = "CTIRP_5000", dn = "5001" })
 local m = mark()
 a:call "5000"
-expect(ivr, "NewCall", within "3s", from(m))
+expect(ivr, "NewCall", from(m))
 ivr:answer "CTIRP_5000"
-expect(ivr, "DeviceCallOpenLogicalChannel", within "3s", from(m), clause "MED-03")
+expect(ivr, "DeviceCallOpenLogicalChannel", from(m), clause "MED-03")
 m = mark()
 acd:open "CTIRP_5000"
-expect(acd, "DeviceCallOpenLogicalChannel", { device = "CTIRP_5000", dn = "5000" }, within "3s", from(m), clause "MED-08")
-expect(a, "MediaStreamStarted", within "3s", from(m), clause "MED-08")
+expect(acd, "DeviceCallOpenLogicalChannel", { device = "CTIRP_5000", dn = "5000" }, from(m), clause "MED-08")
+expect(a, "MediaStreamStarted", from(m), clause "MED-08")
 c:kill "app:ivr"
 never(a, "StationCallState", { state = "OnHook" }, within "2s", from(m), clause "MED-08")

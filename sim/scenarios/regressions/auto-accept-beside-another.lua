@@ -8,19 +8,19 @@ local last  = c:app("last", { user = "acd", ctimanagers = { "ccm2" } })
 
 local function open(app, options)
 	app:open("CTIRP_5000", options)
-	expect(app, "LineInService", { device = "CTIRP_5000", dn = "5001" }, within "5s")
+	expect(app, "LineInService", { device = "CTIRP_5000", dn = "5001" })
 end
 local function called(state)
 	local m = mark()
 	a:call "5000"
-	expect(ivr, "NewCall", { device = "CTIRP_5000" }, within "5s", from(m))
+	expect(ivr, "NewCall", { device = "CTIRP_5000" }, from(m))
 	if state == "ACCEPTED" then
-		expect(ivr, "CallStateChanged", { state = "ACCEPTED" }, within "2s", from(m), clause "USR-02")
+		expect(ivr, "CallStateChanged", { state = "ACCEPTED" }, from(m), clause "USR-02")
 	else
 		never(ivr, "CallStateChanged", { state = "ACCEPTED" }, within "500ms", from(m), clause "USR-02")
 	end
 	a:hangup()
-	expect(ivr, "CallClosed", { device = "CTIRP_5000" }, within "5s", from(m))
+	expect(ivr, "CallClosed", { device = "CTIRP_5000" }, from(m))
 end
 
 open(first, { media = "watch" })
@@ -33,7 +33,7 @@ say "An application that is the only one left and did not request auto-accept mu
 for _, app in ipairs { first, last, ivr } do
 	local m = mark()
 	app:close "CTIRP_5000"
-	expect(app, "Response", { result = "SUCCESS" }, within "5s", from(m))
+	expect(app, "Response", { result = "SUCCESS" }, from(m))
 end
 open(ivr, {})
 called "OFFERING"

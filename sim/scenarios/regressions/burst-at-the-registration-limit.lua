@@ -13,11 +13,11 @@ c:restart "ccm2:callmanager"
 
 local ivr = c:app("ivr", { ctimanagers = { "ccm2" } })
 for number = 6001, 6020 do ivr:open("CTIP_" .. number) end
-expect(ivr, "DeviceInService", { node = "ccm1" }, times(20), within "5s")
+expect(ivr, "DeviceInService", { node = "ccm1" }, times(20))
 settle "10s"
 
 local m = mark()
 c:kill "ccm1:callmanager"
 expect(c, "NumDevRegExceeded", times(35), within "10s", from(m), clause "CMF-11")
-expect(c, "DeviceRegistered", times(5), within "10s", from(m))
+expect(c, "DeviceRegistered", times(5), from(m))
 never(c, "DeviceRegistered", times(6), within "1s", from(m))

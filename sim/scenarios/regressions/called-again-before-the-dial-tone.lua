@@ -8,7 +8,7 @@ local m = mark()
 anna:call "1002"
 anna:hangup()
 anna:call "1003"
-expect(carl, "StationCallState", { state = "RingIn" }, within "5s", from(m), clause "CAL-01")
+expect(carl, "StationCallState", { state = "RingIn" }, from(m), clause "CAL-01")
 c:slow("phones", "ccm1:callmanager", "0ms")
 anna:hangup()
-expect(carl, "StationCallState", { state = "OnHook" }, within "3s", from(m))
+expect(carl, "StationCallState", { state = "OnHook" }, from(m))

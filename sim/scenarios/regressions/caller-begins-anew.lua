@@ -21,17 +21,17 @@ return {
 local desk, caller = c:app "desk", c:phone "SEP000000000001"
 
 local function hears_the_menu(m)
-	expect(caller, "MediaHeard", { said = "Whom?" }, within "20s", from(m), clause "APP-08")
+	expect(caller, "MediaHeard", { said = "Whom?" }, from(m), clause "APP-08")
 end
 
-expect(desk, "Shown", { text = "1 of 1 ports are in service" }, within "5s")
+expect(desk, "Shown", { text = "1 of 1 ports are in service" })
 local m = mark()
 caller:call "5800"
 hears_the_menu(m)
 m = mark()
 c:kill "ccm1:ctimanager"
 c:start "ccm1:ctimanager"
-expect(desk, "Shown", { text = "1 of 1 ports are in service" }, within "20s", from(m))
+expect(desk, "Shown", { text = "1 of 1 ports are in service" }, from(m))
 hears_the_menu(m)
 caller:park()
 expect(desk, "Shown", { text = "1001 is hung up" }, within "60s", from(m), clause "APP-03")

@@ -19,13 +19,13 @@ return {
 local ivr = c:app "hotline"
 local caller, friend, agent = c:phone "SEP000000000001", c:phone "SEP000000000002", c:phone "SEP000000000003"
 
-expect(ivr, "Shown", { text = "1 of 1 ports are in service" }, within "5s")
-expect(ivr, "LineInService", { device = "SEP000000000003" }, within "5s")
+expect(ivr, "Shown", { text = "1 of 1 ports are in service" })
+expect(ivr, "LineInService", { device = "SEP000000000003" })
 local m = mark()
 friend:call "1003"
-expect(agent, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+expect(agent, "StationCallState", { state = "RingIn" }, from(m))
 agent:answer()
-expect(friend, "MediaStreamStarted", within "3s", from(m))
+expect(friend, "MediaStreamStarted", from(m))
 caller:call "5000"
 expect(ivr, "Shown", { text = "1001 waits for an agent of all" }, within "20s", from(m))
 
@@ -35,4 +35,4 @@ c:kill "ccm1:ctimanager"
 friend:hangup()
 expect(agent, "StationCallState", { state = "RingIn" }, within "10s", from(m), clause "APP-08")
 agent:answer()
-expect(caller, "MediaStreamStarted", within "5s", from(m), clause "APP-08")
+expect(caller, "MediaStreamStarted", from(m), clause "APP-08")

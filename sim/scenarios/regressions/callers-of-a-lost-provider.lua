@@ -17,16 +17,16 @@ return {
 local desk = c:app "desk"
 local first, second = c:phone "SEP000000000002", c:phone "SEP000000000003"
 
-expect(desk, "Shown", { text = "1 of 1 ports are in service" }, within "5s")
+expect(desk, "Shown", { text = "1 of 1 ports are in service" })
 first:call "5800"
-expect(first, "MediaHeard", { said = "Whom?" }, within "5s")
+expect(first, "MediaHeard", { said = "Whom?" })
 second:call "5800"
-expect(desk, "Shown", { text = "1003 waits: no port is free" }, within "5s")
+expect(desk, "Shown", { text = "1003 waits: no port is free" })
 c:leave_group("desk", "Standard CTI Enabled")
-expect(desk, "ProviderClosed", within "10s")
+expect(desk, "ProviderClosed")
 second:hangup()
 local m = mark()
 c:join_group("desk", "Standard CTI Enabled")
 expect(desk, "Shown", { text = "1 of 1 ports are in service" }, within "20s", from(m), clause "APP-08")
 first:call "5800"
-expect(first, "MediaHeard", { said = "Whom?" }, within "5s", from(m), clause "APP-03")
+expect(first, "MediaHeard", { said = "Whom?" }, from(m), clause "APP-03")

@@ -18,18 +18,18 @@ local one, two = c:phone "SEP000000000003", c:phone "SEP000000000004"
 
 local m = mark()
 anna:call "1001"
-expect(anna, "StationCallState", { state = "Busy" }, within "3s", from(m), clause "CAL-01")
+expect(anna, "StationCallState", { state = "Busy" }, from(m), clause "CAL-01")
 never(anna, "StationCallState", { state = "RingIn" }, within "100ms", from(m), clause "CAL-01")
 anna:hangup()
 
 m = mark()
 bert:call "1002"
-expect(anna, "StationCallState", { state = "RingIn" }, within "3s", from(m), clause "CAL-01")
+expect(anna, "StationCallState", { state = "RingIn" }, from(m), clause "CAL-01")
 bert:hangup()
 
 m = mark()
 one:call "1003"
-expect(two, "StationCallState", { state = "RingIn" }, within "3s", from(m), clause "CAL-01")
+expect(two, "StationCallState", { state = "RingIn" }, from(m), clause "CAL-01")
 two:answer()
-expect(one, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(one, "MediaStreamStarted", from(m), clause "CAL-01")
 never(one, "StationCallState", { state = "RingIn" }, within "100ms", from(m), clause "CAL-01")

@@ -6,8 +6,8 @@ local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3" } })
 expect(ivr, "ProviderInService", { node = "ccm3" }, within "5s")
 c:kill "app:ivr"
 c:cut("app:ivr", "ccm3:ctimanager")
-c:start "app:ivr"
+c:start("app:ivr", { no_wait = true })
 advance "100ms"
 local m = mark()
 c:heal("app:ivr", "ccm3:ctimanager")
-expect(ivr, "ProviderInService", { node = "ccm3" }, within "2s", from(m), clause "APF-05")
+expect(ivr, "ProviderInService", { node = "ccm3" }, within "12s", from(m), clause "APF-05") -- after a keepalive

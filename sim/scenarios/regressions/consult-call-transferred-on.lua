@@ -25,10 +25,10 @@ local cleo = c:phone "SEP000000000011" -- 2001, at ccm2
 local dora = c:phone "SEP000000000021" -- 3001, at ccm3
 
 local function answer(phone, caller, m)
-	expect(phone, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+	expect(phone, "StationCallState", { state = "RingIn" }, from(m))
 	phone:answer()
-	expect(phone, "MediaStreamStarted", within "3s", from(m))
-	expect(caller, "MediaStreamStarted", within "3s", from(m))
+	expect(phone, "MediaStreamStarted", from(m))
+	expect(caller, "MediaStreamStarted", from(m))
 end
 
 -- Anna is held by Cleo, who asks Bert, who gives Cleo to somebody else.
@@ -44,15 +44,15 @@ local function begin(number, to)
 	answer(to, bert, m)
 	m = mark()
 	bert:transfer()
-	expect(bert, "StationCallState", { state = "OnHook" }, within "3s", from(m), times(2), clause "CAL-01")
-	expect(to, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
-	expect(cleo, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+	expect(bert, "StationCallState", { state = "OnHook" }, from(m), times(2), clause "CAL-01")
+	expect(to, "MediaStreamStarted", from(m), clause "CAL-01")
+	expect(cleo, "MediaStreamStarted", from(m), clause "CAL-01")
 	settle "3s"
 end
 
 for _, p in pairs { "SEP000000000001", "SEP000000000003", "SEP000000000011", "SEP000000000021" } do
 	app:open(p)
-	expect(app, "LineInService", { device = p }, within "5s")
+	expect(app, "LineInService", { device = p })
 end
 
 begin("1003", carl)
@@ -63,8 +63,8 @@ expect(app, "CallClosed", { device = "SEP000000000003", cause = "CALLMANAGER_FAI
 
 m = mark()
 c:start("ccm2", "callmanager")
-expect(cleo, "StationRegisterAck", { node = "ccm2" }, within "60s", from(m))
-expect(app, "LineInService", { device = "SEP000000000011", node = "ccm2" }, within "60s", from(m))
+expect(cleo, "StationRegisterAck", { node = "ccm2" }, from(m))
+expect(app, "LineInService", { device = "SEP000000000011", node = "ccm2" }, from(m))
 settle "5s"
 begin("3001", dora)
 m = mark()

@@ -9,38 +9,38 @@ local ask = c:phone "SEP000000000002"
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1" } })
 
 ivr:open(sep)
-expect(ivr, "LineInService", { device = sep }, within "3s")
+expect(ivr, "LineInService", { device = sep })
 local m = mark()
 new:call "1003"
-expect(sip, "SipInvite", within "2s", from(m))
+expect(sip, "SipInvite", from(m))
 sip:answer()
-expect(sip, "MediaStreamStarted", within "3s", from(m))
+expect(sip, "MediaStreamStarted", from(m))
 m = mark()
 sip:hold()
-expect(ivr, "CallStateChanged", { device = sep, state = "ONHOLD" }, within "2s", from(m))
+expect(ivr, "CallStateChanged", { device = sep, state = "ONHOLD" }, from(m))
 settle "3s"
 m = mark()
 old:call "1003"
-expect(sip, "SipInvite", { from = "1005" }, within "2s", from(m))
+expect(sip, "SipInvite", { from = "1005" }, from(m))
 sip:answer()
-expect(sip, "MediaStreamStarted", within "3s", from(m))
+expect(sip, "MediaStreamStarted", from(m))
 
 -- The first call again: the newest one is held.
 m = mark()
 sip:resume()
-expect(new, "MediaStreamStarted", within "3s", from(m))
+expect(new, "MediaStreamStarted", from(m))
 settle "3s"
 m = mark()
 ivr:consult(sep, "1002")
-expect(ask, "SipInvite", within "2s", from(m))
+expect(ask, "SipInvite", from(m))
 ask:answer()
-expect(sip, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
-expect(new, "StationCloseReceiveChannel", within "3s", from(m), clause "CAL-01")
+expect(sip, "MediaStreamStarted", from(m), clause "CAL-01")
+expect(new, "StationCloseReceiveChannel", from(m), clause "CAL-01")
 settle "3s"
 ask:hangup()
-expect(sip, "SipBye", within "2s", from(m))
+expect(sip, "SipBye", from(m))
 settle "3s"
 m = mark()
 sip:resume()
-expect(sip, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
-expect(new, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(sip, "MediaStreamStarted", from(m), clause "CAL-01")
+expect(new, "MediaStreamStarted", from(m), clause "CAL-01")

@@ -4,7 +4,7 @@ local c   = cluster "three-nodes"
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3" }, heartbeat = "5s" })
 
 ivr:open "CTIRP_5000"
-expect(ivr, "LineInService", { device = "CTIRP_5000" }, within "5s")
+expect(ivr, "LineInService", { device = "CTIRP_5000" })
 advance(scaled "3s")
 local m = mark()
 c:freeze "ccm3:ctimanager"

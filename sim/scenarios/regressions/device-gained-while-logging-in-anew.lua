@@ -4,7 +4,7 @@ local c     = cluster "users"
 local paula = c:app("paula", { ctimanagers = { "ccm1" } })
 
 paula:open "SEP000000000001"
-expect(paula, "LineInService", { device = "SEP000000000001" }, within "5s")
+expect(paula, "LineInService", { device = "SEP000000000001" })
 c:slow("app:paula", "ccm1:ctimanager", "1s") -- it takes that long to come back
 local m = mark()
 c:leave_group("paula", "Standard CTI Allow Control of All Devices")

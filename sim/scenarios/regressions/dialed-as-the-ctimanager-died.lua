@@ -14,16 +14,16 @@ local web, ada, bob = c:app "ccm1:webdialer", c:phone "SEP000000000001", c:phone
 local function calls_bob()
 	local m = mark()
 	web:make_call("ada", "lovelace", "1002")
-	expect(bob, "StationCallState", { state = "RingIn" }, within "5s", from(m))
+	expect(bob, "StationCallState", { state = "RingIn" }, from(m))
 	expect(web, "WebdialerAnswer", { user = "ada", code = 0, text = "Calling 1002 from SEP000000000001, line 1001." },
-		within "12s", from(m), clause "APP-08")
+		from(m), clause "APP-08")
 	m = mark()
 	web:end_call("ada", "lovelace")
-	expect(web, "WebdialerAnswer", { user = "ada", code = 0 }, within "12s", from(m), clause "APP-08")
-	expect(bob, "StationCallState", { state = "OnHook" }, within "5s", from(m), clause "APP-08")
+	expect(web, "WebdialerAnswer", { user = "ada", code = 0 }, from(m), clause "APP-08")
+	expect(bob, "StationCallState", { state = "OnHook" }, from(m), clause "APP-08")
 end
 
-expect(web, "ProviderInService", { node = "ccm1" }, within "5s")
+expect(web, "ProviderInService", { node = "ccm1" })
 c:crash_at("ccm1:ctimanager", "CtiLineCallInitiateRes")
 calls_bob()
 settle "10s"

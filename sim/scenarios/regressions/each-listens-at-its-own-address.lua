@@ -6,17 +6,17 @@ local ivr  = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3" } })
 local acd  = c:app("acd", { user = "acd", ctimanagers = { "ccm3" } })
 for _, app in ipairs { ivr, acd } do
 	app:open("CTIP_6001", { media = "dynamic", fixed = "address" })
-	expect(app, "LineInService", { device = "CTIP_6001" }, within "2s")
+	expect(app, "LineInService", { device = "CTIP_6001" })
 end
 local function answered_by(who, other)
 	who:media "auto"
 	other:media "hand"
 	local m = mark()
 	a:call "6001"
-	expect(who, "NewCall", within "3s", from(m))
+	expect(who, "NewCall", from(m))
 	who:answer "CTIP_6001"
-	local ip = expect(who, "StartReception", within "3s", from(m)).ip
-	local heard = expect(a, "MediaStreamStarted", within "3s", from(m)).from_ip
+	local ip = expect(who, "StartReception", from(m)).ip
+	local heard = expect(a, "MediaStreamStarted", from(m)).from_ip
 	a:hangup()
 	settle "3s"
 	return ip

@@ -5,14 +5,14 @@ local anna = c:phone "SEP000000000001"
 local ivr  = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1" } })
 ivr:open "SEP000000000001"
 ivr:open "CTIP_7001"
-expect(ivr, "LineInService", { device = "CTIP_7001" }, within "5s")
+expect(ivr, "LineInService", { device = "CTIP_7001" })
 
 local m = mark()
 anna:call "7001"
-expect(ivr, "NewCall", { device = "CTIP_7001" }, within "3s", from(m))
+expect(ivr, "NewCall", { device = "CTIP_7001" }, from(m))
 ivr:redirect("CTIP_7001", "9999")
-expect(ivr, "Response", { result = "REDIRECT_CALL_UNKNOWN_DESTINATION" }, within "3s", from(m))
+expect(ivr, "Response", { result = "REDIRECT_CALL_UNKNOWN_DESTINATION" }, from(m))
 m = mark()
 ivr:answer "CTIP_7001"
 expect(ivr, "CallStateChanged", { device = "SEP000000000001", state = "CONNECTED", reason = "NORMAL", last_redirecting = "" },
-       within "3s", from(m), clause "RTP-05")
+       from(m), clause "RTP-05")

@@ -2,7 +2,7 @@
 -- for ever; and the phones of such a program were never plugged in.
 local c     = cluster "three-nodes"
 local phone = c:phone "SEP000000000001"
-expect(phone, "StationRegisterAck", within "10s")
+expect(phone, "StationRegisterAck")
 
 local m = mark()
 c:restart("phones", { no_wait = true })
@@ -10,4 +10,4 @@ for _ = 1, 12000000 do end -- hears nothing meanwhile
 c:freeze "phones"
 advance "50ms"
 c:thaw "phones"
-expect(phone, "StationRegisterAck", within "15s", from(m), clause "CMF-15")
+expect(phone, "StationRegisterAck", from(m), clause "CMF-15")

@@ -4,7 +4,7 @@ local c   = cluster "three-nodes"
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3", "ccm2" } })
 
 ivr:open "CTIP_6001"
-expect(ivr, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
+expect(ivr, "DeviceInService", { device = "CTIP_6001", node = "ccm1" })
 c:set_group("devices", "ccm2")
 local m = mark()
 c:kill("ccm3", "ctimanager")

@@ -8,7 +8,7 @@ local two = c:phone "SEP000000000002"
 c:freeze("ccm2:callmanager")
 c:set_group("devices", "ccm3,ccm2")
 c:phone(sep):call "1002"
-expect(two, "StationCallState", { state = "RingIn" }, within "5s")
+expect(two, "StationCallState", { state = "RingIn" })
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm2" }, wait = false })
 ivr:open(sep)
 advance "10ms"

@@ -12,22 +12,22 @@ local anna, bert = c:phone "SEP000000000001", c:phone "SEP000000000002"
 local carl, dora = c:phone "SEP000000000003", c:phone "SEP000000000004"
 local m = mark()
 carl:call "1001"
-expect(anna, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+expect(anna, "StationCallState", { state = "RingIn" }, from(m))
 anna:answer()
-expect(anna, "MediaStreamStarted", within "2s", from(m))
+expect(anna, "MediaStreamStarted", from(m))
 m = mark()
 anna:hold()
-expect(anna, "StationCallState", { state = "Hold" }, within "2s", from(m))
+expect(anna, "StationCallState", { state = "Hold" }, from(m))
 carl:transfer "1004"
-expect(dora, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+expect(dora, "StationCallState", { state = "RingIn" }, from(m))
 m = mark()
 carl:transfer()
-expect(carl, "StationCallState", { state = "OnHook" }, within "2s", from(m))
+expect(carl, "StationCallState", { state = "OnHook" }, from(m))
 bert:call "1001"
-expect(anna, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+expect(anna, "StationCallState", { state = "RingIn" }, from(m))
 m = mark()
 anna:answer()
-expect(bert, "MediaStreamStarted", within "2s", from(m))
+expect(bert, "MediaStreamStarted", from(m))
 advance "1s"
 dora:answer()
-expect(anna, "StationCallState", { state = "Hold" }, within "2s", from(m), clause "CAL-01")
+expect(anna, "StationCallState", { state = "Hold" }, from(m), clause "CAL-01")

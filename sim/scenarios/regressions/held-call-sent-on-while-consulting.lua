@@ -25,16 +25,16 @@ local carl = c:phone "SEP000000000021" -- 3001, at ccm3
 local cleo = c:phone "SEP000000000011" -- 2001, at ccm2
 
 local function answer(phone, other, m)
-	expect(phone, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+	expect(phone, "StationCallState", { state = "RingIn" }, from(m))
 	phone:answer()
-	expect(phone, "MediaStreamStarted", within "3s", from(m))
-	expect(other, "MediaStreamStarted", within "3s", from(m))
+	expect(phone, "MediaStreamStarted", from(m))
+	expect(other, "MediaStreamStarted", from(m))
 	settle "3s"
 end
 
 app:open "SEP000000000001"
-expect(app, "LineInService", { device = "SEP000000000001" }, within "5s")
-expect(cleo, "StationRegisterAck", { node = "ccm2" }, within "5s")
+expect(app, "LineInService", { device = "SEP000000000001" })
+expect(cleo, "StationRegisterAck", { node = "ccm2" })
 
 -- Cleo holds Anna and asks Bert; Anna's application sends Cleo on to Carl.
 local function begin()
@@ -46,23 +46,23 @@ local function begin()
 	answer(bert, cleo, m)
 	m = mark()
 	app:redirect("SEP000000000001", "3001")
-	expect(carl, "StationCallState", { state = "RingIn" }, within "3s", from(m), clause "CAL-01")
+	expect(carl, "StationCallState", { state = "RingIn" }, from(m), clause "CAL-01")
 end
 
 say "Cleo talks to Carl, who parks and retrieves the call. Bert is still being consulted when Carl's node fails."
 begin()
 local m = mark()
 carl:answer()
-expect(cleo, "StationCallState", { state = "Hold" }, within "3s", from(m), clause "CAL-01")
+expect(cleo, "StationCallState", { state = "Hold" }, from(m), clause "CAL-01")
 m = mark()
 cleo:resume()
-expect(carl, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(carl, "MediaStreamStarted", from(m), clause "CAL-01")
 m = mark()
 carl:park()
-expect(carl, "StationCallState", { state = "OnHook" }, within "3s", from(m), clause "CAL-01")
+expect(carl, "StationCallState", { state = "OnHook" }, from(m), clause "CAL-01")
 m = mark()
 carl:call "8830"
-expect(carl, "StationCallState", { state = "Connected" }, within "3s", from(m), clause "CAL-01")
+expect(carl, "StationCallState", { state = "Connected" }, from(m), clause "CAL-01")
 advance "1s"
 m = mark()
 c:kill("ccm3", "callmanager")
@@ -70,25 +70,25 @@ expect(cleo, "StationCallState", { state = "OnHook" }, within "5s", from(m), tim
 expect(bert, "StationCallState", { state = "OnHook" }, within "5s", from(m), clause "CAL-03")
 m = mark()
 c:start("ccm3", "callmanager")
-expect(carl, "StationRegisterAck", { node = "ccm3" }, within "60s", from(m))
+expect(carl, "StationRegisterAck", { node = "ccm3" }, from(m))
 settle "5s"
 
 say "The consultation with Bert ends. Carl answers, Cleo resumes the held call, and they talk until Cleo's node fails."
 begin()
 m = mark()
 bert:hangup()
-expect(cleo, "StationCallState", { state = "OnHook" }, within "3s", from(m), clause "CAL-01")
+expect(cleo, "StationCallState", { state = "OnHook" }, from(m), clause "CAL-01")
 m = mark()
 carl:answer()
-expect(cleo, "StationCallState", { state = "Hold" }, within "3s", from(m), clause "CAL-01")
+expect(cleo, "StationCallState", { state = "Hold" }, from(m), clause "CAL-01")
 cleo:resume()
-expect(carl, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
-expect(cleo, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(carl, "MediaStreamStarted", from(m), clause "CAL-01")
+expect(cleo, "MediaStreamStarted", from(m), clause "CAL-01")
 settle "3s"
 m = mark()
 c:kill("ccm2", "callmanager")
 never(carl, "StationCallState", { state = "OnHook" }, within "2s", from(m), clause "CAL-02")
 cleo:hangup()
-expect(carl, "StationCallState", { state = "OnHook" }, within "5s", from(m), clause "CAL-04")
+expect(carl, "StationCallState", { state = "OnHook" }, from(m), clause "CAL-04")
 c:start("ccm2", "callmanager")
 c:rest()

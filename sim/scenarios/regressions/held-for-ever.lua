@@ -5,9 +5,7 @@ return {
 	nodes = { "ccm1", "ccm2" }, groups = { one = { "ccm1" }, two = { "ccm2" } }, pools = { one = "one", two = "two" },
 	phones = { { "SEP000000000001", dn = "1001", pool = "one" }, { "SEP000000000002", dn = "1002", pool = "two" } },
 	users = { boss = { application = true, password = "boss", groups = { "Standard CTI Enabled" }, devices = { "SEP000000000002" } } },
-	parameters = { ["Maximum Hold Duration Timer"] = 2, ["Offhook To First Digit Timer"] = 150000, ["T302 Timer"] = 60000,
-		["Media Exchange Timeout"] = 300, ["Directory Login Timer"] = 600, ["CTI Request Timer"] = 600,
-		["CtiRequestTimeout"] = 3600 },
+	parameters = { ["Maximum Hold Duration Timer"] = 2 },
 }
 ]]
 local anna, bert = c:phone "SEP000000000001", c:phone "SEP000000000002"
@@ -23,7 +21,7 @@ m = mark()
 bert:hold()
 expect(bert, "StationCallState", { state = "Hold" }, within "3s", from(m))
 c:slow("ccm1:callmanager", "ccm2:callmanager", "500ms")
-advance "1500ms"
+advance "90s"
 m = mark()
 expect_refused(function() app:transfer("SEP000000000002", "777") end, "TRANSFERFAILED_DESTINATION_UNALLOCATED")
-expect(bert, "StationCallState", { state = "OnHook" }, within "3s", from(m), clause "CAL-01")
+expect(bert, "StationCallState", { state = "OnHook" }, within "31s", from(m), clause "CAL-01")

@@ -4,22 +4,22 @@ local c = cluster "two-groups"
 local anna, bert, cleo = c:phone "SEP000000000001", c:phone "SEP000000000002", c:phone "SEP000000000011"
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1" } })
 ivr:open "SEP000000000001"
-expect(ivr, "LineInService", { device = "SEP000000000001" }, within "5s")
+expect(ivr, "LineInService", { device = "SEP000000000001" })
 
 local m = mark()
 anna:call "1002"
-expect(bert, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+expect(bert, "StationCallState", { state = "RingIn" }, from(m))
 bert:answer()
-expect(anna, "MediaStreamStarted", within "3s", from(m))
+expect(anna, "MediaStreamStarted", from(m))
 anna:hold()
-expect(anna, "StationCallState", { state = "Hold" }, within "3s", from(m))
-expect(ivr, "CallStateChanged", { state = "ONHOLD" }, within "3s", from(m))
+expect(anna, "StationCallState", { state = "Hold" }, from(m))
+expect(ivr, "CallStateChanged", { state = "ONHOLD" }, from(m))
 m = mark()
 bert:transfer "2001"
-expect(cleo, "StationCallState", { state = "RingIn" }, within "3s", from(m))
-expect(bert, "StationCallState", { state = "RingOut" }, within "3s", from(m))
+expect(cleo, "StationCallState", { state = "RingIn" }, from(m))
+expect(bert, "StationCallState", { state = "RingOut" }, from(m))
 bert:transfer()
-expect(bert, "StationCallState", { state = "OnHook" }, within "3s", from(m))
+expect(bert, "StationCallState", { state = "OnHook" }, from(m))
 
 m = mark()
 expect_refused(function() anna:resume() end, "ILLEGAL_CALLSTATE")
@@ -27,6 +27,6 @@ never(anna, "StationCallState", { state = "Connected" }, within "1s", from(m), c
 never(ivr, "CallStateChanged", { state = "CONNECTED" }, within "1s", from(m), clause "CAL-06")
 m = mark()
 cleo:answer()
-expect(anna, "StationCallState", { state = "Hold" }, within "3s", from(m)) -- as before, and now with somebody there
+expect(anna, "StationCallState", { state = "Hold" }, from(m)) -- as before, and now with somebody there
 anna:resume()
-expect(anna, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(anna, "MediaStreamStarted", from(m), clause "CAL-01")

@@ -18,11 +18,11 @@ local function caller(i) return c:phone("SEP00000000000" .. i) end
 local m = mark()
 for i = 1, 4 do
 	ivr:open("CTIP_600" .. i)
-	expect(ivr, "LineInService", { device = "CTIP_600" .. i, node = "ccm1" }, within "5s", from(m))
+	expect(ivr, "LineInService", { device = "CTIP_600" .. i, node = "ccm1" }, from(m))
 	caller(i):call("600" .. i)
-	expect(ivr, "NewCall", { device = "CTIP_600" .. i }, within "3s", from(m))
+	expect(ivr, "NewCall", { device = "CTIP_600" .. i }, from(m))
 	ivr:answer("CTIP_600" .. i)
-	expect(caller(i), "MediaStreamStarted", within "3s", from(m))
+	expect(caller(i), "MediaStreamStarted", from(m))
 end
 
 m = mark()
@@ -34,17 +34,17 @@ end
 caller(2):hangup()
 ivr:drop "CTIP_6003"
 for i = 1, 3 do
-	expect(caller(i), "StationCallState", { state = "OnHook" }, within "8s", from(m), clause "CAL-04")
+	expect(caller(i), "StationCallState", { state = "OnHook" }, from(m), clause "CAL-04")
 end
 
 m = mark()
 c:thaw "ccm1:callmanager"
 for i = 1, 3 do
 	expect(ivr, sequence { { "DeviceInService", device = "CTIP_600" .. i, node = "ccm1" },
-	                       { "CallClosed",      device = "CTIP_600" .. i } }, within "8s", from(m), clause "CAL-04 CMF-07")
+	                       { "CallClosed",      device = "CTIP_600" .. i } }, from(m), clause "CAL-04 CMF-07")
 end
 never(ivr, "CallClosed", { device = "CTIP_6004" }, within "200ms", from(m), clause "CMF-17")
 never(ivr, "DeviceInService", { node = "ccm2" }, within "200ms", from(m), clause "CMF-07 CMF-17")
 m = mark()
 caller(1):call "6001"
-expect(ivr, "NewCall", { device = "CTIP_6001" }, within "3s", from(m), clause "CAL-04")
+expect(ivr, "NewCall", { device = "CTIP_6001" }, from(m), clause "CAL-04")

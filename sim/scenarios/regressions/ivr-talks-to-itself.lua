@@ -21,11 +21,11 @@ local caller, desk = c:phone "1001", c:app "desk"
 
 c:wait_for_apps()
 caller:call "6801"
-expect(caller, "MediaStreamStarted", within "2s")
+expect(caller, "MediaStreamStarted")
 caller:transfer "6802"
-expect(caller, "MediaStreamStarted", within "2s")
+expect(caller, "MediaStreamStarted")
 caller:transfer()
-expect(desk, "MediaStreamStarted", times(2), within "2s")
+expect(desk, "MediaStreamStarted", times(2))
 c:drop_link("app:desk", "ccm1:ctimanager")
-expect(desk, "ProviderOutOfService", within "5s")
+expect(desk, "ProviderOutOfService")
 c:rest()

@@ -15,13 +15,13 @@ local second = c:app("second", { user = "u", ctimanagers = { "ccm1" } })
 
 c:kill "ccm2:callmanager"
 first:open "CTIP_6001"
-expect(first, "LineOutOfService", within "2s")
+expect(first, "LineOutOfService")
 second:open "CTIP_6001"
-expect(second, "LineOutOfService", within "2s")
+expect(second, "LineOutOfService")
 first:lineclose("CTIP_6001", "6001")
 advance "100ms"
 c:start "ccm2:callmanager"
-expect(second, "DeviceClosed", within "10s")
+expect(second, "DeviceClosed")
 -- Otherwise the first application opens the line again, which hides the leak.
 c:administer "change line CTIP_6001 1 --allowcticontrolflag f"
 c:rest({ prove = true })

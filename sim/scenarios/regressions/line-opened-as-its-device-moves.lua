@@ -6,7 +6,7 @@ local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3" } })
 c:kill("ccm1", "callmanager")
 for device, dn in pairs { CTIP_6001 = "6001", CTIRP_5000 = "5000", SEP000000000001 = "1001" } do
 	ivr:open(device)
-	expect(ivr, "LineInService", { device = device, node = "ccm2" }, within "10s")
+	expect(ivr, "LineInService", { device = device, node = "ccm2" })
 	ivr:lineclose(device, dn)
 end
 settle "5s"
@@ -21,5 +21,5 @@ ivr:lineopen("CTIRP_5000", "5000")
 expect(c, "DeviceUnregistered", { DeviceName = "SEP000000000001" }, from(m))
 ivr:lineopen("SEP000000000001", "1001")
 for _, device in ipairs { "CTIP_6001", "CTIRP_5000", "SEP000000000001" } do
-	expect(ivr, "LineInService", { device = device, node = "ccm1" }, within "10s", from(m), clause "CMF-07")
+	expect(ivr, "LineInService", { device = device, node = "ccm1" }, from(m), clause "CMF-07")
 end

@@ -2,7 +2,7 @@
 local c   = cluster "softphones"
 local ada = c:app "ada"
 
-expect(ada, "LineInService", within "5s")
+expect(ada, "LineInService")
 c:kill "app:ada"
 c:cut("ccm1:ctimanager", "ccm1:callmanager")
 c:slow("ccm1:ctimanager", "ccm2:callmanager", "300ms")

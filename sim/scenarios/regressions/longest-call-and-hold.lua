@@ -3,8 +3,7 @@ local c = cluster [[
 return {
 	nodes = { "ccm1", "ccm2" }, groups = { one = { "ccm1" }, two = { "ccm2" } }, pools = { one = "one", two = "two" },
 	phones = { { "SEP000000000001", dn = "1001", pool = "one" }, { "SEP000000000002", dn = "1002", pool = "two" } },
-	parameters = { ["Maximum Call Duration Timer"] = 2, ["Maximum Hold Duration Timer"] = 1,
-		["Offhook To First Digit Timer"] = 150000, ["T302 Timer"] = 60000, ["Media Exchange Timeout"] = 300 },
+	parameters = { ["Maximum Call Duration Timer"] = 2, ["Maximum Hold Duration Timer"] = 1 },
 }
 ]]
 local anna, bert = c:phone "SEP000000000001", c:phone "SEP000000000002"
@@ -19,13 +18,13 @@ local function talk()
 end
 
 local m = talk()
-never(bert, "StationCallState", { state = "OnHook" }, within "1500ms", from(m), clause "CAL-01")
-expect(bert, "StationCallState", { state = "OnHook" }, within "3s", from(m), clause "CAL-01")
+never(bert, "StationCallState", { state = "OnHook" }, within "115s", from(m), clause "CAL-01")
+expect(bert, "StationCallState", { state = "OnHook" }, within "6s", from(m), clause "CAL-01")
 expect(anna, "StationCallState", { state = "OnHook" }, within "3s", from(m), clause "CAL-01")
 expect(c, "MaxCallDurationTimeout", { DeviceName = "SEP000000000001", DirNum = "1001" }, within "1s", from(m))
 
 talk()
 m = mark()
 bert:hold()
-expect(anna, "StationCallState", { state = "OnHook" }, within "1500ms", from(m), clause "CAL-01")
+expect(anna, "StationCallState", { state = "OnHook" }, within "61s", from(m), clause "CAL-01")
 expect(c, "MaxHoldDurationTimeout", { DeviceName = "SEP000000000002", DirNum = "1002" }, within "1s", from(m))

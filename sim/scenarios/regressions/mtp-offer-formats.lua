@@ -47,7 +47,7 @@ local a, b, far = c:phone "1001", c:phone "1002", c:outside("carrier", { tone = 
 a:call "9000"
 hear(a, 440, far, 900)
 a:conference "1002"
-b:wait_for_state("RINGING", within "2s")
+b:wait_for_state "RINGING"
 b:answer()
 advance "500ms"
 a:conference()

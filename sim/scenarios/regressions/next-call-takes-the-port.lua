@@ -5,15 +5,15 @@ local ada  = c:app "ada"
 local dora = c:phone "SEP000000000011"
 
 local function shows(text, m)
-	expect(ada, "Shown", { text = text }, within "10s", from(m), clause "APP-08")
+	expect(ada, "Shown", { text = text }, from(m), clause "APP-08")
 end
 
-expect(ada, "LineInService", { node = "ccm1" }, within "10s")
+expect(ada, "LineInService", { node = "ccm1" })
 local m = mark()
 ada:call "2001"
-expect(dora, "StationCallState", { state = "RingIn" }, within "5s", from(m))
+expect(dora, "StationCallState", { state = "RingIn" }, from(m))
 dora:answer()
-expect(dora, "MediaStreamStarted", within "5s", from(m))
+expect(dora, "MediaStreamStarted", from(m))
 settle "5s"
 m = mark()
 c:kill("ccm1", "callmanager")

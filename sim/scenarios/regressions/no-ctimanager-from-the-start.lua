@@ -12,7 +12,7 @@ local function has_nobody(desk)
 end
 
 local first = softphone "first"
-expect(first, "Shown", { text = "connected to the CTIManager of node 1" }, within "5s")
+expect(first, "Shown", { text = "connected to the CTIManager of node 1" })
 c:kill("ccm1", "ctimanager")
 c:kill("ccm3", "ctimanager")
 has_nobody(first)

@@ -17,14 +17,14 @@ return {
 ]])
 local desk, caller, agent = c:app "desk", c:phone "SEP000000000001", c:phone "SEP000000000081"
 
-expect(desk, "LineInService", { device = "SEP000000000081" }, within "5s")
+expect(desk, "LineInService", { device = "SEP000000000081" })
 local m = mark()
 c:dissociate("desk", "SEP000000000081")
-expect(desk, "LineClosed", { device = "SEP000000000081" }, within "5s", from(m))
+expect(desk, "LineClosed", { device = "SEP000000000081" }, from(m))
 caller:call "5800"
 expect(desk, "Shown", { text = "1001 waits for an agent of all" }, within "20s", from(m))
 expect(desk, "Shown", { text = "1001 is hung up" }, within "30s", from(m), clause "CAL-04")
-expect(caller, "StationCallState", { state = "OnHook" }, within "3s", from(m), clause "CAL-04")
+expect(caller, "StationCallState", { state = "OnHook" }, from(m), clause "CAL-04")
 
 -- Who waits while somebody is at work, but busy, stays.
 m = mark()
@@ -35,4 +35,4 @@ caller:call "5800"
 expect(desk, "Shown", { text = "1001 waits for an agent of all" }, within "20s", from(m))
 never(desk, "Shown", { text = "1001 is hung up" }, within "15s", from(m), clause "APP-07")
 agent:hangup()
-expect(agent, "StationCallState", { state = "RingIn" }, within "5s", from(m), clause "APP-07")
+expect(agent, "StationCallState", { state = "RingIn" }, from(m), clause "APP-07")

@@ -10,9 +10,9 @@ return {
 local anna, bert = c:phone "SEP000000000001", c:phone "SEP000000000002"
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1" } })
 ivr:open "CTIRP_5000"
-expect(ivr, "LineInService", { device = "CTIRP_5000" }, within "5s")
+expect(ivr, "LineInService", { device = "CTIRP_5000" })
 
 local m = mark()
 anna:call "5000"
-expect(ivr, "NewCall", within "2s", from(m))
+expect(ivr, "NewCall", from(m))
 expect(bert, "StationCallState", { state = "RingIn" }, within "8s", from(m), clause "RTP-09")

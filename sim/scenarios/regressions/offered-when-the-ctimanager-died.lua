@@ -3,14 +3,14 @@
 local c = cluster "reception"
 local rita, caller = c:app "rita", c:phone "SEP000000000003"
 
-expect(rita, "LineInService", { device = "CTIRP_5000" }, within "5s")
+expect(rita, "LineInService", { device = "CTIRP_5000" })
 c:crash_at("ccm1:ctimanager", "CtiNewCallNotify")
 local m = mark()
 caller:call "5000"
-expect(rita, "Shown", { text = "1003 is waiting" }, within "10s", from(m), clause "APP-08")
+expect(rita, "Shown", { text = "1003 is waiting" }, from(m), clause "APP-08")
 expect(caller, "MediaHeard", { said = "Good day. Please hold the line, somebody will be with you in a moment." },
-	within "5s", from(m), clause "APP-08")
-local lost = expect(rita, "ProviderOutOfService", within "5s", from(m))
+	from(m), clause "APP-08")
+local lost = expect(rita, "ProviderOutOfService", from(m))
 expect(rita, "LineInService", { device = "SEP000000000001" }, within "5s", after(lost))
 rita:take()
-expect(rita, "Shown", { text = "connected with 1003" }, within "5s", from(m), clause "APP-08")
+expect(rita, "Shown", { text = "connected with 1003" }, from(m), clause "APP-08")

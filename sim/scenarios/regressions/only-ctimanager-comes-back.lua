@@ -13,10 +13,10 @@ return {
 local ben, cleo, dan = c:app "ben", c:phone "SEP000000000002", c:phone "SEP000000000003"
 
 local function shows(text, m)
-	expect(ben, "Shown", { text = text }, within "20s", from(m), clause "CTF-07")
+	expect(ben, "Shown", { text = text }, from(m), clause "CTF-07")
 end
 
-expect(ben, "LineInService", { device = "SEP000000000001" }, within "5s")
+expect(ben, "LineInService", { device = "SEP000000000001" })
 local m = mark()
 cleo:call "1001"
 shows("1002 calls 1001", m)

@@ -2,7 +2,7 @@
 local c = cluster "three-nodes"
 local ivr = c:app("ivr", { ctimanagers = { "ccm3" } })
 ivr:open "CTIP_6001"
-expect(ivr, "LineInService", within "5s")
+expect(ivr, "LineInService")
 
 local m = mark()
 c:term "ccm3:ctimanager"
@@ -12,8 +12,8 @@ c:start "ccm3:ctimanager"
 expect(ivr, sequence {
 	{ "ProviderInService", node = "ccm3" },
 	{ "LineInService", device = "CTIP_6001" },
-}, within "70s", from(m), clause "MGR-06")
-expect(ivr, "ProviderDeviceConfigurationChanged", { device = "SEP000000000002" }, within "70s", from(m), clause "CTF-10")
+}, from(m), clause "MGR-06")
+expect(ivr, "ProviderDeviceConfigurationChanged", { device = "SEP000000000002" }, from(m), clause "CTF-10")
 
 c:phone("SEP000000000003"):call "6001"
-expect(ivr, "NewCall", { device = "CTIP_6001" }, within "5s", clause "MGR-06")
+expect(ivr, "NewCall", { device = "CTIP_6001" }, clause "MGR-06")

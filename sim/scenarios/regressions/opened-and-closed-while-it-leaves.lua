@@ -15,12 +15,12 @@ local a, b, d = c:phone "SEP000000000001", c:phone "SEP000000000002", c:phone "S
 local one = c:app("one", { user = "ivr", ctimanagers = { "ccm3" } })
 local two = c:app("two", { user = "ivr", ctimanagers = { "ccm1" } })
 one:open("CTIP_6001", { media = "static" })
-expect(one, "LineInService", { device = "CTIP_6001" }, within "5s")
+expect(one, "LineInService", { device = "CTIP_6001" })
 local m = mark()
 a:call "6001"
-expect(one, "NewCall", within "3s", from(m))
+expect(one, "NewCall", from(m))
 one:accept "CTIP_6001"
-expect(a, "StationCallState", { state = "RingOut" }, within "3s", from(m))
+expect(a, "StationCallState", { state = "RingOut" }, from(m))
 c:slow("ccm1:callmanager", "ccm2:callmanager", "1500ms")
 one:close "CTIP_6001"
 advance "200ms"
@@ -37,4 +37,4 @@ expect(d, "StationCallState", { state = "RingIn" }, within "1s", from(m), clause
 a:hangup()
 m = mark()
 one:open("CTIP_6001", { media = "static" })
-expect(one, "LineInService", { device = "CTIP_6001" }, within "5s", from(m))
+expect(one, "LineInService", { device = "CTIP_6001" }, from(m))

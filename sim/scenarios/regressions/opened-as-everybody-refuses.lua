@@ -16,12 +16,12 @@ local two = c:app("two", { user = "ivr", ctimanagers = { "ccm2" } })
 
 c:slow("ccm1:callmanager", "ccm2:ctimanager", "5ms")
 one:open "CTIP_6002"
-expect(one, "LineInService", { device = "CTIP_6002" }, within "5s")
+expect(one, "LineInService", { device = "CTIP_6002" })
 for us = 10200, 11000, 20 do
 	local m = mark()
 	one:open "CTIP_6001"
 	advance(us .. "us")
 	two:open "CTIP_6001"
-	expect(one, "Response", { result = "RESOURCE_NOT_AVAILABLE" }, within "2s", from(m), clause "CMF-11")
-	expect(two, "Response", { result = "RESOURCE_NOT_AVAILABLE" }, within "2s", from(m), clause "CMF-11")
+	expect(one, "Response", { result = "RESOURCE_NOT_AVAILABLE" }, from(m), clause "CMF-11")
+	expect(two, "Response", { result = "RESOURCE_NOT_AVAILABLE" }, from(m), clause "CMF-11")
 end

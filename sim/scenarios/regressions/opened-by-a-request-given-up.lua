@@ -10,7 +10,7 @@ local m = mark()
 c:at("ccm2:ctimanager", "DeviceOpen", "freeze ccm2:ctimanager", { moment = "before_handled" })
 c:kill "ccm1:ctimanager"
 expect(ivr, "ProviderInService", { node = "ccm2" }, within "10s", from(m), clause "CTF-01")
-advance "4500ms" -- longer than a request waits, and not so long that the CTIManager counts as lost
+advance(scaled "45s") -- longer than a request waits, and not so long that the CTIManager counts as lost
 c:thaw "ccm2:ctimanager"
 expect(ivr, "LineInService", { device = "CTIP_6001" }, within "60s", from(m), clause "CTF-03")
 never(ivr, "DeviceClosed", within "1s", from(m), clause "CTF-10")

@@ -19,17 +19,17 @@ local retriever = c:phone "SEP000000000003"
 for _, digits in ipairs { "55", "98810" } do
 	local m = mark()
 	caller:call "1002"
-	expect(parker, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+	expect(parker, "StationCallState", { state = "RingIn" }, from(m))
 	parker:answer()
-	expect(parker, "MediaStreamStarted", within "3s", from(m))
+	expect(parker, "MediaStreamStarted", from(m))
 	m = mark()
 	parker:park()
-	expect(parker, "StationCallState", { state = "OnHook" }, within "3s", from(m))
+	expect(parker, "StationCallState", { state = "OnHook" }, from(m))
 	m = mark()
 	retriever:call(digits)
-	expect(retriever, "StationCallState", { state = "Connected" }, within "3s", from(m), clause "CAL-01")
-	expect(retriever, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+	expect(retriever, "StationCallState", { state = "Connected" }, from(m), clause "CAL-01")
+	expect(retriever, "MediaStreamStarted", from(m), clause "CAL-01")
 	m = mark()
 	retriever:hangup()
-	expect(caller, "StationCallState", { state = "OnHook" }, within "3s", from(m))
+	expect(caller, "StationCallState", { state = "OnHook" }, from(m))
 end

@@ -18,19 +18,19 @@ return {
 local lobby, west, east = c:phone "1001", c:phone "1002", c:phone "1003"
 
 lobby:call "1002"
-expect(west, "StationCallState", { state = "RingIn" }, within "3s")
+expect(west, "StationCallState", { state = "RingIn" })
 west:answer()
-expect(lobby, "MediaStreamStarted", within "3s")
+expect(lobby, "MediaStreamStarted")
 local m = mark()
 lobby:park()
-expect(lobby, "StationDisplayPromptStatus", { text = "No Park Number Available" }, within "3s", from(m), clause "CAL-01")
+expect(lobby, "StationDisplayPromptStatus", { text = "No Park Number Available" }, from(m), clause "CAL-01")
 west:park()
-expect(west, "StationDisplayPromptStatus", { text = "Call Park At 770" }, within "3s", from(m), clause "CAL-01")
+expect(west, "StationDisplayPromptStatus", { text = "Call Park At 770" }, from(m), clause "CAL-01")
 
 m = mark()
 east:call "770"
-expect(east, "StationCallState", { state = "InvalidNumber" }, within "3s", from(m), clause "CAL-01")
+expect(east, "StationCallState", { state = "InvalidNumber" }, from(m), clause "CAL-01")
 east:hangup()
 m = mark()
 east:call "5"
-expect(east, "StationCallState", { state = "Connected" }, within "3s", from(m), clause "CAL-01")
+expect(east, "StationCallState", { state = "Connected" }, from(m), clause "CAL-01")

@@ -14,15 +14,15 @@ return {
 local caller, seller = c:phone "SEP000000000001", c:phone "SEP000000000002"
 
 caller:call "1002"
-expect(caller, "StationCallState", { state = "InvalidNumber" }, within "3s", clause "CAL-01")
+expect(caller, "StationCallState", { state = "InvalidNumber" }, clause "CAL-01")
 caller:hangup()
 local m = mark()
 seller:call "1001"
-expect(caller, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+expect(caller, "StationCallState", { state = "RingIn" }, from(m))
 caller:answer()
-expect(seller, "MediaStreamStarted", within "3s", from(m))
+expect(seller, "MediaStreamStarted", from(m))
 m = mark()
 seller:park()
-expect(seller, "StationCallState", { state = "RingIn" }, within "10s", from(m), clause "CAL-01")
+expect(seller, "StationCallState", { state = "RingIn" }, from(m), clause "CAL-01")
 seller:answer()
-expect(caller, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(caller, "MediaStreamStarted", from(m), clause "CAL-01")

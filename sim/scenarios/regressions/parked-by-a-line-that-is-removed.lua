@@ -14,11 +14,11 @@ local caller, parker = c:phone "SEP000000000001", c:phone "SEP000000000002"
 
 local m = mark()
 caller:call "1002"
-expect(parker, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+expect(parker, "StationCallState", { state = "RingIn" }, from(m))
 parker:answer()
-expect(caller, "MediaStreamStarted", within "3s", from(m))
+expect(caller, "MediaStreamStarted", from(m))
 m = mark()
 parker:park()
-expect(parker, "StationCallState", { state = "OnHook" }, within "3s", from(m))
+expect(parker, "StationCallState", { state = "OnHook" }, from(m))
 c:administer "remove line SEP000000000002 1"
 expect(caller, "StationCallState", { state = "OnHook" }, within "15s", from(m), clause "CAL-01")

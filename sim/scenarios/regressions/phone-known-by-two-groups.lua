@@ -8,8 +8,8 @@ local sep = "SEP000000000001"
 
 new:open(sep)
 old:open(sep)
-expect(new, "DeviceInService", { device = sep, node = "ccm1" }, within "5s")
-expect(old, "DeviceInService", { device = sep, node = "ccm1" }, within "5s")
+expect(new, "DeviceInService", { device = sep, node = "ccm1" })
+expect(old, "DeviceInService", { device = sep, node = "ccm1" })
 c:cut("ccm1:callmanager", "ccm2:callmanager")
 c:cut("ccm3:ctimanager", "ccm2:callmanager")
 c:set_group("devices", "ccm2")
@@ -20,6 +20,6 @@ advance "2s"
 c:heal("ccm3:ctimanager", "ccm2:callmanager")
 advance "5s"
 c:heal("ccm1:callmanager", "ccm2:callmanager")
-expect(new, "DeviceInService", { device = sep, node = "ccm2" }, within "20s", from(m), clause "CMF-02 USR-07")
-expect(old, "DeviceInService", { device = sep, node = "ccm2" }, within "20s", from(m))
+expect(new, "DeviceInService", { device = sep, node = "ccm2" }, from(m), clause "CMF-02 USR-07")
+expect(old, "DeviceInService", { device = sep, node = "ccm2" }, from(m))
 c:heal("ccm1:callmanager", "ccm2:ctimanager")

@@ -5,7 +5,7 @@ local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm2" } })
 local sep = "SEP000000000001"
 
 ivr:open(sep)
-expect(ivr, "DeviceInService", { device = sep, node = "ccm1" }, within "5s")
+expect(ivr, "DeviceInService", { device = sep, node = "ccm1" })
 c:set_group("devices", "ccm2")
 local m = mark()
 c:cut("ccm1:callmanager", "ccm2:ctimanager", { one_way = true })

@@ -15,12 +15,12 @@ local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1" } })
 c:kill("ccm1", "callmanager")
 local m = mark()
 ivr:open "SEP000000000001"
-expect(ivr, "LineInService", { device = "SEP000000000001", node = "ccm2" }, within "10s", from(m))
+expect(ivr, "LineInService", { device = "SEP000000000001", node = "ccm2" }, from(m))
 m = mark()
 bert:call "1001"
-expect(anna, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+expect(anna, "StationCallState", { state = "RingIn" }, from(m))
 anna:answer()
-expect(ivr, "StartReception", { device = "SEP000000000001" }, within "3s", from(m))
+expect(ivr, "StartReception", { device = "SEP000000000001" }, from(m))
 
 c:start("ccm1", "callmanager")
 c:slow("ccm2:callmanager", "ccm1:ctimanager", "300ms")
@@ -32,4 +32,4 @@ expect(ivr, sequence {
 	{ "CallClosed",         device = "SEP000000000001", cause = "NORMALCALLCLEARING" },
 	{ "DeviceOutOfService", device = "SEP000000000001", cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
 	{ "DeviceInService",    device = "SEP000000000001", node = "ccm1" },
-}, within "10s", from(m), clause "CAL-01")
+}, from(m), clause "CAL-01")

@@ -13,7 +13,7 @@ end
 local function registers(phone, node, change)
 	local m = mark()
 	c:administer(change)
-	expect(c:phone(phone), "StationRegisterAck", { node = node }, within "10s", from(m), clause "USR-07")
+	expect(c:phone(phone), "StationRegisterAck", { node = node }, from(m), clause "USR-07")
 end
 
 registers("SEP000000000022", "ccm1", "change phone SEP000000000022 --pool devices")

@@ -5,7 +5,7 @@ local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3" } })
 local sep = "SEP000000000001"
 
 ivr:open(sep)
-expect(ivr, "DeviceInService", { device = sep, node = "ccm1" }, within "5s")
+expect(ivr, "DeviceInService", { device = sep, node = "ccm1" })
 c:kill "ccm1:callmanager"
 c:kill "ccm2:callmanager"
 c:set_group("devices", "ccm3")

@@ -15,7 +15,7 @@ settle "5s"
 c:at("ccm1:callmanager", "CtiDeviceOpenDeviceRes", "lock_database", { moment = "after_sent" })
 c:set_group("g", "ccm1")
 ivr:open "SEP000000000001"
-expect(ivr, "DeviceOutOfService", { device = "SEP000000000001", cause = "DEVICE_UNREGISTERED" }, within "5s", clause "CTF-04")
+expect(ivr, "DeviceOutOfService", { device = "SEP000000000001", cause = "DEVICE_UNREGISTERED" }, clause "CTF-04")
 advance "300ms"
 c:unlock_database()
-expect(ivr, "DeviceInService", { device = "SEP000000000001", node = "ccm1" }, within "15s", clause "CMF-02")
+expect(ivr, "DeviceInService", { device = "SEP000000000001", node = "ccm1" }, clause "CMF-02")

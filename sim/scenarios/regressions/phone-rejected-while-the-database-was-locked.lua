@@ -23,7 +23,7 @@ for name, answer in pairs {
 	c:at("phones", answer.no, "unlock_database")
 	c:at("phones", answer.yes, "lock_database", { nth = answer.nth })
 	c:reset(name)
-	local there = expect(phone, answer.yes, { node = "ccm2" }, within "10s", from(m), clause "CMF-15")
+	local there = expect(phone, answer.yes, { node = "ccm2" }, from(m), clause "CMF-15")
 	expect(phone, answer.stay, within(scaled "5s"), after(there), clause "CMF-15")
 	c:unlock_database()
 	expect(phone, answer.yes, { node = "ccm1" }, within(scaled "5s"), after(there), clause "CMF-15")

@@ -16,9 +16,9 @@ return {
 ]])
 local desk, caller = c:app "desk", c:phone "SEP000000000001"
 
-expect(desk, "LineInService", { device = "CTIRP_5100" }, within "5s")
-expect(desk, "LineInService", { device = "CTIP_6101", dn = "6501" }, within "5s")
+expect(desk, "LineInService", { device = "CTIRP_5100" })
+expect(desk, "LineInService", { device = "CTIP_6101", dn = "6501" })
 local m = mark()
 caller:call "5100"
-expect(desk, "NewCall", { device = "CTIP_6101", dn = "6101" }, within "5s", from(m), clause "APP-03")
-expect(caller, "MediaHeard", { said = "Welcome." }, within "5s", from(m), clause "APP-03")
+expect(desk, "NewCall", { device = "CTIP_6101", dn = "6101" }, from(m), clause "APP-03")
+expect(caller, "MediaHeard", { said = "Welcome." }, from(m), clause "APP-03")

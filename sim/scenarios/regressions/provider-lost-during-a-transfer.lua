@@ -21,11 +21,11 @@ local agent, caller = c:phone "1001", c:phone "1002"
 c:wait_for_apps()
 
 caller:call "1001"
-expect(agent, "StationCallState", { state = "RingIn" }, within "3s")
+expect(agent, "StationCallState", { state = "RingIn" })
 agent:answer()
-expect(agent, "MediaStreamStarted", within "3s")
+expect(agent, "MediaStreamStarted")
 agent:transfer "6001"
-expect(agent, "MediaHeard", { said = "Hello" }, within "3s")
+expect(agent, "MediaHeard", { said = "Hello" })
 
 c:unplug "SEP000000000002"
 agent:transfer()

@@ -18,17 +18,17 @@ return {
 ]])
 local ivr, agent, caller, colleague = c:app "hotline", c:phone "SEP000000000001", c:phone "SEP000000000002", c:phone "SEP000000000003"
 
-expect(ivr, "Shown", { text = "1 of 1 ports are in service" }, within "5s")
-expect(ivr, "LineInService", { device = "SEP000000000001" }, within "5s")
+expect(ivr, "Shown", { text = "1 of 1 ports are in service" })
+expect(ivr, "LineInService", { device = "SEP000000000001" })
 local m = mark()
 caller:call "5100"
-expect(caller, "MediaHeard", { said = "Your order?" }, within "5s", from(m))
+expect(caller, "MediaHeard", { said = "Your order?" }, from(m))
 -- He has that long to hang up.
 c:slow("app:hotline", "ccm1:ctimanager", "1s")
 caller:dial "1"
-expect(ivr, "Shown", { text = "1002 goes to 1001" }, within "5s", from(m))
+expect(ivr, "Shown", { text = "1002 goes to 1001" }, from(m))
 caller:hangup()
 m = mark()
 colleague:call "1001"
-expect(agent, "StationCallState", { state = "RingIn" }, within "5s", from(m))
+expect(agent, "StationCallState", { state = "RingIn" }, from(m))
 never(ivr, "Shown", { to = "1001" }, within "4s", from(m), clause "APP-04")

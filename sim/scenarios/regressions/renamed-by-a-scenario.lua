@@ -2,4 +2,4 @@
 local c = cluster "three-nodes"
 local m = mark()
 c:administer "change phone SEP000000000001 --name SEP0000000000AA"
-expect(c:phone "SEP0000000000AA", "StationRegisterAck", within "20s", from(m), clause "DEV-01")
+expect(c:phone "SEP0000000000AA", "StationRegisterAck", from(m), clause "DEV-01")

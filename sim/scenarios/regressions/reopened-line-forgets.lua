@@ -5,7 +5,7 @@ local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3" } })
 local sep = "SEP000000000001"
 
 ivr:open(sep)
-expect(ivr, "LineInService", { device = sep }, within "5s")
+expect(ivr, "LineInService", { device = sep })
 c:slow("ccm3:ctimanager", "ccm1:callmanager", "1200ms")
 local m = mark()
 ivr:lineclose(sep, "1001")

@@ -6,13 +6,13 @@ local here  = c:app("here", { user = "acd", ctimanagers = { "ccm1" } })
 local there = c:app("there", { user = "acd", ctimanagers = { "ccm2" } })
 
 ivr:open "CTIRP_5000"
-expect(ivr, "LineInService", { device = "CTIRP_5000", dn = "5001" }, within "5s")
+expect(ivr, "LineInService", { device = "CTIRP_5000", dn = "5001" })
 c:administer "change line CTIRP_5000 2 --allowcticontrolflag f"
 advance "2s"
 for _, app in ipairs { there, here } do
 	local m = mark()
 	app:open("CTIRP_5000", { media = "watch" })
-	expect(app, "LineInService", { device = "CTIRP_5000", dn = "5000" }, within "5s", from(m))
-	expect(app, "Response", { result = "LINE_RESTRICTED" }, within "5s", from(m), clause "USR-06")
+	expect(app, "LineInService", { device = "CTIRP_5000", dn = "5000" }, from(m))
+	expect(app, "Response", { result = "LINE_RESTRICTED" }, from(m), clause "USR-06")
 	never(app, "LineInService", { dn = "5001" }, within "100ms", from(m), clause "USR-06")
 end

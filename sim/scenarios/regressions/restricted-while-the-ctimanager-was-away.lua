@@ -12,15 +12,15 @@ return {
 ]])
 local ben, other = c:app "ben", c:phone "SEP000000000002"
 
-expect(ben, "LineInService", within "5s")
+expect(ben, "LineInService")
 local m = mark()
 ben:call "1002"
-expect(other, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+expect(other, "StationCallState", { state = "RingIn" }, from(m))
 other:answer()
-expect(ben, "Shown", { text = "connected with 1002" }, within "3s", from(m))
+expect(ben, "Shown", { text = "connected with 1002" }, from(m))
 m = mark()
 c:kill "ccm1:ctimanager"
-expect(ben, "ProviderOutOfService", within "5s", from(m))
+expect(ben, "ProviderOutOfService", from(m))
 c:set_device("SEP000000000001", { cti = "restricted" })
 c:start "ccm1:ctimanager"
-expect(ben, "Shown", { text = "the call with 1002 is over" }, within "30s", from(m), clause "APP-08")
+expect(ben, "Shown", { text = "the call with 1002 is over" }, from(m), clause "APP-08")

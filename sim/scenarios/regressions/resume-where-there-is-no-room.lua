@@ -15,20 +15,20 @@ local caller, other = c:phone "SEP000000000001", c:phone "SEP000000000002"
 local one, two = c:phone "SEP000000000020", c:phone "SEP000000000021"
 local m = mark()
 caller:call "3020"
-expect(one, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+expect(one, "StationCallState", { state = "RingIn" }, from(m))
 one:answer()
-expect(caller, "StationCallState", { state = "Connected" }, within "2s", from(m))
+expect(caller, "StationCallState", { state = "Connected" }, from(m))
 m = mark()
 two:call "1002"
-expect(other, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+expect(other, "StationCallState", { state = "RingIn" }, from(m))
 other:answer()
-expect(two, "StationCallState", { state = "Connected" }, within "2s", from(m))
+expect(two, "StationCallState", { state = "Connected" }, from(m))
 m = mark()
 one:hold()
-expect(two, "StationCallState", { state = "Hold" }, within "2s", from(m))
+expect(two, "StationCallState", { state = "Hold" }, from(m))
 advance "1s"
 m = mark()
 expect_refused(function() two:resume() end, "REDIRECT_CALL_DESTINATION_BUSY")
 never(caller, "StationCallState", { state = "OnHook" }, within "2s", from(m), clause "CAL-01")
 one:resume()
-expect(one, "StationCallState", { state = "Connected" }, within "2s", from(m), clause "CAL-01")
+expect(one, "StationCallState", { state = "Connected" }, from(m), clause "CAL-01")

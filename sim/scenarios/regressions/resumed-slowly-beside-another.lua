@@ -15,12 +15,12 @@ local anna, bert = c:phone "SEP000000000001", c:phone "SEP000000000002"
 local carl, dora = c:phone "SEP000000000003", c:phone "SEP000000000004"
 local m = mark()
 dora:call "1001"
-expect(carl, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+expect(carl, "StationCallState", { state = "RingIn" }, from(m))
 carl:answer()
-expect(carl, "MediaStreamStarted", within "2s", from(m))
+expect(carl, "MediaStreamStarted", from(m))
 m = mark()
 carl:hold()
-expect(anna, "StationCallState", within "2s", from(m))
+expect(anna, "StationCallState", from(m))
 advance "500ms"
 c:slow("ccm1:callmanager", "ccm2:callmanager", "800ms")
 anna:resume()

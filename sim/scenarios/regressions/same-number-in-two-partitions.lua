@@ -23,16 +23,16 @@ local function line_called_by(name)
 	local caller, m = c:phone(name), mark()
 
 	caller:call "2001"
-	expect(called, "StationCallState", { state = "RingIn" }, within "3s", from(m))
-	local call = expect(ivr, "NewCall", { dn = "2001" }, within "3s", from(m), clause "CAL-06")
+	expect(called, "StationCallState", { state = "RingIn" }, from(m))
+	local call = expect(ivr, "NewCall", { dn = "2001" }, from(m), clause "CAL-06")
 	caller:hangup()
-	expect(ivr, "CallClosed", within "3s", from(m))
+	expect(ivr, "CallClosed", from(m))
 	return call.line_handle
 end
 
 local m = mark()
 ivr:open "SEP000000000001"
-expect(ivr, "LineInService", { dn = "2001" }, times(2), within "5s", from(m), clause "DEV-01")
+expect(ivr, "LineInService", { dn = "2001" }, times(2), from(m), clause "DEV-01")
 local of_staff, of_guests = line_called_by "SEP000000000002", line_called_by "SEP000000000003"
 assert(of_staff ~= of_guests, "both lines have the same handle")
 
@@ -42,7 +42,7 @@ c:slow("ccm2:ctimanager", "app:ivr", "500ms")
 c:kill "ccm1:ctimanager"
 expect(ivr, "DeviceInService", within "20s", from(m), clause "CTF-03")
 ivr:lineopen("SEP000000000001", "2001")
-expect(ivr, "Response", { result = "LINE_ALREADY_OPENED" }, within "3s", from(m))
+expect(ivr, "Response", { result = "LINE_ALREADY_OPENED" }, from(m))
 c:slow("ccm2:ctimanager", "app:ivr", "0")
-expect(ivr, "LineInService", { dn = "2001" }, times(2), within "20s", from(m), clause "CTF-03")
+expect(ivr, "LineInService", { dn = "2001" }, times(2), from(m), clause "CTF-03")
 assert(line_called_by "SEP000000000003" == of_guests, "the lines were swapped")

@@ -26,11 +26,11 @@ for _, dn in ipairs { "1001", "1002" } do
 	second:call(dn)
 	advance "1s"
 	phone:answer()
-	expect(second, "MediaStreamStarted", within "2s", from(m))
-	first:wait_for_state("IDLE", within "3s", clause "MRS-06")
+	expect(second, "MediaStreamStarted", from(m))
+	first:wait_for_state("IDLE", clause "MRS-06")
 	assert(c:why(first):gsub("%s+", " "):find("could not hold the call without an MTP", 1, true))
 	never(second, "MediaStreamStopped", within "3s", from(m), clause "MRS-06")
 	second:hangup()
-	phone:wait_for_state("IDLE", within "3s")
+	phone:wait_for_state "IDLE"
 end
 c:rest({ prove = true })

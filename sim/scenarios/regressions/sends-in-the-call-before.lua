@@ -18,14 +18,14 @@ local anna, bert = c:phone "SEP000000000001", c:phone "SEP000000000002" -- 1001 
 local carl = c:phone "SEP000000000003" -- 1003, at ccm2
 local app = c:app("app", { user = "boss", ctimanagers = { "ccm1" } })
 app:open "SEP000000000001"
-expect(app, "LineInService", within "5s")
+expect(app, "LineInService")
 
 for _, phone in ipairs { carl, bert } do
 	local m = mark()
 	phone:call "1001"
-	expect(anna, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+	expect(anna, "StationCallState", { state = "RingIn" }, from(m))
 	anna:answer()
-	expect(phone, "MediaStreamStarted", within "2s", from(m))
+	expect(phone, "MediaStreamStarted", from(m))
 end
 
 -- Anna resumes the call with Carl, which takes its time. It is about to be sent on, and cannot be held, when she goes back to Bert.

@@ -11,7 +11,7 @@ expect(ivr, "LineInService", { device = "CTIP_61" }, within "3s")
 local m = mark()
 free:call "3021"
 expect(desk, "StationCallState", { state = "RingIn" }, within "2s", from(m))
-never(desk, "StationCallState", { state = "OnHook" }, within "3s", from(m), clause "RTP-09")
+never(desk, "StationCallState", { state = "OnHook" }, within(scaled "15s"), from(m), clause "RTP-09")
 free:hangup()
 expect(desk, "StationCallState", { state = "OnHook" }, within "2s", from(m))
 

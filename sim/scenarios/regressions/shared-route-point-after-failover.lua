@@ -7,15 +7,15 @@ local acd  = c:app("acd", { user = "acd", ctimanagers = { "ccm3" } })
 
 ivr:open "CTIRP_5000"
 acd:open "CTIRP_5000"
-expect(ivr, "LineInService", { device = "CTIRP_5000" }, within "2s", clause "MED-05")
-expect(acd, "LineInService", { device = "CTIRP_5000" }, within "2s", clause "MED-05")
+expect(ivr, "LineInService", { device = "CTIRP_5000" }, clause "MED-05")
+expect(acd, "LineInService", { device = "CTIRP_5000" }, clause "MED-05")
 local k = mark()
 c:kill("ccm1", "callmanager")
-expect(ivr, "LineInService", { node = "ccm2" }, within "5s", from(k))
-expect(acd, "LineInService", { node = "ccm2" }, within "5s", from(k))
+expect(ivr, "LineInService", { node = "ccm2" }, from(k))
+expect(acd, "LineInService", { node = "ccm2" }, from(k))
 acd:close "CTIRP_5000"
 local m = mark()
 anna:call "5000"
-expect(ivr, "NewCall", within "3s", from(m))
+expect(ivr, "NewCall", from(m))
 ivr:answer "CTIRP_5000"
-expect(anna, "MediaStreamStarted", within "3s", from(m), clause "MED-03")
+expect(anna, "MediaStreamStarted", from(m), clause "MED-03")

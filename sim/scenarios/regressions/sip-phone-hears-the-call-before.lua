@@ -15,25 +15,25 @@ local carl = c:phone "SEP000000000001" -- speaks SIP
 local anna = c:phone "SEP000000000011"
 local bert = c:phone "SEP000000000012"
 
-expect(carl, "SipRegisterOk", { node = "ccm1" }, within "5s")
-expect(anna, "StationRegisterAck", { node = "ccm2" }, within "5s")
-expect(bert, "StationRegisterAck", { node = "ccm2" }, within "5s")
+expect(carl, "SipRegisterOk", { node = "ccm1" })
+expect(anna, "StationRegisterAck", { node = "ccm2" })
+expect(bert, "StationRegisterAck", { node = "ccm2" })
 local m = mark()
 anna:call "1001"
-expect(carl, "SipInvite", within "3s", from(m))
+expect(carl, "SipInvite", from(m))
 carl:answer()
-expect(carl, "MediaStreamStarted", within "3s", from(m))
+expect(carl, "MediaStreamStarted", from(m))
 m = mark()
 bert:call "1001"
-expect(carl, "SipInvite", { from = "2002" }, within "3s", from(m))
+expect(carl, "SipInvite", { from = "2002" }, from(m))
 
 say "Anna learns late that Carl has hung up, and Bert learns late that Carl has answered."
 c:slow("ccm2:callmanager", "phones", "700ms")
 m = mark()
 carl:hangup()
 carl:answer()
-expect(carl, "MediaStreamStopped", within "3s", from(m))
-expect(carl, "SipAck", within "5s", from(m), clause "CAL-01")
+expect(carl, "MediaStreamStopped", from(m))
+expect(carl, "SipAck", from(m), clause "CAL-01")
 m = mark()
 c:kill("ccm1", "callmanager")
 expect(carl, "MediaStreamStarted", within "3s", from(m), clause "CMF-14")
@@ -41,7 +41,7 @@ never(carl, "SipRegisterOk", { node = "ccm2" }, within "1s", from(m), clause "CM
 c:slow("ccm2:callmanager", "phones", "0ms")
 m = mark()
 carl:hangup()
-expect(bert, "StationCallState", { state = "OnHook" }, within "5s", from(m), clause "CAL-04")
-expect(carl, "SipRegisterOk", { node = "ccm2" }, within "20s", from(m), clause "CMF-01")
+expect(bert, "StationCallState", { state = "OnHook" }, from(m), clause "CAL-04")
+expect(carl, "SipRegisterOk", { node = "ccm2" }, from(m), clause "CMF-01")
 c:start("ccm1", "callmanager")
 c:rest()

@@ -3,12 +3,12 @@
 local c   = cluster "softphones"
 local ada = c:app "ada"
 
-expect(ada, "LineInService", within "10s")
+expect(ada, "LineInService")
 ada:call "1003"
-expect(c:phone "SEP000000000003", "StationCallState", { state = "RingIn" }, within "5s")
+expect(c:phone "SEP000000000003", "StationCallState", { state = "RingIn" })
 c:phone("SEP000000000003"):answer()
-expect(ada, "Shown", { text = "connected with 1003" }, within "5s")
+expect(ada, "Shown", { text = "connected with 1003" })
 local m = mark()
 ada:hangup()
 ada:call "1004"
-expect(ada, "Shown", { text = "it rings at 1004" }, within "5s", from(m), clause "APP-01")
+expect(ada, "Shown", { text = "it rings at 1004" }, from(m), clause "APP-01")

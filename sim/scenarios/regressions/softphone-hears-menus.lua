@@ -8,9 +8,9 @@ local aa   = c:app("aa", { kind = "autoattendant", user = "ivr", ctimanagers = {
 } })
 local desk = c:app("desk", { kind = "softphone", user = "ivr", ctimanagers = { "ccm1" }, config = { device = "CTIP_6002" } })
 
-expect(aa, "DeviceInService", { device = "CTIP_6001" }, within "5s")
-expect(aa, "DeviceInService", { device = "CTIRP_5000" }, within "5s")
-expect(desk, "LineInService", within "5s")
+expect(aa, "DeviceInService", { device = "CTIP_6001" })
+expect(aa, "DeviceInService", { device = "CTIRP_5000" })
+expect(desk, "LineInService")
 local m = mark()
 desk:call "5000"
-expect(desk, "Shown", { text = "6001 says: Dial an extension." }, within "5s", from(m), clause "APP-02 APP-03")
+expect(desk, "Shown", { text = "6001 says: Dial an extension." }, from(m), clause "APP-02 APP-03")

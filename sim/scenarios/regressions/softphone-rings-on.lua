@@ -4,10 +4,10 @@ local c    = cluster "softphones"
 local ada  = c:app "ada"
 local cleo = c:phone "SEP000000000003"
 
-expect(ada, "LineInService", within "10s")
+expect(ada, "LineInService")
 local m = mark()
 cleo:call "6001"
-expect(cleo, "StationCallState", { state = "RingOut" }, within "5s", from(m), clause "APP-02 RTP-09")
+expect(cleo, "StationCallState", { state = "RingOut" }, from(m), clause "APP-02 RTP-09")
 never(ada, "CallClosed", within(scaled "8s"), from(m), clause "APP-02 RTP-09")
 ada:answer()
-expect(ada, "Shown", { text = "connected with 1003" }, within "5s", from(m), clause "APP-02")
+expect(ada, "Shown", { text = "connected with 1003" }, from(m), clause "APP-02")

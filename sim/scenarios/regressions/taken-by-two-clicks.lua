@@ -4,11 +4,11 @@ local c = cluster "reception"
 local rita, ada, ben = c:app "rita", c:phone "SEP000000000002", c:phone "SEP000000000003"
 
 local function shows(text, m)
-	expect(rita, "Shown", { text = text }, within "5s", from(m), clause "APP-05")
+	expect(rita, "Shown", { text = text }, from(m), clause "APP-05")
 end
 
 for _, device in ipairs { "CTIRP_5000", "SEP000000000001" } do
-	expect(rita, "LineInService", { device = device }, within "5s")
+	expect(rita, "LineInService", { device = device })
 end
 local m = mark()
 ada:call "5000"

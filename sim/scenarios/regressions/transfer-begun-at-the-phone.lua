@@ -5,7 +5,7 @@ local ben, phone = c:app "ben", c:phone "SEP000000000002"
 local cleo, dan = c:phone "SEP000000000003", c:phone "SEP000000000004"
 
 local function shows(text, m)
-	expect(ben, "Shown", { text = text }, within "10s", from(m), clause "APP-01")
+	expect(ben, "Shown", { text = text }, from(m), clause "APP-01")
 end
 local function talks_with_both(consults)
 	local m = mark()
@@ -15,20 +15,20 @@ local function talks_with_both(consults)
 	shows("connected with 1003", m)
 	m = mark()
 	consults()
-	expect(dan, "StationCallState", { state = "RingIn" }, within "5s", from(m))
+	expect(dan, "StationCallState", { state = "RingIn" }, from(m))
 	dan:answer()
 	shows("connected with 1004", m)
 end
 
-expect(ben, "LineInService", { device = "SEP000000000002", node = "ccm1" }, within "5s")
+expect(ben, "LineInService", { device = "SEP000000000002", node = "ccm1" })
 talks_with_both(function() phone:transfer "1004" end)
 local m = mark()
 ben:transfer()
 shows("1003 is transferred", m)
 never(ben, "Shown", { text = "1004 is transferred" }, within "1s", from(m))
-expect(cleo, "StationCallInfo", { called_party = "1004" }, within "5s", from(m), clause "APP-01")
+expect(cleo, "StationCallInfo", { called_party = "1004" }, from(m), clause "APP-01")
 cleo:hangup()
-expect(dan, "StationCallState", { state = "OnHook" }, within "5s", from(m))
+expect(dan, "StationCallState", { state = "OnHook" }, from(m))
 
 talks_with_both(function() ben:conference "1004" end)
 c:kill "app:ben"

@@ -16,16 +16,16 @@ return {
 local a, p, n, d = c:phone "SEP000000000001", c:phone "SEP000000000002", c:phone "SEP000000000003", c:phone "SEP000000000004"
 local m = mark()
 a:call "1002"
-expect(p, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+expect(p, "StationCallState", { state = "RingIn" }, from(m))
 p:answer()
-expect(a, "StationCallState", { state = "Connected" }, within "2s", from(m))
+expect(a, "StationCallState", { state = "Connected" }, from(m))
 p:park()
-expect(p, "StationCallState", { state = "OnHook" }, within "2s", from(m))
+expect(p, "StationCallState", { state = "OnHook" }, from(m))
 m = mark()
 a:transfer "1003"
-expect(n, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+expect(n, "StationCallState", { state = "RingIn" }, from(m))
 n:answer()
-expect(n, "StationCallState", { state = "Connected" }, within "2s", from(m))
+expect(n, "StationCallState", { state = "Connected" }, from(m))
 advance "1s"
 c:slow("ccm1:callmanager", "ccm2:callmanager", "700ms")
 m = mark()
@@ -44,4 +44,4 @@ c:slow("ccm1:callmanager", "ccm2:callmanager", "0s")
 m = mark()
 n:resume()
 p:call "8800"
-expect(p, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+expect(p, "MediaStreamStarted", from(m), clause "CAL-01")

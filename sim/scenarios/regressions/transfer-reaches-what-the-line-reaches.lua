@@ -6,14 +6,14 @@ local ours  = c:phone "SEP000000000002" -- 2001 of the staff
 local guest = c:phone "SEP000000000004"
 local ivr   = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1" } })
 ivr:open "SEP000000000001"
-expect(ivr, "LineInService", { device = "SEP000000000001" }, within "5s")
+expect(ivr, "LineInService", { device = "SEP000000000001" })
 
 local m = mark()
 guest:call "311"
-expect(staff, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+expect(staff, "StationCallState", { state = "RingIn" }, from(m))
 staff:answer()
-expect(guest, "MediaStreamStarted", within "3s", from(m))
-expect(ivr, "CallStateChanged", { device = "SEP000000000001", state = "CONNECTED" }, within "3s", from(m))
+expect(guest, "MediaStreamStarted", from(m))
+expect(ivr, "CallStateChanged", { device = "SEP000000000001", state = "CONNECTED" }, from(m))
 m = mark()
 ivr:transfer("SEP000000000001", "2001")
-expect(ours, "StationCallState", { state = "RingIn" }, within "3s", from(m), clause "CAL-01")
+expect(ours, "StationCallState", { state = "RingIn" }, from(m), clause "CAL-01")

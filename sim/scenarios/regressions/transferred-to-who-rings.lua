@@ -6,18 +6,18 @@ local cleo = c:phone "SEP000000000011" -- 2001
 
 local m = mark()
 anna:call "1002"
-expect(bert, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+expect(bert, "StationCallState", { state = "RingIn" }, from(m))
 bert:answer()
-expect(anna, "MediaStreamStarted", within "3s", from(m))
-expect(bert, "MediaStreamStarted", within "3s", from(m))
+expect(anna, "MediaStreamStarted", from(m))
+expect(bert, "MediaStreamStarted", from(m))
 m = mark()
 bert:transfer "2001"
-expect(bert, "StationCallState", { state = "RingOut" }, within "3s", from(m))
+expect(bert, "StationCallState", { state = "RingOut" }, from(m))
 m = mark()
 bert:transfer()
 expect(anna, sequence {
 	{ "StationCallState", state = "RingOut" },
 	{ "StationCallInfo", called_party = "2001" },
-}, within "2s", from(m), clause "CAL-01")
-expect(cleo, "StationCallInfo", { calling_party = "1001" }, within "2s", from(m), clause "CAL-01")
+}, from(m), clause "CAL-01")
+expect(cleo, "StationCallInfo", { calling_party = "1001" }, from(m), clause "CAL-01")
 anna:hangup()

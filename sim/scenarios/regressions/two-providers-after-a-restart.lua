@@ -13,13 +13,13 @@ return {
 local one = c:app("one", { user = "ivr", instance = "same", ctimanagers = { "ccm1" } })
 local two = c:app("two", { user = "ivr", instance = "same", ctimanagers = { "ccm2" } })
 one:open("CTIP_6001", { media = "static" })
-expect(one, "LineInService", { device = "CTIP_6001" }, within "5s")
+expect(one, "LineInService", { device = "CTIP_6001" })
 local m = mark()
 two:open("CTIP_6001", { media = "static" })
-expect(two, "Response", { result = "MEDIA_ALREADY_TERMINATED_STATIC" }, within "2s", from(m), clause "MGR-04")
+expect(two, "Response", { result = "MEDIA_ALREADY_TERMINATED_STATIC" }, from(m), clause "MGR-04")
 m = mark()
 c:kill "ccm3"
-expect(one, "DeviceOutOfService", within "10s", from(m))
+expect(one, "DeviceOutOfService", from(m))
 advance "5s"
 m = mark()
 two:open("CTIP_6001", { media = "static" })

@@ -7,20 +7,20 @@ local old = c:phone "SEP000000000005"
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1" } })
 
 local function talk(m)
-	expect(sip, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
-	expect(old, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
+	expect(sip, "MediaStreamStarted", from(m), clause "CAL-01")
+	expect(old, "MediaStreamStarted", from(m), clause "CAL-01")
 	never(sip, "StationMediaFailureTimer", within "2s", from(m), clause "CAL-01")
 end
 
 local function state(m, wanted)
-	expect(ivr, "CallStateChanged", { device = sep, state = wanted }, within "3s", from(m), clause "DEV-03")
+	expect(ivr, "CallStateChanged", { device = sep, state = wanted }, from(m), clause "DEV-03")
 end
 
 ivr:open(sep)
-expect(ivr, "LineInService", { device = sep }, within "3s")
+expect(ivr, "LineInService", { device = sep })
 local m = mark()
 sip:call "1005"
-expect(old, "StationCallState", { state = "RingIn" }, within "2s", from(m))
+expect(old, "StationCallState", { state = "RingIn" }, from(m))
 old:answer()
 talk(m)
 c:slow("phones", "ccm1:callmanager", "600ms")
@@ -30,7 +30,7 @@ ivr:hold(sep)
 advance "1ms"
 sip:hold()
 state(m, "ONHOLD")
-expect(sip, "SipFailure", { status = 491 }, within "2s", from(m))
+expect(sip, "SipFailure", { status = 491 }, from(m))
 advance "2s"
 m = mark()
 sip:resume()
@@ -44,7 +44,7 @@ ivr:retrieve(sep)
 advance "1ms"
 sip:resume()
 state(m, "CONNECTED")
-expect(sip, "SipFailure", { status = 491 }, within "2s", from(m))
+expect(sip, "SipFailure", { status = 491 }, from(m))
 talk(m)
 
 -- The other side holds: the CallManager has nothing to offer.
@@ -56,13 +56,13 @@ ivr:hold(sep)
 advance "1ms"
 sip:hold()
 state(m, "ONHOLD")
-expect(sip, "SipFailure", { status = 488 }, within "2s", from(m))
+expect(sip, "SipFailure", { status = 488 }, from(m))
 m = mark()
 ivr:retrieve(sep)
 advance "1ms"
 sip:resume()
 state(m, "CONNECTED")
-expect(sip, "SipFailure", { status = 488 }, within "2s", from(m))
+expect(sip, "SipFailure", { status = 488 }, from(m))
 m = mark()
 old:resume()
 talk(m)

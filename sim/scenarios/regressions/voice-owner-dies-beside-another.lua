@@ -6,17 +6,17 @@ local ivr  = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3" } })
 local acd  = c:app("acd", { user = "acd", ctimanagers = { "ccm3" } })
 for _, app in ipairs { ivr, acd } do
 	app:open "CTIRP_5000"
-	expect(app, "LineInService", { device = "CTIRP_5000", dn = "5000" }, within "2s")
+	expect(app, "LineInService", { device = "CTIRP_5000", dn = "5000" })
 end
 ivr:media "hand"
 acd:media "hand"
 local m = mark()
 a:call "5000"
-expect(ivr, "NewCall", within "3s", from(m))
+expect(ivr, "NewCall", from(m))
 ivr:answer "CTIRP_5000"
-expect(ivr, "DeviceCallOpenLogicalChannel", within "3s", from(m))
+expect(ivr, "DeviceCallOpenLogicalChannel", from(m))
 ivr:setrtp "CTIRP_5000"
-expect(a, "MediaStreamStarted", within "3s", from(m))
+expect(a, "MediaStreamStarted", from(m))
 advance "2s"
 m = mark()
 c:kill "app:ivr"

@@ -13,10 +13,10 @@ return {
 ]])
 local rita, caller = c:app "rita", c:phone "SEP000000000002"
 
-expect(rita, "LineInService", { device = "CTIRP_5000" }, within "5s")
+expect(rita, "LineInService", { device = "CTIRP_5000" })
 local m = mark()
 caller:call "5000"
-expect(caller, "StationCallState", { state = "RingOut" }, within "5s", from(m), clause "RTP-09")
+expect(caller, "StationCallState", { state = "RingOut" }, from(m), clause "RTP-09")
 never(rita, "CallClosed", within(scaled "6s"), from(m), clause "APP-05")
 rita:take()
-expect(rita, "Shown", { text = "connected with 1002" }, within "5s", from(m), clause "APP-05")
+expect(rita, "Shown", { text = "connected with 1002" }, from(m), clause "APP-05")

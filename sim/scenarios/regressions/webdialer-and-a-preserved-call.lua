@@ -11,17 +11,17 @@ return {
 ]])
 local dialer, phone, other = c:app "ccm1:webdialer", c:phone "SEP000000000001", c:phone "SEP000000000002"
 
-expect(dialer, "ProviderInService", within "10s")
+expect(dialer, "ProviderInService")
 local m = mark()
 dialer:make_call("anna", "secret", "1002")
-expect(dialer, "WebdialerAnswer", { code = 0 }, within "15s", from(m), clause "APP-06")
-expect(other, "StationCallState", { state = "RingIn" }, within "5s", from(m))
+expect(dialer, "WebdialerAnswer", { code = 0 }, from(m), clause "APP-06")
+expect(other, "StationCallState", { state = "RingIn" }, from(m))
 other:answer()
-expect(phone, "MediaStreamStarted", within "5s", from(m))
-expect(other, "MediaStreamStarted", within "5s", from(m))
+expect(phone, "MediaStreamStarted", from(m))
+expect(other, "MediaStreamStarted", from(m))
 m = mark()
 c:kill("ccm1", "callmanager")
-expect(dialer, "DeviceOutOfService", { device = "SEP000000000001" }, within "5s", from(m))
+expect(dialer, "DeviceOutOfService", { device = "SEP000000000001" }, from(m))
 dialer:end_call("anna", "secret")
 expect(dialer, "WebdialerAnswer", {
 	code = 6,

@@ -24,13 +24,13 @@ local web = c:app "ccm1:webdialer"
 local function call(user, number, code, text)
 	local m = mark()
 	web:make_call(user, "secret", number)
-	expect(web, "WebdialerAnswer", { user = user, code = code, text = text }, within "5s", from(m),
+	expect(web, "WebdialerAnswer", { user = user, code = code, text = text }, from(m),
 		clause "APP-06")
 end
 
-expect(web, "Shown", { text = "connected to the CTIManager of node 1" }, within "5s")
+expect(web, "Shown", { text = "connected to the CTIManager of node 1" })
 c:phone("SEP000000000003"):call "1004"
-expect(c:phone "SEP000000000004", "StationCallState", { state = "RingIn" }, within "5s")
+expect(c:phone "SEP000000000004", "StationCallState", { state = "RingIn" })
 
 for _, user in ipairs { "sccp", "sip" } do
 	call(user, "9999", 7, "9999 cannot be reached.")
@@ -42,9 +42,9 @@ call("sip", "1002", 0, "Calling 1002 from SEP000000000001, line 1001.")
 say "A failure of the caller's own phone is not reported as a failure of the destination."
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1" } })
 ivr:open "CTIP_6001"
-expect(ivr, "LineInService", within "5s")
+expect(ivr, "LineInService")
 local m = mark()
 web:make_call("sccp", "secret", "6001")
-expect(ivr, "NewCall", within "5s", from(m))
+expect(ivr, "NewCall", from(m))
 c:kill "phones"
 expect(web, "WebdialerAnswer", { user = "sccp", code = 1 }, within "5s", from(m), clause "APP-06")

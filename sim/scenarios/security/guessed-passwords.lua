@@ -15,29 +15,29 @@ return {
 ]]
 
 local thief = c:app("thief", { user = "ivr", password = "guess", ctimanagers = { "ccm1" } })
-expect(thief, "Response", { result = "DIRECTORY_LOGIN_FAILED" }, within "5s", clause "USR-05")
+expect(thief, "Response", { result = "DIRECTORY_LOGIN_FAILED" }, clause "USR-05")
 local m
 for i = 2, 5 do
 	m = mark()
 	thief:provider_open { password = "guess" .. i }
-	expect(thief, "Response", { result = "DIRECTORY_LOGIN_FAILED" }, within "5s", from(m), clause "USR-05")
+	expect(thief, "Response", { result = "DIRECTORY_LOGIN_FAILED" }, from(m), clause "USR-05")
 end
 expect(c, "kCtiDirectoryLoginFailure", { LoginUserId = "ivr" }, within "1s", from(m), clause "USR-05")
 m = mark()
 thief:provider_open { password = "secret" }
-expect(thief, "Response", { result = "TEMPORARY_FAILURE" }, within "5s", from(m), clause "USR-05")
+expect(thief, "Response", { result = "TEMPORARY_FAILURE" }, from(m), clause "USR-05")
 expect(c, "CtiProviderOpenFailure", { LoginUserId = "ivr" }, within "1s", from(m), clause "USR-05")
 
 -- Nobody else notices.
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1" } })
-expect(ivr, "ProviderOpenCompleted", {}, within "5s", from(m), clause "USR-05")
+expect(ivr, "ProviderOpenCompleted", {}, from(m), clause "USR-05")
 thief:provider_open { user = "other", password = "secret" }
-expect(thief, "ProviderOpenCompleted", {}, within "5s", from(m), clause "USR-05")
+expect(thief, "ProviderOpenCompleted", {}, from(m), clause "USR-05")
 thief:provider_close()
-expect(thief, "ProviderClosed", {}, within "5s", from(m))
+expect(thief, "ProviderClosed", {}, from(m))
 
 -- What is over is over.
 advance(scaled "16s")
 m = mark()
 thief:provider_open { password = "secret" }
-expect(thief, "ProviderOpenCompleted", {}, within "5s", from(m), clause "USR-05")
+expect(thief, "ProviderOpenCompleted", {}, from(m), clause "USR-05")

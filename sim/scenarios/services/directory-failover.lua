@@ -13,12 +13,12 @@ local both = { "ccm1", "ccm2" }
 
 c:fail_directory "ldap1"
 local agent = c:app("agent", { user = "agent", ctimanagers = both })
-expect(agent, "ProviderInService", { node = "ccm1" }, within "5s", clause "DIR-01")
+expect(agent, "ProviderInService", { node = "ccm1" }, clause "DIR-01")
 
 local m = mark()
 c:fail_directory()
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = both })
-expect(ivr, "ProviderInService", { node = "ccm1" }, within "5s", clause "DIR-03")
+expect(ivr, "ProviderInService", { node = "ccm1" }, clause "DIR-03")
 expect_refused(function() c:app("late", { user = "agent", ctimanagers = { "ccm1" } }) end,
 	"DIRECTORY_LOGIN_TIMEOUT", clause "DIR-02")
 local web = c:app "ccm2:webdialer"

@@ -10,11 +10,11 @@ local function log_in(name, node) return c:app(name, { user = "agent", ctimanage
 
 c:fail_wan "branch"
 expect_refused(function() log_in("first", "far") end, "DIRECTORY_LOGIN_TIMEOUT", clause "DIR-02")
-expect(log_in("central", "hq"), "ProviderInService", within "5s", clause "DIR-01")
+expect(log_in("central", "hq"), "ProviderInService", clause "DIR-01")
 
 c:restore_wan "branch"
-expect(log_in("second", "far"), "ProviderInService", within "5s", clause "DIR-01")
+expect(log_in("second", "far"), "ProviderInService", clause "DIR-01")
 
 c:administer "add directoryserver ldap2 --site branch"
 c:fail_wan "branch"
-expect(log_in("third", "far"), "ProviderInService", within "5s", clause "DIR-01")
+expect(log_in("third", "far"), "ProviderInService", clause "DIR-01")

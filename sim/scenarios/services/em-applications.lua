@@ -20,15 +20,15 @@ local desk, caller, soft = c:phone "1001", c:phone "1009", c:app "soft"
 local ben = c:app("ben", { ctimanagers = { "ccm1", "ccm3" }, extended = true })
 local crm, alice = c:app("crm", { ctimanagers = { "ccm3" } }), c:app("alice", { ctimanagers = { "ccm3" } })
 ben:open "DESK1"
-expect(ben, "LineInService", { dn = "1001" }, within "5s")
+expect(ben, "LineInService", { dn = "1001" })
 
 local function follows(m, dn, ...)
 	expect(ben, "jtapi.CiscoAddrCreatedEv", { address = dn }, within "60s", from(m), ...)
-	expect(soft, "LineInService", { dn = dn }, within "60s", from(m), clause "EXM-23")
+	expect(soft, "LineInService", { dn = dn }, from(m), clause "EXM-23")
 	advance "5s"
 	local ringing = mark()
 	caller:call(dn)
-	expect(soft, "Shown", { text = "1009 calls " .. dn }, within "2s", from(ringing), clause "EXM-23")
+	expect(soft, "Shown", { text = "1009 calls " .. dn }, from(ringing), clause "EXM-23")
 	caller:hangup()
 	advance "1s"
 end
@@ -39,7 +39,7 @@ local m = mark()
 desk:login "alice"
 for _, app in ipairs { crm, alice } do
 	expect(app, "ProviderDeviceConfigurationChanged", { device = "DESK1", change = "CREATED", ["info.by_login"] = true },
-		within "5s", from(m), clause "EXM-22")
+		from(m), clause "EXM-22")
 end
 c:associate("ben", "CALLER") -- makes CTIManager read the whole list
 never(ben, "jtapi.CiscoAddrRemovedEv", within "10s", from(m), clause "EXM-20")
@@ -48,7 +48,7 @@ follows(m, "2001", clause "EXM-20")
 assert(seen(ben, "DeviceOutOfService", from(m)) == 1 and seen(ben, "DeviceInService", from(m)) == 1)
 assert(seen(soft, "ProviderDeviceConfigurationChanged", { change = "CHANGED" }, from(m)) == 0)
 crm:open "DESK1"
-expect(crm, "LineInService", { dn = "2001" }, within "2s", clause "EXM-22")
+expect(crm, "LineInService", { dn = "2001" }, clause "EXM-22")
 
 say "A logout while the CTIManager fails."
 m = mark()
@@ -63,7 +63,7 @@ say "A login that the CTIManager's node learns of long after the phone has resta
 c:break_replication "ccm3"
 m = mark()
 desk:login "alice"
-expect(soft, "DeviceInService", within "10s", from(m))
+expect(soft, "DeviceInService", from(m))
 c:repair_replication "ccm3"
 follows(m, "2001", clause "EXM-21")
 

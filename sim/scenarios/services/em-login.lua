@@ -7,7 +7,7 @@ local m = mark()
 desk:login "alice"
 never(desk, "StationRegisterAck", within "10s", clause "EXM-01")
 caller:hangup()
-expect(desk, "StationRegisterAck", within "5s", clause "EXM-01")
+expect(desk, "StationRegisterAck", clause "EXM-01")
 advance "10s"
 assert(seen(desk, "StationRegisterAck", from(m)) == 1)
 assert(c:why("alice"):find("logged%s+in%s+at"))

@@ -4,14 +4,14 @@ local c = cluster "media"
 local a, b, third = c:phone "1001", c:phone "1002", c:phone "2001"
 local caller, callee = c:phone "1003", c:phone "1004"
 local function registers(name, node, m)
-	expect(c, "DeviceRegistered", { DeviceName = name, NodeID = node }, within "5s", from(m), clause "MRS-01")
+	expect(c, "DeviceRegistered", { DeviceName = name, NodeID = node }, from(m), clause "MRS-01")
 end
 
 c:talk(a, b)
 a:conference "2001"
-third:wait_for_state("RINGING", within "3s")
+third:wait_for_state "RINGING"
 third:answer()
-third:wait_for_state("CONNECTED", within "3s")
+third:wait_for_state "CONNECTED"
 a:conference()
 local call = c:talk(caller, callee)
 settle "3s"

@@ -47,11 +47,12 @@ end
 -- Without one, the call goes on, but the keys do nothing.
 local peer, m = c:outside "carrier", mark()
 c:unplug "MTP"
-advance "1s"
+expect(c, "DeviceUnregistered", { DeviceName = "MTP" }, from(m))
 call(peer)
 expect(c, "MediaResourceListExhausted", within "1s", from(m), clause "MRS-09")
 assert(tells("PORT", "got no digits") and not key_arrives(peer))
 c:plug "MTP"
+expect(c, "DeviceRegistered", { DeviceName = "MTP" }, from(m))
 advance "1s"
 
 -- A preserved call still depends on its MTP.

@@ -90,7 +90,10 @@ assert(tells(b, "MTP was full") and tells(b, "47"))
 assert(seen(far, "SipInvite", from(m)) == 0)
 hang_up(b)
 hang_up(a)
+m = mark()
 c:unplug "MTP"
+expect(c, "DeviceUnregistered", { DeviceName = "MTP" }, from(m))
+advance "1s"
 far:call "1002"
 advance "1s"
 assert(tells("carrier", "no registered MTP") and tells("carrier", "47"))

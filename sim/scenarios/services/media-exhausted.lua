@@ -23,9 +23,9 @@ assert(tells(a, "could not be held"))
 -- A conference gets no bridge either.
 c:talk(b, c:phone "2001")
 b:conference "2002"
-c:phone("2002"):wait_for_state("RINGING", within "3s")
+c:phone("2002"):wait_for_state "RINGING"
 c:phone("2002"):answer()
-c:phone("2002"):wait_for_state("CONNECTED", within "3s")
+c:phone("2002"):wait_for_state "CONNECTED"
 expect_refused(function() b:conference() end, "NO_CONFERENCE_BRIDGE", clause "MRS-02")
-expect(c, "MediaResourceListExhausted", { MediaResourceType = "conference bridge" }, within "2s", from(m),
+expect(c, "MediaResourceListExhausted", { MediaResourceType = "conference bridge" }, from(m),
 	clause "MRS-02")

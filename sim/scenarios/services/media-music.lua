@@ -15,17 +15,19 @@ end
 c:talk(a, b)
 a:hold()
 tells "1001 put the call on hold. 1002 heard the music source MOH_pub"
+local m = mark()
 c:power_off "ccm1"
 tells "MOH_pub on ccm1 had no power, so the music stopped"
+expect(c, "DeviceUnregistered", { DeviceName = "MOH_pub" }, from(m))
 resume()
 
 a:hold()
 tells "1002 heard the music source MOH_sub"
 resume()
 
-local m = mark()
+m = mark()
 c:unplug "MOH_sub"
-expect(c, "DeviceUnregistered", { DeviceName = "MOH_sub" }, within "2s", from(m))
+expect(c, "DeviceUnregistered", { DeviceName = "MOH_sub" }, from(m))
 settle "1s"
 a:hold()
 tells "1002 heard a tone"

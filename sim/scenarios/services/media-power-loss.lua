@@ -17,8 +17,9 @@ expect(b, "MediaStreamStopped", { reason = "MEDIA_SILENCE" }, within "4s", from(
 assert(tells "The MTP MTP_pub on ccm1 had no power, so the audio stopped")
 assert(a:node() == "ccm2" and b:node() == "ccm2")
 
--- The next call takes the next group of the list.
-b:wait_for_state("IDLE", within "5s")
-a:wait_for_state("IDLE", within "5s")
+-- Once its CallManager misses the MTP, the call ends, and the next one takes the next group of the list.
+expect(c, "DeviceUnregistered", { DeviceName = "MTP_pub" }, from(m))
+b:wait_for_state "IDLE"
+a:wait_for_state "IDLE"
 c:talk(a, b, clause "MRS-02")
 assert(tells "through the MTP MTP_sub on ccm3")

@@ -21,16 +21,21 @@ a:hangup()
 b:wait_for_state("IDLE", within "3s")
 
 -- A transcoder stands in for an MTP.
+local m = mark()
 c:unplug "MTP_pub"
 c:unplug "MTP_sub"
+expect(c, "DeviceUnregistered", { DeviceName = "MTP_pub" }, from(m))
+expect(c, "DeviceUnregistered", { DeviceName = "MTP_sub" }, from(m))
 settle "1s"
 local call = c:talk(a, required, clause "MRS-06")
 assert(tells(a, "through the transcoder XCODE"))
 call:hangup()
 settle "1s"
 
-local m = mark()
+m = mark()
 c:unplug "XCODE"
+expect(c, "DeviceUnregistered", { DeviceName = "XCODE" }, from(m))
+settle "1s"
 confer()
 expect(c, "MediaResourceListExhausted", { MediaResourceType = "transcoder" }, within "1s", from(m), clause "MRS-07")
 expect(c:gateway "gw", "GatewayCall", { state = "Ended", cause = 47 }, within "1s", from(m), clause "MRS-07")

@@ -5,9 +5,9 @@ local phone, far = c:phone "1001", c:outside "carrier"
 local function call()
 	local m = mark()
 	phone:call "85551234"
-	expect(far, "OutsideCall", { state = "RingIn" }, within "5s", from(m))
+	expect(far, "OutsideCall", { state = "RingIn" }, from(m))
 	far:answer()
-	phone:wait_for_state("CONNECTED", within "5s")
+	phone:wait_for_state "CONNECTED"
 	return m
 end
 local function hang_up()
@@ -19,7 +19,7 @@ call()
 expect_audio(far, { tone = 440 }, within "3s")
 local lost = mark()
 c:power_off "ccm1"
-expect(far, "RtpPeerChanged", { state = "RTP_SILENT" }, within "3s", from(lost), clause "MRS-04")
+expect(far, "RtpPeerChanged", { state = "RTP_SILENT" }, from(lost), clause "MRS-04")
 phone:audio { reset = true }
 far:audio { reset = true }
 advance "500ms"

@@ -5,8 +5,8 @@ c:administer 'add usergroup Recorders --roles "Standard CTI Enabled"'
 c:administer 'change applicationuser ivr --usergroups Recorders'
 local m = mark()
 local recorder = c:app("ivr", { password = "ivr", ctimanagers = { "ccm1" } })
-expect(recorder, "ProviderInService", within "5s", from(m), clause "GRP-01")
+expect(recorder, "ProviderInService", from(m), clause "GRP-01")
 
 m = mark()
 c:administer 'change usergroup Recorders --roles ""'
-expect(recorder, "ProviderClosed", within "5s", from(m), clause "GRP-01")
+expect(recorder, "ProviderClosed", from(m), clause "GRP-01")

@@ -10,16 +10,16 @@ old:devices()
 expect(old, "Response", {
 	["info.1.name"] = "CTIP_6001", ["info.1.kind"] = "PORT", ["info.1.line.1.dn"] = "6001",
 	["info.5.kind"] = "ROUTE_POINT", ["info.6.kind"] = "PHONE", ["info.6.model"] = "Cisco 7960",
-}, within "2s", from(first), clause "USR-01 DEV-01")
+}, from(first), clause "USR-01 DEV-01")
 
 local function address(app, event, dn, m, ...)
-	expect(app, "jtapi.CiscoAddr" .. event .. "Ev", { address = dn }, within "60s", from(m), ...)
+	expect(app, "jtapi.CiscoAddr" .. event .. "Ev", { address = dn }, from(m), ...)
 end
 
 say "Devices are acquired, added and removed."
 local m = mark()
 ivr:acquire "SEP000000000002"
-expect(ivr, "Response", { ["info.1.line.1.dn"] = "1002" }, within "2s", from(m), clause "SUP-02")
+expect(ivr, "Response", { ["info.1.line.1.dn"] = "1002" }, from(m), clause "SUP-02")
 address(ivr, "Created", "1002", m, clause "SUP-02")
 c:associate("ivr", "SEP000000000003")
 c:dissociate("ivr", "CTIP_6004")
@@ -45,6 +45,6 @@ for _, dn in ipairs { "1201", "1202", "1004" } do
 	address(ivr, "Created", dn, m, clause "CTF-10")
 end
 expect(ivr, "ProviderDeviceConfigurationChanged", { device = "CTIP_6003", change = "CHANGED", ["info.restricted"] = true },
-	within "2s", from(m), clause "CTF-10 USR-06")
+	from(m), clause "CTF-10 USR-06")
 never(ivr, "jtapi.CiscoAddrCreatedEv", { address = "1101" }, within "300ms", from(m), clause "CTF-10")
 never(old, "ProviderDeviceConfigurationChanged", { change = "CHANGED" }, within "1ms", from(first), clause "GRP-09")

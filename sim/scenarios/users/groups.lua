@@ -14,7 +14,7 @@ local mute  = { c:app("mute-1", { user = "paula", ctimanagers = { "ccm2" } }), c
 local rich, poor = { paula, robot }, { peter, rosie }
 
 local function answered(app, fields, m, ...)
-	expect(app, "Response", fields, within "3s", from(m), ...)
+	expect(app, "Response", fields, from(m), ...)
 end
 
 local ALL = 1 + 16 + 32 + 64 -- keys, all devices, calling number, park numbers
@@ -33,9 +33,9 @@ say "The permission to control all devices."
 for i, app in ipairs(rich) do
 	local m = mark()
 	app:acquire "CTIP_6002"
-	expect(app, "ProviderDeviceConfigurationChanged", { device = "CTIP_6002", change = "CREATED" }, within "3s", from(m), clause "GRP-04 GRP-08")
+	expect(app, "ProviderDeviceConfigurationChanged", { device = "CTIP_6002", change = "CREATED" }, from(m), clause "GRP-04 GRP-08")
 	app:open("SEP00000000000" .. i)
-	expect(app, "LineInService", { device = "SEP00000000000" .. i }, within "3s", from(m), clause "GRP-04 GRP-08")
+	expect(app, "LineInService", { device = "SEP00000000000" .. i }, from(m), clause "GRP-04 GRP-08")
 end
 for i, app in ipairs(poor) do
 	local m = mark()
@@ -49,24 +49,24 @@ end
 say "The permission to modify the calling number."
 local port = c:app("port", { user = "rosie", ctimanagers = { "ccm1" } })
 port:open "CTIP_6001"
-expect(port, "LineInService", { device = "CTIP_6001" }, within "3s")
+expect(port, "LineInService", { device = "CTIP_6001" })
 for _, app in ipairs { paula, robot, peter, rosie } do
 	local may = app == paula or app == robot
 	local m = mark()
 	app:open("CTIP_6001", { media = "watch" })
-	expect(app, "LineInService", { device = "CTIP_6001" }, within "3s", from(m), clause "USR-01")
+	expect(app, "LineInService", { device = "CTIP_6001" }, from(m), clause "USR-01")
 	m = mark()
 	a:call "6001"
-	expect(app, "NewCall", { device = "CTIP_6001" }, within "3s", from(m))
+	expect(app, "NewCall", { device = "CTIP_6001" }, from(m))
 	app:redirect("CTIP_6001", "1002", { calling = "9000" })
 	if may then
 		answered(app, { result = "SUCCESS" }, m, clause "GRP-03 GRP-08")
-		expect(b, "StationCallInfo", { calling_party = "9000" }, within "3s", from(m), clause "GRP-03 GRP-08")
+		expect(b, "StationCallInfo", { calling_party = "9000" }, from(m), clause "GRP-03 GRP-08")
 	else
 		answered(app, { result = "REDIRECT_UNAUTHORIZED_COMMAND_USAGE" }, m, clause "GRP-03 GRP-08")
 	end
 	a:hangup()
-	expect(app, "CallClosed", { device = "CTIP_6001" }, within "3s", from(m))
+	expect(app, "CallClosed", { device = "CTIP_6001" }, from(m))
 	m = mark()
 	app:close "CTIP_6001"
 	answered(app, { result = "SUCCESS" }, m)
@@ -87,27 +87,27 @@ for _, app in ipairs(poor) do
 end
 for _, app in ipairs { paula, robot, peter, rosie, mute[1], mute[2] } do
 	app:open "SEP000000000021"
-	expect(app, "LineInService", { device = "SEP000000000021" }, within "3s")
+	expect(app, "LineInService", { device = "SEP000000000021" })
 end
 local m = mark()
 x:call "3002"
-expect(y, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+expect(y, "StationCallState", { state = "RingIn" }, from(m))
 y:answer()
-local heard = expect(x, "StationOpenReceiveChannel", within "3s", from(m))
-expect(x, "MediaStreamStarted", within "3s", from(m))
+local heard = expect(x, "StationOpenReceiveChannel", from(m))
+expect(x, "MediaStreamStarted", from(m))
 for _, app in ipairs(rich) do
-	expect(app, "StartReception", { encrypted = true, key = heard.key, salt = heard.salt }, within "3s", from(m), clause "GRP-05 GRP-08")
+	expect(app, "StartReception", { encrypted = true, key = heard.key, salt = heard.salt }, from(m), clause "GRP-05 GRP-08")
 end
 for _, app in ipairs { peter, rosie } do
-	expect(app, "StartReception", { encrypted = true, key = "", salt = "" }, within "3s", from(m), clause "GRP-05 GRP-08")
+	expect(app, "StartReception", { encrypted = true, key = "", salt = "" }, from(m), clause "GRP-05 GRP-08")
 end
 for _, app in ipairs(mute) do
-	expect(app, "StartReception", { encrypted = true, key = "", salt = "" }, within "3s", from(m), clause "GRP-09")
+	expect(app, "StartReception", { encrypted = true, key = "", salt = "" }, from(m), clause "GRP-09")
 end
 m = mark()
 x:park()
 for _, app in ipairs(rich) do
-	expect(app, "LineParkStatus", { dn = "7701", status = "CALLPARK", parked = "3002" }, within "3s", from(m), clause "GRP-02 GRP-08")
+	expect(app, "LineParkStatus", { dn = "7701", status = "CALLPARK", parked = "3002" }, from(m), clause "GRP-02 GRP-08")
 end
 for _, app in ipairs(poor) do
 	never(app, "LineParkStatus", within "100ms", from(start), clause "GRP-02 GRP-08")

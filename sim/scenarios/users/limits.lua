@@ -13,18 +13,18 @@ end
 local function opens(app, i)
 	local m = mark()
 	app:open(port(i), { media = "watch" })
-	expect(app, "LineInService", { device = port(i) }, within "3s", from(m), clause "MGR-09 GRP-08")
+	expect(app, "LineInService", { device = port(i) }, from(m), clause "MGR-09 GRP-08")
 	return m
 end
 
 local function closes(app, i)
 	local m = mark()
 	app:close(port(i))
-	expect(app, "Response", { result = "SUCCESS" }, within "3s", from(m))
+	expect(app, "Response", { result = "SUCCESS" }, from(m))
 end
 
 local function told(alarm, m, ...)
-	expect(c, alarm, within "2s", from(m), ...)
+	expect(c, alarm, from(m), ...)
 end
 
 local function untold(alarm, m, ...)
@@ -35,11 +35,11 @@ say "A CTIManager accepts three connections; the fourth is rejected or goes to t
 untold("CtiMaxConnectionReached", start)
 local m = mark()
 local late = c:app("late", { user = "ivr", ctimanagers = { "ccm1" } })
-expect(late, "Response", { result = "MAX_NUMBER_OF_CTI_CONNECTIONS_REACHED" }, within "5s", from(m))
+expect(late, "Response", { result = "MAX_NUMBER_OF_CTI_CONNECTIONS_REACHED" }, from(m))
 told("CtiMaxConnectionReached", m)
 never(late, "ProviderInService", within "300ms", from(m))
 local other = c:app("other", { user = "paula", ctimanagers = { "ccm1", "ccm2" } })
-expect(other, "ProviderInService", { node = "ccm2" }, within "5s", from(m), clause "CTF-02")
+expect(other, "ProviderInService", { node = "ccm2" }, from(m), clause "CTF-02")
 for _, app in ipairs { ivr, paula, third } do
 	never(app, "ProviderOutOfService", within "1ms", from(m))
 end
@@ -47,19 +47,19 @@ end
 say "A connection that closes, gracefully or not, makes room for another."
 m = mark()
 third:provider_close()
-expect(third, "ProviderClosed", within "3s", from(m))
+expect(third, "ProviderClosed", from(m))
 late:provider_open()
-expect(late, "ProviderInService", { node = "ccm1" }, within "5s", from(m))
+expect(late, "ProviderInService", { node = "ccm1" }, from(m))
 untold("CtiMaxConnectionReached", m)
 m = mark()
 third:provider_open()
-expect(third, "Response", { result = "MAX_NUMBER_OF_CTI_CONNECTIONS_REACHED" }, within "5s", from(m))
+expect(third, "Response", { result = "MAX_NUMBER_OF_CTI_CONNECTIONS_REACHED" }, from(m))
 told("CtiMaxConnectionReached", m)
 m = mark()
 c:kill "app:late"
-expect(c, "ApplicationConnectionDropped", within "5s", from(m))
+expect(c, "ApplicationConnectionDropped", from(m))
 third:provider_open()
-expect(third, "ProviderInService", within "5s", from(m))
+expect(third, "ProviderInService", from(m))
 untold("CtiMaxConnectionReached", m)
 
 say "A provider's limit is three devices: the fourth raises the alarm, and the fifth does not raise it again."
@@ -95,7 +95,7 @@ told("MaxDevicesPerNodeExceeded", m, clause "MGR-08 MGR-09")
 say "The devices of an application that has exited do not count."
 m = mark()
 c:kill "app:paula"
-expect(c, "ApplicationConnectionDropped", within "5s", from(m))
+expect(c, "ApplicationConnectionDropped", from(m))
 m = opens(ivr, 5)
 untold("MaxDevicesPerNodeExceeded", m, clause "MGR-08")
 m = opens(ivr, 6)

@@ -4,7 +4,7 @@ local c = cluster "three-nodes"
 
 local function refused(app, user, password, result)
 	local a = c:app(app, { user = user, password = password, ctimanagers = { "ccm1" } })
-	expect(a, "Response", { result = result }, within "5s", clause "USR-05")
+	expect(a, "Response", { result = result }, clause "USR-05")
 	never(a, "ProviderInService", within "1s", clause "USR-05")
 end
 
@@ -16,6 +16,6 @@ c:administer "add enduser anna --lastname Berg --password secret"
 refused("outside", "anna", "secret", "DIRECTORY_LOGIN_NOT_ALLOWED")
 c:administer "add membership anna 'Standard CTI Enabled'"
 local anna = c:app("inside", { user = "anna", password = "secret", ctimanagers = { "ccm1" } })
-expect(anna, "ProviderInService", within "5s", clause "USR-05")
+expect(anna, "ProviderInService", clause "USR-05")
 -- What an administrator has changed is not judged by what the topology says.
 c:rest()

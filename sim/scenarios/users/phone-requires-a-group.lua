@@ -21,15 +21,15 @@ local crm, all = c:app("crm", { ctimanagers = { "ccm1" } }), c:app("all", { ctim
 local function refused(app, device)
 	local m = mark()
 	app:open(device)
-	return expect(app, "Response", { result = "DEVICE_RESTRICTED" }, within "3s", from(m), clause "GRP-10")
+	return expect(app, "Response", { result = "DEVICE_RESTRICTED" }, from(m), clause "GRP-10")
 end
 local function opens(app, device)
 	local m = mark()
 	app:open(device)
-	expect(app, "LineInService", { device = device }, within "5s", from(m), clause "GRP-10")
+	expect(app, "LineInService", { device = device }, from(m), clause "GRP-10")
 end
 local function closed(app, device, m)
-	expect(app, "DeviceClosed", { device = device, reason = "DEVICE_RESTRICTED" }, within "5s", from(m), clause "GRP-10")
+	expect(app, "DeviceClosed", { device = device, reason = "DEVICE_RESTRICTED" }, from(m), clause "GRP-10")
 end
 
 say "Neither an association nor control of all devices is enough."
@@ -43,9 +43,9 @@ opens(all, "P7931")
 opens(all, "CSF")
 local m = mark()
 all:acquire "NEW"
-expect(all, "Response", { result = "DEVICE_RESTRICTED" }, within "3s", from(m), clause "GRP-10")
+expect(all, "Response", { result = "DEVICE_RESTRICTED" }, from(m), clause "GRP-10")
 crm:devices()
-expect(crm, "Response", { ["info.1.name"] = "NEW", ["info.1.restricted"] = true }, within "3s", from(m), clause "GRP-10")
+expect(crm, "Response", { ["info.1.name"] = "NEW", ["info.1.restricted"] = true }, from(m), clause "GRP-10")
 
 say "The group, or a custom group with its role, takes effect at once."
 c:join_group("crm", XFER)

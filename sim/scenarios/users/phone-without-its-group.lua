@@ -8,11 +8,11 @@ local m = mark()
 local crm = c:app("crm", { ctimanagers = { "ccm1" } })
 expect(c, "CtiUserGroupMissing",
 	{ LoginUserId = "crm", UserGroup = "Standard CTI Allow Control of Phones supporting Connected Xfer and conf" },
-	within "2s", from(m), clause "GRP-10")
+	from(m), clause "GRP-10")
 crm:open "SEP000000000001"
-expect(crm, "Response", { result = "DEVICE_RESTRICTED" }, within "5s", clause "GRP-10")
+expect(crm, "Response", { result = "DEVICE_RESTRICTED" }, clause "GRP-10")
 
 m = mark()
 c:associate("crm", "SEP000000000002")
-expect(crm, "ProviderDeviceConfigurationChanged", within "5s", from(m), clause "USR-04")
+expect(crm, "ProviderDeviceConfigurationChanged", from(m), clause "USR-04")
 never(c, "CtiUserGroupMissing", within "500ms", from(m), clause "GRP-10")

@@ -9,15 +9,15 @@ local other  = c:app("other", { user = "ivr", ctimanagers = { "ccm3" } })
 
 local function called(app, m, ...)
 	a:call "6001"
-	expect(app, "NewCall", { device = "CTIP_6001" }, within "3s", from(m), ...)
+	expect(app, "NewCall", { device = "CTIP_6001" }, from(m), ...)
 	a:hangup()
-	expect(app, "CallClosed", { device = "CTIP_6001" }, within "3s", from(m))
+	expect(app, "CallClosed", { device = "CTIP_6001" }, from(m))
 end
 
 for _, app in ipairs { other, backed, alone } do
 	for _, device in ipairs { "CTIP_6001", "CTIP_7001" } do
 		app:open(device, { media = app == other and "static" or "watch" })
-		expect(app, "LineInService", { device = device }, within "5s", clause "MGR-05")
+		expect(app, "LineInService", { device = device }, clause "MGR-05")
 	end
 end
 
@@ -26,23 +26,23 @@ local m = mark()
 c:kill("ccm1", "callmanager")
 for _, app in ipairs { backed, alone } do
 	expect(app, sequence { { "DeviceOutOfService", device = "CTIP_6001" }, { "LineInService", device = "CTIP_6001", node = "ccm2" } },
-		within "20s", from(m), clause "MGR-01 CMF-01")
+		from(m), clause "MGR-01 CMF-01")
 	never(app, "ProviderOutOfService", within "300ms", from(m), clause "MGR-01 CMF-04")
 	never(app, "DeviceOutOfService", { device = "CTIP_7001" }, within "1ms", from(m), clause "MGR-01 CMF-13")
 end
 c:start("ccm1", "callmanager")
 for _, app in ipairs { backed, alone, other } do
-	expect(app, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "60s", from(m), clause "CMF-07")
+	expect(app, "LineInService", { device = "CTIP_6001", node = "ccm1" }, from(m), clause "CMF-07")
 end
-expect(a, "StationRegisterAck", { node = "ccm1" }, within "60s", from(m), clause "CMF-15")
-expect(b, "StationRegisterAck", { node = "ccm1" }, within "60s", from(m), clause "CMF-15")
+expect(a, "StationRegisterAck", { node = "ccm1" }, from(m), clause "CMF-15")
+expect(b, "StationRegisterAck", { node = "ccm1" }, from(m), clause "CMF-15")
 
 say "The CTIManager fails: its CallManager keeps running, and applications on other CTIManagers keep their devices."
 m = mark()
 a:call "1003"
-expect(b, "StationCallState", { state = "RingIn" }, within "3s", from(m))
+expect(b, "StationCallState", { state = "RingIn" }, from(m))
 b:answer()
-expect(a, "MediaStreamStarted", within "3s", from(m))
+expect(a, "MediaStreamStarted", from(m))
 m = mark()
 c:kill("ccm1", "ctimanager")
 expect(backed, "ProviderInService", { node = "ccm2" }, within "10s", from(m), clause "MGR-06 CTF-02")
@@ -51,12 +51,12 @@ expect(alone, "ProviderOutOfService", { no_backup = true }, within "5s", from(m)
 never(a, "StationCallState", { state = "OnHook" }, within "300ms", from(m), clause "MGR-01 CTF-07")
 never(other, "DeviceOutOfService", within "1ms", from(m), clause "MGR-01")
 a:hangup()
-expect(b, "StationCallState", { state = "OnHook" }, within "3s", from(m))
+expect(b, "StationCallState", { state = "OnHook" }, from(m))
 called(other, mark(), clause "MGR-01")
 called(backed, mark(), clause "MGR-01 CTF-03")
 
 say "The CTIManager restarts: the application without a backup returns to it, and the other stays where it is."
 m = mark()
 c:start("ccm1", "ctimanager")
-expect(alone, "ProviderInService", { node = "ccm1" }, within "70s", from(m), clause "MGR-06")
+expect(alone, "ProviderInService", { node = "ccm1" }, from(m), clause "MGR-06")
 never(backed, "ProviderOutOfService", within "1ms", from(m), clause "CTF-05")

@@ -17,7 +17,7 @@ end
 
 for _, device in ipairs { POINT, PORT, PHONE } do
 	ivr:open(device)
-	expect(ivr, "LineInService", { device = device }, within "5s")
+	expect(ivr, "LineInService", { device = device })
 end
 
 say "An idle device resets immediately, with one alarm for the request and one for its completion. Other devices are not affected."
@@ -29,8 +29,8 @@ for verb, words in pairs { reset = { "DeviceResetInitiated", "callManagerReset" 
 		else
 			c:reset(device, { restart = verb == "restart" })
 		end
-		expect(c, words[1], { DeviceName = device }, within "3s", from(m))
-		local gone = expect(c, "DeviceUnregistered", { DeviceName = device, Reason = words[2] }, within "3s", from(m))
+		expect(c, words[1], { DeviceName = device }, from(m))
+		local gone = expect(c, "DeviceUnregistered", { DeviceName = device, Reason = words[2] }, from(m))
 		if device == PHONE and verb == "reset" then
 			never(ivr, "DeviceInService", { device = PHONE }, within(scaled "55s"), after(gone), clause "CMF-06")
 		end
@@ -47,9 +47,9 @@ say "A device with a call resets when the call ends."
 for _, device in ipairs { PORT, PHONE } do
 	local m = mark()
 	b:call(lines[device])
-	expect(ivr, "NewCall", { device = device }, within "3s", from(m))
+	expect(ivr, "NewCall", { device = device }, from(m))
 	ivr:answer(device)
-	expect(b, "StationCallState", { state = "Connected" }, within "3s", from(m))
+	expect(b, "StationCallState", { state = "Connected" }, from(m))
 	if device == PORT then
 		c:reset(device)
 	else
@@ -58,7 +58,7 @@ for _, device in ipairs { PORT, PHONE } do
 	never(ivr, "DeviceOutOfService", { device = device }, within "1s", from(m), clause "CMF-06")
 	local over = mark()
 	b:hangup()
-	expect(ivr, "CallClosed", { device = device }, within "3s", from(over))
+	expect(ivr, "CallClosed", { device = device }, from(over))
 	comes_back(device, over)
 end
 
@@ -70,7 +70,7 @@ for _, device in ipairs { POINT, PORT, PHONE } do
 	m = mark()
 	c:reset(device, { restart = true })
 	comes_back(device, m, "ccm2")
-	expect(ivr, "DeviceInService", { device = device, node = "ccm2" }, within "5s", from(m), clause "USR-07")
+	expect(ivr, "DeviceInService", { device = device, node = "ccm2" }, from(m), clause "USR-07")
 end
 
 say "A pool or a CallManager group resets all of its devices."
