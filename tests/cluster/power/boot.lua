@@ -1,8 +1,6 @@
 local c = cluster("three-nodes", { parameters = SLOW })
 local app = connect(c, "app", { heartbeat = "120s" })
 c:power_off "ccm1"
-c:deactivate("ccm1", "ctimanager")
-c:activate("ccm1", "ctimanager")
 local m = mark()
 c:start("ccm1", { no_wait = true })
 local late = connect(c, "late", { wait = false })
