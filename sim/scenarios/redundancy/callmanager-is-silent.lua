@@ -1,6 +1,7 @@
 -- CallManagers that nobody hears, or that hear nobody, each in another way and all at the same time: frozen, cut off, cut off in
--- one direction. They are alive, and the other servers notice within 30 s, the phones within 90 s; when they wake or are healed, devices are
--- registered once again, where they belong, and new calls come there only. One that is only slow is left alone.
+-- one direction. They are alive, and the other servers notice within 30 s, the phones within 90 s; when they wake
+-- or are healed, devices are registered once again, where they belong, and new calls come there only.
+-- One that is only slow is left alone.
 local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3", "ccm4", "ccm5", "ccm6" },
