@@ -66,12 +66,24 @@ static int prepare_management(struct sim_host *host, struct sim_error *err)
 	return fill_default_group(host, err) < 0 ? -1 : sim_host_make_administrator(host, err);
 }
 
+/* A new node can get the number, and so the programs, of a removed one. Its first start is still
+ * immediate. */
+static void start_at_once(struct sim_host *host, const struct sim_program *p)
+{
+	if (!sim_host_start_pending(host, p) || sim_host_power(host, p->node) != SIM_POWER_ON)
+		return;
+	sim_host_set_server(host, p->node, true);
+	host->power.launch_ns[p - host->programs] = sim_host_now(host);
+	sim_power_advance(host);
+}
+
 static int activate(struct sim_host *host, struct sim_program *p, uint8_t node, size_t service,
 		    struct sim_error *err)
 {
 	const struct sim_topology *t = host->options.topology;
 	char suffix[24];
-	bool is_new = !p || p->removed;
+	const bool is_reused = p && p->removed;
+	const bool is_new = !p || is_reused;
 
 	if (services[service].app == SDL_APP_MANAGEMENT && prepare_management(host, err) < 0)
 		return -1;
@@ -90,6 +102,8 @@ static int activate(struct sim_host *host, struct sim_program *p, uint8_t node, 
 	p->deactivated = p->removed = false;
 	if (sim_host_power(host, node) != SIM_POWER_OFF && sim_host_start(host, p, err) < 0)
 		return -1;
+	if (is_reused)
+		start_at_once(host, p);
 	if (is_new)
 		follow_tell_peer(host, p, true);
 	if (is_new && p->app == SDL_APP_CALLMANAGER)
