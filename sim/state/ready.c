@@ -397,6 +397,9 @@ enum sim_ready_verdict sim_ready_look(struct sim_ready *r, struct sim_error *err
 	}
 	if (r->stage == READY_QUIET)
 		return sim_host_now(r->host) >= r->next_ns ? SIM_READY_MET : SIM_READY_PENDING;
+	/* A boot that has just ended lets the subscribers begin to catch up. */
+	if (sim_host_replicate(r->host, err) < 0)
+		return SIM_READY_FAILED;
 	r->changes = effects_changes(effects_of(r->host, false));
 	r->looked_ns = sim_host_now(r->host);
 	for (;; r->stage++) {
