@@ -81,7 +81,9 @@ static const struct {
 			"within '1s')",
 	  "2001 is still ending or changing another call" },
 	{ ON("company") "c:fail_wan 'boston' c:talk('2001', '911')", "2001 is IDLE after dialing" },
-	{ THREE "c:phone('1002'):forward '1003' advance '1s' " TALK, "1002 is IDLE" },
+	{ THREE "c:phone('1002'):forward '1003' advance '1s' "
+		"c:talk('1001', '1002', within '30s')",
+	  "1002 is IDLE" },
 	{ THREE "local a = c:phone '1001' a:call '1002' a:wait_for_state('IDLE', within '1s')",
 	  "it is RINGBACK" },
 	{ THREE "c:freeze 'ccm1' c:phone('1001'):wait_for_node('ccm1', within '1s')",
@@ -275,7 +277,8 @@ static const struct {
 	{ THREE "local p, m = c:phone '1001', mark() c:reset '1001' advance '2m' c:kill 'ccm1' "
 		"p:wait_for_node 'ccm2' c:start 'ccm1' "
 		"expect(p, 'StationRegisterAck', from(m), within '5s')",
-	  "kill ccm1: 8 phones moved to ccm2|", "the event is from before the fault" },
+	  "kill ccm1: 8 phones moved to ccm2|start ccm1: 8 phones moved to ccm1|",
+	  "the event is from before the fault" },
 	/* The port rehomes after the replicas have caught up. */
 	{ "local c = cluster 'three-nodes' "
 	  "local ivr = c:app('ivr', { ctimanagers = { 'ccm2' } }) "

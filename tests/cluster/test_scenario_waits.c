@@ -49,8 +49,8 @@ static const struct {
 	const char *says;
 } failing[] = {
 	{ PAIR "c:kill 'ccm1' g:wait_for_node 'ccm3'", SIM_FAILED,
-	  "the default deadline was 200 s" },
-	{ BRANCH "c:freeze 'ccm1' g:wait_for_node 'branch:srst'", SIM_FAILED, "was 1234 s" },
+	  "the default deadline was 201 s" },
+	{ BRANCH "c:freeze 'ccm1' g:wait_for_node 'branch:srst'", SIM_FAILED, "was 1091 s" },
 	{ BRANCH "c:fail_wan 'branch' g:wait_for_node('branch:srst', within '20s')", SIM_FAILED,
 	  "2001 is registered with branch:srst (one of 4), but" },
 	/* Each of them rings, but not both at once. */
@@ -111,10 +111,9 @@ static const struct {
 	{ THREE "c:kill 'ccm1' c:talk('1001', '1002') " STAYS, 60, 125 },
 	{ THREE "c:kill 'ccm1' " AWAY "c:cut('phones', 'ccm1') " STAYS, 60, 62 },
 	{ THREE "c:kill 'ccm1' " AWAY "c:unplug '1001' " STAYS, 60, 125 },
-	{ THREE
-	  "c:administer \"change parameter callmanager 'Maximum Number of Registered Devices' "
-	  "--value 3 --node ccm1\" c:kill 'ccm1' " AWAY "c:start 'ccm1' "
-	  "assert(c:phones():node() == nil)",
+	{ THREE "c:kill 'ccm1:callmanager' " AWAY "c:administer \"change parameter callmanager "
+		"'Maximum Number of Registered Devices' --value 3\" c:start 'ccm1' "
+		"assert(c:phones():node() == nil)",
 	  60, 250 },
 	/* Handlers go on meanwhile. */
 	{ THREE

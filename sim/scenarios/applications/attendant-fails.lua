@@ -60,6 +60,7 @@ shows("SEP000000000001 is in service at node 2", m)
 
 say "The console fails: new calls ring at the attendant's phone, and the console shows them after a restart."
 ben:wait_for_node "ccm2"
+eve:wait_for_node "ccm2"
 m = mark()
 c:kill "app:rita"
 ben:call "5000"
