@@ -230,7 +230,7 @@ END_TEST
 
 START_TEST(hnt_02_a_cti_device_cannot_be_in_a_line_group)
 {
-	OK(db_admin(db, "add ctiport P --pool p", &err));
+	OK(db_admin(db, "add port P --pool p", &err));
 	OK(db_admin(db, "add line P 1 6001", &err));
 	OK(db_admin(db, "add routepoint R --pool p", &err));
 	OK(db_admin(db, "add line R 1 5000", &err));

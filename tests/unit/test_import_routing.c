@@ -260,9 +260,24 @@ START_TEST(a_cti_device_is_left_out_of_a_line_group)
 		   "1\nRP,P,5000,A\n"
 		   "#linegroup.csv\nNAME,DN OR PATTERN 1,ROUTE PARTITION 1\nOne,5000,A\n");
 	SELECTS("SELECT count(*) FROM linegroupnumplanmap", "0");
+	ck_assert(bat_noted("skipped", "CTI ports or route points", "5000/A"));
 	SELECTS("SELECT count(*) FROM rehomeunchecked WHERE reason LIKE '%CTI port or route "
 		"point%'",
 		"1");
+}
+
+START_TEST(a_member_that_moves_to_a_cti_device_leaves_its_line_group)
+{
+	bat_import(CLUSTER POOL
+		   "#voicemailport.csv\nPORT NAME,DEVICE POOL,DIRECTORY NUMBER 1,ROUTE PARTITION "
+		   "1\nVM-VI1,P,5000,A\n"
+		   "#linegroup.csv\nNAME,DN OR PATTERN 1,ROUTE PARTITION 1\nOne,5000,A\n");
+	SELECTS("SELECT count(*) FROM linegroupnumplanmap", "1");
+	bat_import("#voicemailport.csv\nPORT NAME,DEVICE POOL,DIRECTORY NUMBER 1,ROUTE PARTITION "
+		   "1\nVM-VI1,P,5001,A\n"
+		   "#ctiroutepoint.csv\nDEVICE NAME,DEVICE POOL,DIRECTORY NUMBER 1,ROUTE PARTITION "
+		   "1\nRP,P,5000,A\n");
+	SELECTS("SELECT count(*) FROM linegroupnumplanmap", "0");
 }
 
 START_TEST(directory_servers_are_imported_if_they_are_in_use)
@@ -340,6 +355,7 @@ int main(int argc, char **argv)
 		CASE(media_resources_are_imported_only_if_they_are_complete),
 		CASE(voice_mail_ports_and_pilots_are_imported),
 		CASE(a_cti_device_is_left_out_of_a_line_group),
+		CASE(a_member_that_moves_to_a_cti_device_leaves_its_line_group),
 		CASE(directory_servers_are_imported_if_they_are_in_use),
 		CASE(what_is_left_out_is_recorded_until_an_import_has_it),
 		CASE(a_new_import_corrects_what_an_older_one_blocked),

@@ -487,6 +487,30 @@ static void keep_settings(struct bat_draft *d, const json_t *settings)
 				json_string_value(json_object_get(settings, columns[i].name));
 }
 
+/* CUCM does not allow the line of a CTI port or route point in a line group. Line groups are imported
+ * after the devices, so an earlier import may still have the number in one. */
+static int leave_line_groups(struct bat *bat, const struct bat_draft *line, const char *device,
+			     const char *dn, const char *partition, struct db_error *e)
+{
+#define MEMBERSHIPS                                                                                \
+	" FROM linegroupnumplanmap WHERE fknumplan IN (SELECT pkid FROM numplan"                   \
+	" WHERE dnorpattern = ?2 AND fkroutepartition IS (SELECT pkid FROM routepartition"         \
+	" WHERE name = ?3)) AND EXISTS (SELECT 1 FROM device WHERE name = ?1 AND tkmodel IN (72, " \
+	"73))"
+	const char *const texts[] = { device, dn, partition };
+	char found[2], number[BAT_NAME_SIZE];
+
+	if (admin_look(bat->admin, "SELECT 1" MEMBERSHIPS, 3, texts, found, sizeof(found), e))
+		return e->code;
+	if (!*found)
+		return 0;
+	bat_number_name(dn, partition, number);
+	bat_warn(bat, "numbers of CTI ports or route points that were removed from line groups",
+		 number);
+	return admin_run(bat->admin, &line->object, "Replacing", "DELETE" MEMBERSHIPS, 3, texts, e);
+#undef MEMBERSHIPS
+}
+
 static int write_line(struct bat *bat, struct bat_row *row, uint32_t index, const char *device,
 		      const json_t *kept, struct db_error *e)
 {
@@ -508,6 +532,8 @@ static int write_line(struct bat *bat, struct bat_row *row, uint32_t index, cons
 	bat_set(&d, "dnorpattern", dn, at);
 	bat_set(&d, "fkroutepartition", partition, at);
 	d.outcome = row->outcome;
+	if ((bat->flags & BAT_UPDATE) && leave_line_groups(bat, &d, device, dn, partition, e))
+		return e->code;
 	if (bat_save(bat, &d, e))
 		return e->code;
 	if (d.outcome != BAT_UNCHANGED && row->outcome == BAT_UNCHANGED)
