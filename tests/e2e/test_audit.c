@@ -243,6 +243,7 @@ START_TEST(a_released_database_stays_unchanged_and_the_result_does_not_depend_on
 					       "--database cluster.db --jobs 7")));
 	ck_assert_int_eq(system("cksum cluster.db* | cmp - before"), 0);
 	json_decref(first);
+	runs(0, "audit many.lua --no-report", "crash of a, 200 of pool ");
 }
 END_TEST
 
@@ -303,26 +304,29 @@ START_TEST(names_stay_text_in_the_page_the_commands_and_the_scenarios)
 }
 END_TEST
 
-START_TEST(realistic_mode_shows_how_long_the_phones_take_to_register)
+START_TEST(the_audit_shows_how_long_the_phones_take_to_register)
 {
 	const json_t *f;
+	json_t *first;
 	FILE *file = fopen("many.lua", "w");
 
 	fputs("return { " TWO "phones = { { 'SEP000000000001', count = 200, dn = '1001' } } }",
 	      file);
 	fclose(file);
-	f = failure(audit_json(0, "many.lua --realistic"), "a");
+	f = failure(audit_json(0, "many.lua"), "a");
 	audit_assert(f, "out_of_service", "[]");
 	/* Ten phones a second. */
 	ck_assert_int_ge(json_integer_value(json_object_get(f, "recovery_s")), 19);
 	ck_assert_int_le(json_integer_value(json_object_get(f, "recovery_s")), 22);
-	ck_assert_ptr_null(json_object_get(failure(audit_json(0, "many.lua"), "a"), "recovery_s"));
+	first = json_deep_copy(f);
+	ck_assert(json_equal(first, failure(audit_json(0, "many.lua --realistic"), "a")));
+	json_decref(first);
 }
 END_TEST
 
-START_TEST(in_realistic_mode_an_application_survives_the_loss_of_the_publisher)
+START_TEST(an_application_survives_the_loss_of_the_publisher)
 {
-	runs(0, "audit three-nodes --realistic --no-report", "No findings");
+	runs(0, "audit three-nodes --no-report", "No findings");
 }
 END_TEST
 
@@ -363,9 +367,9 @@ int main(int argc, char **argv)
 		CASE(a_released_database_stays_unchanged_and_the_result_does_not_depend_on_jobs),
 		CASE(errors_say_what_is_wrong),
 		CASE(names_stay_text_in_the_page_the_commands_and_the_scenarios),
-		CASE(in_realistic_mode_an_application_survives_the_loss_of_the_publisher),
+		CASE(an_application_survives_the_loss_of_the_publisher),
 		CASE(the_sites_of_a_topology_fail_without_an_option),
-		CASE(realistic_mode_shows_how_long_the_phones_take_to_register),
+		CASE(the_audit_shows_how_long_the_phones_take_to_register),
 		CASE(the_running_cluster_is_audited_by_default),
 	};
 

@@ -224,6 +224,27 @@ START_TEST(a_stand_in_replaces_the_configured_application)
 }
 END_TEST
 
+START_TEST(a_stored_line_group_with_a_cti_port_opens_and_is_reported)
+{
+	static const char *const sources[] = { "lab.lua", "lab.db" };
+
+	audit_set_up();
+	rehome_write("lab.lua",
+		     "-- A Rehome cluster. 'rehome reference topologies' describes the fields.\n"
+		     "return { " NODES REDUNDANT PHONES "ports = { { 'PORT', dn = '6001' } },"
+		     "line_groups = { { 'M', members = { '1001', '6001' } } } }");
+	ck_assert_int_eq(rehome_here("admin create lab.db --topology lab.lua"), 0);
+	for (size_t i = 0; i < sizeof(sources) / sizeof(*sources); i++) {
+		ck_assert_int_eq(rehome_run("audit %s --fail-on warning", sources[i]), 1);
+		rehome_says("Line group M has number 6001 of PORT");
+	}
+	ck_assert_int_eq(rehome_here("admin --database lab.db change linegroup M --members 1001"),
+			 0);
+	ck_assert_int_eq(rehome_run("audit lab.db --fail-on warning"), 0);
+	rehome_tear_down();
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -231,6 +252,7 @@ int main(int argc, char **argv)
 			   sizeof(flaws) / sizeof(flaws[0])),
 		SUITE_LOOP(a_scenario_keeps_the_sites_that_the_topology_names, 0, 1),
 		SUITE_LOOP(a_stand_in_replaces_the_configured_application, 0, 1),
+		SUITE_LOOP(a_stored_line_group_with_a_cti_port_opens_and_is_reported, 0, 1),
 	};
 
 	return suite_main(argc, argv, "e2e/test_audit_findings", cases,

@@ -38,7 +38,7 @@ static void run(const char *scenario, int status)
 
 __attribute__((format(printf, 1, 2))) static void simulate(const char *format, ...)
 {
-	char text[2000] = "local c = cluster('lab.lua', { realistic = true, virtual = true })\n"
+	char text[2000] = "local c = cluster('lab.lua', { virtual = true })\n"
 			  "local gw, phone = c:gateway 'gw', c:phone '2001'\nadvance '20s'\n";
 	va_list args;
 
@@ -92,7 +92,7 @@ START_TEST(an_mgcp_gateway_moves_after_the_predicted_time)
 	const json_t *r, *move;
 
 	lab(MGCP SRST, "['MGCP KeepAlive Timeout'] = 40");
-	r = audit_json(0, "lab.lua --realistic --no-report");
+	r = audit_json(0, "lab.lua --no-report");
 	audit_assert(audit_element(r, "failures", "name", "b"), "gateway_moves", "[]");
 	for (int i = 0; i < 3; i++) {
 		move = audit_element(i ? audit_element(r, "failures", "name", "a") : wan(r),
@@ -112,10 +112,9 @@ START_TEST(a_call_waits_for_a_dead_h323_gateway)
 	const json_t *f;
 
 	lab(H323, "['H225 TCP Timer'] = 7");
-	f = audit_element(audit_json(1, "lab.lua --realistic --no-report"), "failures", "name",
-			  "gateway gw");
+	f = audit_element(audit_json(1, "lab.lua --no-report"), "failures", "name", "gateway gw");
 	audit_assert(audit_element(f, "dial", "number", "911"), "wait_s", "7");
-	ck_assert_int_eq(rehome_run("audit lab.lua --realistic --no-report --details"), 1);
+	ck_assert_int_eq(rehome_run("audit lab.lua --no-report --details"), 1);
 	rehome_says("after waiting 7 s");
 	rehome_says("gw, hq: connected calls drop");
 	simulate("c:unplug 'gw' advance '5m' phone:call '911'\n"

@@ -297,23 +297,6 @@ START_TEST(the_failure_of_one_branch_does_not_show_in_that_of_the_next)
 }
 END_TEST
 
-/* By default all branches are isolated at once, and their calls are made separately. */
-START_TEST(waiting_for_the_keepalives_gives_the_same_state)
-{
-	static const char *const keys[] = { "in_srst",	    "out_of_service", "moves",	 "load",
-					    "applications", "route_points",   "services" };
-	json_t *quick = json_deep_copy(state(audit_json(0, "branch-office"), "WAN of branch"));
-	const json_t *slow = state(audit_json(0, "branch-office --realistic"), "WAN of branch");
-
-	ck_assert_uint_eq(audit_size(quick, "in_srst"), 4);
-	for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++)
-		ck_assert_msg(
-			json_equal(json_object_get(quick, keys[i]), json_object_get(slow, keys[i])),
-			"%s differs", keys[i]);
-	json_decref(quick);
-}
-END_TEST
-
 START_TEST(there_can_be_more_sites_than_the_simulator_has)
 {
 	char pools[2000] = "DEVICE POOL NAME,CISCO UNIFIED CALLMANAGER GROUP,SRST REFERENCE\n";
@@ -384,7 +367,7 @@ static void assert_times(const json_t *failure, const char *fault, int half_min,
 }
 
 /* The bounds follow from docs/reference/outages.md: 10 registrations a second, and 22 to 52 s to notice a loss. */
-START_TEST(realistic_times_are_those_of_the_manual)
+START_TEST(recovery_times_are_those_of_the_manual)
 {
 	const json_t *r;
 
@@ -392,7 +375,7 @@ START_TEST(realistic_times_are_those_of_the_manual)
 		  "phones = { { 'SEP000000000001', dn = '1001', pool = 'p', count = 60 } },"
 		  "parameters = { ['Provider Open Time'] = 5 },"
 		  "sites = { far = { pools = { { 'p', srst = true } } } }");
-	r = audit_json(0, "lab.lua --realistic --no-report");
+	r = audit_json(0, "lab.lua --no-report");
 	assert_times(state(r, "a"), "crash", 3, 4, 6, 7);
 	assert_times(state(r, "a"), "power_loss", 32, 42, 49, 53);
 	/* The silent backup costs up to 22 s more, and the router 15 s. */
@@ -404,15 +387,34 @@ START_TEST(realistic_times_are_those_of_the_manual)
 }
 END_TEST
 
+/* All branches share one simulated router. In one queue, the last of 600 phones would wait for a minute. */
+START_TEST(each_branch_has_its_own_registration_rate)
+{
+	const json_t *r;
+
+	audit_topology("nodes = { 'a' }, groups = { g = { 'a' } }, pools = { p = 'g', q = 'g' },"
+		       "phones = { { 'SEP000000000001', dn = '1001', pool = 'p', count = 590 },"
+		       "  { 'SEP000000002001', dn = '2001', pool = 'q', count = 10 } },"
+		       "parameters = { ['Station KeepAlive Interval'] = 10 },"
+		       "sites = { large = { pools = { { 'p', srst = true } } },"
+		       "  small = { pools = { { 'q', srst = true } } } }");
+	r = audit_json(1, "lab.lua --no-report");
+	/* A phone notices within 22 to 32 s, and the router takes 15 s. */
+	assert_times(state(r, "WAN of small"), "wan", 37, 48, 37, 49);
+	assert_times(state(r, "WAN of large"), "wan", 66, 68, 96, 98);
+	ck_assert_uint_eq(audit_size(state(r, "WAN of small"), "recovery"), 1);
+}
+END_TEST
+
 START_TEST(devices_that_do_not_return_have_no_time)
 {
 	audit_lab("nodes = { 'a', 'b' }, groups = { g = { 'a', 'b' } }, pools = { p = 'g' },"
 		  "phones = { { 'SEP000000000001', dn = '1001', pool = 'p', count = 4 } }");
 	admin("add parameter callmanager 'Maximum Number of Registered Devices' b --paramvalue 2");
-	audit_assert(audit_element(state(audit_json(1, "lab.db --realistic"), "a"), "recovery",
-				   "fault", "crash"),
-		     "all_s", "null");
-	ck_assert_int_eq(rehome_run("audit lab.db --realistic"), 1);
+	audit_assert(
+		audit_element(state(audit_json(1, "lab.db"), "a"), "recovery", "fault", "crash"),
+		"all_s", "null");
+	ck_assert_int_eq(rehome_run("audit lab.db --details"), 1);
 	rehome_says("crash, 4 of pool p: half back in 1 s, 2 never");
 }
 END_TEST
@@ -447,7 +449,7 @@ START_TEST(a_step_without_a_backup_fails_the_audit)
 	const json_t *r, *step;
 
 	audit_lab(PAIR "sites = { far = { pools = { { 'q', srst = true } } } }");
-	r = audit_json(1, "lab.lua --realistic --maintenance 'a + b,c'");
+	r = audit_json(1, "lab.lua --maintenance 'a + b,c'");
 	audit_assert(r, "maintenance",
 		     "{'steps':['restart of a + b','restart of c'],'omitted':[],'passed':false}");
 	audit_assert(state(r, "restart of a + b"), "in_srst", "['Q1']");
@@ -513,11 +515,11 @@ int main(int argc, char **argv)
 		CASE(a_full_server_at_the_site_is_an_overload),
 		CASE(an_application_is_cut_off_with_its_site),
 		SUITE_LOOP(the_failure_of_one_branch_does_not_show_in_that_of_the_next, 0, 2),
-		CASE(waiting_for_the_keepalives_gives_the_same_state),
+		CASE(each_branch_has_its_own_registration_rate),
 		CASE(there_can_be_more_sites_than_the_simulator_has),
 		CASE(srst_does_not_hide_a_group_of_one),
 		CASE(a_placeholder_has_unknown_redundancy),
-		CASE(realistic_times_are_those_of_the_manual),
+		CASE(recovery_times_are_those_of_the_manual),
 		CASE(devices_that_do_not_return_have_no_time),
 		CASE(a_step_begins_where_the_last_one_ended),
 		CASE(a_step_without_a_backup_fails_the_audit),

@@ -204,7 +204,9 @@ static const struct row {
 	  "", 0, "forward-fails:forwards", "in a loop" },
 	{ PHONES POINT("cfna = '1001', cfb = '1999'") IVR, "", 0, "forward-fails:forwards",
 	  "RP forwards to 1999" },
-	{ PHONES POINT("cfna = '1002', css = 'Local'") IVR, "", 0,
+	{ PHONES POINT("cfna = '1002', css = 'Local'") IVR, "", 0, "no-failure-forward:RP",
+	  "--cfna-css Local" },
+	{ PHONES POINT("cfna = '1001', cfb = '1002', css = 'Local'") IVR, "", 0,
 	  "forward-without-search-space:forwards", "RP forwards to 1002" },
 	{ PHONES POINT("cfna = '1002', cfna_css = 'Local'") IVR, "", 0, "", NULL },
 	/* hunting and park */

@@ -178,6 +178,8 @@ void audit_describe_sites(struct audit *a, json_t *result);
 
 /* Opens the scenario, and writes it up to the options of cluster(). The caller closes it. */
 FILE *audit_scenario_begin(struct audit *a, struct audit_finding *finding);
+/* Writes the wait that follows a failure. */
+void audit_scenario_wait(const struct audit *a, FILE *out);
 /* The device must be in service after the failure. */
 void audit_scenario_device(struct audit *a, struct audit_finding *finding,
 			   const struct audit_failure *f, const struct audit_device *d);

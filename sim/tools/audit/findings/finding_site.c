@@ -27,11 +27,12 @@ static void write_scenario(struct audit *a, struct audit_finding *finding,
 				sim_lua_print(out, " \"$\",", audit_node(a, node));
 		sim_lua_print(out, " }, pools = { { \"$\", srst = false } } } },\n", d->pool->name);
 	}
+	sim_lua_print(out, "})\n\nc:fail_wan \"$\"\n", declared ? site->name : "isolated");
+	audit_scenario_wait(a, out);
 	sim_lua_print(out,
-		      "})\n\nc:fail_wan \"$\"\nadvance \"5m\"\n\n"
-		      "-- A phone without service refuses this, which fails the run.\n"
+		      "\n-- A phone without service refuses this, which fails the run.\n"
 		      "c:phone(\"$\"):offhook()\n",
-		      declared ? site->name : "isolated", d->is->name);
+		      d->is->name);
 	fclose(out);
 }
 

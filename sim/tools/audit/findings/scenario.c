@@ -12,11 +12,12 @@
 #include "sim/topology/site.h"
 #include "sim/topology/trunk_place.h"
 
-#define APPS_MAX       32	  /* of a scenario */
-#define SCENARIO_MAX   (1u << 20) /* bytes */
-#define NAMES_PER_LINE 4
-#define COMMENT_WIDTH  90
-#define CALLER	       "audit.caller"
+#define APPS_MAX	 32	    /* of a scenario */
+#define SCENARIO_MAX	 (1u << 20) /* bytes */
+#define RECOVERY_MINUTES 5 /* longer than any default timeout, and the way to the last backup */
+#define NAMES_PER_LINE	 4
+#define COMMENT_WIDTH	 90
+#define CALLER		 "audit.caller"
 
 static void write_comment(FILE *out, const char *text)
 {
@@ -166,6 +167,15 @@ static void write_opens(FILE *out, size_t number, const struct audit_app *app, b
 			phones ? "watch" : "none");
 }
 
+void audit_scenario_wait(const struct audit *a, FILE *out)
+{
+	const int64_t rate = param_value(a->params, PARAM_STATION_REGISTRATION_RATE);
+	const int64_t queue_s = rate ? (int64_t)a->devices_n / rate : 0;
+
+	fprintf(out, "advance \"%lldm\" -- The cluster notices the failure and recovers.\n",
+		(long long)(RECOVERY_MINUTES + (queue_s + 30) / 60));
+}
+
 static void write_failure(struct audit *a, FILE *out, const struct audit_failure *f)
 {
 	for (unsigned node = 1; node <= a->topology->nodes_n; node++) {
@@ -206,7 +216,8 @@ void audit_scenario_device(struct audit *a, struct audit_finding *finding,
 	}
 	fputc('\n', out);
 	write_failure(a, out, f);
-	fputs("advance \"3s\"\n\n", out);
+	audit_scenario_wait(a, out);
+	fputc('\n', out);
 	if (d->is->kind != SIM_PHONE)
 		write_in_service(out, 1, "Device", "CMF-01");
 	else
@@ -240,7 +251,8 @@ void audit_scenario_capacity(struct audit *a, struct audit_finding *finding,
 	}
 	fputc('\n', out);
 	write_failure(a, out, f);
-	fputs("never(c, \"NumDevRegExceeded\", within \"15s\", from(start))\n", out);
+	audit_scenario_wait(a, out);
+	fputs("never(c, \"NumDevRegExceeded\", within \"1s\", from(start))\n", out);
 	end(finding, out, true);
 }
 
@@ -261,11 +273,10 @@ void audit_scenario_applications(struct audit *a, struct audit_finding *finding,
 	}
 	fputs("settle \"60s\"\n\n", out);
 	write_failure(a, out, f);
+	audit_scenario_wait(a, out);
 	if (alarm)
-		fprintf(out, "never(c, \"%s\", within \"15s\", from(start), clause \"MGR-09\")\n",
+		fprintf(out, "never(c, \"%s\", within \"1s\", from(start), clause \"MGR-09\")\n",
 			alarm);
-	else
-		fputs("advance \"1s\"\n", out);
 	for (size_t i = 0; !alarm && i < n && i < APPS_MAX; i++)
 		write_in_service(out, i + 1, "Provider", "CTF-01");
 	end(finding, out, n + a->topology->apps_n <= APPS_MAX);
@@ -341,7 +352,7 @@ void audit_scenario_call(struct audit *a, struct audit_finding *finding,
 	}
 	if (f) {
 		write_failure(a, out, f);
-		fputs("advance \"3s\"\n", out);
+		audit_scenario_wait(a, out);
 	}
 	if (later) {
 		if (!f)
@@ -403,15 +414,16 @@ static bool write_attempt(struct audit *a, FILE *out, const struct audit_failure
 		sim_lua_print(out, "c:unplug \"$\"\n", name);
 		possible = possible && strlen(name) <= SIM_GATEWAY_NAME_MAX;
 	}
+	if (f->scope != AUDIT_HEALTHY)
+		audit_scenario_wait(a, out);
 	sim_lua_print(out,
 		      "\n-- If the fix is a SIP trunk, give it a far end here.\n"
-		      "local call, works\nfor _ = 1, $ do\n\tadvance \"$\"\n"
-		      "\tcall = c:explain(\"$\", { from = \"$\" })\n"
-		      "\tworks = call.story.outcome == \"offered\"",
-		      f->wan ? "15" : "3", f->wan ? "20s" : "5s", number, phone);
+		      "local call = c:explain(\"$\", { from = \"$\" })\n"
+		      "local works = call.story.outcome == \"offered\"",
+		      number, phone);
 	if (misled)
 		sim_lua_print(out, " and call.story.sent ~= \"$\" -- a wrong number", misled);
-	fputs("\n\tif works then break end\nend\nassert(works, call.says[1])\n", out);
+	fputs("\nassert(works, call.says[1])\n", out);
 	return possible;
 }
 

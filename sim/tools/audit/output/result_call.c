@@ -270,7 +270,7 @@ static json_t *services_json(struct audit *a, const struct audit_failure *f)
 			json_array_append_new(list,
 					      lost_json(a, n->device ? "route point" : "hunt pilot",
 							n->dial, n->partition, n, &c->call));
-		if (!service || !audit_service_lost(a, f, i) || service->repeats)
+		if (!service || !audit_service_lost(a, f, i))
 			continue;
 		o = lost_json(a, kinds[service->kind], service->dial,
 			      service->pattern ? service->pattern->partition : "", NULL, &c->call);

@@ -170,11 +170,21 @@ static void assume_sites(struct audit *a, json_t *result)
 
 static bool affects_times(const struct audit *a, enum param_id id)
 {
-	if (id == PARAM_NODE_BOOT_TIME || id == PARAM_CCM_START_TIME ||
-	    id == PARAM_CTIM_START_TIME || id == PARAM_FALLBACK_QUEUE_DEPTH)
+	switch (id) {
+	case PARAM_NODE_BOOT_TIME:
+	case PARAM_CCM_START_TIME:
+	case PARAM_CTIM_START_TIME:
+	case PARAM_FALLBACK_QUEUE_DEPTH:
 		return a->steps_n > 0;
-	return id != PARAM_WEB_START_TIME && id != PARAM_STATION_BOOT_TIME &&
-	       id != PARAM_REPLICATION_CATCH_UP_TIME;
+	case PARAM_WEB_START_TIME:
+	case PARAM_STATION_BOOT_TIME:
+	case PARAM_REPLICATION_CATCH_UP_TIME:
+	case PARAM_PROVIDER_OPEN_DEVICE_TIME:
+	case PARAM_CTI_DIGITS_MTP:
+		return false;
+	default:
+		return true;
+	}
 }
 
 static const char *unit_of(enum param_id id)

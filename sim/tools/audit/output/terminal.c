@@ -176,6 +176,18 @@ static void show_state(const json_t *f)
 	audit_view_failure(&view, f);
 }
 
+static bool any_recovers(const json_t *result)
+{
+	AUDIT_EACH (f, result, "failures") {
+		if (audit_is(f, "kind", "pair") || audit_is(f, "kind", "maintenance"))
+			continue;
+		AUDIT_EACH (r, f, "recovery")
+			if (audit_number(r, "all_s"))
+				return true;
+	}
+	return false;
+}
+
 /* The table lacks site outages, pairs, recovery times and restart steps, so they need no --details. */
 static void show_failures(const json_t *result, bool details)
 {
@@ -193,13 +205,16 @@ static void show_failures(const json_t *result, bool details)
 			pairs++;
 			harmless += !audit_size(f, "out_of_service");
 		} else if (details || audit_is(f, "kind", "maintenance") ||
-			   ((audit_size(f, "recovery") || audit_is(f, "kind", "site")) &&
-			    shown++ < 3 * (size_t)GROUPS_MAX)) {
+			   (audit_is(f, "kind", "site") && shown++ < 3 * (size_t)GROUPS_MAX)) {
 			show_state(f);
 		}
 	show_rest(shown, 3 * (size_t)GROUPS_MAX, "failures");
 	if (pairs)
 		printf("\n%zu of %zu pairs leave every device in service.\n", harmless, pairs);
+	if (!details && any_recovers(result)) {
+		show_heading("Recovery times", "", "");
+		audit_view_longest_recoveries(&view, result);
+	}
 	if (details && audit_size(result, "application_failures")) {
 		show_heading("When the application of a route point fails", "", "");
 		audit_view_application_failures(&view, result);

@@ -78,6 +78,8 @@ void audit_topic_end(struct audit_topic *t);
 void audit_view_sites(const struct audit_view *v, const json_t *result);
 void audit_view_outage(const struct audit_view *v, const json_t *state);
 void audit_view_step(const struct audit_view *v, const json_t *step);
+/* For each type of fault, the pool that takes longest to recover in full. */
+void audit_view_longest_recoveries(const struct audit_view *v, const json_t *result);
 /* Whether connected calls survive. Gateways that behave alike share a sentence. */
 void audit_view_gateways(const struct audit_view *v, const json_t *result);
 

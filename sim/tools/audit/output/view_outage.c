@@ -102,7 +102,15 @@ static void view_gateway_moves(const struct audit_view *v, const json_t *state)
 	audit_topic_end(&t);
 }
 
-static void view_recovery(struct audit_topic *t, const json_t *r)
+static const char *fault_name(const json_t *recovery)
+{
+	if (audit_is(recovery, "fault", "power_loss"))
+		return "power loss";
+	return audit_is(recovery, "fault", "wan") ? "WAN failure" : audit_text(recovery, "fault");
+}
+
+/* `failed` names what has failed, or is "". */
+static void view_recovery(struct audit_topic *t, const json_t *r, const char *failed)
 {
 	const long long n = audit_number(r, "devices"), never = audit_number(r, "never");
 	const long long srst = audit_number(r, "in_srst");
@@ -123,12 +131,37 @@ static void view_recovery(struct audit_topic *t, const json_t *r)
 	if (srst)
 		fprintf(out, " (%lld in SRST)", srst);
 	fclose(out);
-	audit_say(t, never > 0, "%s, %lld of pool %s: %s",
-		  audit_is(r, "fault", "power_loss") ? "power loss"
-		  : audit_is(r, "fault", "wan")	     ? "WAN failure"
-						     : audit_text(r, "fault"),
-		  n, audit_text(r, "pool"), text);
+	audit_say(t, never > 0, "%s%s%s, %lld of pool %s: %s", fault_name(r), *failed ? " of " : "",
+		  failed, n, audit_text(r, "pool"), text);
 	free(text);
+}
+
+static void view_longest(struct audit_topic *t, const json_t *result, const char *fault)
+{
+	const json_t *longest = NULL, *state = NULL;
+
+	AUDIT_EACH (f, result, "failures") {
+		if (audit_is(f, "kind", "pair"))
+			continue;
+		AUDIT_EACH (r, f, "recovery")
+			if (audit_is(r, "fault", fault) &&
+			    audit_number(r, "all_s") > audit_number(longest, "all_s")) {
+				longest = r;
+				state = f;
+			}
+	}
+	if (longest)
+		view_recovery(t, longest,
+			      audit_text(state, audit_is(state, "kind", "wan") ? "site" : "name"));
+}
+
+void audit_view_longest_recoveries(const struct audit_view *v, const json_t *result)
+{
+	struct audit_topic t = { v, "longest", SIZE_MAX, 0 };
+
+	view_longest(&t, result, "crash");
+	view_longest(&t, result, "power_loss");
+	view_longest(&t, result, "wan");
 }
 
 void audit_view_step(const struct audit_view *v, const json_t *step)
@@ -172,6 +205,6 @@ void audit_view_outage(const struct audit_view *v, const json_t *state)
 	/* A step tells afterward when the devices without service return. */
 	AUDIT_EACH (r, state, "recovery")
 		if (!audit_is(r, "fault", "shutdown") || !audit_number(r, "never"))
-			view_recovery(&time, r);
+			view_recovery(&time, r, "");
 	audit_topic_end(&time);
 }

@@ -227,7 +227,8 @@ static bool look(const struct audit_cluster *c, struct audit_state *state)
 
 /* ---- failing ------------------------------------------------------------------------- */
 
-/* The longest time that something can wait before it tries again. */
+/* The longest time that something can wait before it tries again. The stand-ins' user has no Controlled
+ * Devices, so their number does not lengthen a login. */
 static int64_t retry_ns(const struct audit_cluster *c, const struct audit_state *state)
 {
 	struct param_set params;
@@ -246,8 +247,7 @@ static int64_t retry_ns(const struct audit_cluster *c, const struct audit_state 
 		if (!state->apps[i].ctimanager && round > longest)
 			longest = round;
 	}
-	return ns + longest + param_ns(&params, PARAM_PROVIDER_OPEN_TIME) +
-	       param_ns(&params, PARAM_PROVIDER_OPEN_DEVICE_TIME) * (int64_t)c->audit->devices_n;
+	return ns + longest + param_ns(&params, PARAM_PROVIDER_OPEN_TIME);
 }
 
 /* A phone notices at its next keepalive, and may then try each member of its group in vain. An

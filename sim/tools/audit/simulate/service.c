@@ -331,10 +331,9 @@ static void list_forwards(struct audit *a, const char *name)
 					   .pilot = row[PILOT] };
 
 		s.bare = *row[BORROWED] == '1' && !all;
-		s.repeats = *row[ROUTE_POINT] == '1' && strncmp(name, "cfb", 3) != 0;
 		if (s.bare)
 			s.css[0] = s.css[1] = "";
-		if (s.bare || !s.repeats)
+		if (*row[ROUTE_POINT] != '1' || !strncmp(name, "cfb", 3))
 			add(a, s);
 	}
 	a->plan->forwards_n += a->plan->services_n - before;
@@ -380,8 +379,6 @@ bool audit_service_lost(const struct audit *a, const struct audit_failure *f, si
 	const struct audit_call *call = audit_service_call(a, f->state, i);
 
 	if (!audit_call_lost(call) || (s->pattern && call->blocked))
-		return false;
-	if (s->repeats && !audit_lacks_search_space(s, call))
 		return false;
 	if (s->site && f != s->site->wan)
 		return false;

@@ -74,7 +74,6 @@ struct audit_service {
 	const char *pilot;   /* the lowest of them, or "" */
 	bool local; /* its route has a local route group, so only callers of that pool are alike */
 	bool bare;  /* the forward has no search space, although its line has one */
-	bool repeats; /* a call to its route point, and only tells whether `bare` is why that fails */
 	const char *skipped; /* why no call exercises it, or NULL */
 };
 
