@@ -10,6 +10,8 @@
 #define SITES	   "tests/e2e/audit-sites.lua"
 #define FAILURES   12
 #define PATIENCE_S 120
+#define STEP_S	   20
+#define RECOVERY_S 1200	 /* longer than phones avoid a failed node */
 #define CALLER	   "HQ1" /* in service after every failure */
 
 static const json_t *result;
@@ -138,17 +140,34 @@ static const char *has_calls(const json_t *unused)
 	return NULL;
 }
 
+static const char *difference(comparison *differs, const json_t *prediction)
+{
+	must("status --json");
+	json_decref(status);
+	status = json_loads(rehome_output, 0, NULL);
+	return differs(prediction);
+}
+
+/* Skips cluster time until the recovery is as predicted. */
+static void advance_to(comparison *differs, const json_t *prediction)
+{
+	const char *what;
+
+	for (int passed_s = 0; (what = difference(differs, prediction)); passed_s += STEP_S) {
+		ck_assert_msg(passed_s < RECOVERY_S, "%s: %s differs from the prediction: %.3000s",
+			      audit_text(prediction, "name"), what, rehome_output);
+		ck_assert_int_eq(rehome_run("advance %ds", STEP_S), 0);
+	}
+}
+
+/* Waits in real time, because a skip would let a ringing call be forwarded. */
 static void await(comparison *differs, const json_t *prediction)
 {
 	const time_t end = time(NULL) + PATIENCE_S;
 
 	for (int i = 0;; rehome_pause(i++)) {
-		const char *what;
+		const char *what = difference(differs, prediction);
 
-		must("status --json");
-		json_decref(status);
-		status = json_loads(rehome_output, 0, NULL);
-		what = differs(prediction);
 		if (!what)
 			return;
 		ck_assert_msg(time(NULL) < end, "%s%s: %s differs from the prediction: %.3000s",
@@ -171,9 +190,9 @@ START_TEST(real_processes_do_what_the_audit_predicts)
 	must("app ivr open PORT --auto-accept");
 	must("app crm open LOCAL --auto-accept");
 	must("app crm open BRANCH1");
-	await(state_differs, json_object_get(result, "healthy"));
+	advance_to(state_differs, json_object_get(result, "healthy"));
 	ck_assert_int_eq(rehome_run("kill %s", audit_text(failure, "name")), 0);
-	await(state_differs, failure);
+	advance_to(state_differs, failure);
 	for (int pilots = 0; pilots < 2; pilots++)
 		AUDIT_EACH (call, failure, pilots ? "hunt_pilots" : "route_points") {
 			ck_assert_int_eq(
@@ -183,7 +202,7 @@ START_TEST(real_processes_do_what_the_audit_predicts)
 			must("phone " CALLER " hangup");
 			await(has_calls, NULL);
 		}
-	await(state_differs, failure);
+	advance_to(state_differs, failure);
 	rehome_tear_down();
 }
 END_TEST
@@ -198,7 +217,7 @@ START_TEST(wan_failures_and_a_restart_order_go_as_predicted)
 	healthy = json_object_get(result, "healthy");
 	must("up " SITES);
 	must("app ivr open PORT");
-	await(state_differs, healthy);
+	advance_to(state_differs, healthy);
 	AUDIT_EACH (f, result, "failures") {
 		const bool wan = audit_is(f, "kind", "wan");
 		const char *target = strrchr(audit_text(f, "name"), ' ');
@@ -206,14 +225,14 @@ START_TEST(wan_failures_and_a_restart_order_go_as_predicted)
 		if (!wan && !audit_is(f, "kind", "maintenance"))
 			continue;
 		ck_assert_int_eq(rehome_run("%s%s", wan ? "fail-wan" : "term", target), 0);
-		await(state_differs, f);
+		advance_to(state_differs, f);
 		ck_assert_int_eq(rehome_run("%s%s", wan ? "restore-wan" : "start", target), 0);
 		ck_assert_uint_eq(audit_size(json_object_get(f, "step"), "devices_not_returned"),
 				  0);
-		await(devices_differ, healthy);
+		advance_to(devices_differ, healthy);
 		compared++;
 	}
-	await(state_differs, healthy);
+	advance_to(state_differs, healthy);
 	ck_assert_uint_eq(compared, 4);
 	rehome_tear_down();
 }

@@ -85,10 +85,11 @@ START_TEST(emergency_calls_leave_as_the_audit_predicts)
 	audit_lab(lab);
 	failure =
 		audit_element(audit_json(1, "lab.lua --no-report"), "failures", "name", o->failure);
-	ck_assert_msg(rehome_run("up lab.lua --speed 5") == 0, "%s", rehome_output);
+	ck_assert_msg(rehome_run("up lab.lua") == 0, "%s", rehome_output);
 	await(is_idle_at, "HQ1", "a");
 	await(is_idle_at, "WEST1", "c");
 	ck_assert_int_eq(rehome_run("%s", o->command), 0);
+	ck_assert_int_eq(rehome_run("advance 3m"), 0); /* phones and gateways notice */
 	for (size_t i = 0; i < 2; i++) {
 		const json_t *via =
 			json_object_get(audit_element(failure, "dial", "site", sites[i]), "via");
