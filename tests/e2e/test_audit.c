@@ -243,7 +243,6 @@ START_TEST(a_released_database_stays_unchanged_and_the_result_does_not_depend_on
 					       "--database cluster.db --jobs 7")));
 	ck_assert_int_eq(system("cksum cluster.db* | cmp - before"), 0);
 	json_decref(first);
-	runs(0, "audit many.lua --no-report", "crash of a, 200 of pool ");
 }
 END_TEST
 
@@ -321,6 +320,7 @@ START_TEST(the_audit_shows_how_long_the_phones_take_to_register)
 	first = json_deep_copy(f);
 	ck_assert(json_equal(first, failure(audit_json(0, "many.lua --realistic"), "a")));
 	json_decref(first);
+	runs(0, "audit many.lua --no-report", "crash of a, 200 of pool ");
 }
 END_TEST
 

@@ -14,7 +14,7 @@ c:freeze "ccm2:callmanager" -- so that both requests wait in its queue
 ivr:answer("CTIP_6100", { party = "1001" })
 ivr:answer("CTIP_6100", { party = "1002" })
 advance "100ms"
-c:thaw "ccm2:callmanager"
+c:thaw("ccm2:callmanager", { batch = true })
 advance "2s"
 local connected = seen(ivr, "CallStateChanged", { state = "CONNECTED" }, from(m))
 local held = seen(ivr, "CallStateChanged", { state = "ONHOLD" }, from(m))

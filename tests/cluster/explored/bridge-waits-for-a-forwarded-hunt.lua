@@ -13,6 +13,7 @@ return {
 		{ "SEP000000000001", pool = "p2", dn = "1001" },
 		{ "SEP000000000002", pool = "p1", dn = "1002" },
 		{ "SEP000000000003", pool = "p1", dn = "1003" },
+		{ "SEP000000000009", pool = "p2", dn = "1009" },
 	},
 	route_points = {
 		{ "CTIRP_5000", pool = "p1", dn = "5000", cfna = "7100" },
@@ -21,10 +22,9 @@ return {
 		["SDL Link KeepAlive Interval"] = 1000, ["SDL Link KeepAlive Timeout"] = 3000, ["SDL Link TCP Retry Time"] = 0,
 		["CDR Enabled Flag"] = true,
 	},
-	numbers = { { "1009" } },
 	line_groups = {
-		{ "lg1", members = { "1009" } },
-		{ "lg2", members = { "1009" } },
+		{ "lg1", members = { "1009" }, rna_timeout = 4 },
+		{ "lg2", members = { "1009" }, rna_timeout = 4 },
 	},
 	hunt_lists = {
 		{ "hl1", group = "g2", line_groups = { "lg1", "lg2" } },
@@ -40,14 +40,14 @@ return {
 c:phone("SEP000000000002"):call("1003")
 advance "10ms"
 c:phone("SEP000000000003"):answer()
-advance "1ms"
+advance "10ms"
 c:phone("SEP000000000003"):conference("1001")
-advance "1ms"
+advance "10ms"
 c:phone("SEP000000000001"):answer()
 c:phone("SEP000000000003"):conference()
 advance "10ms"
 c:phone("SEP000000000001"):transfer("7101")
-advance "1ms"
+advance "10ms"
 c:phone("SEP000000000001"):transfer()
 c:at("ccm3:callmanager", "CcHuntNextRes", "freeze ccm3:callmanager", { nth = "2", moment = "after_handled" })
 advance "3s"
