@@ -148,7 +148,7 @@ static const char *share(struct sim_clock *c, const struct sim_clock_options *o)
 	c->page->pid_namespace = pids.st_ino;
 	c->page->servers_first = o->servers_first;
 	c->page->servers_last = o->servers_last;
-	c->family = clock_family_new();
+	c->family = clock_family_new(&c->page->test);
 	return nullptr;
 }
 
@@ -228,6 +228,16 @@ void sim_clock_watch(struct sim_clock *c, pid_t pid)
 {
 	if (c->page)
 		clock_family_add(c->family, pid);
+}
+
+enum sim_clock_test sim_clock_test(const struct sim_clock *c)
+{
+	const int number = c->page ? c->page->test.wait : 0;
+
+	if (number <= 0 || number > CLOCK_WAITS_MAX)
+		return SIM_CLOCK_NO_TEST;
+	return c->page->waits[number - 1].at_ns == CLOCK_NEVER ? SIM_CLOCK_TEST_IS_BUSY
+							       : SIM_CLOCK_TEST_WAITS;
 }
 
 /* ---- deadlines ----------------------------------------------------------------------- */

@@ -43,6 +43,11 @@ char **sim_clock_environment(const struct sim_clock *clock, char *const *environ
 /* Nothing is skipped while this process or a descendant works, or does not follow. */
 void sim_clock_watch(struct sim_clock *clock, pid_t pid);
 
+/* The thread of a test that has joined the clock (library/join.c). Idle time should be skipped only
+ * while it waits with a timeout, and not while it waits for a person, as in a debugger. */
+enum sim_clock_test { SIM_CLOCK_NO_TEST, SIM_CLOCK_TEST_IS_BUSY, SIM_CLOCK_TEST_WAITS };
+enum sim_clock_test sim_clock_test(const struct sim_clock *clock);
+
 struct sim_clock_wait {
 	int64_t until_ns;    /* in cluster time */
 	int64_t real_max_ns; /* the longest time to block */

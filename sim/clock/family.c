@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 #include <utlist.h>
@@ -34,10 +35,12 @@ struct process {
 	long listed_newest_pid;
 	/* The address of its stack, which changes with an exec, and that when it was seen to follow. */
 	unsigned long stack, following_stack;
+	bool is_child_of_test;
 };
 
 struct clock_family {
 	struct process *processes; /* the one that was last seen working comes first */
+	const struct clock_test *test;
 	int loadavg;
 	int open_files;
 };
@@ -166,6 +169,40 @@ enum clock_member clock_family_add(struct clock_family *f, pid_t pid)
 	return CLOCK_MEMBER_GONE;
 }
 
+/* On CLOCK_BOOTTIME, and rounded up. */
+static int64_t started_ns(pid_t pid)
+{
+	constexpr int NAME_FIELD = 2;
+	constexpr int START_FIELD = 22;
+	const int fd = open_task_file(pid, pid, "stat");
+	char text[512];
+	const ssize_t n = read(fd, text, sizeof(text) - 1);
+
+	close(fd);
+	text[n > 0 ? n : 0] = '\0';
+
+	const char *field = strrchr(text, ')');
+
+	for (int i = NAME_FIELD; field && i < START_FIELD; i++)
+		field = strchr(field + 1, ' ');
+	if (!field)
+		return CLOCK_NEVER;
+	return (strtoll(field, nullptr, 10) + 1) * (CLOCK_SECOND / sysconf(_SC_CLK_TCK));
+}
+
+/* A test's older children, such as the supervisor or a database server, are outside. */
+static void add_child_of_test(struct clock_family *f, pid_t pid)
+{
+	struct process *p;
+
+	if (started_ns(pid) < f->test->joined_ns)
+		return;
+	clock_family_add(f, pid);
+	DL_SEARCH_SCALAR(f->processes, p, pid, pid);
+	if (p)
+		p->is_child_of_test = true;
+}
+
 static void add_children(struct clock_family *f, pid_t pid, pid_t tid)
 {
 	const int fd = open_task_file(pid, tid, "children");
@@ -174,8 +211,12 @@ static void add_children(struct clock_family *f, pid_t pid, pid_t tid)
 
 	close(fd);
 	text[n > 0 ? n : 0] = '\0';
-	for (long child; (child = strtol(next, &next, 10)) > 0;)
-		clock_family_add(f, (pid_t)child);
+	for (long child; (child = strtol(next, &next, 10)) > 0;) {
+		if (pid == f->test->pid)
+			add_child_of_test(f, (pid_t)child);
+		else
+			clock_family_add(f, (pid_t)child);
+	}
 }
 
 static void list(struct clock_family *f, struct process *p)
@@ -227,10 +268,11 @@ static void find_new_members(struct clock_family *f)
 
 /* ---- the whole family ---------------------------------------------------------------- */
 
-struct clock_family *clock_family_new(void)
+struct clock_family *clock_family_new(const struct clock_test *test)
 {
 	struct clock_family *f = checked_calloc(1, sizeof(*f));
 
+	f->test = test;
 	f->loadavg = open("/proc/loadavg", O_RDONLY | O_CLOEXEC);
 	return f;
 }
@@ -299,6 +341,18 @@ enum clock_activity clock_family_activity(struct clock_family *f)
 	return has_lost_member || has_worked_since_mark(f) ? CLOCK_HAS_WORKED : CLOCK_ASLEEP;
 }
 
+/* A `rehome` command of a test waits only for the harness, so it need not follow. */
+static bool is_command(const struct process *p)
+{
+	struct stat own, other;
+	char path[32];
+
+	snprintf(path, sizeof(path), "/proc/%d/exe", (int)p->pid);
+	if (!p->is_child_of_test || stat("/proc/self/exe", &own) < 0 || stat(path, &other) < 0)
+		return false;
+	return own.st_dev == other.st_dev && own.st_ino == other.st_ino;
+}
+
 bool clock_family_has_outsider(struct clock_family *f, const char *page_path, char *why,
 			       size_t size)
 {
@@ -308,7 +362,7 @@ bool clock_family_has_outsider(struct clock_family *f, const char *page_path, ch
 	{
 		if (p->stack && p->stack == p->following_stack)
 			continue;
-		if (clock_is_outsider(p->pid, page_path, why, size))
+		if (!is_command(p) && clock_is_outsider(p->pid, page_path, why, size))
 			return true;
 		p->following_stack = p->stack;
 	}

@@ -12,7 +12,10 @@
 
 struct clock_family;
 
-struct clock_family *clock_family_new(void);
+struct clock_test;
+
+/* Reads *test, which is in the page, whenever it looks for new members. */
+struct clock_family *clock_family_new(const struct clock_test *test);
 void clock_family_destroy(struct clock_family **family);
 
 enum clock_member { CLOCK_MEMBER_GONE, CLOCK_MEMBER_FROZEN, CLOCK_MEMBER_RUNS };

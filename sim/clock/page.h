@@ -88,6 +88,13 @@ struct clock_peer {
 	_Atomic int64_t held_real_ns;  /* if it is on another machine */
 };
 
+/* A test's process, which was already running when it joined (library/join.c). */
+struct clock_test {
+	_Atomic pid_t pid; /* 0 = there is none */
+	int64_t joined_ns; /* on the real CLOCK_BOOTTIME; its older children are not watched */
+	_Atomic int wait;  /* 1 + the index of the entry whose deadlines are skipped to, or 0 */
+};
+
 struct clock_page {
 	_Atomic int64_t offset_ns;
 	pid_t harness;
@@ -95,6 +102,7 @@ struct clock_page {
 	uint32_t servers_first, servers_last; /* the addresses of the cluster's nodes */
 	_Atomic bool incomplete;	      /* a table was full, so nothing can be skipped */
 	_Atomic bool has_peers;
+	struct clock_test test;
 	_Atomic int waits_n, sockets_n; /* the entries after these were never used */
 	struct clock_wait waits[CLOCK_WAITS_MAX];
 	struct clock_socket sockets[CLOCK_SOCKETS_MAX];
@@ -113,6 +121,9 @@ static inline bool clock_follower_at(const struct clock_page *page, bool stream,
 	}
 	return false;
 }
+
+/* Exported by the library: the client of that connection only gives commands, so it forbids no skip. */
+void rehome_clock_ignore_client(int fd);
 
 static inline void clock_wait_free(struct clock_wait *wait)
 {

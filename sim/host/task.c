@@ -172,7 +172,12 @@ int sim_tasks_poll(struct sim_host *host, struct pollfd *fds, nfds_t n, int idle
 		.until_ns = INT64_MAX,
 		.real_max_ns = sim_tasks_timeout_ms(host, idle_ms) * INT64_C(1000000),
 	};
+	const enum sim_clock_test test = sim_clock_test(host_real_of(host)->clock);
 
+	/* Nothing tells the supervisor that a test begins to wait. */
+	if (test != SIM_CLOCK_NO_TEST)
+		wait.real_max_ns = MIN(wait.real_max_ns, LOOK_NS);
+	wait.skips = test == SIM_CLOCK_TEST_WAITS;
 	host->options.live = true;
 	for (const struct task *t = tasks; t; t = t->next) {
 		wait.until_ns = MIN(wait.until_ns, t->skip_limit_ns);

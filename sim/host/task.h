@@ -52,7 +52,8 @@ void sim_tasks_run(struct sim_host *host);
 /* The time until sim_tasks_run is due, but no more than idle_ms. */
 int sim_tasks_timeout_ms(const struct sim_host *host, int idle_ms);
 /* Real host: like poll() for that time, with sim_host_fd among the descriptors. It skips idle time
- * while a task is in sim_host_await, and from now on nothing else does. */
+ * while a task is in sim_host_await or a test waits (sim_clock_test), and from now on nothing else
+ * does. */
 int sim_tasks_poll(struct sim_host *host, struct pollfd *fds, nfds_t n, int idle_ms);
 /* Interrupts all tasks, and runs them to their end. */
 void sim_tasks_end(struct sim_host *host);

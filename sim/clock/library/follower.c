@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/stat.h>
 
 /* NOLINTBEGIN(readability-inconsistent-declaration-parameter-name): those of the C library */
@@ -22,7 +23,7 @@ const char *__asan_default_options(void)
 
 struct libc libc;
 static bool loaded;
-static struct clock_page *page;
+static const struct follower_clock *_Atomic followed; /* null unless the process follows */
 
 /* ---- entries ------------------------------------------------------------------------- */
 
@@ -47,6 +48,8 @@ void follower_raise_count(_Atomic int *count, int least)
 
 struct clock_wait *follower_new_wait(void)
 {
+	struct clock_page *page = followed->page;
+
 	for (enum follower_attempt attempt = 0; attempt < FOLLOWER_ATTEMPTS; attempt++) {
 		for (int i = 0; i < CLOCK_WAITS_MAX; i++) {
 			struct clock_wait *wait = &page->waits[i];
@@ -65,7 +68,7 @@ struct clock_wait *follower_new_wait(void)
 }
 
 /* The entries of this process before its exec. */
-static void free_inherited_entries(void)
+static void free_inherited_entries(struct clock_page *page)
 {
 	const pid_t self = getpid();
 
@@ -99,7 +102,7 @@ static void after_fork(void)
 	errno = error;
 }
 
-static struct clock_page *map_page(const char *path)
+struct clock_page *follower_map_page(const char *path)
 {
 	const int fd = open(path, O_RDWR | O_CLOEXEC);
 	struct clock_page *mapped = MAP_FAILED;
@@ -110,6 +113,7 @@ static struct clock_page *map_page(const char *path)
 	if (fstat(fd, &file) == 0 && file.st_size == sizeof(*mapped))
 		mapped = mmap(nullptr, sizeof(*mapped), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
 	libc.close(fd);
+	errno = EINVAL;
 	if (mapped == MAP_FAILED)
 		return nullptr;
 	/* In another namespace, our process ids would mean nothing to the harness. */
@@ -119,14 +123,11 @@ static struct clock_page *map_page(const char *path)
 	return nullptr;
 }
 
-static void join(const char *path)
+static void install_handlers(void)
 {
 	struct sigaction action = { .sa_handler = on_signal, .sa_flags = SA_RESTART | SA_ONSTACK };
 	sigset_t own;
 
-	page = map_page(path);
-	if (!page)
-		return;
 	sigfillset(&action.sa_mask);
 	sigaction(CLOCK_SIGNAL, &action, nullptr);
 	sigemptyset(&own);
@@ -134,8 +135,24 @@ static void join(const char *path)
 	libc.pthread_sigmask(SIG_UNBLOCK, &own, nullptr);
 	wait_join();
 	pthread_atfork(nullptr, nullptr, after_fork);
-	free_inherited_entries();
+}
+
+void follower_switch(const struct follower_clock *clock)
+{
+	if (!followed)
+		install_handlers();
+	followed = clock;
+	free_inherited_entries(clock->page);
 	follower_new_wait();
+}
+
+static void join(const char *path)
+{
+	static struct follower_clock clock;
+
+	clock.page = follower_map_page(path);
+	if (clock.page)
+		follower_switch(&clock);
 }
 
 /* Wine's processes share their timers with a server that serves other clusters too. */
@@ -166,7 +183,10 @@ static bool is_wine(void)
 struct clock_page *follower_page(void)
 {
 	follower_load();
-	return page;
+
+	const struct follower_clock *clock = followed;
+
+	return clock ? clock->page : nullptr;
 }
 
 /* ---- the signal mask ----------------------------------------------------------------- */
@@ -196,11 +216,58 @@ int sigprocmask(int how, const sigset_t *set, sigset_t *old)
 	return error ? -1 : 0;
 }
 
+/* ---- the threads of test runners ----------------------------------------------------- */
+
+/* Which skips a thread's clocks show. */
+enum sight {
+	SIGHT_UNKNOWN,
+	SEES_ALL,
+	SEES_EARLIER_CLUSTERS, /* it gets its deadlines from a test's thread */
+	SEES_NONE,
+};
+
+static thread_local enum sight sight __attribute__((tls_model("initial-exec")));
+
+static enum sight sight_by_name(void)
+{
+	char name[16] = "";
+
+	prctl(PR_GET_NAME, name);
+	if (!strcmp(name, "junit-jupiter-t")) /* enforces @Timeout */
+		return SEES_EARLIER_CLUSTERS;
+	if (!strcmp(name, "surefire-forked")) /* ends the JVM if Maven is silent */
+		return SEES_NONE;
+	return SEES_ALL;
+}
+
+/* It looks again, because a new thread reads the time before it has its name. */
+bool follower_is_test_runner(void)
+{
+	sight = sight_by_name();
+	return sight != SEES_ALL;
+}
+
+/* How far this thread sees that clock ahead of the cluster's. The time of day is never ahead. */
+static int64_t lead_ns(const struct follower_clock *c, clockid_t clock, int64_t offset_ns)
+{
+	const bool is_time_of_day = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ||
+				    clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
+	const int64_t base_ns = is_time_of_day ? 0 : c->base_ns;
+
+	if (sight == SIGHT_UNKNOWN)
+		sight = sight_by_name();
+	if (sight == SEES_ALL)
+		return base_ns;
+	return sight == SEES_NONE ? -offset_ns : base_ns - offset_ns;
+}
+
 /* ---- clocks -------------------------------------------------------------------------- */
 
 int64_t follower_offset_ns(void)
 {
-	return follower_page() ? page->offset_ns : 0;
+	const struct clock_page *page = follower_page();
+
+	return page ? page->offset_ns : 0;
 }
 
 int64_t follower_real_ns(clockid_t clock)
@@ -218,10 +285,13 @@ int64_t follower_now_ns(void)
 
 int64_t follower_time_of(clockid_t clock, const struct timespec *t)
 {
-	if (clock == CLOCK_MONOTONIC)
-		return ns_of(t);
+	const struct follower_clock *c = followed;
+	const int64_t ns = ns_of(t) - (c ? lead_ns(c, clock, c->page->offset_ns) : 0);
 
-	const int64_t from_now_ns = ns_of(t) - follower_real_ns(clock);
+	if (clock == CLOCK_MONOTONIC)
+		return ns;
+
+	const int64_t from_now_ns = ns - follower_real_ns(clock);
 
 	/* In this order of readings, the result is never early. */
 	return from_now_ns + follower_real_ns(CLOCK_MONOTONIC);
@@ -230,10 +300,15 @@ int64_t follower_time_of(clockid_t clock, const struct timespec *t)
 int clock_gettime(clockid_t clock, struct timespec *t)
 {
 	const int result = LIBC(clock_gettime)(clock, t);
+	const struct follower_clock *c = followed;
 
-	if (result == 0 && page && is_cluster_clock(clock))
-		*t = timespec_of(ns_of(t) + page->offset_ns);
-	return result;
+	if (result < 0 || !c || !is_cluster_clock(clock))
+		return result;
+
+	const int64_t offset_ns = c->page->offset_ns;
+
+	*t = timespec_of(ns_of(t) + offset_ns + lead_ns(c, clock, offset_ns));
+	return 0;
 }
 
 int timespec_get(struct timespec *t, int base)

@@ -57,6 +57,17 @@ extern struct libc {
 void follower_load(void);
 /* Null unless this process follows a clock. */
 struct clock_page *follower_page(void);
+/* Null with errno if the file is not a page that this process can follow. */
+struct clock_page *follower_map_page(const char *path);
+/* A page, and what the monotonic clocks show beyond its time: the skips of earlier clusters. */
+struct follower_clock {
+	struct clock_page *page;
+	int64_t base_ns;
+};
+/* Follows that clock from now on. Other threads may still use the one before, so both must last. */
+void follower_switch(const struct follower_clock *clock);
+/* Whether this thread times tests. It then waits in real time. */
+bool follower_is_test_runner(void);
 int64_t follower_offset_ns(void);
 int64_t follower_now_ns(void);
 int64_t follower_real_ns(clockid_t clock);
@@ -106,6 +117,8 @@ static inline bool is_cluster_clock(clockid_t clock)
 void wait_join(void);
 void wait_on_signal(void);
 void wait_after_fork(void);
+/* This thread's entry, or null if its deadlines are not published. */
+struct clock_wait *wait_own_entry(void);
 /* Like poll for one descriptor. */
 int wait_until_readable(int fd, int64_t timeout_ns);
 
@@ -114,12 +127,22 @@ int wait_until_readable(int fd, int64_t timeout_ns);
 void timer_on_signal(void);
 void timer_after_fork(void);
 void timer_closed(int fd);
+/* The timers that are running go on in real time. */
+void timer_forget_all(void);
 
 /* ---- socket.c ---- */
 
 void socket_after_fork(void);
+/* After follower_switch: publishes the sockets that are open. It allocates memory. */
+void socket_publish_all(void);
 /* If the descriptor leads to an outside server, keeps real speed for that long. */
 void socket_awaited(int fd, int64_t timeout_ns);
+
+/* ---- rebind.c ---- */
+
+/* Makes the loaded objects, and those loaded later, call this library as if it had been preloaded.
+ * It allocates memory. False if this processor is not supported. */
+bool rebind_all(void);
 
 #pragma GCC visibility pop
 

@@ -4,8 +4,10 @@
  */
 #include "sim/clock/library/follower.h"
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <netinet/in.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* NOLINTBEGIN(readability-inconsistent-declaration-parameter-name): those of the C library */
@@ -241,14 +243,32 @@ static void connected(struct clock_page *page, int fd, clock_address peer)
 static void accepted(struct clock_page *page, int fd)
 {
 	const clock_address peer = peer_address(fd);
-	struct clock_socket *entry = peer ? publish(page, fd) : nullptr;
+	const bool may_be_outside = peer || !is_local_follower(page, fd);
+	struct clock_socket *entry = may_be_outside ? publish(page, fd) : nullptr;
 
 	if (!entry)
 		return;
 	entry->peer = peer;
 	entry->peer_kind = CLOCK_PEER_CLIENT;
-	if (is_node(page, peer) || clock_follower_at(page, true, peer))
+	if (peer && (is_node(page, peer) || clock_follower_at(page, true, peer)))
 		entry->peer_kind = CLOCK_PEER_FOLLOWS;
+}
+
+/* The entry may be that of the parent, which has accepted the connection. */
+void rehome_clock_ignore_client(int fd)
+{
+	struct clock_page *page = follower_page();
+	const clock_address peer = peer_address(fd);
+
+	for (int i = 0; page && peer && i < page->sockets_n; i++) {
+		struct clock_socket *s = &page->sockets[i];
+
+		if (s->peer != peer || s->peer_kind != CLOCK_PEER_CLIENT)
+			continue;
+		s->peer_kind = CLOCK_PEER_FOLLOWS;
+		if (s->pid == CLOCK_ORPHAN)
+			clock_socket_free(s);
+	}
 }
 
 int connect(int fd, __CONST_SOCKADDR_ARG to, socklen_t size)
@@ -275,6 +295,55 @@ int connect(int fd, __CONST_SOCKADDR_ARG to, socklen_t size)
 		hold(fd, result < 0 ? ANSWER_NS : REST_OF_ANSWER_NS);
 	errno = error;
 	return result;
+}
+
+/* ---- sockets that are older than the page -------------------------------------------- */
+
+static void publish_if_bound(struct clock_page *page, int fd)
+{
+	if (clock_port(local_address(fd)))
+		publish(page, fd);
+}
+
+/* Who has connected is not known, so every outside peer counts as a server. */
+static void publish_if_connected(struct clock_page *page, int fd)
+{
+	struct sockaddr_storage any = {};
+	socklen_t size = sizeof(any);
+
+	if (getpeername(fd, (struct sockaddr *)&any, &size) < 0)
+		return;
+	if (any.ss_family == AF_UNIX)
+		connected_locally(page, fd);
+	else if (address_of(&any, size))
+		connected(page, fd, address_of(&any, size));
+}
+
+/* The standard streams are left out, because output expects no answer. */
+static void for_each_descriptor(void (*visit)(struct clock_page *page, int fd))
+{
+	DIR *all = opendir("/proc/self/fd");
+
+	if (!all) {
+		follower_page()->incomplete = true;
+		return;
+	}
+	for (const struct dirent *e; (e = readdir(all));) {
+		const int fd = (int)strtol(e->d_name, nullptr, 10);
+
+		if (fd > STDERR_FILENO)
+			visit(follower_page(), fd);
+	}
+	closedir(all);
+}
+
+void socket_publish_all(void)
+{
+	for (int fd = 0; fd < descriptors_n; fd++)
+		descriptors[fd].entry = nullptr;
+	/* Both ends of a connection can be in this process. */
+	for_each_descriptor(publish_if_bound);
+	for_each_descriptor(publish_if_connected);
 }
 
 /* ---- SO_RCVTIMEO --------------------------------------------------------------------- */

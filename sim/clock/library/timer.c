@@ -87,6 +87,15 @@ void timer_closed(int fd)
 	forget(DESCRIPTOR, fd);
 }
 
+void timer_forget_all(void)
+{
+	sigset_t mask;
+
+	lock(&mask);
+	timers_n = 0;
+	unlock(&mask);
+}
+
 void timer_after_fork(void)
 {
 	timers_n = 0;

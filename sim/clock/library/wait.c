@@ -32,18 +32,19 @@ static const struct {
 	const char *name;
 	int64_t slack_ns;
 } housekeepers[] = {
-	{ "ZMQbg/IO", 100 * CLOCK_MS },	    /* ZeroMQ's redialing */
-	{ "sdl-database", UNPUBLISHED },    /* the harness reports changes before it skips */
-	{ "VM Periodic Tas", UNPUBLISHED }, /* the rest are the JVM's */
-	{ "VM Thread", UNPUBLISHED },	    { "G1 ", UNPUBLISHED },
-	{ "Monitor Deflati", UNPUBLISHED }, { "C1 CompilerThre", UNPUBLISHED },
+	{ "ZMQbg/IO", 100 * CLOCK_MS },	     /* ZeroMQ's redialing */
+	{ "rehome-events", 100 * CLOCK_MS }, /* polls the event logs */
+	{ "sdl-database", UNPUBLISHED },     /* the harness reports changes before it skips */
+	{ "VM Periodic Tas", UNPUBLISHED },  /* the rest are the JVM's */
+	{ "VM Thread", UNPUBLISHED },	     { "G1 ", UNPUBLISHED },
+	{ "Monitor Deflati", UNPUBLISHED },  { "C1 CompilerThre", UNPUBLISHED },
 	{ "C2 CompilerThre", UNPUBLISHED },
 };
 
 static thread_local struct {
-	bool has_waited;
-	struct clock_wait *entry; /* null if its deadlines are not published */
-	volatile int64_t at_ns;	  /* of the current wait, or AT_ONCE */
+	const struct clock_page *page; /* on which it has last waited */
+	struct clock_wait *entry;      /* null if its deadlines are not published */
+	volatile int64_t at_ns;	       /* of the current wait, or AT_ONCE */
 	enum form form;
 	/* The C library reads this again after a signal, which is how a wait for a condition
 	 * variable or a lock is shortened. */
@@ -58,6 +59,8 @@ static int64_t own_slack_ns(void)
 {
 	char name[16] = "";
 
+	if (follower_is_test_runner())
+		return UNPUBLISHED;
 	prctl(PR_GET_NAME, name);
 	for (size_t i = 0; i < sizeof(housekeepers) / sizeof(housekeepers[0]); i++)
 		if (!strncmp(name, housekeepers[i].name, strlen(housekeepers[i].name)))
@@ -77,15 +80,15 @@ void wait_join(void)
 	pthread_key_create(&exit_key, on_thread_exit);
 }
 
-static struct clock_wait *own_entry(void)
+struct clock_wait *wait_own_entry(void)
 {
-	if (thread.has_waited || !follower_page())
+	if (thread.page == follower_page())
 		return thread.entry;
 
 	const int error = errno;
 	const int64_t slack_ns = own_slack_ns();
 
-	thread.has_waited = true;
+	thread.page = follower_page();
 	thread.entry = slack_ns == UNPUBLISHED ? nullptr : follower_new_wait();
 	if (thread.entry) {
 		thread.entry->slack_ns = slack_ns;
@@ -112,13 +115,13 @@ static void compute_timeout(int64_t at_ns)
 void wait_on_signal(void)
 {
 	thread.signaled = true;
-	if (thread.at_ns != AT_ONCE)
+	if (thread.at_ns != AT_ONCE && thread.page == follower_page())
 		compute_timeout(thread.at_ns);
 }
 
 void wait_after_fork(void)
 {
-	thread.has_waited = false;
+	thread.page = nullptr;
 	thread.entry = nullptr;
 }
 
@@ -134,7 +137,7 @@ static const struct timespec *begin(int64_t at_ns, enum form form)
 	if (at_ns <= AT_ONCE)
 		return &zero;
 
-	struct clock_wait *entry = own_entry();
+	struct clock_wait *entry = wait_own_entry();
 
 	thread.form = form;
 	compute_timeout(at_ns);

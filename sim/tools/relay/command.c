@@ -18,6 +18,9 @@
 #include <unistd.h>
 
 #include "sim/base/json_text.h"
+#include "sim/clock/page.h"
+
+#pragma weak rehome_clock_ignore_client
 
 #define TURN_POLL_MS 20
 
@@ -220,6 +223,9 @@ void relay_commands(struct relay_client *c, bool exclusive)
 		relay_client_fail(c,
 				  "this cluster is controlled by a scenario or drill and takes no "
 				  "commands; start one with 'rehome up --relay'");
+	/* As on the cluster's own machine, a command such as clear-faults skips while it waits. */
+	if (rehome_clock_ignore_client)
+		rehome_clock_ignore_client(c->fd);
 	if (exclusive)
 		wait_for_turn(c);
 	greet(c);
