@@ -1,14 +1,17 @@
 #include "sim/cli/client_test.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "sdl/view/text.h"
 #include "sim/base/json_text.h"
+#include "sim/host/host_child.h"
 #include "sim/host/host_private.h"
 #include "sim/host/outside.h"
 #include "sim/host/reader.h"
 #include "sim/host/task.h"
 #include "sim/script/actions.h"
+#include "sim/state/deadline.h"
 #include "sim/state/effects.h"
 
 #define TEXT_SIZE    1000
@@ -26,6 +29,8 @@ static struct {
 	uint64_t lost;
 	bool uncertain;	 /* log entries were lost in such a time */
 	unsigned serial; /* of the test, because another one can begin while a command waits */
+	int64_t began_real_ns;
+	char obstacle[200]; /* the latest reason why the clock could not skip */
 } test;
 
 static void observe(void *actions, const struct sdl_record_entry *e)
@@ -33,10 +38,19 @@ static void observe(void *actions, const struct sdl_record_entry *e)
 	actions_observe(actions, e);
 }
 
+static void note_obstacle(void)
+{
+	const char *why = sim_clock_obstacle(host_real_of(test.host)->clock);
+
+	if (why)
+		snprintf(test.obstacle, sizeof(test.obstacle), "%s", why);
+}
+
 static void follow(void)
 {
 	if (!test.actions)
 		return;
+	note_obstacle();
 	sim_reader_read(test.reader, observe, test.actions);
 	if (sim_reader_lost(test.reader) > test.lost && sim_host_now(test.host) < test.responses_ns)
 		test.uncertain = true;
@@ -66,6 +80,8 @@ static void begin(struct sim_host *host, bool strict)
 	test.responses_ns = 0;
 	test.lost = sim_reader_lost(test.reader);
 	test.uncertain = false;
+	test.began_real_ns = sim_clock_real_ns();
+	*test.obstacle = '\0';
 	sim_host_pace_begin(host, &test.pace);
 }
 
@@ -319,6 +335,33 @@ static void print_exits(FILE *out)
 	}
 }
 
+static void print_note(FILE *out, const char *code, const char *message)
+{
+	json_t *line = finding(code, message);
+
+	json_object_set_new(line, "fails", json_false());
+	sim_json_print_line(out, line);
+}
+
+static void print_time_notes(FILE *out)
+{
+	const int64_t took_ns = sim_clock_real_ns() - test.began_real_ns;
+	const char *obstacle = test.obstacle;
+	char notice[SIM_CLOCK_NOTICE_SIZE], text[TEXT_SIZE];
+
+	if (sim_clock_test(host_real_of(test.host)->clock) == SIM_CLOCK_NO_TEST)
+		obstacle = "the test's process is remote, is being debugged or cannot follow";
+	if (test.host->options.speed > 1) {
+		snprintf(text, sizeof(text), "with speed %d, the timers were shorter than CUCM's",
+			 (int)test.host->options.speed);
+		print_note(out, "speed", text);
+	} else if (*obstacle && took_ns >= SIM_CLOCK_NOTICE_NS) {
+		snprintf(text, sizeof(text), "%s The option speed shortens the cluster's timers.",
+			 sim_clock_notice(obstacle, "The test took", took_ns, notice));
+		print_note(out, "real-time", text);
+	}
+}
+
 static int judge(struct sim_call *call)
 {
 	if (await_results(call, (struct wait){ .first = 1, .placed = true }) < 0)
@@ -326,6 +369,7 @@ static int judge(struct sim_call *call)
 	print_refusals(call->out);
 	print_placed_fault(call->out);
 	print_exits(call->out);
+	print_time_notes(call->out);
 	forget();
 	return 0;
 }
@@ -342,8 +386,29 @@ static int print_overload(struct sim_call *call)
 	return 0;
 }
 
+static int print_clock(struct sim_call *call)
+{
+	char **variables =
+		sim_clock_environment(host_real_of(call->host)->clock, (char *[]){ nullptr });
+
+	for (char **v = variables; *v; v++)
+		fprintf(call->out, "%s\n", *v);
+	free(variables);
+	return 0;
+}
+
+static int print_deadline(struct sim_call *call)
+{
+	fprintf(call->out, "%.0f\n", (double)sim_deadline_of_cluster(call->host) / 1e9);
+	return 0;
+}
+
 static int control_test(struct sim_call *call, const char *step)
 {
+	if (!strcmp(step, "clock"))
+		return print_clock(call);
+	if (!strcmp(step, "deadline"))
+		return print_deadline(call);
 	if (!strcmp(step, "strict") || !strcmp(step, "explore")) {
 		begin(call->host, !strcmp(step, "strict"));
 		return 0;

@@ -6,10 +6,13 @@
 
 #include "common/base/checked.h"
 #include "sim/base/json_text.h"
+#include "sim/host/task.h"
 #include "sim/state/deadline.h"
+#include "sim/state/history.h"
 #include "sim/verb/show/review.h"
 
 #define SECONDS_MAX 1e6
+#define PAUSE_NS    INT64_C(10000000) /* between two looks */
 
 static int read_check(struct sim_expectation *x, json_t *request, struct sim_error *err)
 {
@@ -124,6 +127,53 @@ static void write_check(struct sim_call *call, const struct sim_expectation *x, 
 	json_decref(answer);
 }
 
+struct wait {
+	const struct sim_expectation *x;
+	struct sim_host *host;
+	struct sim_history *history;
+	size_t next; /* the first event that it has not seen */
+	int64_t looked_ns;
+	bool news;
+};
+
+static bool has_news(void *arg)
+{
+	struct wait *w = arg;
+
+	sim_history_update(w->history);
+	for (; w->next < sim_history_n(w->history); w->next++) {
+		const char *label = sim_history_at(w->history, w->next)->label;
+
+		if (!strcmp(label, w->x->subject) || (*label && !strcmp(label, w->x->other)))
+			w->news = true;
+	}
+	return w->news && sim_host_now(w->host) > w->looked_ns + PAUSE_NS;
+}
+
+/* Looks again until the check is decided, or the client has to press a key. */
+static int await_verdict(struct sim_call *call, struct sim_expectation *x)
+{
+	struct wait w = { .x = x, .host = call->host };
+	char expected[400];
+	int result = 0;
+
+	sim_expectation_print(x, sim_host_options(w.host)->topology, expected, sizeof(expected));
+	while (result == 0 && x->verdict == EXPECTATION_PENDING && !x->key.verb) {
+		if (!w.history)
+			w.history = sim_history_new(w.host);
+		w.news = false;
+		w.looked_ns = sim_host_now(w.host);
+		sim_host_broken(w.host); /* the end of the test reports it */
+		sim_host_await(w.host, has_news, &w, x->next_ns, "the check that %s", expected);
+		if (sim_host_interrupted(w.host))
+			result = sim_fail(call->err, SIM_UNKNOWN, "why: the check was interrupted");
+		else
+			result = sim_expectation_look(x, w.host, 0, call->err);
+	}
+	sim_history_destroy(&w.history);
+	return result;
+}
+
 int sim_why_check(struct sim_call *call, const char *text)
 {
 	const struct sim_host_options *o = sim_host_options(call->host);
@@ -133,11 +183,14 @@ int sim_why_check(struct sim_call *call, const char *text)
 	int result = request ? read_check(&x, request, call->err)
 			     : sim_fail(call->err, SIM_USAGE, "why: --check: %s", why.text);
 	const bool story = json_is_true(json_object_get(request, "story"));
+	const bool waits = json_is_true(json_object_get(request, "wait"));
 
 	json_decref(request);
 	snprintf(x.subject, sizeof(x.subject), "%s", call->args[0]);
 	if (result < 0 || sim_expectation_prepare(&x, o->topology, o->db, call->err) < 0 ||
 	    sim_expectation_look(&x, call->host, 0, call->err) < 0)
+		return -1;
+	if (waits && await_verdict(call, &x) < 0)
 		return -1;
 	/* A test may require that a check fails. */
 	if (x.verdict != EXPECTATION_PENDING)

@@ -101,6 +101,14 @@ def test_junit_is_strict_copies_a_database_and_challenges_each_kind_of_test(root
     assert len(list((tmp_path / "rehome-report").iterdir())) == 6
 
 
+def test_a_junit_test_follows_the_clock(root, build, tmp_path):
+    shutil.copy(root / "tests/clients/python/Clocks.java", tmp_path)
+    path = compile_with_example(root, build, tmp_path, "Clocks.java")
+    output = run("java", *QUICK_JVM, "-cp", path, "org.junit.platform.console.ConsoleLauncher",
+                 "--select-class=example.Clocks", "--include-classname=.*", cwd=tmp_path)
+    assert " 4 tests successful" in output, output
+
+
 def test_the_junit_example_passes_and_reports_a_failure(root, build, tmp_path):
     (tmp_path / "BrokenTest.java").write_text("""package example;
         class BrokenTest {

@@ -46,6 +46,8 @@ def server():
         def run(*words):
             return subprocess.check_output([program, "--cluster", name, *words], text=True)
 
+        # Nothing is skipped while the example's application is connected.
+        run("admin", "change", "parameter", "callmanager", "CallManager Start Time", "--value=0")
         variables = json.loads(run("env", "--json", "--user=ivr"))
         host, port = variables["REHOME_RELAY"].split(":")
         der = ssl.PEM_cert_to_DER_cert(ssl.get_server_certificate((host, int(port))))

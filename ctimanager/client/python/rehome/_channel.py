@@ -9,7 +9,8 @@ import threading
 from contextlib import suppress
 from typing import Any, Iterator
 
-from ._command import describe_exit, reap
+from ._clock import clock
+from ._command import DEFAULT_TIMEOUT, describe_exit, reap
 from .errors import InvalidRequest
 
 __tracebackhide__ = True  # for pytest, which would show the password of a login
@@ -21,6 +22,8 @@ LINE_MAX = 65536
 class Channel:
     def __init__(self, connection: socket.socket) -> None:
         self._socket = connection
+        # If it gets its first timeout during a recv(), Python spins until data arrives.
+        connection.settimeout(DEFAULT_TIMEOUT)
         self.sending, self.sent = threading.Lock(), 0  # guards send(), which counts the lines
         self.messages = self._parse()
 
@@ -76,7 +79,7 @@ class ProcessChannel(Channel):
         super().__init__(ours)
         self._errors = tempfile.TemporaryFile()
         with theirs:
-            self._process = subprocess.Popen(command, stdin=theirs.fileno(),
+            self._process = subprocess.Popen(command, env=clock.environment(), stdin=theirs.fileno(),
                                              stdout=theirs.fileno(), stderr=self._errors)
 
     def finish(self) -> str:

@@ -1,4 +1,4 @@
-"""Polls a check of the cluster (`rehome why --check`). Lua and Java tests use the same checks."""
+"""Runs a check of the cluster (`rehome why --check`). Lua and Java tests use the same checks."""
 
 from __future__ import annotations
 
@@ -6,7 +6,8 @@ import json
 import math
 from typing import TYPE_CHECKING, Any, Callable
 
-from ._command import attempts
+from ._clock import clock
+from ._command import DEFAULT_TIMEOUT, attempts
 from ._test import current
 from .errors import CommandError, ExpectationFailed, Timeout
 
@@ -19,9 +20,12 @@ __tracebackhide__ = True  # for pytest
 def check(cluster: Cluster, subject: str, request: dict[str, Any], seconds: float | None,
           dialed: Callable[[], object] | None = None) -> dict[str, Any]:
     """Returns the last answer. `dialed` is called after the first key press."""
-    within = current.limit(min(max(cluster.timeout if seconds is None else seconds, 0), 1e6))
-    state: dict[str, Any] = {**request, "began": 0, "within": within}
+    seconds = cluster.timeout if seconds is None else seconds
+    state: dict[str, Any] = {**request, "began": 0, "untimed": seconds is DEFAULT_TIMEOUT,
+                             "within": current.limit(min(max(seconds, 0), 1e6))}
     for _ in attempts(math.inf):  # the cluster keeps the time
+        # A check that waits skips, which would overtake a process that does not follow.
+        state["wait"] = clock.follows(cluster)
         state = json.loads(cluster.run("why", subject, check=json.dumps(state)))
         if state["verdict"] != "pending":
             break

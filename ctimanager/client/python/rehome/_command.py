@@ -11,7 +11,8 @@ from .errors import CommandError
 
 __tracebackhide__ = True  # for pytest
 
-DEFAULT_TIMEOUT = 30.0
+# Unlike an explicit 30, it grows to the cluster's default deadline when a test waits.
+DEFAULT_TIMEOUT: float = type("Default", (float,), {})(30)
 
 
 class Hidden(str):

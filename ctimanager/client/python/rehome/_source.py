@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, Callable, Iterator, TypeVar, overload
 
 from ._inbox import Inbox, Received
 from ._schema import Pattern
-from ._test import current
+from ._test import Deadline, current
 from .errors import BridgeError, Timeout
 from .events import Event
 
@@ -86,20 +86,20 @@ class EventSource:
 
     def _wait(self, probe: Callable[[], T | None], expected: object, timeout: float | None) -> T:
         session = self._session
-        timeout = current.limit(session.timeout if timeout is None else timeout)
-        deadline = time.monotonic() + timeout
+        deadline = Deadline(session.timeout if timeout is None else timeout)
         quiet, pause = False, self._check_after
         with session.changed:
             while not (found := probe()):
                 if session.ended:
                     raise BridgeError(f"{self!r}: expected {expected}, but {session.ended}")
-                left = deadline - time.monotonic()
+                left = deadline.left()
                 if left <= 0:
-                    raise Timeout(f"{self!r}: expected {expected} within {timeout:g} s\n"
+                    self._check(expected)
+                    raise Timeout(f"{self!r}: expected {expected} within {deadline.seconds:g} s\n"
                                   + self._describe_history())
                 if quiet:
                     self._check(expected)
-                    pause = min(2 * pause, 16 * self._check_after)
+                    pause = max(self._check_after, deadline.elapsed())
                 quiet = not session.changed.wait(min(left, pause, WAIT_MAX))
             return found
 

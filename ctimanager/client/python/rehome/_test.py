@@ -9,7 +9,12 @@ import threading
 import time
 from bisect import bisect
 from collections import deque
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any, Sequence
+
+from ._clock import clock
+from ._command import DEFAULT_TIMEOUT
+from .errors import Error
 
 if TYPE_CHECKING:
     from .cluster import Cluster
@@ -24,11 +29,12 @@ class Test:
     def __init__(self) -> None:
         self.rerun: str | None = None  # the file for `rehome up --rerun`
         self.longest_wait = math.inf
+        self.clusters: list[Cluster] = []
         self.begin()
 
     def begin(self) -> None:
         self.shortened = False  # limit() has done that to the latest wait
-        self._events: deque[tuple[str, str, dict[str, object]]] = deque(maxlen=EVENTS_MAX)
+        self._events: deque[tuple[str, str, str, dict[str, float]]] = deque(maxlen=EVENTS_MAX)
         self._commanded = 0.0
         self._alarms = False
         self._thread = threading.get_ident()
@@ -42,6 +48,14 @@ class Test:
             return seconds
         self.shortened = seconds > self.longest_wait
         return min(seconds, self.longest_wait)
+
+    def default_deadline(self) -> float:
+        """Returns the time that a recovery from the faults so far can take."""
+        longest = 0.0
+        for cluster in self.clusters if self._in_test() else ():
+            with suppress(Error):  # the wait's own error says more
+                longest = max(longest, float(cluster.run("status", test="deadline")))
+        return longest
 
     def ran(self, words: Sequence[str], began: float) -> None:
         command = words[0] if words else ""
@@ -59,19 +73,20 @@ class Test:
         self._waited |= self._in_test()
         if not received < self._commanded <= asked:
             return
-        facts: dict[str, object] = {"event": event, "received": received, "asked": asked}
+        times = {"received": received, "asked": asked}
         if self._in_test() and not marked:
             later = bisect(self._marks, received)
             if later < len(self._marks):
-                facts["mark"] = self._marks[later]
-        self._events.append((cluster, calling_line(), facts))
+                times["mark"] = self._marks[later]
+        self._events.append((cluster, calling_line(), event, times))
 
     def review(self, cluster: Cluster, challenge: bool) -> list[dict[str, Any]]:
-        waits = [(place, facts) for name, place, facts in list(self._events)
-                 if name in ("", cluster.name)]
+        lead = clock.lead if clock.follows(cluster) else 0
+        waits = [(place, {"event": event, **{key: at - lead for key, at in times.items()}})
+                 for name, place, event, times in list(self._events) if name in ("", cluster.name)]
         request = {"from": cluster._earlier_faults, "events": [facts for _, facts in waits],
                    "alarms": self._alarms, "challenge": challenge}
-        if cluster._remote:
+        if not clock.follows(cluster):
             request["now"] = time.monotonic()
         lines = json_lines(cluster.run("status", review=json.dumps(request)))
         for line in lines:
@@ -82,6 +97,23 @@ class Test:
     def _in_test(self) -> bool:
         """Other threads belong to the code under test, which reads events at its own pace."""
         return threading.get_ident() == self._thread
+
+
+class Deadline:
+    """The end of a wait that begins now."""
+
+    def __init__(self, seconds: float) -> None:
+        self.seconds = current.limit(seconds)
+        self._grows = seconds is DEFAULT_TIMEOUT
+        self._began = time.monotonic()
+
+    def elapsed(self) -> float:
+        return time.monotonic() - self._began
+
+    def left(self) -> float:
+        if self._grows and self.elapsed() >= self.seconds:
+            self.seconds = max(self.seconds, current.default_deadline())
+        return self.seconds - self.elapsed()
 
 
 def calling_line() -> str:

@@ -15,6 +15,7 @@ from typing import Any, Iterator, Literal, Mapping, Sequence, Union, cast
 
 from ._channel import Channel, ProcessChannel
 from ._check import check
+from ._clock import clock
 from ._command import (DEFAULT_TIMEOUT, Hidden, arguments, attempts, command_line, describe_exit,
                        reap, run, variable)
 from ._relay import open_bridge
@@ -48,11 +49,13 @@ class Cluster:
     """Starts a cluster, which runs until `close()` or until this process exits.
 
     `topology` is a built-in name or a file, by default "three-nodes". The cluster runs on a copy
-    of a `database`, unless `copy` is False. `speed` divides the long protocol timers. `timeout` is
-    the default for all waiting. `realistic` has no effect. With `strict`, a refused action raises
-    an error, and so does `close()` if the test has proved less than it seems to. With
-    REHOME_RELAY, this takes a turn on that running cluster instead, which must match the arguments
-    that are given.
+    of a `database`, unless `copy` is False. `speed` divides the long protocol timers. `timeout`
+    replaces the default deadline of all waits. `realistic` has no effect. With `strict`, a refused
+    action raises an error, and so does `close()` if the test has proved less than it seems to.
+
+    This process follows the cluster's clock, which skips idle time while this thread waits with a
+    timeout. With REHOME_RELAY, this takes a turn on that running cluster instead, in real time. It
+    must match the arguments that are given.
     """
 
     def __init__(self, topology: File | None = None, *, database: File | None = None,
@@ -84,6 +87,8 @@ class Cluster:
             else:
                 self.name, directory = self._wait_ready()
                 self.directory = Path(directory)
+            clock.open(self, "" if self._remote else self.run("status", test="clock"))
+            current.clusters.append(self)
             self._verdict.begin()
         except BaseException:
             self._release()
@@ -296,12 +301,16 @@ class Cluster:
         """Cuts a node's power. No connection is closed, so its peers hear only silence."""
         self.run("power-off", node)
 
-    def start(self, target: Target) -> None:
-        """Starts programs or boots a node. Does not wait for a boot time or a start time."""
-        self.run("start", target)
+    def start(self, target: Target, *, no_wait: bool = False) -> None:
+        """Starts programs or boots a node, and waits until the cluster is ready."""
+        self.run("start", target, no_wait=no_wait)
 
-    def restart(self, target: Target) -> None:
-        self.run("restart", target)
+    def restart(self, target: Target, *, no_wait: bool = False) -> None:
+        self.run("restart", target, no_wait=no_wait)
+
+    def advance(self, seconds: float) -> None:
+        """Lets that much of the cluster's time pass, and skips what is idle."""
+        self.run("advance", f"{seconds:.6f}s")
 
     def freeze(self, target: Target) -> None:
         """Suspends the target until `thaw()`. Its connections stay open."""
@@ -395,6 +404,9 @@ class Cluster:
 
     def _release(self) -> None:
         self._verdict.cancel()
+        clock.close(self)
+        with suppress(ValueError):
+            current.clusters.remove(self)
         for application in self._applications:
             application._session.close()
         if self._remote:

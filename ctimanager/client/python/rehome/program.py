@@ -7,10 +7,9 @@ from bisect import bisect_left
 from typing import TYPE_CHECKING
 
 from ._channel import Channel
-from ._command import attempts
 from ._session import Session
 from ._source import EventSource
-from ._test import current
+from ._test import Deadline, current
 from .errors import CommandError, Timeout
 from .events import Event
 
@@ -18,6 +17,8 @@ if TYPE_CHECKING:
     from .cluster import Cluster
 
 __tracebackhide__ = True  # for pytest
+
+OUTPUT_PAUSE_MIN, OUTPUT_PAUSE_MAX = 0.005, 0.25
 
 
 class Program(EventSource):
@@ -55,9 +56,14 @@ class Program(EventSource):
         if self._drained:
             expected += " after drain()"
         pattern = re.compile(re.escape(text.encode()).replace(b"\\\n", rb"(?:\r\n?|\n)"))
-        timeout = current.limit(self._cluster.timeout if timeout is None else timeout)
-        for _ in attempts(timeout):
-            reason = self._cluster._exit_reason(self.name)
+        deadline = Deadline(self._cluster.timeout if timeout is None else timeout)
+        next_check = self._check_after
+        while True:
+            left, reason = deadline.left(), ""
+            # A command takes real time, so it runs less and less often.
+            if left <= 0 or deadline.elapsed() >= next_check:
+                reason = self._cluster._exit_reason(self.name)
+                next_check = 2 * deadline.elapsed()
             if match := pattern.search(self._log.read_bytes(), start):
                 self._awaited[text] = match.end()
                 current.found(self._cluster.name, f"the output {text[:60]!r}",
@@ -65,8 +71,10 @@ class Program(EventSource):
                 return
             if reason:
                 raise self._exited(expected, reason)
-        raise Timeout(f"{self!r}: expected {expected} within {timeout:g} s; "
-                      f"it ends with {self.output[-500:]!r}")
+            if left <= 0:
+                raise Timeout(f"{self!r}: expected {expected} within {deadline.seconds:g} s; "
+                              f"it ends with {self.output[-500:]!r}")
+            time.sleep(min(left, OUTPUT_PAUSE_MIN + deadline.elapsed() / 4, OUTPUT_PAUSE_MAX))
 
     def drain(self) -> list[Event]:
         """Returns the unread events, so that `wait_for` and `wait_for_output` see only what

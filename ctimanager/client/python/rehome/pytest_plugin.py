@@ -10,6 +10,7 @@ from typing import Any, Callable, Generator, Iterator
 import pytest
 
 from ._challenge import Challenge
+from ._clock import clock
 from ._schema import check_choice
 from ._test import current
 from .cluster import Cluster
@@ -39,6 +40,10 @@ def pytest_configure(config: pytest.Config) -> None:
                                        "strict, nowarn): configure the test's Rehome cluster")
     if config.getoption("rehome_challenge", False):
         config.pluginmanager.register(Challenge(_running), "rehome-challenge")
+
+
+def pytest_enter_pdb() -> None:
+    clock.enter_debugger()
 
 
 @pytest.fixture

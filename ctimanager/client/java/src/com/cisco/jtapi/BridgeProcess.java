@@ -32,6 +32,7 @@ final class BridgeProcess extends StreamTransport {
         ProcessBuilder builder = new ProcessBuilder(settings.command(), "app-bridge",
                 "--ctimanager", host, "--keepalive", (tickMs + LATE_MS) + "ms");
         builder.environment().putAll(settings.environment());
+        ClusterClock.share(builder.environment());
         try {
             process = builder.start();
         } catch (IOException e) {

@@ -24,15 +24,15 @@ public final class Events
     /** Removes and returns the oldest event of this type, waiting for one if necessary. */
     public synchronized <T extends Ev> T await(Class<T> type) throws InterruptedException {
         long asked = System.nanoTime();
-        long deadline = asked + Review.limit(RehomeCluster.TIMEOUT).toNanos();
-        while (System.nanoTime() - deadline < 0) {
+        Review.Deadline deadline = new Review.Deadline();
+        for (long left = deadline.leftNanos(); left > 0; left = deadline.leftNanos()) {
             for (int i = 0; i < unread.size(); i++) {
                 if (type.isInstance(unread.get(i))) {
                     Review.found(type.getSimpleName(), received.remove(i), asked);
                     return type.cast(unread.remove(i));
                 }
             }
-            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+            TimeUnit.NANOSECONDS.timedWait(this, left);
         }
         throw Review.timeout("expected " + type.getSimpleName() + ", but got " + unread);
     }

@@ -46,7 +46,7 @@ class FailoverTest {
         RehomeCluster.Conversation call = cluster.talk("1003", "1004");
 
         cluster.run("kill", "ccm1:callmanager");
-        cluster.expectFailover("ivr", "CTIP_6001", "ccm2", RehomeCluster.TIMEOUT);
+        cluster.expectFailover("ivr", "CTIP_6001", "ccm2");
         call.expectPreserved(Duration.ofSeconds(1));
         assertEquals(CiscoOutOfServiceEv.CAUSE_CALLMANAGER_FAILURE,
                 events.await(CiscoAddrOutOfServiceEv.class).getCause());

@@ -2,6 +2,7 @@ package example;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.cisco.jtapi.ClusterClock;
 import com.cisco.jtapi.RelayConnection;
 import java.io.BufferedReader;
 import java.io.File;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,9 +36,13 @@ import org.opentest4j.TestAbortedException;
  * A JUnit 5 extension that gives each test its own cluster and writes a report if the test fails.
  * Register it in an instance field. {@code rehome} must be in PATH, unless REHOME_RELAY and
  * REHOME_RELAY_TOKEN are set: the tests then take turns on that cluster.
+ *
+ * <p>The JVM follows the clock of a local cluster, which skips idle time while the test's thread
+ * waits with a timeout.
  */
 public final class RehomeCluster
         implements BeforeEachCallback, AfterEachCallback, InvocationInterceptor {
+    /** Unlike another 30 seconds, this grows to the cluster's default deadline. */
     static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Pattern READY =
             Pattern.compile("cluster (\\S+) is ready .* on (127\\.\\d+\\.0\\.)0/24");
@@ -56,6 +60,7 @@ public final class RehomeCluster
     private String network;
     private int earlierFaults;
     private Review review;
+    private ClusterClock clock;
     private boolean strict = true;
     private volatile Throwable dynamicFailure;
 
@@ -116,6 +121,16 @@ public final class RehomeCluster
         return output;
     }
 
+    /** Lets that much of the cluster's time pass, and skips what is idle. */
+    public void advance(Duration time) throws IOException, InterruptedException {
+        run("advance", time.toMillis() + "ms");
+    }
+
+    /** Returns the time that a recovery from the faults so far can take. */
+    Duration defaultDeadline() throws IOException, InterruptedException {
+        return Duration.ofSeconds(Long.parseLong(execute("status", "--test=deadline").trim()));
+    }
+
     /**
      * Requires that the last command that the action runs is refused. The reason is an error name,
      * such as "ILLEGAL_CALLSTATE", or a part of the message.
@@ -161,7 +176,7 @@ public final class RehomeCluster
      */
     public void awaitOutput(String text, String... command)
             throws IOException, InterruptedException {
-        Instant deadline = Instant.now().plus(Review.limit(TIMEOUT));
+        Review.Deadline deadline = new Review.Deadline();
         List<String> words = Arrays.asList(command);
         String application = Review.application(words);
         while (true) {
@@ -174,12 +189,12 @@ public final class RehomeCluster
                 throw new AssertionError(
                         "expected '" + text + "', but app:" + application + " is down: " + end);
             }
-            if (Instant.now().isAfter(deadline)) {
+            if (deadline.leftNanos() <= 0) {
                 throw Review.timeout("expected '" + text + "'"
                         + (output.contains(text) ? " once more" : "") + ", but the output is: "
                         + output);
             }
-            Thread.sleep(50);
+            Thread.sleep(50 + deadline.elapsed().toMillis() / 8); // a command takes real time
         }
     }
 
@@ -225,6 +240,12 @@ public final class RehomeCluster
     public void expectFailover(String user, String device, String node, Duration within)
             throws IOException, InterruptedException {
         check(device, request("expect_failover", node, user, within));
+    }
+
+    /** The same within the default deadline. */
+    public void expectFailover(String user, String device, String node)
+            throws IOException, InterruptedException {
+        expectFailover(user, device, node, TIMEOUT);
     }
 
     /** Explains the state of a device, user, node or call. */
@@ -304,6 +325,11 @@ public final class RehomeCluster
             expect("expect_dropped", within);
         }
 
+        /** The same within the default deadline. */
+        public void expectDropped() throws IOException, InterruptedException {
+            expectDropped(TIMEOUT);
+        }
+
         /** Hangs up the caller. */
         public void hangup() throws IOException, InterruptedException {
             if (state.contains("\"channel\":")) {
@@ -316,14 +342,18 @@ public final class RehomeCluster
         private void expect(String kind, Duration within) throws IOException, InterruptedException {
             // Of two members with one name, the later one counts.
             check(caller, state.substring(0, state.lastIndexOf('}')) + ",\"check\":\"" + kind
-                    + "\",\"began\":0,\"within\":"
-                    + Review.limit(within).toMillis() / 1000.0 + "}");
+                    + "\",\"began\":0," + deadline(within) + "}");
         }
     }
 
     private static String request(String kind, String wanted, String other, Duration within) {
         return "{\"check\":\"" + kind + "\",\"wanted\":" + quote(wanted) + ",\"other\":"
-                + quote(other) + ",\"within\":" + Review.limit(within).toMillis() / 1000.0 + "}";
+                + quote(other) + "," + deadline(within) + "}";
+    }
+
+    private static String deadline(Duration within) {
+        return "\"untimed\":" + (within == TIMEOUT) + ",\"within\":"
+                + Review.limit(within).toMillis() / 1000.0;
     }
 
     static String quote(String text) {
@@ -336,16 +366,16 @@ public final class RehomeCluster
         return m.find() ? m.group(1).replace("\\n", "\n").replaceAll("\\\\(.)", "$1") : null;
     }
 
-    /** Polls a check of the cluster until it is decided, and returns the last answer. */
+    /** Runs a check of the cluster until it is decided, and returns the last answer. */
     private String check(String subject, String request) throws IOException, InterruptedException {
-        String state = run("why", subject, "--check=" + request);
+        String state = await(subject, request);
         while ("pending".equals(member(state, "verdict"))) {
             Matcher keys = RUN.matcher(state);
             if (keys.find()) {
                 press(keys.group(1).split("\",\""));
             }
             Thread.sleep(25);
-            state = run("why", subject, "--check=" + state);
+            state = await(subject, state);
         }
         if ("timeout".equals(member(state, "verdict"))) {
             throw Review.timeout(member(state, "message"));
@@ -354,6 +384,13 @@ public final class RehomeCluster
             throw new AssertionError(member(state, "message"));
         }
         return state;
+    }
+
+    /** A check that waits skips, which would overtake a JVM that does not follow. */
+    private String await(String subject, String state) throws IOException, InterruptedException {
+        String output = run("why", subject,
+                "--check={\"wait\":" + clock.isFollowed() + "," + state.substring(1));
+        return output.substring(output.lastIndexOf('\n') + 1); // after the notices of a long wait
     }
 
     /** A check fails if one of its keys is refused. */
@@ -368,16 +405,22 @@ public final class RehomeCluster
     @Override
     public void beforeEach(ExtensionContext context)
             throws IOException, InterruptedException, NoSuchAlgorithmException {
-        review = new Review(context);
+        review = new Review(context, this);
         Review.CURRENT.set(review);
         dynamicFailure = null;
         supervisor = null;
+        clock = null;
         relay = RelayConnection.open(true);
         if (relay == null) {
             startCluster();
         } else {
             beginTurn();
         }
+        // Tests that run in parallel cannot share one clock.
+        boolean parallel = context.getConfigurationParameter(
+                "junit.jupiter.execution.parallel.enabled", Boolean::valueOf).orElse(false);
+        clock = ClusterClock.join(
+                relay != null || parallel ? "" : execute("status", "--test=clock"));
         execute("status", strict ? "--test=strict" : "--test=explore");
     }
 
@@ -476,6 +519,9 @@ public final class RehomeCluster
                 review.checkTime(this);
             }
         } finally {
+            if (clock != null) {
+                clock.close();
+            }
             providers.forEach(Provider::shutdown);
             providers.clear();
             release();
@@ -493,7 +539,8 @@ public final class RehomeCluster
             return;
         }
         String findings = execute("status", "--test=end") + "\n"
-                + execute("status", "--review=" + review.request(earlierFaults, relay != null));
+                + execute("status",
+                        "--review=" + review.request(earlierFaults, relay != null, clock));
         printFaults();
         List<String> failures = review.judge(findings, strict);
         if (!failures.isEmpty()) {

@@ -3,6 +3,7 @@ package example;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
+import com.cisco.jtapi.ClusterClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,9 +16,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -44,8 +48,10 @@ final class Review {
     /** The file for {@code rehome up --rerun}, or null in the first run. */
     final String rerun;
     private final ExtensionContext context;
+    private final RehomeCluster cluster;
     private final long began = System.nanoTime();
-    private final List<String> events = new ArrayList<>();
+    /** Each gives its JSON, once the lead of this JVM's clock is known. */
+    private final List<LongFunction<String>> events = new ArrayList<>();
     private final Thread thread = Thread.currentThread();
     /** As in a scenario, each action that follows a wait sets a mark. */
     private final List<Long> marks = new ArrayList<>();
@@ -62,9 +68,32 @@ final class Review {
     private long commanded = began;
     private boolean alarms;
 
-    Review(ExtensionContext context) {
+    Review(ExtensionContext context, RehomeCluster cluster) {
         this.context = context;
+        this.cluster = cluster;
         rerun = context.getConfigurationParameter(RERUN).orElse(null);
+    }
+
+    /** The default deadline of a wait that begins now. */
+    static final class Deadline {
+        private final long began = System.nanoTime();
+        private Duration within = limit(RehomeCluster.TIMEOUT);
+
+        Duration elapsed() {
+            return Duration.ofNanos(System.nanoTime() - began);
+        }
+
+        long leftNanos() throws InterruptedException {
+            Review review = CURRENT.get();
+            if (review != null && elapsed().compareTo(within) >= 0) {
+                try {
+                    within = review.cluster.defaultDeadline();
+                } catch (IOException e) {
+                    return 0; // the wait's own error says more
+                }
+            }
+            return within.minus(elapsed()).toNanos();
+        }
     }
 
     /** A rerun lacks a fault, so what the test waits for may never happen. */
@@ -109,13 +138,14 @@ final class Review {
         if (received >= commanded || commanded > asked) {
             return;
         }
-        String mark = marks.stream().filter(time -> isInTest() && time > received).findFirst()
-                .map(time -> ",\"mark\":" + time / 1e9).orElse("");
+        Optional<Long> mark =
+                marks.stream().filter(time -> isInTest() && time > received).findFirst();
         if (events.size() == EVENTS_MAX) {
             events.remove(0);
         }
-        events.add("{\"event\":" + RehomeCluster.quote(event) + ",\"received\":" + received / 1e9
-                + ",\"asked\":" + asked / 1e9 + mark + "}");
+        events.add(lead -> "{\"event\":" + RehomeCluster.quote(event)
+                + ",\"received\":" + (received - lead) / 1e9 + ",\"asked\":" + (asked - lead) / 1e9
+                + mark.map(time -> ",\"mark\":" + (time - lead) / 1e9).orElse("") + "}");
     }
 
     /** Returns NAME for the command {@code events NAME}, or else "". */
@@ -185,11 +215,13 @@ final class Review {
     }
 
     /** Returns the argument of {@code rehome status --review}. */
-    synchronized String request(int earlierFaults, boolean remote) {
+    synchronized String request(int earlierFaults, boolean remote, ClusterClock clock) {
         took = System.nanoTime() - began;
-        return "{\"from\":" + earlierFaults + ",\"events\":" + events + ",\"alarms\":" + alarms
+        List<String> found = events.stream().map(event -> event.apply(clock.leadNanos()))
+                .collect(Collectors.toList());
+        return "{\"from\":" + earlierFaults + ",\"events\":" + found + ",\"alarms\":" + alarms
                 + ",\"challenge\":" + (isChallenged() && !remote)
-                + (remote ? ",\"now\":" + System.nanoTime() / 1e9 : "") + "}";
+                + (clock.isFollowed() ? "" : ",\"now\":" + System.nanoTime() / 1e9) + "}";
     }
 
     /** Takes the lines of that command and of {@code --test=end}, and returns the failures. */
