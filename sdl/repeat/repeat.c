@@ -91,6 +91,9 @@ static bool is_logged_as(const struct sdl_record_entry *logged, const uint8_t *b
 
 static bool same(const struct sdl_record_entry *a, const struct sdl_record_entry *b)
 {
+	/* The replay has its parameters from that entry, which each release words in its own way. */
+	if (a->kind == SDL_REC_PARAMS)
+		return b->kind == SDL_REC_PARAMS;
 	return kind_of(a) == kind_of(b) && sdl_pid_equal(a->to, b->to) &&
 	       sdl_pid_equal(a->from, b->from) && a->number == b->number && a->state == b->state &&
 	       is_logged_as(a, b->payload, b->payload_len);

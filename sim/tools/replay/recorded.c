@@ -329,6 +329,11 @@ void recorded_run(struct recorded *r, const struct sim_watch *watch)
 		if (watch)
 			watch->stepped(watch->arg, r->host);
 	}
+	/* Programs that differ stop early, but the later faults belong to the run too. */
+	if (r->first && watch) {
+		take_faults(r, INT64_MAX);
+		watch->stepped(watch->arg, r->host);
+	}
 	take_faults(r, INT64_MAX);
 }
 
