@@ -195,13 +195,30 @@ static int map(struct admin *a, const struct admin_object *o, size_t i, struct d
 	return rc;
 }
 
+/* An export must import, even if it is from a release that allowed CTI devices in line groups. The
+ * first attempt has logged the change, so the second needs no triggers. */
+static int store_or_restore(struct admin *a, const struct admin_object *o, size_t column,
+			    struct db_error *err)
+{
+	sqlite3 *sq = db_sqlite(a->db);
+	int rc = store(a, o, column, err);
+
+	if (!rc || !a->restoring || strcmp(err->key, "RH_MEMBER_IS_CTI") != 0)
+		return rc;
+	admin_warn(a, "%s", err->text);
+	sqlite3_db_config(sq, SQLITE_DBCONFIG_ENABLE_TRIGGER, 0, (int *)NULL);
+	rc = store(a, o, column, err);
+	sqlite3_db_config(sq, SQLITE_DBCONFIG_ENABLE_TRIGGER, 1, (int *)NULL);
+	return rc;
+}
+
 int admin_store_lists(struct admin *a, const struct admin_object *o, struct db_error *err)
 {
 	int rc = 0;
 
 	for (size_t i = 0; o->kind->columns[i].name && !rc; i++)
 		if (o->text[i] && o->kind->columns[i].type == ADMIN_LIST)
-			rc = store(a, o, i, err);
+			rc = store_or_restore(a, o, i, err);
 		else if (o->text[i] && o->kind->columns[i].mapped)
 			rc = map(a, o, i, err);
 	return rc;

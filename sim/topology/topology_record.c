@@ -2,9 +2,11 @@
  * rules are the database's, as for rehome admin. */
 #include "sim/topology/topology_record.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "common/base/discard.h"
 #include "common/db/db_field.h"
@@ -429,7 +431,21 @@ static void refuse(const struct admin_kind *kind, const struct db_error *e,
 		topology_refused(m, NULL, e);
 }
 
-/* A saved cluster must open, even if it is from a release that allowed CTI devices in line groups. */
+/* Whether Rehome wrote the file: by `rehome save`, or into a bundle. */
+static bool is_stored(const struct sim_topology *t)
+{
+	const char *slash = t->path ? strrchr(t->path, '/') : NULL;
+	char run[PATH_MAX];
+
+	if (t->source && strstr(t->source, TOPOLOGY_SAVED_HEADING))
+		return true;
+	if (!slash || strcmp(slash, "/topology.lua") != 0)
+		return false;
+	snprintf(run, sizeof(run), "%.*s/run.json", (int)(slash - t->path), t->path);
+	return access(run, F_OK) == 0;
+}
+
+/* A stored cluster must open, even if it is from a release that allowed CTI devices in line groups. */
 static int add_record(const struct sim_topology *t, struct db *db, enum db_record type,
 		      const void *record, struct db_error *e)
 {
@@ -437,7 +453,7 @@ static int add_record(const struct sim_topology *t, struct db *db, enum db_recor
 
 	if (!rc || strcmp(e->key, "RH_MEMBER_IS_CTI") != 0)
 		return rc;
-	if (!t->source || !strstr(t->source, TOPOLOGY_SAVED_HEADING))
+	if (!is_stored(t))
 		return rc;
 	fprintf(stderr, "warning: %s: %s\n", t->path, e->text);
 	return db_add_stored_record(db, type, record, e);
