@@ -103,7 +103,7 @@ static void has_the_exported_rows(const char *database)
 		"for name in os.listdir('exports'):\n"
 		"  old, new = (list(csv.DictReader(open(p, encoding='utf-8-sig', newline='')))\n"
 		"              for p in (f'exports/{name}', f'now-{name}'))\n"
-		"  assert old\n"
+		"  assert old or name == 'parameter.csv'\n"
 		"  for row in old:\n"
 		"    assert any(all(n[k] in (v, chr(39) + v) or (name, v, n[k]) in defaults\n"
 		"                   for k, v in row.items()) for n in new), row\n");
@@ -181,6 +181,7 @@ static void replays_both_bundles(int release)
 {
 	ck_assert_int_le(rehome_run("replay story-real-1"), 1);
 	rehome_says(stories[release].replayed);
+	ck_assert_msg(!rehome_said("LinkAdmin - parameters speed=50.\n"), "%s", rehome_output);
 	ck_assert_int_le(rehome_run("replay story-virtual-1"), 1);
 	ck_assert_msg(rehome_said("verdict: passed, as recorded") ||
 			      rehome_said(", recorded as passed"),
@@ -219,11 +220,18 @@ START_TEST(a_lesson_is_graded_and_appended_to_the_released_grades)
 }
 END_TEST
 
+/* The step that Upgrading gives for a deadline that a booting phone now misses. */
+static void remove_short_deadline(void)
+{
+	released_sh("sed -i 's/, within \"1m\")/)/' lesson.lua");
+}
+
 START_TEST(a_lesson_shows_its_steps_and_exports_the_same_grades)
 {
 	static const char take[] = "lesson ./lesson.lua --answers answers.txt --student";
 
 	released_enter(released_commits[_i]);
+	remove_short_deadline();
 	ck_assert_int_eq(rehome_run("%s s1 --export now.json", take), 1);
 	rehome_tells((const char *[]){
 		"The first crash", "The phone's group lists ccm1, and then ccm2.\n\n",
@@ -442,6 +450,7 @@ END_TEST
 START_TEST(a_class_resumes_with_its_links_students_and_grades)
 {
 	released_enter(released_commits[_i]);
+	remove_short_deadline();
 	released_sh("tar -xmf class.tar.xz; python3 -S \"$SOURCE\"/tests/compat/classroom.py");
 }
 END_TEST

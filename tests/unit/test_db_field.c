@@ -35,7 +35,8 @@ static const char *const objects[] = {
 static void set_up(void)
 {
 	db_fixture_up();
-	OK(db_add_line(db, "CTIP_1", &(struct db_line_spec){ .index = 2, .dn = "4001" }, &err));
+	OK(db_add_line(db, "SEP000000000001", &(struct db_line_spec){ .index = 2, .dn = "4001" },
+		       &err));
 	for (size_t i = 0; i < sizeof(objects) / sizeof(objects[0]); i++)
 		OK(db_admin(db, objects[i], &err));
 	OK(db_add_record(db, DB_RECORD_UNCHECKED,

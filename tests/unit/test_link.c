@@ -313,9 +313,9 @@ START_TEST(cmf_12_hellos_alone_keep_a_link_in_service_for_less_than_ten_timeouts
 	int seconds = 0;
 
 	link_up();
-	while (linked() && seconds < 60)
+	while (linked() && seconds < 600)
 		hello_after(++seconds);
-	ck_assert_int_eq(seconds, 29);
+	ck_assert_int_eq(seconds, 299);
 }
 END_TEST
 

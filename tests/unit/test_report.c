@@ -346,15 +346,15 @@ START_TEST(a_fault_is_drawn_on_the_programs_that_it_struck)
 {
 	struct sim_report report = plain_report();
 	struct sim_report_line listed[] = { { MS(30), "cut ccm1:callmanager ccm2:callmanager" },
-					    { MS(20), "kill ccm1" } };
+					    { MS(20), "power_off ccm1" } };
 
 	report.faults = listed;
 	report.faults_n = N(listed);
 	text(SDL_REC_START, 0, cm, "ccm1");
-	text(SDL_REC_FAULT, MS(20), (struct sdl_pid){ .node = 254, .app = 900 }, "kill ccm1");
+	text(SDL_REC_FAULT, MS(20), (struct sdl_pid){ .node = 254, .app = 900 }, "power_off ccm1");
 	write_report(&report);
 	ck_assert_int_eq(rows_of(6), 2);
-	/* kill: both programs of the node; cut: between two */
+	/* power_off: both programs of the node; cut: between two */
 	ck_assert_str_eq(part("\"faults\":[", "],\n"), "\"faults\":[[1,[0,2],[]],[6,[0],[1]]");
 	/* up, then down */
 	ck_assert_ptr_nonnull(strstr(part("\"programs\":[", "\"processes\""), "[0,1,20000000,0]"));
