@@ -387,22 +387,22 @@ START_TEST(recovery_times_are_those_of_the_manual)
 }
 END_TEST
 
-/* All branches share one simulated router. In one queue, the last of 600 phones would wait for a minute. */
+/* All branches share one simulated router. In one queue, the last phone would wait for 12 s, not 6 s. */
 START_TEST(each_branch_has_its_own_registration_rate)
 {
 	const json_t *r;
 
 	audit_topology("nodes = { 'a' }, groups = { g = { 'a' } }, pools = { p = 'g', q = 'g' },"
-		       "phones = { { 'SEP000000000001', dn = '1001', pool = 'p', count = 590 },"
-		       "  { 'SEP000000002001', dn = '2001', pool = 'q', count = 10 } },"
-		       "parameters = { ['Station KeepAlive Interval'] = 10 },"
-		       "sites = { large = { pools = { { 'p', srst = true } } },"
-		       "  small = { pools = { { 'q', srst = true } } } }");
+		       "phones = { { 'SEP000000000001', dn = '1001', pool = 'p', count = 60 },"
+		       "  { 'SEP000000002001', dn = '2001', pool = 'q', count = 60 } },"
+		       "parameters = { ['Station KeepAlive Interval'] = 1 },"
+		       "sites = { east = { pools = { { 'p', srst = true } } },"
+		       "  west = { pools = { { 'q', srst = true } } } }");
 	r = audit_json(1, "lab.lua --no-report");
-	/* A phone notices within 22 to 32 s, and the router takes 15 s. */
-	assert_times(state(r, "WAN of small"), "wan", 37, 48, 37, 49);
-	assert_times(state(r, "WAN of large"), "wan", 66, 68, 96, 98);
-	ck_assert_uint_eq(audit_size(state(r, "WAN of small"), "recovery"), 1);
+	/* A phone notices after three missed keepalives, and the router takes 15 s. */
+	assert_times(state(r, "WAN of west"), "wan", 20, 22, 23, 25);
+	assert_times(state(r, "WAN of east"), "wan", 20, 22, 23, 25);
+	ck_assert_uint_eq(audit_size(state(r, "WAN of west"), "recovery"), 1);
 }
 END_TEST
 
