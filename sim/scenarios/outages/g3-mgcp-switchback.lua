@@ -1,6 +1,6 @@
 -- Report G3 of docs/reference/gateways.md. By default, an MGCP gateway returns to its primary node when it has no
 -- call. It can also return at once, after a delay, or at a time of day. A simulation starts at 10:00.
-local c = cluster [[ return {
+local c = cluster([[ return {
 	nodes = { "ccm1", "ccm2" },
 	groups = { main = { "ccm1", "ccm2" }, backup = { "ccm2" } },
 	pools = { gateways = "main", phones = "backup" },
@@ -12,7 +12,7 @@ local c = cluster [[ return {
 		{ "scheduled", protocol = "MGCP", pool = "gateways", switchback = "scheduled",
 			switchback_time = "10:20" },
 	},
-} ]]
+} ]], { virtual = true })
 local graceful, immediate = c:gateway "graceful", c:gateway "immediate"
 local delayed, scheduled = c:gateway "delayed", c:gateway "scheduled"
 local home = { node = "ccm1" }

@@ -6,7 +6,7 @@ local c = cluster([[ return {
 	pools = { office = "main" },
 	phones = { { "SEP000000000001", dn = "1001" } },
 	sip_trunks = { { "carrier", destinations = { "127.c.0.85" } } },
-} ]], { parameters = { ["SIP Session Expires Timer"] = 2400 } })
+} ]], { virtual = true, parameters = { ["SIP Session Expires Timer"] = 2400 } })
 local phone = c:phone "1001"
 local carrier = c:outside("carrier", { ignore_refresh = true })
 local ENDED = { state = "OnHook" }

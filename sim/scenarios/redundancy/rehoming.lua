@@ -62,6 +62,7 @@ for _, turn in ipairs { { bert, anna, "1002" }, { anna, bert, "1001" }, { bert, 
 	expect(new, "StationCallState", { state = "Connected" }, from(m), clause "CMF-09")
 	old:hangup()
 	expect(ivr, "CallClosed", { device = "CTIRP_5000" }, from(m))
+	old:wait_for_node "ccm1" -- it cannot dial while it moves
 end
 never(ivr, "DeviceOutOfService", { device = "CTIRP_5000" }, within "100ms", from(back), clause "CMF-09")
 m = mark()

@@ -13,6 +13,8 @@ local function talks_with_both(consults)
 	shows("1003 calls 1002", m)
 	ben:answer()
 	shows("connected with 1003", m)
+	phone:wait_for_state "CONNECTED"
+	dan:wait_for_state "IDLE"
 	m = mark()
 	consults()
 	expect(dan, "StationCallState", { state = "RingIn" }, from(m))

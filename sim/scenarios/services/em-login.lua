@@ -1,5 +1,5 @@
 -- A login gives a phone the lines of a device profile, in one restart and after its call.
-local c = cluster("hot-desks", { parameters = { ["Enforce Intra-cluster Maximum Login Time"] = true } })
+local c = cluster("hot-desks", { virtual = true, parameters = { ["Enforce Intra-cluster Maximum Login Time"] = true } })
 local desk, sip, caller, reception = c:phone "1001", c:phone "1002", c:phone "1003", c:phone "1009"
 
 c:talk(caller, desk)
