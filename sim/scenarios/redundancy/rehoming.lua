@@ -81,8 +81,8 @@ for _, p in ipairs { anna, cfna } do
 end
 m = mark()
 c:at(cti, "CtiDeviceUnregisterNotify", "freeze " .. cti, { nth = 3, moment = "after_handled" })
-c:start(home)
-phones_home(m)
+c:start(home, { no_wait = true })
+expect(c, "DeviceUnregistered", { DeviceName = "CTIRP_5001" }, from(m))
 advance "300ms"
 anna:call "5001"
 advance "300ms"
@@ -95,7 +95,7 @@ eventually(function()
 		seen(ivr, "NewCall", { device = "CTIRP_5001" }, from(m)) == 1
 end, clause "CMF-16 APF-04")
 anna:hangup()
-settle "10s"
+phones_home(m)
 
 say "The primary fails while devices are rehoming to it: they move to the best remaining CallManager."
 local function leave_home()

@@ -1,5 +1,5 @@
 -- A trunk takes its MTP when the call is set up, and offers the MTP's address in its INVITE.
-local c = cluster [[
+local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },
 	groups = { phones = { "ccm1" }, trunks = { "ccm2" }, media = { "ccm3" } },
@@ -14,7 +14,7 @@ return {
 	route_lists = { { "all", route_groups = { "out" }, group = "trunks" } },
 	route_patterns = { { "9XXX", route_list = "all" }, { "8XXX", trunk = "carrier" } },
 }
-]]
+]], { virtual = true })
 local a, b = c:phone "1001", c:phone "1002"
 local far, backup = c:outside("carrier", { tone = 900 }), c:outside "backup"
 local function tells(name, words) return c:why(name):gsub("%s+", " "):find(words, 1, true) end

@@ -1,5 +1,5 @@
 -- Calls that get no resource: in a split, the phones' node forgets those that are registered across it.
-local c = cluster "media"
+local c = cluster("media", { virtual = true })
 local a, b, required = c:phone "1001", c:phone "1002", c:phone "1003"
 local function tells(phone, words) return c:why(phone):gsub("%s+", " "):find(words, 1, true) end
 

@@ -1,5 +1,5 @@
 -- The music source fails during a hold. The call is not affected, and later holds use another source or a tone.
-local c = cluster "media"
+local c = cluster("media", { virtual = true })
 local a, b = c:phone "1001", c:phone "1002"
 local function tells(words)
 	eventually(function() return c:why(b):gsub("%s+", " "):find(words, 1, true) end, within "3s", clause "MRS-08")
