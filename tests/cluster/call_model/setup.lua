@@ -11,7 +11,7 @@ local c = cluster [==[ return {
 	phones = {
 		{ "SEPA", dn = "1001", pool = "p1", css = "open", partition = "Staff", display = "Desk A" },
 		{ "SEPB", dn = "1002", pool = "p2", css = "open", partition = "Lab", display = "Desk B",
-			alerting_name = "Laboratory", cfna = "1003", ring = 10, pickup_group = "desks" },
+			alerting_name = "Laboratory", cfna = "1003", cfna_css = "open", ring = 10, pickup_group = "desks" },
 		{ "SEPC", dn = "1003", pool = "p3", css = "open", partition = "Staff", display = "Büro C",
 			model = 7961, sip = true, dial_rules = "four", pickup_group = "desks" },
 		{ "SEPD", dn = "1004", pool = "p1", css = "open" },
@@ -22,7 +22,7 @@ local c = cluster [==[ return {
 	},
 	ports = {
 		{ "PORT", dn = "6001", pool = "p2", css = "all", display = "Port" },
-		{ "DOWN", dn = "6002", pool = "p2", css = "open", partition = "Lab", display = "Closed", cfna = "1003" },
+		{ "DOWN", dn = "6002", pool = "p2", css = "open", partition = "Lab", display = "Closed", cfna = "1003", cfna_css = "open" },
 		{ "SHARED", dn = "2000", pool = "p2", css = "open", display = "At SHARED" },
 	},
 	route_points = { { "RP", dn = "50XX", pool = "p3", css = "all", alerting_name = "Hotline" } },
