@@ -14,6 +14,7 @@
 #include "common/base/shell_text.h"
 #include "sim/admin/admin.h"
 #include "sim/tools/text/text.h"
+#include "sim/cli/advance_hint.h"
 #include "sim/cli/client_test.h"
 #include "sim/cli/completion.h"
 #include "sim/topology/topology_unused.h"
@@ -294,6 +295,8 @@ static int in_cluster(struct sim_command *command, struct sim_error *err)
 	status = sim_control_ask(dir, command->verb, command->subject, args, stdout, err);
 	if (status)
 		sim_usage_hyphenate(command->verb, err);
+	else
+		sim_advance_hint_print(command);
 	return status;
 }
 

@@ -102,7 +102,7 @@ END_TEST
 /* These facts come from the log file of a process that is stopped. */
 START_TEST(a_frozen_callmanager_is_described_from_its_log)
 {
-	done("up three-nodes --realistic");
+	done("up three-nodes");
 	done("freeze ccm1");
 	why_says("1001", "was last known to be registered on ccm1");
 	done("status");
