@@ -66,8 +66,7 @@ static int prepare_management(struct sim_host *host, struct sim_error *err)
 	return fill_default_group(host, err) < 0 ? -1 : sim_host_make_administrator(host, err);
 }
 
-/* A new node can get the number, and so the programs, of a removed one. Its first start is still
- * immediate. */
+/* For a start that CUCM would not have, and that therefore takes no start time. */
 static void start_at_once(struct sim_host *host, const struct sim_program *p)
 {
 	if (!sim_host_start_pending(host, p) || sim_host_power(host, p->node) != SIM_POWER_ON)
@@ -102,7 +101,7 @@ static int activate(struct sim_host *host, struct sim_program *p, uint8_t node, 
 	p->deactivated = p->removed = false;
 	if (sim_host_power(host, node) != SIM_POWER_OFF && sim_host_start(host, p, err) < 0)
 		return -1;
-	if (is_reused)
+	if (is_reused) /* a new node has got the number, and so the programs, of a removed one */
 		start_at_once(host, p);
 	if (is_new)
 		follow_tell_peer(host, p, true);
@@ -221,6 +220,10 @@ static int hand_over_port(struct sim_host *host, const struct db_node *node, str
 
 static int follow_node(struct sim_host *host, const struct db_node *node, struct sim_error *err)
 {
+	const struct sim_program *webdialer =
+		sim_host_program_at(host, (uint8_t)node->node_id, SDL_APP_CTI);
+	const bool was_serving = webdialer && webdialer->state == SIM_READY;
+
 	if (hand_over_port(host, node, err) < 0)
 		return -1;
 	for (size_t s = 0; s < sizeof(services) / sizeof(services[0]); s++) {
@@ -232,6 +235,8 @@ static int follow_node(struct sim_host *host, const struct db_node *node, struct
 			    : deactivate(host, p, err)) < 0)
 			return -1;
 	}
+	if (was_serving) /* it may have been shut down only to hand over the port */
+		start_at_once(host, webdialer);
 	return 0;
 }
 
