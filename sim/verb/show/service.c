@@ -86,7 +86,8 @@ static int have(struct platform *p, const struct sim_service *s, const char *ver
 	call.verb = sim_verb(SIM_ON_CLUSTER, verb);
 	memset(call.args, 0, sizeof(call.args));
 	call.args[0] = target;
-	call.patient = false; /* the service is shown as starting */
+	/* After a wait, the state of the service says it all. */
+	call.interactive = call.interactive && !call.patient;
 	return sim_verb_run(&call);
 }
 
