@@ -31,10 +31,11 @@ START_TEST(a_failed_virtual_cluster_is_kept_for_verbs_at_a_prompt)
 	ck_assert_int_eq(
 		rehome_run("run %s/wrong.lua --keep --report %s/r", rehome_place, rehome_place), 1);
 	rehome_in = NULL;
-	rehome_says("the cluster is paused at 5.0");
+	rehome_says("the cluster is paused at 6.1");
 	rehome_says("ccm1:callmanager  down");
-	rehome_says("7.0");
-	rehome_says("advance: write a time as");
+	rehome_says("\n8.1");
+	rehome_says("The cluster is ready after ");
+	rehome_says("advance: time 'nothing' is not a time");
 	rehome_says("there is no command 'frob'");
 	rehome_says("ccm1:callmanager  ready");
 	rehome_says("from 1001 to 4999 would be offered to 1002");

@@ -77,9 +77,12 @@ static int do_verb(struct sim_host *host, struct shell_words *words, const char 
 		   struct sim_error *err)
 {
 	struct sim_command command;
-	struct sim_call call = {
-		.host = host, .out = stdout, .watch = true, .interactive = true, .err = err
-	};
+	struct sim_call call = { .host = host,
+				 .out = stdout,
+				 .watch = true,
+				 .patient = true,
+				 .interactive = true,
+				 .err = err };
 	const size_t first = words->n > 1 && !strcmp(words->word[0], "rehome");
 	int result;
 
