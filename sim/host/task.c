@@ -37,6 +37,7 @@ struct task {
 	int64_t wake_ns;
 	int64_t skip_limit_ns; /* no time after this may be skipped before it has run */
 	bool skips;	       /* it waits for the cluster */
+	bool cannot_skip;      /* as its watch was last told */
 	const void *lock[2];
 	bool abandoned, ending, interrupted, ended;
 	char waiting_for[400];
@@ -132,13 +133,14 @@ static bool at_once(void *arg)
 	return true;
 }
 
-static bool is_still_wanted(const struct task *t)
+static bool is_still_wanted(struct task *t)
 {
 	struct sim_task_wait wait = { .subject = t->waiting_for,
 				      .left_ns = t->skip_limit_ns - sim_host_now(t->host) };
 
 	if (t->skips && !sim_host_is_virtual(t->host))
 		wait.obstacle = sim_clock_obstacle(host_real_of(t->host)->clock);
+	t->cannot_skip = wait.obstacle != nullptr;
 	return t->watch(t->arg, &wait);
 }
 
@@ -226,6 +228,11 @@ const char *sim_task_interrupted(const struct sim_host *host)
 {
 	return current && current->host == host && current->interrupted ? current->waiting_for
 									: NULL;
+}
+
+bool sim_task_cannot_skip(void)
+{
+	return current && current->cannot_skip;
 }
 
 enum sim_until sim_host_await(struct sim_host *host, bool (*done)(void *arg), void *arg,

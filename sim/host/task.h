@@ -30,6 +30,8 @@ void sim_task_lock(const void *object, const void *use);
 void sim_task_unlock(void);
 /* What the running task was waiting for when it was interrupted, or NULL if it was not. */
 const char *sim_task_interrupted(const struct sim_host *host);
+/* Whether the running task has a watch, and waits in real time because of an obstacle to the clock. */
+bool sim_task_cannot_skip(void);
 
 /* For a fork of the supervisor, which runs only the code that has made it. */
 void sim_tasks_forget(void);

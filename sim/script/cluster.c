@@ -129,20 +129,6 @@ static void wait_phones(lua_State *L, struct engine *e)
 			     away);
 }
 
-/* The topology's applications, and services such as WebDialer, need time to open their providers. */
-static void wait_providers(lua_State *L, struct engine *e)
-{
-	struct sim_ready ready = { 0 };
-	size_t n;
-	const struct sim_program *programs = sim_host_programs(e->host, &n);
-
-	for (size_t i = 0; i < n; i++)
-		if (programs[i].app == SDL_APP_CTI)
-			sim_ready_add(&ready, e->host, &programs[i]);
-	if (sim_ready_await(&ready, &e->err) < 0)
-		engine_raise_error(L, &e->err);
-}
-
 static void read_sites(lua_State *L, struct engine *e)
 {
 	char *text;
@@ -275,7 +261,8 @@ int engine_new_cluster(lua_State *L)
 		database_make(L, 2);
 		make_host(L, e);
 		wait_phones(L, e);
-		wait_providers(L, e);
+		if (sim_ready_await_applications(e->host, &e->err) < 0)
+			engine_raise_error(L, &e->err);
 	}
 	if (e->host) {
 		e->run->ready_ns = sim_host_now(e->host);

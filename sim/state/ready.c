@@ -467,6 +467,17 @@ bool sim_ready_has_news(void *arg)
 	return has_returned(r, effects);
 }
 
+/* While a live cluster cannot skip, its user reads the times in waiting_for. */
+static bool has_stale_text(const struct sim_ready *r)
+{
+	return sim_task_cannot_skip() && sim_host_now(r->host) - r->looked_ns >= SECOND_NS;
+}
+
+static bool needs_look(void *r)
+{
+	return sim_ready_has_news(r) || has_stale_text(r);
+}
+
 int sim_ready_await(struct sim_ready *r, struct sim_error *err)
 {
 	enum sim_ready_verdict verdict;
@@ -480,10 +491,20 @@ int sim_ready_await(struct sim_ready *r, struct sim_error *err)
 					broken->end);
 		if (sim_host_interrupted(r->host))
 			return sim_fail(err, SIM_UNKNOWN, "interrupted while %s", r->waiting_for);
-		sim_host_await(r->host, sim_ready_has_news, r, r->next_ns, "the cluster: %s",
+		sim_host_await(r->host, needs_look, r, r->next_ns, "the cluster: %s",
 			       r->waiting_for);
 	}
 	return verdict == SIM_READY_MET ? 0 : -1;
+}
+
+int sim_ready_await_applications(struct sim_host *host, struct sim_error *err)
+{
+	struct sim_ready ready = { 0 };
+
+	for (size_t i = 0; i < host->programs_n; i++)
+		if (host->programs[i].app == SDL_APP_CTI)
+			sim_ready_add(&ready, host, &host->programs[i]);
+	return sim_ready_await(&ready, err);
 }
 
 void sim_ready_describe(struct sim_host *host, const char *except, char *text, size_t size)

@@ -55,6 +55,9 @@ void sim_ready_add_node(struct sim_ready *r, struct sim_host *host, uint8_t node
 enum sim_ready_verdict sim_ready_look(struct sim_ready *r, struct sim_error *err);
 bool sim_ready_has_news(void *r);
 int sim_ready_await(struct sim_ready *r, struct sim_error *err);
+/* For a new cluster, whose applications, and services such as WebDialer, need time to open their
+ * providers. */
+int sim_ready_await_applications(struct sim_host *host, struct sim_error *err);
 
 /* Writes what the whole cluster is still waiting for, or "". It leaves out the device or application
  * `except`, and does not change a simulation. */

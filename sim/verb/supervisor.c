@@ -27,6 +27,7 @@
 #include "sim/state/history.h"
 #include "sim/state/home.h"
 #include "sim/state/mesh.h"
+#include "sim/state/ready.h"
 #include "sim/topology/topology_bulk.h"
 #include "sim/verb/control.h"
 #include "sim/verb/document.h"
@@ -187,7 +188,6 @@ static int begin(struct supervisor *s, struct sim_error *err)
 	o.listen = s->up->listen;
 	o.allowed = s->up->allowed;
 	o.relay = s->up->relay;
-	o.live = true;
 	o.db = s->db;
 	o.dir = s->dir.path;
 	o.cluster = s->dir.cluster;
@@ -204,6 +204,8 @@ static int begin(struct supervisor *s, struct sim_error *err)
 	if (sim_host_up(s->host, start + READY_NS, err) < 0)
 		return -1;
 	wait_phones(s);
+	/* The cluster is of use without them, and `rehome why` explains their failure. */
+	sim_ready_await_applications(s->host, &(struct sim_error){ 0 });
 	s->ready_ns = sim_host_now(s->host) - start;
 	if (!s->up->owner || s->document)
 		sim_run_dir_guard_changes(s->dir.path, s->document ? NULL : s->db);

@@ -2,9 +2,14 @@
  * tests/cluster tests their effects. */
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
+#include "tests/lib/terminal.h"
 
+#include <signal.h>
 #include <stdio.h>
+#include <string.h>
+#include <sys/wait.h>
 #include <time.h>
+#include <unistd.h>
 
 #define DONE(...) ck_assert_msg(rehome_run(__VA_ARGS__) == 0, "%.3000s", rehome_output)
 
@@ -76,6 +81,16 @@ START_TEST(up_accepts_realistic)
 }
 END_TEST
 
+START_TEST(up_waits_for_the_applications_of_its_topology)
+{
+	DONE("up examples");
+	DONE("why reception");
+	rehome_says("has been in service on ccm1");
+	DONE("why CTIRP_5100");
+	rehome_says("has been registered on ccm1");
+}
+END_TEST
+
 #define HINT "'rehome advance 3m'"
 
 START_TEST(a_command_with_late_effects_points_to_advance)
@@ -130,6 +145,32 @@ START_TEST(a_live_cluster_skips_a_power_loss_and_a_boot)
 }
 END_TEST
 
+START_TEST(a_wait_that_cannot_be_skipped_counts_down)
+{
+	static const char label[] = "still starting, ";
+	char *const argv[] = { rehome_program, "restart", "ccm1:ctimanager", nullptr };
+	struct terminal t;
+
+	DONE("up --nodes 1");
+	DONE("spawn outsider 'exec env -u LD_PRELOAD sleep 600'");
+	terminal_start(&t, argv);
+	for (double left_s = 30; left_s > 29;) {
+		const ssize_t n = read(t.fd, t.shown, sizeof(t.shown) - 1);
+
+		ck_assert_msg(n > 0, "the time left never changed");
+		t.shown[n] = '\0';
+
+		const char *at = strstr(t.shown, label);
+
+		if (at)
+			sscanf(at + strlen(label), "%lf s", &left_s);
+	}
+	kill(t.pid, SIGKILL);
+	ck_assert_int_eq(waitpid(t.pid, nullptr, 0), t.pid);
+	close(t.fd);
+}
+END_TEST
+
 #define CASE(test) SUITE_CASE_WITH(test, rehome_set_up, rehome_tear_down)
 
 int main(int argc, char **argv)
@@ -142,8 +183,10 @@ int main(int argc, char **argv)
 		  .loop_to = sizeof(selections) / sizeof(selections[0]) },
 		CASE(an_option_of_the_wrong_type_is_an_input_error),
 		CASE(up_accepts_realistic),
+		CASE(up_waits_for_the_applications_of_its_topology),
 		CASE(a_command_with_late_effects_points_to_advance),
 		CASE(a_live_cluster_skips_a_power_loss_and_a_boot),
+		CASE(a_wait_that_cannot_be_skipped_counts_down),
 	};
 
 	return suite_main(argc, argv, "e2e/test_timers", cases, sizeof(cases) / sizeof(cases[0]));

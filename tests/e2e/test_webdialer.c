@@ -40,7 +40,6 @@ static void set_up(void)
 	at = strstr(rehome_output, ".0/24, ");
 	ck_assert_ptr_nonnull(at);
 	snprintf(run_dir, sizeof(run_dir), "%.*s", (int)strcspn(at + 7, "\n"), at + 7);
-	rehome_until(0, "applications", "  ready  ccm"); /* its provider is open */
 }
 
 /* ---- people ------------------------------------------------------------------------------- */

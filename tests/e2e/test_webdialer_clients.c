@@ -27,7 +27,6 @@ START_TEST(app_06_clients_of_cucm_make_calls_by_soap_and_by_form)
 	rehome_write("desk.lua", topology);
 	DONE("up %s/desk.lua --management", rehome_place);
 	DONE("admin add membership crm 'Standard EM Authentication Proxy Rights'");
-	rehome_until(0, "applications", "  ready  ccm");
 	interop_run("webdialer.py", "");
 	rehome_says("done");
 }
