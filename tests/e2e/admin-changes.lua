@@ -5,7 +5,8 @@ local c = cluster [[return {
 	phones = { { "SEP000000000001", count = 5, dn = "1001" }, { "SEP000000000011", dn = "1011", model = 7970, sip = true } },
 	users = { all = { application = true, password = "all", groups = { "Standard CTI Enabled",
 		"Standard CTI Allow Control of All Devices" } } },
-	parameters = { ["Station Boot Time"] = 0, ["T302 Timer"] = 60000, ["Password Hash Memory"] = 8 },
+	parameters = { ["Station Boot Time"] = 0, ["T302 Timer"] = 60000, ["Password Hash Memory"] = 8,
+		["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0 },
 }]]
 local a, b, d = c:phone "SEP000000000001", c:phone "SEP000000000002", c:phone "SEP000000000003"
 local probe, sip = c:phone "SEP000000000004", c:phone "SEP000000000011"
@@ -97,8 +98,9 @@ d:login "mo"
 sees(d, "StationRegisterAck")
 rings("2901", d)
 c:fail_directory "ldap"
-c:app("mo", { user = "mo", password = "one", ctimanagers = { "ccm1" } })
+local locked_out = c:app("mo", { user = "mo", password = "one", ctimanagers = { "ccm1" } })
 sees(c, "LDAPServerUnreachable")
+sees(locked_out, "Response", { result = "DIRECTORY_LOGIN_TIMEOUT" })
 c:kill "app:mo"
 c:restore_directory "ldap"
 admin("remove directoryserver ldap", "remove loginservice em", "remove deviceprofile desk", "remove number 2900",
@@ -193,8 +195,11 @@ m = mark()
 c:kill "ccm1:callmanager"
 sees(a, "StationRegisterAck", { node = "l2:srst" })
 m = mark()
-c:start "ccm1:callmanager"
-admin("change devicepool p --srst '' --location ''", "remove srst r2", "remove location l2")
+c:start("ccm1:callmanager", { no_wait = true })
+-- admin() needs a phone that is registered.
+for _, line in ipairs { "change devicepool p --srst '' --location ''", "remove srst r2", "remove location l2" } do
+	c:administer(line)
+end
 for _, phone in ipairs { a, b, d, probe } do sees(phone, "StationRegisterAck", { node = "ccm1" }) end
 rings("1002", b)
 

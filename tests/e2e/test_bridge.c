@@ -50,7 +50,7 @@ static int bridge(const char *input)
 
 START_TEST(an_application_in_json_is_answered_and_ends_in_order)
 {
-	done("up three-nodes");
+	rehome_up_with_short_timers("");
 	ck_assert_int_eq(bridge(OPEN), 0);
 	rehome_says(
 		"{\"event\":\"Response\",\"id\":1,\"request\":\"ProviderOpen\",\"result\":\"OK\"");
@@ -102,7 +102,7 @@ START_TEST(what_is_wrong_with_a_request_is_said_by_its_line_and_the_rest_goes_on
 	char input[4000] = "";
 	char line[20];
 
-	done("up three-nodes");
+	rehome_up_with_short_timers("");
 	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
 		strcat(input, wrong[i].line);
 		strcat(input, "\n");
@@ -126,7 +126,7 @@ START_TEST(a_line_without_end_is_refused_and_the_next_one_is_served)
 	ck_assert_ptr_nonnull(input);
 	memset(input, 'x', 150000);
 	strcpy(input + 150000, "\n" OPEN);
-	done("up three-nodes");
+	rehome_up_with_short_timers("");
 	ck_assert_int_eq(bridge(input), 0);
 	rehome_says("a request is one line of less than 64 KiB");
 	rehome_says("ProviderInService");
@@ -148,7 +148,7 @@ START_TEST(the_cluster_is_found_by_address_alias_or_environment)
 	char text[100];
 	long cluster;
 
-	done("up three-nodes");
+	rehome_up_with_short_timers("");
 	cluster = strtol(strstr(rehome_output, "127.") + 4, NULL, 10);
 	ck_assert_int_eq(bridge_with("--ctimanager cucm.example.com", open), 0);
 	rehome_says("to alias it, set REHOME_HOSTS=cucm.example.com=NODE; valid choices: ccm1, ");
@@ -220,7 +220,7 @@ START_TEST(ctf_01_the_example_in_python_answers_calls_and_survives_its_ctimanage
 			       "ccm2",	       NULL };
 	struct child c;
 
-	done("up three-nodes");
+	rehome_up_with_short_timers("");
 	c = spawn(argv);
 	wait_for(&c, "LineInService ccm1");
 	done("phone SEP000000000001 call 6001");
@@ -243,7 +243,7 @@ START_TEST(why_knows_an_application_from_outside_by_its_user)
 	};
 	struct child c;
 
-	done("up three-nodes");
+	rehome_up_with_short_timers("");
 	c = spawn(argv);
 	wait_for(&c, "LineInService ccm1");
 	done("why ivr");
@@ -261,7 +261,7 @@ START_TEST(chk_09_the_checklist_knows_an_application_from_outside)
 	};
 	struct child c;
 
-	done("up three-nodes");
+	rehome_up_with_short_timers("");
 	ck_assert_int_eq(rehome_run("admin checklist ivr"), 1);
 	c = spawn(argv);
 	wait_for(&c, "LineInService ccm1");
@@ -278,7 +278,7 @@ START_TEST(unreachable_ctimanagers_are_reported_and_not_awaited_after_sigterm)
 	struct child c;
 	int status;
 
-	done("up three-nodes");
+	rehome_up_with_short_timers("");
 	done("kill ccm1:ctimanager");
 	done("kill ccm2:ctimanager");
 	c = spawn(argv);
@@ -305,7 +305,7 @@ START_TEST(with_keepalive_it_exits_quietly_when_nobody_reads)
 	struct child c;
 	int status;
 
-	done("up three-nodes");
+	rehome_up_with_short_timers("");
 	c = spawn(argv);
 	ck_assert_int_eq(fgetc(c.out), EOF);
 	ck_assert_int_eq(waitpid(c.pid, &status, 0), c.pid);
@@ -325,7 +325,7 @@ START_TEST(a_socket_serves_one_application_and_goes_with_it)
 	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
 
 	snprintf(a.sun_path, sizeof(a.sun_path), "%.80s/s", rehome_place);
-	done("up three-nodes");
+	rehome_up_with_short_timers("");
 	c = spawn(argv);
 	while (connect(fd, (struct sockaddr *)&a, sizeof(a)) < 0)
 		ck_assert(errno == ENOENT || errno == ECONNREFUSED);

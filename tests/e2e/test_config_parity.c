@@ -45,8 +45,8 @@ static const char *value_of(enum param_id id, enum source source)
 	return d->unit != PARAM_BOOL ? text : value ? "True" : "False";
 }
 
-/* A topology gives no service, so it can set only the first parameter of a name. Realistic mode would
- * change the defaults, and automatic restarts would come before those of this test. */
+/* A topology gives no service, so it can set only the first parameter of a name. Automatic restarts
+ * would come before those of this test. */
 static bool in_topology(enum param_id id)
 {
 	return param_by_name(NULL, param_def(id)->name) == id && id != PARAM_AUTO_RESTART;
@@ -156,11 +156,12 @@ static bool is_ready(void *program)
 /* Checks the parameters that the program itself recorded at its last start. */
 static void assert_params(struct sim_program *p, enum source source)
 {
+	constexpr int64_t START_MAX_NS = 200'000'000'000; /* a web service takes longest */
 	struct sim_reader *reader = sim_reader_new(verbs.host);
 	struct recorded r = { .program = p };
 
 	ck_assert_msg(sim_host_until(verbs.host, is_ready, p,
-				     sim_host_now(verbs.host) + 60000000000) == SIM_DONE,
+				     sim_host_now(verbs.host) + START_MAX_NS) == SIM_DONE,
 		      "%s is not ready: %s", p->name, p->end);
 	sim_reader_read(reader, read_params, &r);
 	sim_reader_destroy(&reader);

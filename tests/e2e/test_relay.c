@@ -14,11 +14,11 @@
 
 static char relay[200], token[40];
 
-static void start(const char *topology)
+/* Call it right after `up --relay`. */
+static void find_relay(void)
 {
 	json_t *variables;
 
-	ck_assert_msg(rehome_run("up %s --relay", topology) == 0, "%s", rehome_output);
 	rehome_says("the relay is at 127.");
 	ck_assert_msg(rehome_run("env --json --user ivr") == 0, "%s", rehome_output);
 	rehome_says("\"REHOME_PASSWORD\": \"ivr\"");
@@ -33,7 +33,8 @@ static void start(const char *topology)
 static void set_up(void)
 {
 	rehome_set_up();
-	start("three-nodes");
+	rehome_up_with_short_timers("--relay");
+	find_relay();
 }
 
 static FILE *connect_as(const char *name, const char *given)
@@ -156,7 +157,6 @@ END_TEST
 
 START_TEST(a_wan_failure_cuts_every_connection_of_an_application_at_the_site)
 {
-	char path[300];
 	FILE *apps[2];
 
 	rehome_write(
@@ -164,8 +164,8 @@ START_TEST(a_wan_failure_cuts_every_connection_of_an_application_at_the_site)
 		"return { nodes = { 'ccm1', 'ccm2' }, sites = { far = { apps = { 'desk' } } },\n"
 		"users = { ivr = { application = true, password = 'ivr',\n"
 		"groups = { 'Standard CTI Enabled' } } } }\n");
-	snprintf(path, sizeof(path), "%s/site.lua", rehome_place);
-	start(path);
+	ck_assert_msg(rehome_run("up %s/site.lua --relay", rehome_place) == 0, "%s", rehome_output);
+	find_relay();
 	for (int i = 0; i < 2; i++)
 		apps[i] = connect_as("desk", i ? "desk-2" : "desk");
 	ck_assert_int_eq(rehome_run("reaches app:desk-2 ccm1:ctimanager"), 0);

@@ -22,8 +22,7 @@ START_TEST(rep_01_rep_03_rep_04_all_interfaces_of_a_stale_node_use_its_replica)
 	rehome_write("lab.lua", "return { nodes = { 'pub', { 'sub', management = true } },\n"
 				"groups = { s = { 'sub' } }, pools = { s = 's' },\n"
 				"phones = { { 'SEP000000000001', count = 2, dn = '1001' },\n"
-				"  { 'SEP000000000009', dn = '1009' } },\n"
-				"parameters = { ['Simulate Database Replication'] = true } }");
+				"  { 'SEP000000000009', dn = '1009' } } }");
 	rehome_script(functions,
 		      "r admin create lab.db --topology lab.lua\n"
 		      "r up --database lab.db\n"
@@ -48,6 +47,8 @@ START_TEST(rep_01_rep_03_rep_04_all_interfaces_of_a_stale_node_use_its_replica)
 		      "replica=$(readlink -e \"$(find . -name replica-2)\")\n"
 		      "for s in '' -wal -shm; do ln \"$replica$s\" kept.db$s; done\n"
 		      "r repair-replication sub\n"
+		      "ls \"$replica\"\n"
+		      "r advance 11s\n"
 		      "fails ls \"$replica\"*\n"
 		      "cat kept.db kept.db-wal | grep -aq 'the node is catching up'\n"
 		      "r sql \"$forwards\" | grep 1002\n"

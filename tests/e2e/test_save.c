@@ -72,6 +72,7 @@ START_TEST(apply_changes_a_running_cluster_and_calls_continue)
 		"grep 'would need a reset' out\n"
 		"rehome apply lab.lua --reset | grep 'being reset'\n"
 		"rehome apply lab.lua --reset | grep 'Nothing was reset'\n"
+		"rehome advance 1m\n" /* the phones boot */
 		"soon at 1009 ccm3\n"
 		"soon at 1003 ccm3\n"
 		"at 1001 ccm1; talks 1001\n"

@@ -221,7 +221,13 @@ START_TEST(app_08_who_waits_for_a_ctimanager_is_told_so_once)
 }
 END_TEST
 
-#define CASE(t)	       SUITE_CASE_WITH(t, rehome_set_up_cluster, rehome_tear_down)
+static void set_up(void)
+{
+	rehome_set_up();
+	rehome_up_with_short_timers("");
+}
+
+#define CASE(t)	       SUITE_CASE_WITH(t, set_up, rehome_tear_down)
 #define CASE_PEOPLE(t) SUITE_CASE_WITH(t, set_up_people, rehome_tear_down)
 
 int main(int argc, char **argv)

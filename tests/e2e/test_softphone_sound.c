@@ -103,7 +103,8 @@ static void set_up_place(void)
 	static const char *const folders[] = { "HOME", "XDG_CONFIG_HOME", "PULSE_RUNTIME_PATH",
 					       "PULSE_STATE_PATH" };
 
-	rehome_set_up_cluster();
+	rehome_set_up();
+	rehome_up_with_short_timers("");
 	for (size_t i = 0; i < sizeof(folders) / sizeof(folders[0]); i++)
 		setenv(folders[i], rehome_place, 1);
 	unsetenv("DISPLAY");

@@ -20,18 +20,20 @@ START_TEST(a_program_that_is_continued_from_outside_is_not_frozen)
 }
 END_TEST
 
-/* The program ignores SIGTERM, so term succeeds only if kill is served during its wait. */
+/* The program ignores SIGTERM, so term succeeds only if kill is served during its wait. It does not
+ * follow the clock, or that wait would be skipped. */
 START_TEST(a_command_that_waits_does_not_delay_others)
 {
-	rehome_script(functions,
-		      "r spawn stubborn \"trap 'touch told' TERM; touch runs; while :; do sleep 1; "
-		      "done\"\n"
-		      "await test -e runs\n"
-		      "{ r term app:stubborn || touch failed; } &\n"
-		      "await test -e told\n"
-		      "r status | grep '^app:stubborn  *ready'\n"
-		      "r kill app:stubborn\n"
-		      "wait; test ! -e failed\n");
+	rehome_script(
+		functions,
+		"echo \"trap 'touch told' TERM; touch runs; while :; do sleep 1; done\" >stubborn\n"
+		"r spawn stubborn 'exec env -u LD_PRELOAD sh stubborn'\n"
+		"await test -e runs\n"
+		"{ r term app:stubborn || touch failed; } &\n"
+		"await test -e told\n"
+		"r status | grep '^app:stubborn  *ready'\n"
+		"r kill app:stubborn\n"
+		"wait; test ! -e failed\n");
 }
 END_TEST
 

@@ -5,7 +5,7 @@
 static const char functions[] =
 	"r() { \"$program\" \"$@\"; }\n"
 	"await() { wanted=$1; shift; n=0; until r \"$@\" >out 2>&1 && grep -q \"$wanted\" out; do\n"
-	"  n=$((n + 1)); test $n -lt 400; sleep 0.2; done; }\n";
+	"  n=$((n + 1)); test $n -lt 40; r advance 15s; done; }\n";
 
 START_TEST(wan_02_wan_04_wan_05_a_site_is_isolated_and_returns)
 {
@@ -16,7 +16,7 @@ START_TEST(wan_02_wan_04_wan_05_a_site_is_isolated_and_returns)
 		"sites = { branch = { nodes = { 'far' }, pools = { { 'p', srst = true } } } },\n"
 		"parameters = { ['Cluster Security Mode'] = 1 } }");
 	rehome_script(functions,
-		      "r up lab.lua --speed 50\n"
+		      "r up lab.lua\n"
 		      "r fail-wan branch\n"
 		      "await '1001  *branch:srst  *registered' status\n"
 		      "await 'hq:callmanager  *far:callmanager  *out of service' status\n"

@@ -124,6 +124,7 @@ def outage():
             break
         time.sleep(0.05)
 
+    other.close()  # or the start time would not be skipped
     rehome("start", "ccm1")
     client = connect(CCM1)
     listed, status = execute(client, f"file list activelog {TRACES} detail")

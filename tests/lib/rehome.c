@@ -12,6 +12,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "tests/lib/short_timers.h"
+
 #define PAUSE_STEP_MS  10
 #define PAUSE_STEPS    20
 #define UNTIL_ATTEMPTS 2000
@@ -153,7 +155,7 @@ bool rehome_said(const char *what)
 
 void rehome_says(const char *what)
 {
-	ck_assert_msg(rehome_said(what), "this does not say '%s':\n%s", what, rehome_output);
+	ck_assert_msg(rehome_said(what), "this does not say '%s':\n%.3000s", what, rehome_output);
 }
 
 int rehome_until(int status, const char *words, const char *what)
@@ -271,6 +273,22 @@ void rehome_set_up_cluster(void)
 {
 	rehome_set_up();
 	ck_assert_msg(rehome_run("up --nodes 2") == 0, "%s", rehome_output);
+}
+
+void rehome_up_with_short_timers(const char *options)
+{
+	char original[4096] = "", text[2 * sizeof(original)];
+	FILE *f = fopen("sim/topologies/three-nodes.lua", "re");
+
+	ck_assert_ptr_nonnull(f);
+	ck_assert_uint_lt(fread(original, 1, sizeof(original) - 1, f), sizeof(original) - 1);
+	fclose(f);
+	snprintf(text, sizeof(text),
+		 "local t = (function()\n%s\nend)()\nt.parameters = { %s }\nreturn t\n", original,
+		 short_timers_lua);
+	rehome_write("three-nodes.lua", text);
+	ck_assert_msg(rehome_run("up %s/three-nodes.lua %s", rehome_place, options) == 0, "%s",
+		      rehome_output);
 }
 
 /* Reads a file of /proc/<pid>; returns its length. */

@@ -19,6 +19,9 @@ void rehome_set_up(void);
 void rehome_tear_down(void);
 /* The place, and a cluster of two nodes. */
 void rehome_set_up_cluster(void);
+/* Starts three-nodes with short timers (short_timers.h), for a test whose own client keeps the clock from
+ * skipping. */
+void rehome_up_with_short_timers(const char *options);
 
 /* Runs rehome with the words of a line; '...' and "..." keep blanks. Returns its exit status. */
 __attribute__((format(printf, 1, 2))) int rehome_run(const char *format, ...);
