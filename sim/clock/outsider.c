@@ -117,11 +117,11 @@ bool clock_is_outsider(pid_t pid, const char *page_path, char *why, size_t size)
 
 /* ---- the machine's sockets ----------------------------------------------------------- */
 
-/* The lines of /proc/net/PROTOCOL and /proc/net/PROTOCOL6. */
+/* The lines of /proc/net/PROTOCOL and /proc/net/PROTOCOL6, as they were at that time or later. */
 static const char *socket_list(struct clock_socket_list *list, const char *protocol,
-			       int64_t real_ns)
+			       int64_t since_real_ns, int64_t real_ns)
 {
-	if (list->text && real_ns - list->read_real_ns < LIST_AGE_MAX_NS)
+	if (list->text && list->read_real_ns >= since_real_ns)
 		return list->text;
 	free(list->text);
 
@@ -152,12 +152,30 @@ static const char *listed(clock_address address, char text[static 16])
 	return text;
 }
 
-static bool is_established(const char *list, const struct clock_socket *s)
+/* The ports are enough to tell it, whichever version of IP it uses. */
+static bool is_listed_as_established(const char *list, const struct clock_socket *s)
 {
-	char peer[16], pattern[32];
+	char local[8], peer[16];
 
-	snprintf(pattern, sizeof(pattern), "%s 01 ", listed(s->peer, peer));
-	return strstr(list, pattern);
+	snprintf(local, sizeof(local), ":%04X ", clock_port(s->local));
+	snprintf(peer, sizeof(peer), ":%04X 01 ", clock_port(s->peer));
+	for (const char *at = list; (at = strstr(at, peer)); at++) {
+		const char *line = memrchr(list, '\n', (size_t)(at - list));
+
+		if (line && memmem(line, (size_t)(at - line), local, strlen(local)))
+			return true;
+	}
+	return false;
+}
+
+/* A recent list may lack a new connection, so only a fresh one can show its end. */
+static bool is_established(struct clock_connections *c, const struct clock_socket *s,
+			   int64_t real_ns)
+{
+	const int64_t recent_ns = real_ns - LIST_AGE_MAX_NS;
+
+	return is_listed_as_established(socket_list(&c->streams, "tcp", recent_ns, real_ns), s) ||
+	       is_listed_as_established(socket_list(&c->streams, "tcp", real_ns, real_ns), s);
 }
 
 static bool is_bound(const char *list, clock_address address)
@@ -190,15 +208,18 @@ static const char *address_text(clock_address address, char text[static 32])
 	return text;
 }
 
-/* A connection outlives its socket in a node without power, and in the bridge of a relay. */
+/* The kernel decides: a connection outlives its socket in a node without power and in a relay's
+ * bridge, and a program can close a socket without the library's knowledge. */
 static bool is_connected_client(struct clock_connections *c, struct clock_socket *s,
 				int64_t real_ns)
 {
 	if (!s->pid || s->peer_kind != CLOCK_PEER_CLIENT)
 		return false;
-	if (s->pid != CLOCK_ORPHAN || is_established(socket_list(&c->streams, "tcp", real_ns), s))
+	if (s->peer ? is_established(c, s, real_ns) : s->pid != CLOCK_ORPHAN)
 		return true;
-	clock_socket_free(s);
+	s->peer_kind = CLOCK_PEER_FOLLOWS;
+	if (s->pid == CLOCK_ORPHAN)
+		clock_socket_free(s);
 	c->lingers_real_ns = real_ns + LINGER_NS;
 	return false;
 }
@@ -209,9 +230,17 @@ static bool is_present(struct clock_connections *c, const struct clock_page *pag
 {
 	if (clock_follower_at(page, false, peer->address))
 		return false;
-	if (clock_is_loopback(peer->address))
-		return is_bound(socket_list(&c->datagrams, "udp", real_ns), peer->address);
-	return real_ns < peer->held_real_ns;
+	if (!clock_is_loopback(peer->address))
+		return real_ns < peer->held_real_ns;
+	if (is_bound(socket_list(&c->datagrams, "udp", real_ns - LIST_AGE_MAX_NS, real_ns),
+		     peer->address))
+		return true;
+
+	/* Media can go to a closed port all the time, but a sender may be newer than that list. */
+	const bool has_sent = peer->held_real_ns > real_ns + CLOCK_DATAGRAM_ANSWER_NS;
+
+	return has_sent &&
+	       is_bound(socket_list(&c->datagrams, "udp", real_ns, real_ns), peer->address);
 }
 
 static clock_address datagram_peer(struct clock_connections *c, struct clock_page *page,

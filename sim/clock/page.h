@@ -82,6 +82,10 @@ struct clock_socket {
 	_Atomic int64_t held_real_ns; /* until then, a server's answer may come */
 };
 
+/* The real time for which a datagram to or from another machine forbids a skip. */
+constexpr int64_t CLOCK_DATAGRAM_ANSWER_NS = 5 * CLOCK_SECOND;
+constexpr int64_t CLOCK_DATAGRAM_SENDER_NS = 600 * CLOCK_SECOND;
+
 /* The other end of a datagram. The harness finds out whether it follows. */
 struct clock_peer {
 	_Atomic clock_address address; /* 0 = free */

@@ -133,6 +133,8 @@ void timer_forget_all(void);
 /* ---- socket.c ---- */
 
 void socket_after_fork(void);
+/* Any descriptor is about to be closed. */
+void socket_closing(int fd);
 /* After follower_switch: publishes the sockets that are open. It allocates memory. */
 void socket_publish_all(void);
 /* If the descriptor leads to an outside server, keeps real speed for that long. */

@@ -23,8 +23,6 @@ ssize_t __recvfrom_chk(int fd, void *bytes, size_t n, size_t size, int flags, __
 /* In real time. docs/reference/clock.md has these figures. */
 static constexpr int64_t ANSWER_NS = 30 * CLOCK_SECOND;
 static constexpr int64_t REST_OF_ANSWER_NS = CLOCK_SECOND;
-static constexpr int64_t DATAGRAM_ANSWER_NS = 5 * CLOCK_SECOND;
-static constexpr int64_t DATAGRAM_SENDER_NS = 600 * CLOCK_SECOND;
 
 static constexpr int DESCRIPTORS_MAX = 65536;
 
@@ -141,7 +139,7 @@ static bool has_ended(int fd)
 	return libc.poll(&(struct pollfd){ .fd = fd, .events = POLLRDHUP }, 1, 0) > 0;
 }
 
-static void forget(int fd)
+void socket_closing(int fd)
 {
 	struct descriptor *d = known(fd);
 
@@ -164,7 +162,7 @@ static void forget(int fd)
 int close(int fd)
 {
 	follower_load();
-	forget(fd);
+	socket_closing(fd);
 	return libc.close(fd);
 }
 
@@ -172,7 +170,7 @@ int dup2(int from, int to)
 {
 	follower_load();
 	if (from != to)
-		forget(to);
+		socket_closing(to);
 	return libc.dup2(from, to);
 }
 
@@ -182,8 +180,17 @@ static void hold(int fd, int64_t ns)
 {
 	struct clock_socket *entry = entry_of(fd);
 
-	if (entry && entry->peer_kind == CLOCK_PEER_SERVER)
+	if (!entry || entry->peer_kind != CLOCK_PEER_SERVER)
+		return;
+
+	const int error = errno;
+
+	/* fclose, for example, closes a socket unseen, and a file can then get its number. */
+	if (getsockopt(fd, SOL_SOCKET, SO_TYPE, &(int){}, &(socklen_t){ sizeof(int) }) < 0)
+		socket_closing(fd);
+	else
 		entry->held_real_ns = follower_real_ns(CLOCK_MONOTONIC) + ns;
+	errno = error;
 }
 
 void socket_awaited(int fd, int64_t timeout_ns)
@@ -453,7 +460,7 @@ ssize_t sendto(int fd, const void *bytes, size_t n, int flags, __CONST_SOCKADDR_
 	const ssize_t result = libc.sendto(fd, bytes, n, flags, to, size);
 
 	if (result >= 0)
-		note_peer(fd, to.__sockaddr__, size, DATAGRAM_ANSWER_NS);
+		note_peer(fd, to.__sockaddr__, size, CLOCK_DATAGRAM_ANSWER_NS);
 	return result;
 }
 
@@ -470,7 +477,7 @@ ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
 	const ssize_t result = libc.sendmsg(fd, message, flags);
 
 	if (result >= 0)
-		note_peer(fd, message->msg_name, message->msg_namelen, DATAGRAM_ANSWER_NS);
+		note_peer(fd, message->msg_name, message->msg_namelen, CLOCK_DATAGRAM_ANSWER_NS);
 	return result;
 }
 
@@ -482,7 +489,7 @@ int sendmmsg(int fd, struct mmsghdr *messages, unsigned n, int flags)
 
 	for (int i = 0; i < result; i++)
 		note_peer(fd, messages[i].msg_hdr.msg_name, messages[i].msg_hdr.msg_namelen,
-			  DATAGRAM_ANSWER_NS);
+			  CLOCK_DATAGRAM_ANSWER_NS);
 	return result;
 }
 
@@ -502,7 +509,7 @@ ssize_t recvfrom(int fd, void *bytes, size_t n, int flags, __SOCKADDR_ARG from, 
 		has_input(fd, flags) ? libc.recvfrom(fd, bytes, n, flags, from, size) : -1;
 
 	if (result >= 0 && from.__sockaddr__)
-		note_peer(fd, from.__sockaddr__, *size, DATAGRAM_SENDER_NS);
+		note_peer(fd, from.__sockaddr__, *size, CLOCK_DATAGRAM_SENDER_NS);
 	return received(fd, result);
 }
 
@@ -516,7 +523,7 @@ ssize_t recvmsg(int fd, struct msghdr *message, int flags)
 	const ssize_t result = has_input(fd, flags) ? libc.recvmsg(fd, message, flags) : -1;
 
 	if (result >= 0)
-		note_peer(fd, message->msg_name, message->msg_namelen, DATAGRAM_SENDER_NS);
+		note_peer(fd, message->msg_name, message->msg_namelen, CLOCK_DATAGRAM_SENDER_NS);
 	return received(fd, result);
 }
 
@@ -527,7 +534,7 @@ int recvmmsg(int fd, struct mmsghdr *messages, unsigned n, int flags, struct tim
 
 	for (int i = 0; i < result; i++)
 		note_peer(fd, messages[i].msg_hdr.msg_name, messages[i].msg_hdr.msg_namelen,
-			  DATAGRAM_SENDER_NS);
+			  CLOCK_DATAGRAM_SENDER_NS);
 	return (int)received(fd, result);
 }
 

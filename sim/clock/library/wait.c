@@ -504,7 +504,7 @@ static long futex_until(void *const a[6], int operation, int64_t at_ns, enum for
 			  libc.syscall(SYS_futex, a[0], operation, a[2], timeout, a[4], a[5]))
 }
 
-/* libstdc++, GLib and Rust wait with the futex system call. */
+/* libstdc++, GLib and Rust wait with the futex system call, and libuv closes with this too. */
 long syscall(long number, ...)
 {
 	void *a[6];
@@ -519,6 +519,8 @@ long syscall(long number, ...)
 	const int command = number == SYS_futex ? operation & FUTEX_CMD_MASK : -1;
 	const clockid_t clock = operation & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC;
 
+	if (number == SYS_close && follower_page())
+		socket_closing((int)(intptr_t)a[0]);
 	if (command == FUTEX_WAIT && !is_passed_on(a[3]))
 		return futex_until(a, operation, after(a[3]), RELATIVE);
 	if (command == FUTEX_WAIT_BITSET && !is_passed_on(a[3]))
