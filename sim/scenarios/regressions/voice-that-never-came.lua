@@ -1,6 +1,6 @@
 -- CAL-04: an ivr has answered a caller whose phone is not reached, when its only CTIManager dies. The voice that it waited for never
 -- came, so its end did not come either, and the port listened for ever.
-local c = cluster [[
+local c = cluster([[
 return {
 	nodes = { "ccm1" },
 	groups = { all = { "ccm1" } },
@@ -15,7 +15,7 @@ return {
 		menus = { welcome = { say = "Order?" } },
 	} } },
 }
-]]
+]], { virtual = true })
 
 c:phone "SEP000000000003":call "5800"
 c:cut("ccm1:callmanager", "phones")
