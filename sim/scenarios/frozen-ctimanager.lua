@@ -10,7 +10,7 @@ local m = mark()
 c:freeze("ccm3", "ctimanager")
 c:kill("ccm1", "callmanager")
 expect(anna, "StationRegisterAck", { node = "ccm2" }, within "5s", from(m), clause "CMF-02")
-advance "4s"
+advance "35s" -- longer than the SDL Link KeepAlive Timeout
 c:thaw("ccm3", "ctimanager")
 expect(ivr, sequence {
 	{ "DeviceOutOfService", device = "SEP000000000001" },

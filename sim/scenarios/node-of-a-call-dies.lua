@@ -21,8 +21,9 @@ m = mark()
 c:kill("ccm1", "callmanager")
 expect(cleo, "StationCallState", { state = "OnHook" }, within "3s", from(m), clause "CAL-03")
 expect(bert, "StationRegisterAck", { node = "ccm2" }, within "5s", from(m), clause "CMF-02")
-never(ivr, "CallClosed", within "2s", from(m), clause "CAL-02")
+never(ivr, "CallClosed", within "500ms", from(m), clause "CAL-02")
 never(anna, "StationRegisterAck", within "500ms", from(m), clause "CMF-14")
+never(ivr, "CallClosed", within "2s", from(m), clause "CAL-02") -- nor for lack of media
 never(anna, "MediaStreamStopped", within "500ms", from(m), clause "CAL-02")
 ivr:hold "CTIP_7001"
 expect(ivr, "Response", { result = "OPERATION_NOT_AVAILABLE_IN_CURRENT_STATE" }, from(m), clause "CAL-04")

@@ -221,6 +221,7 @@ START_TEST(an_event_that_was_not_predicted_is_a_violation)
 {
 	expect_failure("local c = cluster 'sip-lab'\n"
 		       "local o = c:outside '2001'\n"
+		       "advance '1s'\n"
 		       "c:predicted('REGISTERS', 'always * responds *|maybe * Device*')\n"
 		       "o:send_sip 'REGISTER 2001 user=2001 password=wrong'\n"
 		       "advance '500ms'\n"
