@@ -198,9 +198,10 @@ void effect_add_targets(struct effects *all, struct effect *e, const struct sim_
 			add_target(all, e, t, NULL);
 	}
 	if (on == FAULT_ON_PAIR) {
-		const char *outside = !t.a ? f->a : !t.b ? f->b : NULL;
+		const char *outside = t.b ? NULL : f->b;
 
 		if (!t.a) {
+			outside = f->a;
 			t.a = t.b;
 			t.b = NULL;
 		}
