@@ -32,17 +32,20 @@ static const char *value_of(enum param_id id, enum source source)
 	if (id == PARAM_ALARM_EVENT_LEVEL && source != DEFAULT)
 		return (const char *[]){ "Alert", "All", "Notice", "Debug" }[source % 4];
 	if (d->unit == PARAM_STRING) {
-		snprintf(text, sizeof(text),
-			 id == PARAM_TLS_MIN_VERSION	      ? "1.%d"
-			 : id == PARAM_STOP_ROUTING_ON_CAUSES ? "3 2%d"
-							      : "a=b/c %d",
-			 (int)source);
+		if (id == PARAM_TLS_MIN_VERSION)
+			snprintf(text, sizeof(text), "1.%d", (int)source);
+		else if (id == PARAM_STOP_ROUTING_ON_CAUSES)
+			snprintf(text, sizeof(text), "3 2%d", (int)source);
+		else
+			snprintf(text, sizeof(text), "a=b/c %d", (int)source);
 		return source == DEFAULT ? d->text : text;
 	}
 	const int64_t value = d->min + (d->value - d->min + source) % (d->max - d->min + 1);
 
+	if (d->unit == PARAM_BOOL)
+		return value ? "True" : "False";
 	snprintf(text, sizeof(text), "%lld", (long long)value);
-	return d->unit != PARAM_BOOL ? text : value ? "True" : "False";
+	return text;
 }
 
 /* A topology gives no service, so it can set only the first parameter of a name. Automatic restarts

@@ -73,11 +73,10 @@ static int read_options(struct audit *a, const struct sim_command *c, struct sim
 	const char *value;
 
 	a->command = "rehome audit";
-	remember(a,
-		 a->cluster	  ? " --cluster"
-		 : a->on_database ? " --database"
-				  : "",
-		 a->cluster ? a->cluster : a->source);
+	if (a->cluster)
+		remember(a, " --cluster", a->cluster);
+	else
+		remember(a, a->on_database ? " --database" : "", a->source);
 	for (int named = 0; named < 2; named++)
 		for (size_t i = 0; (value = sim_command_nth(c, "ctimanagers", i)); i++) {
 			if (!!audit_find_equals(a, value) != named)

@@ -48,13 +48,15 @@ static struct audit_finding *check_devices(struct audit *a, const struct audit_s
 						    : audit_format(a, " for up to %lld s",
 								   (long long)s->after->outage_s));
 	audit_mention_srst(a, finding, &s->down);
-	finding->advice =
-		!avoidable ? "No order avoids this. Fix the other findings about these devices "
-			     "first, or announce the outage."
-		: s->nodes & (s->nodes - 1)
-			? "Restart these nodes one at a time."
-			: "An earlier step left devices or applications at other nodes. Move them "
-			  "back before this step, or change the order.";
+	if (!avoidable)
+		finding->advice =
+			"No order avoids this. Fix the other findings about these devices "
+			"first, or announce the outage.";
+	else if (s->nodes & (s->nodes - 1))
+		finding->advice = "Restart these nodes one at a time.";
+	else
+		finding->advice = "An earlier step left devices or applications at other nodes. "
+				  "Move them back before this step, or change the order.";
 	return finding;
 }
 

@@ -189,14 +189,13 @@ void audit_view_outage(const struct audit_view *v, const json_t *state)
 	struct audit_topic srst = { v, "in SRST", 1, 0 };
 	struct audit_topic time = { v, "time", 2 * v->lines_max, 0 };
 	const bool wan = audit_is(state, "kind", "wan");
+	const char *phones = audit_size(state, "in_srst") == 1 ? "phone" : "phones";
 	char count[40];
 
 	if (wan && !audit_size(state, "pools"))
 		v->line(v->arg, "devices", "all stay registered where they are", false);
 	snprintf(count, sizeof(count), "%zu %s: ", audit_size(state, "in_srst"),
-		 !wan				     ? "of those without service"
-		 : audit_size(state, "in_srst") == 1 ? "phone"
-						     : "phones");
+		 wan ? phones : "of those without service");
 	say_names(&srst, false, count, state, "in_srst");
 	view_gateway_moves(v, state);
 	if (audit_number(state, "recovery_s"))
