@@ -93,6 +93,10 @@ struct probe {
 			int64_t due_ns;
 		} callers[PROBE_CALLS_MAX];
 	} traffic;
+	struct {
+		uint64_t incarnation; /* of the application, when it last handled a call */
+		unsigned excused;     /* calls; see probe_excuses_first_call */
+	} warm;
 	bool supervised;   /* it may exit, and is then started again */
 	unsigned revivals; /* how often that was done */
 	bool served;	   /* it has been in service */
@@ -286,6 +290,12 @@ void probe_end_call(struct probe *p, struct probe_call *call);
 bool probe_starts_over(struct probe *p, int64_t since_ns);
 /* Whether the application has ended a call that it normally keeps. */
 bool probe_is_dropped(const struct probe *p);
+/*
+ * An application can need much processor time for its first call, as a JVM does to load classes, and
+ * the cluster's accept timer does not wait for a busy machine. Returns whether that has happened to
+ * the latest call, which must then be placed again.
+ */
+bool probe_excuses_first_call(struct probe *p);
 /* Places a call, which the application must handle normally, and ends it. */
 void probe_check_call(struct probe *p, int64_t watch_ns);
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #define QUIET_NS    (PROBE_SECOND / 10)
+#define EXCUSED_MAX 3
 #define NEXT_KEY_NS (PROBE_SECOND / 10)
 /* The link that holds a request back can time out after two seconds. */
 #define REQUEST_NS (PROBE_SECOND * 5 / 4)
@@ -341,12 +342,35 @@ bool probe_starts_over(struct probe *p, int64_t since_ns)
 	return v->changed_ns > since_ns;
 }
 
+bool probe_excuses_first_call(struct probe *p)
+{
+	const int64_t accept_ns = param_ns(&p->params, PARAM_NEW_CALL_ACCEPT_TIMER);
+
+	if (p->warm.incarnation == p->view.program->incarnation || p->warm.excused == EXCUSED_MAX)
+		return false;
+	if (sim_host_stalled(p->e->host, &p->pace) < accept_ns / 2)
+		return false;
+	p->warm.excused++;
+	return true;
+}
+
+static bool try_first_call(struct probe *p, int64_t watch_ns)
+{
+	for (;;) {
+		sim_host_pace_begin(p->e->host, &p->pace);
+		if (try_call(p, watch_ns))
+			return true;
+		if (!probe_excuses_first_call(p))
+			return false;
+		probe_end_calls(p);
+	}
+}
+
 void probe_check_call(struct probe *p, int64_t watch_ns)
 {
 	int64_t began = probe_now(p);
 
-	sim_host_pace_begin(p->e->host, &p->pace);
-	if (!try_call(p, watch_ns)) {
+	if (!try_first_call(p, watch_ns)) {
 		struct probe_outline o;
 
 		probe_check_load(p);
@@ -359,6 +383,7 @@ void probe_check_call(struct probe *p, int64_t watch_ns)
 		if (!try_call(p, watch_ns))
 			fail_call(p);
 	}
+	p->warm.incarnation = p->view.program->incarnation;
 	probe_note_use(p, p->view.call);
 	probe_end_calls(p);
 }

@@ -114,6 +114,7 @@ static bool try_callers(struct probe *p, const struct caller *callers, size_t n)
 		p->work->callers_n = 1;
 		for (struct probe_line *line = p->view.lines; line; line = line->hh.next)
 			line->wanted = line->callmanager;
+		sim_host_pace_begin(p->e->host, &p->pace);
 		if (probe_dial(p))
 			return true;
 		probe_hang_up(p);
@@ -299,7 +300,7 @@ static void report_gaps(struct probe *p, bool finishes, bool answers, bool react
 				w->number);
 }
 
-/* Returns false if the caller has turned out to be a destination, and another one is available. */
+/* Returns false if the call must be repeated, as when the caller has turned out to be a destination. */
 static bool learn_work(struct probe *p, bool any_caller)
 {
 	const struct probe_call *call = p->view.call;
@@ -312,6 +313,11 @@ static bool learn_work(struct probe *p, bool any_caller)
 		probe_hang_up(p);
 		return false;
 	}
+	if (probe_excuses_first_call(p)) {
+		probe_end_calls(p);
+		return false;
+	}
+	p->warm.incarnation = p->view.program->incarnation;
 	learn_call(p);
 	if (finishes)
 		probe_sample_begin(p);
@@ -340,7 +346,7 @@ void probe_learn(struct probe *p)
 	probe_found(p, "service_ms", probe_ms(v->period.served_ns - v->period.began_ns));
 	while (!learn_work(p, !given)) {
 		probe_pause(p, PROBE_SETTLE_NS);
-		reach(p, NULL);
+		reach(p, given);
 	}
 	report_behavior(p);
 }

@@ -167,6 +167,18 @@ static void write_return(const struct drill *d, const struct drill_row *row, FIL
 		row->device->name, row->ctimanager, row->ctimanager);
 }
 
+static void write_first_check(const struct drill *d, const struct drill_row *row, FILE *f)
+{
+	const bool starts_in_fault = row->kind == DRILL_START || row->kind == DRILL_START_IN_OUTAGE;
+
+	if (row->kind == DRILL_HEALTHY || starts_in_fault)
+		fputs("\n", f);
+	else if (d->app)
+		fputs("p:works()\n\n", f);
+	else
+		fputs("p:handles_call() -- the first call can be slow\n\n", f);
+}
+
 static void write_partition(const struct drill *d, const struct drill_row *row, const char *node,
 			    const char *target, FILE *f)
 {
@@ -190,9 +202,6 @@ static void write_partition(const struct drill *d, const struct drill_row *row, 
 static void write_ringing(const struct drill *d, const struct drill_row *row, FILE *f)
 {
 	sim_lua_print(f,
-		      "-- The first call can be slow, and the application must react before the "
-		      "fault.\n"
-		      "p:handles_call()\n"
 		      "-- Hold the application's requests back, so that the call keeps ringing.\n"
 		      "c:at(\"$:ctimanager\", \"CtiNewCallNotify\", \"cut ",
 		      row->ctimanager);
@@ -347,7 +356,7 @@ static void write_many(const struct drill_row *row, FILE *f)
 
 static void write_storm(const struct drill *d, const struct drill_row *row, FILE *f)
 {
-	fputs("p:handles_call()\np:traffic()\np:idles \"500ms\"\n", f);
+	fputs("p:traffic()\np:idles \"500ms\"\n", f);
 	if (row->kind == DRILL_MANY)
 		write_many(row, f);
 	else
@@ -378,7 +387,6 @@ static void write_handover_outage(const struct drill *d, const struct drill_row 
 	sim_lua_print(f, "target = \"$:ctimanager\"\n", row->ctimanager);
 	sim_lua_print(
 		f,
-		"p:handles_call()\n"
 		"-- Hold the application's requests back once the call is at its second line.\n"
 		"c:at(target, \"CtiNewCallNotify\", \"cut app:$ \" .. target .. \" --one-way\", "
 		"{ nth = 2 })\n"
@@ -545,7 +553,7 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 	if (d->app && (row->target != DRILL_CALLMANAGER || row->state == DRILL_RINGING ||
 		       row->kind >= DRILL_REPEATED))
 		write_return(d, row, f);
-	fputs(d->app && row->kind != DRILL_HEALTHY ? "p:works()\n\n" : "\n", f);
+	write_first_check(d, row, f);
 	switch (row->kind) {
 	case DRILL_HEALTHY:
 		fputs("p:learn()\n", f);
