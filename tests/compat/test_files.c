@@ -220,18 +220,11 @@ START_TEST(a_lesson_is_graded_and_appended_to_the_released_grades)
 }
 END_TEST
 
-/* The step that Upgrading gives for a deadline that a booting phone now misses. */
-static void remove_short_deadline(void)
-{
-	released_sh("sed -i 's/, within \"1m\")/)/' lesson.lua");
-}
-
 START_TEST(a_lesson_shows_its_steps_and_exports_the_same_grades)
 {
 	static const char take[] = "lesson ./lesson.lua --answers answers.txt --student";
 
 	released_enter(released_commits[_i]);
-	remove_short_deadline();
 	ck_assert_int_eq(rehome_run("%s s1 --export now.json", take), 1);
 	rehome_tells((const char *[]){
 		"The first crash", "The phone's group lists ccm1, and then ccm2.\n\n",
@@ -450,7 +443,6 @@ END_TEST
 START_TEST(a_class_resumes_with_its_links_students_and_grades)
 {
 	released_enter(released_commits[_i]);
-	remove_short_deadline();
 	released_sh("tar -xmf class.tar.xz; python3 -S \"$SOURCE\"/tests/compat/classroom.py");
 }
 END_TEST
