@@ -86,10 +86,10 @@ END_TEST
 /* The event log wraps between the two faults, and there are enough alarms for the second thread. */
 START_TEST(the_report_of_a_large_run_is_small_and_has_all_faults)
 {
-	char text[4000] = "local N = 2000\n";
+	char text[4000] = "local N, SHORT_TIMERS = 2000, {}\n";
 	FILE *f = fopen("sim/verify/bench/report.lua", "re");
 
-	ck_assert(f && fread(text + strlen(text), 1, sizeof(text) - 20, f) > 0);
+	ck_assert(f && fread(text + strlen(text), 1, sizeof(text) - strlen(text) - 1, f) > 0);
 	fclose(f);
 	rehome_write("s.lua", text);
 	rehome_script("", "\"$program\" run s.lua --record-size 32 --report r >out\n"
