@@ -313,7 +313,7 @@ static void start_beat(struct sdl_process *self, int64_t ns)
 {
 	struct provider *p = sdl_data(self);
 
-	p->beat_began_ns = sdl_now(self);
+	p->beat_ends_ns = sdl_now(self) + ns;
 	sdl_timer_start(self, SIG_ClientHeartbeatTimer, ns);
 }
 
@@ -371,10 +371,11 @@ static int on_open_response(struct sdl_process *self, const struct sdl_signal *s
 void cti_provider_heard(struct sdl_process *self)
 {
 	struct provider *p = sdl_data(self);
-	const int64_t elapsed_ns = sdl_now(self) - p->beat_began_ns;
+	/* The current beat may be the short last one, so count from its end. */
+	const int64_t left_ns = p->beat_ends_ns - sdl_now(self);
 
 	p->silent = 0;
-	p->heard_after_ns = elapsed_ns < p->beat_ns ? elapsed_ns : p->beat_ns;
+	p->heard_after_ns = left_ns > 0 ? p->beat_ns - left_ns : p->beat_ns;
 }
 
 static int on_server_heartbeat(struct sdl_process *self, const struct sdl_signal *sig)

@@ -46,8 +46,8 @@ struct provider {
 	struct sdl_pid far;	/* none = no connection */
 
 	int64_t beat_ns; /* a quarter of the interval granted */
-	int64_t beat_began_ns;
-	int64_t heard_after_ns; /* from the start of its beat until the last message came */
+	int64_t beat_ends_ns;
+	int64_t heard_after_ns; /* a full beat, less what was left of one at the last message */
 	int64_t served_ns;	/* when the present CTIManager accepted the login */
 	unsigned beats;		/* since the last heartbeat was sent */
 	unsigned silent;	/* beats since anything came */
