@@ -12,7 +12,7 @@ return {
 }
 ]], { speed = 10 })
 
-c:freeze("ccm1:callmanager")
+c:at("ccm1:callmanager", "CcSetupReq", "freeze ccm1:callmanager", { nth = "2", moment = "before_handled" })
 c:phone("1002"):call("1001")
 advance "10ms"
 c:kill("ccm2:callmanager")
