@@ -29,8 +29,8 @@ final class CallModel {
     final ProviderImpl provider;
     final LegTracker legs = new LegTracker(this);
     final Media media = new Media(legs);
-    /** The observers that were given the latest event of the update that is being applied. */
-    CallObservers lastPosted;
+    /** Stands for the call of the latest event of the update that is being applied. */
+    Object lastPosted;
 
     private final DeviceStates deviceStates = new DeviceStates(legs);
     private final Map<String, CallImpl> calls = new LinkedHashMap<>();

@@ -18,6 +18,8 @@ final class CallObservers implements Consumer<CallEv> {
     private static final EventContext ARRIVAL = new EventContext(Ev.CAUSE_NORMAL, Ev.META_SNAPSHOT);
 
     private final CallImpl call;
+    /** The model remembers this instead of the call, which it would keep from being collected. */
+    private final Object token = new Object();
     private final ObserverList<CallObserver> list;
     /** Added with Call.addObserver(). These stay until the call ends. */
     private final ObserverList<CallObserver> direct;
@@ -32,9 +34,9 @@ final class CallObservers implements Consumer<CallEv> {
     /** Posts an event. An array of events holds one meta event of one call. */
     @Override
     public void accept(CallEv event) {
-        boolean boundary = event.getMetaCode() != metaCode || call.model.lastPosted != this;
+        boolean boundary = event.getMetaCode() != metaCode || call.model.lastPosted != token;
         metaCode = event.getMetaCode();
-        call.model.lastPosted = this;
+        call.model.lastPosted = token;
         for (ObserverQueue queue : list) {
             if (boundary) {
                 queue.endBatch();
