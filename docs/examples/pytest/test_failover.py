@@ -26,7 +26,7 @@ def test_port_fails_over_and_returns(cluster: Cluster) -> None:
     cluster.phone("1003").wait_for_node("ccm2")
     cluster.talk("1003", line).hangup()
 
-    cluster.start("ccm1:callmanager")
+    cluster.start("ccm1:callmanager", no_wait=True)
     cluster.expect_failover(provider, "CTIP_6001", "ccm1")
 
 

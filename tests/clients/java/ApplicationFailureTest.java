@@ -30,8 +30,9 @@ class ApplicationFailureTest extends FailoverFixture {
     @CsvSource({"1, 5", "8, 8", "60, 12"})
     void apf_01_apf_02_two_granted_intervals_of_silence_are_a_failure(int asked, int granted)
             throws Exception {
-        cluster.run("kill ccm2",
-                "admin add parameter ctimanager 'Application Heartbeat Maximum Interval' ccm2 12");
+        cluster.run(
+                "admin add parameter ctimanager 'Application Heartbeat Maximum Interval' ccm2 12",
+                "kill ccm2");
         start("ccm2");
         loginBoth(asked);
         Recorder events = observe(failing);

@@ -151,7 +151,7 @@ class BasicCallTest extends CallFixture {
     void dev_13_a_busy_line_fails_the_callers_connection() throws Exception {
         observe("A");
         prepare("D call 1002");
-        dial("A", "1004");
+        assertThrows(PlatformException.class, () -> dial("A", "1004"));
         log.shows(DIALS, "Failed 1001");
         CallCtlConnFailedEv failed = log.last(CallCtlConnFailedEv.class);
         assertEquals(CallCtlEv.CAUSE_BUSY, failed.getCallControlCause());

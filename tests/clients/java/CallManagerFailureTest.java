@@ -10,6 +10,7 @@ import javax.telephony.callcontrol.CallControlTerminalConnection;
 import javax.telephony.events.*;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a JTAPI application sees when a CallManager fails. */
@@ -143,15 +144,16 @@ class CallManagerFailureTest extends FailoverFixture {
         port.expectMove(CAUSE_CALLMANAGER_FAILURE);
     }
 
-    /** By default a link sends a keepalive every second, and fails after 3 seconds of silence. */
+    /** A link to a hung node fails after 20 to 30 s, and one without a network after 2 to 10 s. */
     @ParameterizedTest
-    @ValueSource(strings = {"freeze ccm1", "cut ccm1 ccm2;cut ccm1 ccm3;cut ccm1 ccm4"})
-    void cmf_12_silence_is_reported_within_the_keepalive_limits(String faults) throws Exception {
+    @CsvSource({"freeze ccm1, 20, 30", "cut ccm1 ccm2;cut ccm1 ccm3;cut ccm1 ccm4, 2, 10"})
+    void cmf_12_silence_is_reported_within_the_keepalive_limits(String faults, int least, int most)
+            throws Exception {
         ObservedDevice port = open(login("ccm4"), PORT);
         cluster.run(faults.split(";"));
-        cluster.advance(1_900);
+        cluster.advance(1_000L * least - 100);
         port.expect();
-        cluster.advance(2_100);
+        cluster.advance(1_000L * (most - least) + 1_100);
         port.expectMove(CAUSE_CALLMANAGER_FAILURE);
     }
 
@@ -160,7 +162,7 @@ class CallManagerFailureTest extends FailoverFixture {
         ObservedDevice port = open(login("ccm4"), PORT);
         CallControlTerminalConnection leg = port.answer(CALLER);
         cluster.run("kill ccm2", "freeze ccm3");
-        cluster.advance(10_000);
+        cluster.advance(40_000);
         port.events.expect();
         leg.hold();
         port.expect("CallCtlTermConnHeldEv 6001 CTIP_6001");

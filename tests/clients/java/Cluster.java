@@ -35,6 +35,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * {@code @RegisterExtension} or in a try-with-resources statement.
  */
 final class Cluster implements AfterEachCallback, AutoCloseable {
+    static final int CALLMANAGER_START_MS = 60_000;
+    static final int CTIMANAGER_START_MS = 30_000;
+    /** A phone polls the other CallManagers of its group this often. */
+    static final int PHONE_POLL_MS = 60_000;
     /** After this long, a busy observer is taken to be in a request that needs time to pass. */
     private static final int BLOCKED_MS = 2_000;
     private static final int HUNG_MS = 30_000;
@@ -97,6 +101,12 @@ final class Cluster implements AfterEachCallback, AutoCloseable {
             });
         }
         return output;
+    }
+
+    /** For random sequences, which are too short for a service's start time. */
+    void removeStartTimes() {
+        run("admin change parameter callmanager 'CallManager Start Time' --paramvalue 0",
+                "admin change parameter ctimanager 'CTIManager Start Time' --paramvalue 0");
     }
 
     /** Lets time pass. It stands still while observers react to events. */

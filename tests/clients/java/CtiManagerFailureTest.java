@@ -98,14 +98,16 @@ class CtiManagerFailureTest extends FailoverFixture {
         cluster.advance(9_500);
         port.expect();
         cluster.advance(3_000);
-        port.expect(failover(port));
         assertError(CiscoJtapiException.CTIERR_PROVIDER_CLOSED, failureOf(request));
+        assertEquals(Provider.IN_SERVICE, port.address.getProvider().getState());
+        cluster.advance(20_000); // the port is free when the links to a hung CTIManager fail
+        port.expect(failover(port));
         port.answer(CALLER);
     }
 
     @Test
     void ctf_02_the_list_is_tried_in_order_and_again_after_the_retry_interval() throws Exception {
-        cluster.ini.setProperty("ProviderRetryInterval", "10");
+        cluster.ini.setProperty("ProviderRetryInterval", "40");
         cluster.run("kill ccm4:ctimanager");
         Recorder events = observe(login("ccm4,ccm3,ccm2,ccm1"));
         assertCtiManager("ccm3");
@@ -114,7 +116,7 @@ class CtiManagerFailureTest extends FailoverFixture {
         assertCtiManager("ccm2");
         cluster.run("kill ccm1:ctimanager", "kill ccm2:ctimanager");
         cluster.run("start ccm1:ctimanager", "start ccm4:ctimanager");
-        cluster.advance(9_500);
+        cluster.advance(39_500);
         events.expect("ProvOutOfServiceEv");
         cluster.advance(1_000);
         events.expect("ProvInServiceEv");
@@ -167,7 +169,7 @@ class CtiManagerFailureTest extends FailoverFixture {
         Provider provider = port.address.getProvider();
         CallControlTerminalConnection leg = port.answer(CALLER);
         cluster.run("kill ccm2");
-        cluster.advance(2 * RETRY_MS);
+        cluster.advance(RETRY_MS + 1_000); // the call ends if the outage takes two minutes
         port.expect("CallObservationEndedEv", port.outOfService(LOST), "ProvOutOfServiceEv");
         assertEquals(Provider.OUT_OF_SERVICE, provider.getState());
         assertThrows(InvalidStateException.class, provider::createCall);

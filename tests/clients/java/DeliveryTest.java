@@ -40,9 +40,10 @@ class DeliveryTest extends ProviderFixture {
         address("5000").addObserver(late);
         provider.removeObserver(late);
         late.expect("ProvOutOfServiceEv", "CiscoTermOutOfServiceEv PHONE1 1007",
-                "CiscoAddrOutOfServiceEv 1001 1007", "ProvObservationEndedEv");
+                "CiscoAddrOutOfServiceEv 1001 1007", "CiscoAddrOutOfServiceEv 5000 100",
+                "ProvObservationEndedEv");
         cluster.run("start ccm1:ctimanager");
-        cluster.advance(31_000);
+        cluster.advance(Cluster.CTIMANAGER_START_MS + 31_000);
         late.expectOnly("Prov|5000", "CiscoAddrInServiceEv 5000");
     }
 
@@ -103,6 +104,7 @@ class DeliveryTest extends ProviderFixture {
     @Test
     void a_synchronous_observer_may_block_and_shut_down() throws Exception {
         CiscoMediaTerminal port = provider.getMediaTerminal("PORT1");
+        observe("PORT1"); // the first observer also gets an event for the opening
         Recorder observer = new Synchronous()
                 .on(CiscoTermOutOfServiceEv.class, e -> port.register(G711))
                 .on(CiscoTermInServiceEv.class, e -> provider.shutdown());

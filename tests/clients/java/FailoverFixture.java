@@ -40,10 +40,10 @@ abstract class FailoverFixture {
         return device;
     }
 
-    /** Starts programs and gives them time to connect to the others. */
-    void start(String target) {
-        cluster.run("start " + target);
-        cluster.advance(1_000);
+    /** Starts a node's services, and gives them time to start and connect to the others. */
+    void start(String node) {
+        cluster.run("start " + node);
+        cluster.advance(Cluster.CALLMANAGER_START_MS + 1_000);
     }
 
     /** Makes a CallManager refuse registrations: it restarts with room for only one phone. */
@@ -51,7 +51,7 @@ abstract class FailoverFixture {
         cluster.run("admin add parameter callmanager 'Maximum Number of Registered Devices' "
                 + node + " 1", "set-group single " + node, "reset 1002",
                 "restart " + node + ":callmanager");
-        cluster.advance(10_000);
+        cluster.advance(Cluster.CALLMANAGER_START_MS + 10_000);
     }
 
     void assertOutput(String command, String regex) {

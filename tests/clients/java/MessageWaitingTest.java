@@ -9,10 +9,16 @@ import java.util.stream.Stream;
 import javax.telephony.MethodNotSupportedException;
 import javax.telephony.PlatformException;
 import javax.telephony.callcontrol.CallControlAddress;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** CiscoAddress.setMessageWaiting, called as a voice mail system would. */
 class MessageWaitingTest extends LinesFixture {
+    @BeforeEach
+    void openLines() throws Exception {
+        observe("ABP");
+    }
+
     private void set(String terminal, String number, boolean on) throws Exception {
         address(terminal).setMessageWaiting(number, on);
         cluster.advance(100);
@@ -53,7 +59,7 @@ class MessageWaitingTest extends LinesFixture {
         set("A", "1002", false);
         set("A", "1003", true);
         cluster.run("start ccm2:callmanager");
-        cluster.advance(60_000);
+        cluster.advance(Cluster.CALLMANAGER_START_MS + Cluster.PHONE_POLL_MS);
         assertLit("CSXY");
     }
 
@@ -62,8 +68,9 @@ class MessageWaitingTest extends LinesFixture {
             throws Exception {
         provider = cluster.provider("ccm3;login=app;passwd=app");
         address("C").addObserver(cluster.recorder());
+        address("B").addObserver(cluster.recorder());
         cluster.run("cut ccm1 ccm3", "cut ccm2 ccm3");
-        cluster.advance(10_000);
+        cluster.advance(15_000);
         set("C", "1003", true);
         set("C", "1002", true);
         cluster.run("phone B forward 1001");

@@ -31,9 +31,16 @@ final class ObservedDevice {
         address = (CiscoAddress) provider.getAddress(number);
         terminal = (CiscoTerminal) address.getTerminals()[0];
         events = cluster.recorder();
+        // The events of the opening depend on thread scheduling, so another observer gets them.
+        Recorder opener = cluster.recorder();
+        terminal.addObserver(opener);
+        address.addObserver(opener);
+        cluster.settle();
         terminal.addObserver(events);
         address.addObserver(events);
         address.addCallObserver(events);
+        terminal.removeObserver(opener);
+        address.removeObserver(opener);
     }
 
     /** A port gets static media, and a route point dynamic media. */

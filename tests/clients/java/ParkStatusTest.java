@@ -42,6 +42,7 @@ class ParkStatusTest extends CallFixture {
     @Test
     void the_parking_address_is_told_how_each_parking_ends() throws Exception {
         watch("B", true);
+        observe("B");
         CiscoCall call = talking();
         String number = connection("B").park();
         CiscoAddrParkStatusEv parked = expect(CiscoAddrParkStatusEv.PARKED);

@@ -120,7 +120,7 @@ class ProviderTest extends ProviderFixture {
     void grp_06_a_setting_or_ciscos_security_options_select_the_secure_connection() {
         cluster.run("admin change parameter enterprise 'Cluster Security Mode' --paramvalue 1",
                 "join-group app 'Standard CTI Secure Connection'", "restart ccm1:ctimanager");
-        cluster.advance(1000);
+        cluster.advance(Cluster.CTIMANAGER_START_MS + 1000);
         assertTrue(refused(PlatformException.class, "CONNECTION_ON_INVALID_PORT",
                 () -> newProvider("")).endsWith("-Drehome.key=app"));
         CiscoJtapiPeer peer = cluster.peer();

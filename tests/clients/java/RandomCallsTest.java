@@ -74,6 +74,9 @@ class RandomCallsTest extends CallFixture {
         peer.getJtapiProperties().setHuntListFeatureEnabled(seed % 4 > 1);
         provider = (CiscoProvider) peer.getProvider(LOGIN);
         log = new CallLog(cluster);
+        if (seed % 4 != 0) {
+            cluster.removeStartTimes();
+        }
         cluster.run("start-outside OUT");
         random = new Random(new Random(seed).nextLong());
         log.on(CallActiveEv.class, event -> calls.add(new WeakReference<>(event.getCall())));

@@ -41,6 +41,7 @@ class RandomFailureTest extends FailoverFixture {
     void cmf_06_ctf_03_the_model_stays_consistent(int seed) throws Exception {
         random = new Random(seed);
         cluster.ini.setProperty("ProviderRetryInterval", "1");
+        cluster.removeStartTimes();
         CiscoProvider provider = login("ccm1,ccm2");
         Recorder calls = cluster.recorder().on(CallEv.class, this::checkObservation);
         List<ObservedDevice> devices = new ArrayList<>();

@@ -117,7 +117,7 @@ class RegistrationTest extends ProviderFixture {
         port.register(G711);
         assertFalse(port.isRegistered());
         cluster.run("start ccm1:callmanager");
-        cluster.advance(30_000);
+        cluster.advance(Cluster.CALLMANAGER_START_MS + 30_000);
         assertTrue(port.isRegistered());
     }
 

@@ -25,7 +25,7 @@ class RehomingTest extends FailoverFixture {
         for (String other : new String[] {"ccm2", "ccm3", "ccm4"}) {
             cluster.run(command + " ccm1 " + other);
         }
-        cluster.advance(5_000);
+        cluster.advance(15_000);
     }
 
     @ParameterizedTest
@@ -33,6 +33,9 @@ class RehomingTest extends FailoverFixture {
     void cmf_07_cmf_15_an_idle_device_returns(String number) throws Exception {
         ObservedDevice device = openAtBackup(number);
         start("ccm1");
+        if (number.equals(PHONE)) {
+            cluster.advance(Cluster.PHONE_POLL_MS);
+        }
         device.expectMove(REHOME);
         assertRegisteredAt("ccm1", device);
         device.answer(CALLER);

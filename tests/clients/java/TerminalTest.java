@@ -72,8 +72,9 @@ class TerminalTest extends ProviderFixture {
         assertEquals("DeviceOpen LineOpen", requests());
         terminal("PHONE1").removeObserver(events);
         assertEquals("LineClose DeviceClose", requests());
-        events.expect("CiscoAddrInServiceEv 1001", "CiscoTermInServiceEv PHONE1",
-                "AddrObservationEndedEv 1001", "TermObservationEndedEv PHONE1");
+        events.expect("CiscoAddrOutOfServiceEv 1001 100", "CiscoAddrInServiceEv 1001",
+                "CiscoTermInServiceEv PHONE1", "AddrObservationEndedEv 1001",
+                "TermObservationEndedEv PHONE1");
     }
 
     @Test
@@ -221,9 +222,10 @@ class TerminalTest extends ProviderFixture {
     }
 
     @Test
-    void usr_02_forwarding_works_without_observers_and_is_reported_once() throws Exception {
+    void usr_02_the_forwarding_of_a_shared_line_is_reported_once() throws Exception {
         cluster.run("associate app SHARED2");
         CallControlAddress shared = (CallControlAddress) address("2000");
+        observe("SHARED1");
         shared.setForwarding(new CallControlForwarding[] {new CallControlForwarding("1002")});
         assertEquals("1002", shared.getForwarding()[0].getDestinationAddress());
         for (CallControlForwarding bad : Arrays.asList(new CallControlForwarding("9999"),
@@ -231,7 +233,7 @@ class TerminalTest extends ProviderFixture {
             assertThrows(InvalidArgumentException.class,
                     () -> shared.setForwarding(new CallControlForwarding[] {bad}));
         }
-        observe("SHARED1");
+        events.expect("CallCtlAddrForwardEv 2000");
         shared.cancelForwarding();
         assertNull(shared.getForwarding());
         events.expect("CallCtlAddrForwardEv 2000");
@@ -243,10 +245,10 @@ class TerminalTest extends ProviderFixture {
     @Test
     void dev_12_a_phone_answers_data_and_sends_its_own_through_the_filter() throws Exception {
         CiscoTerminal phone = terminal("PHONE1");
+        observe("PHONE1");
         assertTrue(phone.sendData("<CiscoIPPhoneText><Text>é</Text></CiscoIPPhoneText>")
                 .contains("CiscoIPPhoneResponse"));
         assertThrows(PlatformException.class, () -> phone.sendData(new byte[2001]));
-        observe("PHONE1");
         cluster.run("phone 1001 qrt");
         events.expect();
         phone.getFilter().setDeviceDataEnabled(true);

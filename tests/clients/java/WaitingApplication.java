@@ -1,5 +1,6 @@
 package com.cisco.jtapi;
 
+import com.cisco.jtapi.extensions.CiscoOutOfServiceEv;
 import java.io.File;
 import java.io.IOException;
 import javax.telephony.*;
@@ -59,7 +60,10 @@ final class WaitingApplication implements ProviderObserver, AddressObserver, Cal
 
     private static void print(Ev[] events) {
         for (Ev event : events) {
-            System.out.println(Recorder.describe(event));
+            // Whether the address is still opening when it gets its observer depends on timing.
+            if (!(event instanceof CiscoOutOfServiceEv) || event.getCause() != Ev.CAUSE_NORMAL) {
+                System.out.println(Recorder.describe(event));
+            }
         }
     }
 }

@@ -16,7 +16,8 @@ return {
 		app = {
 			application = true,
 			password = "s3cret",
-			groups = { "Standard CTI Enabled", "Standard CTI Allow Control of All Devices" },
+			groups = { "Standard CTI Enabled", "Standard CTI Allow Control of All Devices",
+				"Standard CTI Allow Control of Phones supporting Connected Xfer and conf" },
 			devices = { "TWIN", "twin", "ESCAPED", "PLAIN" },
 		},
 	},

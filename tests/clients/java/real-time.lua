@@ -16,6 +16,7 @@ return {
 	parameters = {
 		["Application Heartbeat Minimum Interval"] = 3,
 		["CTI New Call Accept Timer"] = 300,
+		["Provider Open Time"] = 0,
 		["SDL Link KeepAlive Timeout"] = 300000,
 	},
 }

@@ -8,7 +8,7 @@ return {
 	nodes = { "ccm1" },
 	groups = { all = { "ccm1" } },
 	pools = { all = "all" },
-	parameters = { ["Cluster Security Mode"] = 1 },
+	parameters = { ["Cluster Security Mode"] = 1, ["Provider Open Time"] = 0 },
 	phones = { { "PHONE1", dn = "1001" } },
 	users = {
 		app = user(),

@@ -22,6 +22,7 @@ return {
 		["Digit Analysis Timer"] = 60,
 		["Directory Login Timer"] = 300,
 		["Media Exchange Timeout"] = 300,
+		["Provider Open Time"] = 0,
 		["SDL Link KeepAlive Timeout"] = 300000,
 	},
 }

@@ -17,6 +17,7 @@
 #include "common/db/db_recycle.h"
 #include "common/msg/messages.h"
 #include "ctimanager/client/program.h"
+#include "sim/base/data.h"
 #include "sim/base/words.h"
 #include "sim/state/history.h"
 #include "sim/state/mesh.h"
@@ -109,6 +110,22 @@ static void destroy_cluster(void)
 	memset(&cluster, 0, sizeof(cluster));
 }
 
+/* Time stands still during a blocking JTAPI method, so getProvider needs an open that takes none. */
+static void open_providers_at_once(struct sim_topology *t)
+{
+	static const struct sim_parameter times[] = { { "Provider Open Time", "0" },
+						      { "Provider Open Time Per Device", "0" } };
+	const size_t n = sizeof(times) / sizeof(times[0]);
+	struct sim_parameter *all =
+		sim_memory_alloc(t->memory, (t->parameters_n + n) * sizeof(*all));
+
+	memcpy(all, times, sizeof(times));
+	for (size_t i = 0; i < t->parameters_n; i++)
+		all[n + i] = t->parameters[i];
+	t->parameters = all;
+	t->parameters_n += n;
+}
+
 /* up SEED TOPOLOGY: replaces the cluster. The topology is a name, a path or Lua text. */
 static int do_up(const char *args, struct sim_call *call)
 {
@@ -124,6 +141,7 @@ static int do_up(const char *args, struct sim_call *call)
 		return -1;
 	if (db_memory(&cluster.db, &db_error))
 		return sim_fail_db(err, NULL, &db_error);
+	open_providers_at_once(cluster.topology);
 	options.topology = cluster.topology;
 	options.db = cluster.db;
 	if (sim_topology_fill(cluster.topology, cluster.db, err) < 0 ||

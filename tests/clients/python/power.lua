@@ -5,5 +5,7 @@ return {
 	phones = { { "SEP000000002001", model = "Third-party SIP Device (Advanced)", dn = "2001",
 		digest_user = "2001", digest_password = "2001" } },
 	users = { ivr = { application = true, password = "ivr", groups = { "Standard CTI Enabled" } } },
-	parameters = { ["Node Boot Time"] = 1, ["CTIManager Start Time"] = 1 },
+	-- Nothing is skipped while the test has a socket at a node without power.
+	parameters = { ["Node Boot Time"] = 1, ["CTIManager Start Time"] = 1,
+		["CallManager Start Time"] = 1, ["Web Service Start Time"] = 1 },
 }

@@ -35,7 +35,7 @@ def test_pwr_01_pwr_02_pwr_03_pwr_04_clients_hear_silence_until_the_node_has_boo
         s.sendall(b"GET / HTTP/1.0\r\n\r\n")
     assert_silent(sockets, provider)
 
-    cluster.start("ccm2")
+    cluster.start("ccm2", no_wait=True)
     provider.wait_for(ev.ProviderOutOfService)
     provider.wait_for(ev.ProviderInService, node="ccm1")
     for s in sockets:

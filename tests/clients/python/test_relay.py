@@ -46,8 +46,13 @@ def server():
         def run(*words):
             return subprocess.check_output([program, "--cluster", name, *words], text=True)
 
-        # Nothing is skipped while the example's application is connected.
-        run("admin", "change", "parameter", "callmanager", "CallManager Start Time", "--value=0")
+        # Nothing is skipped while a remote application is connected.
+        for service, name in (("callmanager", "CallManager Start Time"),
+                              ("ctimanager", "CTIManager Start Time"),
+                              ("ctimanager", "Provider Open Time")):
+            run("admin", "change", "parameter", service, name, "--value=0")
+        for node in ("ccm1", "ccm2", "ccm3"):
+            run("restart", f"{node}:ctimanager")
         variables = json.loads(run("env", "--json", "--user=ivr"))
         host, port = variables["REHOME_RELAY"].split(":")
         der = ssl.PEM_cert_to_DER_cert(ssl.get_server_certificate((host, int(port))))
@@ -343,9 +348,9 @@ def test_fails(cluster):
 """)
     result = pytester.runpytest(*PLUGIN)
     result.assert_outcomes(failed=1, errors=3)
-    result.stdout.fnmatch_lines(["E*needs the topology users, but*topology three-nodes and speed=1*",
-                                 "E*needs the topology */three-nodes.lua, *", "E*needs speed=2, *",
-                                 "42 words"])
+    result.stdout.fnmatch_lines([
+        "E*needs the topology users, but*topology three-nodes and speed=1*",
+        "E*needs the topology */three-nodes.lua, *", "E*needs speed=2, *", "42 words"])
     [report] = (pytester.path / "rehome-report").iterdir()
     assert "on purpose \u2713" in report.read_text("utf-8")
     with pytest.raises(rehome.InvalidRequest, match="needs database=my.db"):

@@ -8,7 +8,7 @@ flags=(-std=c11 -O1 -Wall -Wextra -Werror -I"$here/../../..")
 cc -shared -fPIC -o linger.so "$SOURCE/tests/clients/linger.c"
 cp "$TAPI_BUILD/tapi32.dll" .
 export REHOME_CLUSTER=tapi-$$-exit WINEDLLOVERRIDES+=';tapi32=n'
-rehome up three-nodes --relay --owner $$ --cluster "$REHOME_CLUSTER" >/dev/null
+rehome up "$THREE_NODES" --relay --owner $$ --cluster "$REHOME_CLUSTER" >/dev/null
 trap 'rehome down >/dev/null 2>&1' EXIT
 eval "$(rehome env --user ivr)"
 

@@ -1,6 +1,7 @@
 -- The cluster of the programs that use office.h. The user controls every device but 1006.
 return {
 	nodes = { "ccm1" },
+	parameters = { ["Provider Open Time"] = 0, ["Provider Open Time Per Device"] = 0 },
 	groups = { devices = { "ccm1" } },
 	pools = { devices = "devices" },
 	partitions = { "desks" },

@@ -79,8 +79,8 @@ class ProcessChannel(Channel):
         super().__init__(ours)
         self._errors = tempfile.TemporaryFile()
         with theirs:
-            self._process = subprocess.Popen(command, env=clock.environment(), stdin=theirs.fileno(),
-                                             stdout=theirs.fileno(), stderr=self._errors)
+            self._process = subprocess.Popen(command, stdin=theirs.fileno(), stdout=theirs.fileno(),
+                                             stderr=self._errors, env=clock.environment())
 
     def finish(self) -> str:
         super().finish()

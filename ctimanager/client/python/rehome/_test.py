@@ -82,8 +82,9 @@ class Test:
 
     def review(self, cluster: Cluster, challenge: bool) -> list[dict[str, Any]]:
         lead = clock.lead if clock.follows(cluster) else 0
-        waits = [(place, {"event": event, **{key: at - lead for key, at in times.items()}})
-                 for name, place, event, times in list(self._events) if name in ("", cluster.name)]
+        waits: list[tuple[str, dict[str, object]]] = [
+            (place, {"event": event, **{key: at - lead for key, at in times.items()}})
+            for name, place, event, times in list(self._events) if name in ("", cluster.name)]
         request = {"from": cluster._earlier_faults, "events": [facts for _, facts in waits],
                    "alarms": self._alarms, "challenge": challenge}
         if not clock.follows(cluster):
