@@ -39,6 +39,7 @@ static xmlSchemaValidCtxt *validator; /* or NULL */
 static size_t version;
 static struct prng prng;
 static unsigned serial;
+static int first_number; /* of the object that is being generated */
 static struct {
 	char path[160], value[100];
 } expected[EXPECTED_MAX];
@@ -53,6 +54,8 @@ static void set_up(void)
 		"add searchspace D B",
 		"add number 7001",
 		"add number 7002",
+		"add number 7011",
+		"add number 7012",
 		"add linegroup G 7001",
 		"add linegroup H 7002",
 		"add huntlist L Default G",
@@ -193,7 +196,7 @@ static void generate_one(FILE *out, const struct axl_field *f, const char *path,
 		snprintf(below, sizeof(below), "%s/a/b", path);
 		expect(below, "1 < 2");
 	} else if (f->form == AXL_GROUP && (f->refers || !strcmp(name, "dirn"))) {
-		snprintf(value, sizeof(value), "%d", 7001 + item);
+		snprintf(value, sizeof(value), "%d", first_number + item);
 		fprintf(out, "<%s><pattern>%s</pattern></%s>", name, value, name);
 		snprintf(below, sizeof(below), "%s/pattern", path);
 		expect(below, value);
@@ -238,6 +241,8 @@ static char *content_for(const struct axl_object *o, const char *uuid)
 	FILE *out = open_memstream(&content, &n);
 
 	expected_n = 0;
+	/* A route point cannot have a number that is in a line group. */
+	first_number = strcmp(o->name, "ctiRoutePoint") ? 7001 : 7011;
 	if (uuid)
 		envelope_put(out, "uuid", uuid);
 	else
