@@ -253,6 +253,8 @@ static int keeps_fixed(struct admin *a, struct admin_object *o, struct db_error 
 		sentence_begin(&s, "SELECT 1 FROM %s WHERE t.pkid = ?1 AND ", o->kind->from);
 		if (c->place == 'x') /* it is not in the kind's own tables */
 			sentence_add(&s, "%s IS ?2", c->expression);
+		else if (c->match)
+			sentence_add(&s, "%s IS ?2", c->match);
 		else
 			sentence_add(&s, "%c.%s IS ?2", c->place, c->name);
 		rc = admin_look(a, s.text, 2, texts, same, sizeof(same), err);

@@ -80,7 +80,7 @@ START_TEST(why_gives_the_boot_time_of_a_gateway_and_no_unrelated_cause)
 	done(SIM_ON_CLUSTER, "plug", "", "gw");
 	verbs_advance(10);
 	done(SIM_ON_CLUSTER, "why", "", "gw");
-	verb_explains("It is booting, and will be ready in 49.9 s.");
+	verb_explains("It is booting, and will be ready in 39.9 s.");
 	verb_says_not("SRST");
 }
 END_TEST

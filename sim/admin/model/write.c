@@ -666,6 +666,17 @@ static void release_number(struct text_writing *w)
 	    0, NULL);
 }
 
+/* A CTI device cannot take a number that is still in a line group. */
+static void release_membership(struct text_writing *w)
+{
+	run(w,
+	    "DELETE FROM linegroupnumplanmap WHERE fknumplan IN (SELECT n.pkid FROM numplan AS n "
+	    "LEFT JOIN routepartition AS p ON p.pkid = n.fkroutepartition WHERE n.dnorpattern = ?2 "
+	    "AND coalesce(p.name, '') = coalesce(?3, '')) AND EXISTS (SELECT 1 FROM device WHERE "
+	    "name = ?1 AND tkmodel IN (72, 73))",
+	    2, (const char *[]){ wanted(w, "dn"), wanted(w, "partition") });
+}
+
 /* Two objects can swap a name, number or destination only in three steps. This is the first. */
 bool text_step_aside(struct text_writing *w)
 {
@@ -681,6 +692,8 @@ bool text_step_aside(struct text_writing *w)
 		    "DELETE FROM pickupgrouplinemap WHERE fkpickupgroup = (SELECT pkid FROM "
 		    "pickupgroup WHERE name = ?1)",
 		    0, NULL);
+	if (id == TEXT_LINE && w->want)
+		release_membership(w);
 	if (!w->want && is_replaced(w))
 		release_users(w);
 	return sqlite3_total_changes64(db_sqlite(w->a->db)) != before;

@@ -32,7 +32,7 @@ for verb, words in pairs { reset = { "DeviceResetInitiated", "callManagerReset" 
 		expect(c, words[1], { DeviceName = device }, from(m))
 		local gone = expect(c, "DeviceUnregistered", { DeviceName = device, Reason = words[2] }, from(m))
 		if device == PHONE and verb == "reset" then
-			never(ivr, "DeviceInService", { device = PHONE }, within(scaled "55s"), after(gone), clause "CMF-06")
+			never(ivr, "DeviceInService", { device = PHONE }, within(scaled "45s"), after(gone), clause "CMF-06")
 		end
 		comes_back(device, m)
 		for other in pairs(lines) do

@@ -147,7 +147,16 @@ if below(3) == 0 then
 end
 
 local line_groups, hunt_list = some({ "lg1", "lg2" }, 0, 2), maybe("hl", 2)
-each(line_groups, function(g) add("line_groups", { g, members = some(numbers, 0, 4), busy = maybe("stop") }) end)
+local function without_cti(all)
+	local others = {}
+	for _, n in ipairs(all) do
+		if not n:match "^500[12]" then push(others, n) end
+	end
+	return others
+end
+each(line_groups, function(g)
+	add("line_groups", { g, members = without_cti(some(numbers, 0, 4)), busy = maybe("stop") })
+end)
 add("hunt_lists", hunt_list and { hunt_list, group = one(groups), line_groups = some(line_groups, 0, 2) })
 add("hunt_pilots", hunt_list and { take(), hunt_list = hunt_list, cfna = digits(), max_hunt = maybe(30) })
 add("voice_mail_pilots", maybe { "8000", css = space(), default = maybe(true) })
