@@ -40,6 +40,7 @@ static const struct shared_row {
 	{ "break-replication, repair-replication", .help = "Stop replicating to a subscriber." },
 	{ "fail-wan, flap-wan, restore-wan", .help = "Fail a WAN link, once or repeatedly." },
 	{ "fail-directory, restore-directory", .help = "Fail the directory (LDAP) servers." },
+	{ "compare, ladder", .help = "Compare two runs, or draw one as a ladder diagram." },
 	{ "set-group, set-pool, set-device, set-line, associate, dissociate, join-group, "
 	  "leave-group",
 	  .label = "Shortcuts for admin:" },
