@@ -304,7 +304,8 @@ int main(int argc, char **argv)
 	char installed[] = "/tmp/rehome-manual-XXXXXX";
 	int status;
 
-	if (glob("docs/{tutorials/*,guides/{save-cluster,write-test,write-topology}}.md",
+	if (glob("docs/{tutorials/*,"
+		 "guides/{rehearse-outage,save-cluster,write-test,write-topology}}.md",
 		 GLOB_BRACE, NULL, &tutorials) != 0) {
 		fputs("no tutorials found; run this test from the top of the source tree\n",
 		      stderr);
