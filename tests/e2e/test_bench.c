@@ -1,4 +1,5 @@
 /* rehome bench, with small sizes: what its table says, whatever the machine. */
+#include "sim/verify/bench/bench.h"
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 
@@ -74,10 +75,10 @@ END_TEST
 START_TEST(the_busy_recovery_fails_if_calls_are_not_preserved)
 {
 	static const char *const mutants[] = { "nothing-preserved", "phone-moves-streaming" };
-	char text[8000] = "local N = 50\n";
+	char text[8000] = "local N, SHORT_TIMERS = 50, { parameters = { " BENCH_TIMERS "} }\n";
 	FILE *f = fopen("sim/verify/bench/busy.lua", "re");
 
-	ck_assert(f && fread(text + strlen(text), 1, sizeof(text) - 20, f) > 0);
+	ck_assert(f && fread(text + strlen(text), 1, sizeof(text) - strlen(text) - 1, f) > 0);
 	fclose(f);
 	rehome_write("busy.lua", text);
 	ck_assert_int_eq(rehome_run("run %s/busy.lua --report %s/report --mutant %s", rehome_place,

@@ -224,8 +224,8 @@ START_TEST(a_run_is_stepped_through_to_the_faults_and_back_and_is_the_same_each_
 	says("\nnext: start ccm1:callmanager");
 	says("> no more faults");
 
-	ck_assert_int_eq(replay("signal 100\\n\\nback 2\\nf 3\\nb 100000\\ntime 1s\\n"
-				"time 10:00:01\\nsignal 99999999\\nforward\\nquit\\nforward\\n"),
+	ck_assert_int_eq(replay("signal 100\\n\\nback 2\\nf 3\\nb 100000\\ntime 2s\\n"
+				"time 10:00:02\\nsignal 99999999\\nforward\\nquit\\nforward\\n"),
 			 0);
 	signal = answer(0);
 	ck_assert_int_eq(strncmp(signal, "signal 10", 9), 0);

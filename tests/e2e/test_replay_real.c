@@ -20,11 +20,10 @@
 static char place[] = "/tmp/rehome-replay-XXXXXX";
 static char output[1 << 18]; /* of the last command, both streams */
 
-/* Kill, failover, restart, rehoming, and a call; long enough for the phones' first keepalive, whose moment
- * is drawn. It comes soon by a parameter: with --speed, an application that is kept waiting for a moment would
- * accept its call too late. */
+/* A call, failover and rehoming. The clock skips while the CallManager starts, and the phones send
+ * their first keepalives at random times. */
 static const char scenario[] =
-	"local c    = cluster 'often.lua'\n"
+	"local c    = cluster 'three-nodes'\n"
 	"local anna = c:phone 'SEP000000000002'\n"
 	"local ivr  = c:app('ivr', { user = 'ivr', ctimanagers = { 'ccm1', 'ccm2' } })\n"
 	"local port = 'CTIP_6001'\n"
@@ -86,8 +85,7 @@ static void set_up(void)
 		ck_assert_ptr_nonnull(f);
 		fputs(scenario, f);
 		fclose(f);
-		if (shell("sed 's/^return {/&parameters={[\"Station KeepAlive Interval\"]=2},/' "
-			  "sim/topologies/three-nodes.lua >\"$P/often.lua\" && cd \"$P\" && "
+		if (shell("cd \"$P\" && "
 			  "REHOME_VERDICTS=v XDG_RUNTIME_DIR=\"$P\" \"$R\" run story.lua "
 			  "--host=real --retry-unknown 5 --report r 2>&1") != 0) {
 			unlink(path);
@@ -141,16 +139,18 @@ static bool is_keepalive(const struct sdl_record_entry *e)
 	return e->kind == SDL_REC_SIGNAL && e->number == SIG_StationKeepAliveTimer;
 }
 
-/* What decided when the first keepalive was due. */
+/* A phone that registers draws the time of its first keepalive, and then that of its first poll. */
 static struct sdl_record_entry *its_draw(struct record_ring *ring)
 {
 	const struct sdl_record_entry *keepalive = first(ring, is_keepalive);
 	struct sdl_record_entry *e = (void *)ring->bytes;
-	struct sdl_record_entry *draw = NULL;
+	struct sdl_record_entry *draw = NULL, *last = NULL;
 
 	for (; e != keepalive; e = (void *)((unsigned char *)e + e->len))
-		if (e->kind == SDL_REC_DRAW && sdl_pid_equal(e->to, keepalive->to))
-			draw = e;
+		if (e->kind == SDL_REC_DRAW && sdl_pid_equal(e->to, keepalive->to)) {
+			draw = last;
+			last = e;
+		}
 	ck_assert_ptr_nonnull(draw);
 	return draw;
 }

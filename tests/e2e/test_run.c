@@ -28,12 +28,11 @@ START_TEST(an_interrupted_run_ends_by_the_signal_and_leaves_neither_program_nor_
 		dup2(null, 1);
 		dup2(null, 2);
 		signal(interrupts[_i], SIG_DFL);
-		execl(rehome_program, rehome_program, "run", "--host=real", "--report", report,
-		      "sim/scenarios/failover-story.lua", (char *)NULL);
+		execl(rehome_program, rehome_program, "run", "--host=real", "--clock-rate=1",
+		      "--report", report, "sim/scenarios/failover-story.lua", (char *)NULL);
 		_exit(127);
 	}
-	/* The run is short, so the pause must not grow. */
-	for (; rehome_programs("ctiapp") == 0; rehome_pause(0))
+	for (int attempt = 0; rehome_programs("ctiapp") == 0; rehome_pause(attempt++))
 		ck_assert_int_eq(waitpid(pid, &status, WNOHANG), 0);
 	ck_assert_int_eq(kill(pid, interrupts[_i]), 0);
 	ck_assert_int_eq(waitpid(pid, &status, 0), pid);

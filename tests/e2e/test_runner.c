@@ -281,7 +281,7 @@ START_TEST(when_the_time_of_all_is_over_what_runs_is_unknown_and_says_what_it_wa
 	rehome_write("s/a-long.lua", HEAD "advance '100m'\nadvance '100m'\n"
 					  "expect(ivr, 'NewCall', within '2000m')\n");
 	ck_assert_int_eq(rehome_run("run %s/s --timeout 3s --junit %s/j.xml --report %s/r "
-				    "--host=real",
+				    "--host=real --clock-rate 1",
 				    rehome_place, rehome_place, rehome_place),
 			 3);
 	rehome_says("the run timed out; line ");
@@ -336,7 +336,7 @@ START_TEST(what_takes_longer_than_its_budget_fails)
 			 1);
 	rehome_says("OVER BUDGET of 0 ms");
 	rehome_says("OVER BUDGET of 2000 ms");
-	rehome_says("over budget: the whole run took 3");
+	rehome_says("over budget: the whole run took 4");
 	rehome_says(" ms of 2000 ms, open took ");
 	has("r/budget-virtual-1/times.json", "\"budget_ms\": 2000");
 	has("r/budget-virtual-1/times.json", "\"over\": true");

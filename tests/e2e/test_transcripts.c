@@ -195,7 +195,7 @@ START_TEST(a_transcript_sees_what_a_user_sees)
 	write_it("> cluster three-nodes\n> status\n> why 1001\n"
 		 "> platform ccm1 'utils service list'\n> thaw ccm1\n"
 		 "> start-app y --user ivr --kind ivr --config nothing\n"
-		 "> kill ccm1\n> phone 1001 call 9\n> why 1001\n");
+		 "> kill ccm1\n> settle\n> phone 1001 call 9\n> why 1001\n");
 	ck_assert_int_eq(run_it("--rewrite"), 0);
 	read_it();
 	for (size_t i = 0; i < sizeof(seen) / sizeof(seen[0]); i++)
@@ -205,11 +205,7 @@ END_TEST
 
 START_TEST(a_transcript_of_0_5_0_fails_with_the_upgrade_step_and_passes_after_it)
 {
-	static const char *const names[] = { "format-2", "new" };
-
-	/* This one shows only events, which have not changed. */
-	ck_assert_int_eq(
-		rehome_run("run tests/compat/fdede43e/old-format-1.transcript --no-report"), 0);
+	static const char *const names[] = { "old-format-1", "format-2", "new" };
 
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
 		snprintf(path, sizeof(path), "tests/compat/fdede43e/%s.transcript", names[i]);
@@ -227,9 +223,9 @@ END_TEST
 
 #define OPENED                                                                                     \
 	"> cluster three-nodes\n> start-app ivr --ctimanagers ccm1\n> settle\n"                    \
-	"  0.9 s  ivr  ProviderInService node=1\n"                                                 \
-	"  0.0 s  ivr  ProviderOpenCompleted node=1\n"                                             \
-	"  0.0 s  ivr  Response result=SUCCESS heartbeat_s=30 capabilities=0\n"
+	"  2.0 s  ivr  ProviderInService node=1\n"                                                 \
+	"  1.1 s  ivr  ProviderOpenCompleted node=1\n"                                             \
+	"  1.1 s  ivr  Response result=SUCCESS heartbeat_s=30 capabilities=0 strict=true\n"
 
 START_TEST(the_format_line_has_no_effect_and_rewrite_removes_it_but_keeps_crlf)
 {

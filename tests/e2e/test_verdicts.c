@@ -42,7 +42,8 @@ static int strike(int number, const char *options)
 	pid_t victim = 0;
 	FILE *f;
 
-	snprintf(line, sizeof(line), "exec %s run %s/waits.lua --host=real --report %s/r %s 2>&1",
+	snprintf(line, sizeof(line),
+		 "exec %s run %s/waits.lua --host=real --clock-rate 1 --report %s/r %s 2>&1",
 		 rehome_program, rehome_place, rehome_place, options);
 	f = popen(line, "re");
 	ck_assert_ptr_nonnull(f);
