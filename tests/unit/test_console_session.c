@@ -116,8 +116,7 @@ START_TEST(phones_are_checked_after_a_fault_and_before_they_answer)
 }
 END_TEST
 
-#define SEEN                                                                                       \
-	"expect(c, \"SDLLinkOOS\", { NodeID = \"ccm2\", RemoteNodeID = \"1\" }, within \"10s\")\n"
+#define SEEN "expect(c, \"SDLLinkOOS\", { NodeID = \"ccm2\", RemoteNodeID = \"1\" })\n"
 
 START_TEST(what_a_node_noticed_of_it_is_expected)
 {
@@ -155,7 +154,7 @@ START_TEST(a_phone_that_moves_during_a_later_action_is_checked_there)
 	alarm_at(41000, "%UC_CALLMANAGER-6-DeviceRegistered: %[DeviceName=SEP1][NodeID=b:srst]: x");
 	reads("c:fail_wan(\"b\")\n" QUIET(
 		"5.0s") "advance \"25.0s\"\nc:phone(\"A\"):hangup()\n"
-			"c:phone(\"SEP1\"):wait_for_node(\"b:srst\", within \"60s\")\n" SETTLE);
+			"c:phone(\"SEP1\"):wait_for_node(\"b:srst\")\n" SETTLE);
 }
 END_TEST
 

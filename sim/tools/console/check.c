@@ -9,7 +9,6 @@
 
 #define TENTH_NS     100000000LL
 #define QUIET_MAX_NS (50 * TENTH_NS)
-#define DEFAULT_S    30 /* the shortest default deadline of wait_for_node */
 #define DISRUPTS     (FAULT_STOPS | FAULT_DIVIDES | FAULT_DELAYS | FAULT_DISCONNECTS)
 
 /* The alarms that a fault or repair can cause, from the least to the most telling. */
@@ -60,8 +59,6 @@ static unsigned rank_of(const struct alarm_line *alarm, enum sim_fault_kind kind
 void check_alarm(struct check *check, enum sim_fault_kind kind, int64_t ns, const char *text,
 		 size_t len)
 {
-	/* In another run, the fault falls elsewhere between two keepalives. */
-	const long long deadline_s = 10 + 5 * ns / (10 * TENTH_NS);
 	char line[ALARM_LINE_MAX];
 	struct alarm_line alarm;
 	const char *node, *parameter;
@@ -89,8 +86,7 @@ void check_alarm(struct check *check, enum sim_fault_kind kind, int64_t ns, cons
 			sim_lua_print(f, ", $ = \"$\"", parameter, alarm_value(&alarm, parameter));
 		fputs(" }", f);
 	}
-	if (rank != MOVED || deadline_s > DEFAULT_S)
-		fprintf(f, ", within \"%llds\"", deadline_s);
+	/* No deadline: in another run, the fault falls elsewhere between two keepalives or polls. */
 	fputc(')', f);
 	fclose(f);
 }
