@@ -121,8 +121,9 @@ function drawEnding() {
 		{ id: 'show-lua', class: 'button flat' });
 	const close = button(symbol('cross'), () => { bar.hidden = true; }, { class: 'button flat', 'aria-label': 'Close' });
 	bar.hidden = !disaster && name !== 'actions.lua';
+	const advice = story?.verdict ? ' It ends early, because a check fails: ' + story.error : ' Watch it, or break something yourself.';
 	if (!disaster)
-		return bar.replaceChildren(el('p', {}, el('b', {}, 'A shared replay.'), ' Watch it, or break something yourself.'),
+		return bar.replaceChildren(el('p', {}, el('b', {}, 'A shared replay.'), advice),
 			button([symbol('play'), 'Play from the start'], () => playing.started && player.play(player.from)), lua, close);
 	if (!ended)
 		return bar.replaceChildren(el('p', {}, el('b', {}, disaster.title + '.'), ' ' + disaster.question),
@@ -141,6 +142,8 @@ function onPlayedStory() {
 	const { options: { disaster, moment }, ended } = playing;
 	playing.started = false;
 	leaveSteps(!ended);
+	if (!disaster && story.verdict)
+		drawEnding();
 	if (playing.skipped && !ended) {
 		player.goTo(Infinity);
 	} else if (disaster && !ended) {
