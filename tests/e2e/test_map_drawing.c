@@ -288,7 +288,7 @@ START_TEST(only_those_who_lose_a_call_are_said_to)
 		    "= 'b' } },\n"
 		    "  park_numbers = { { '77XX', node = 'ccm1' } } } ]]\n"
 		    "c:talk('2001', '1001') c:phone '1001':park() advance '3s' say 'parked' "
-		    "c:freeze 'ccm1' advance '6s'");
+		    "c:freeze 'ccm1' advance '35s'");
 	has(UNIT("2001"), "last call dropped");
 	ck_assert_str_eq(browser_ask(UNIT("1001") ".includes('call')"), "false");
 	go_to("parked");
@@ -314,21 +314,21 @@ START_TEST(a_countdown_follows_the_timer_that_applies)
 	static const char *const faults[][2] = {
 		{ "cluster 'three-nodes' advance '2s' c:cut('phones', 'ccm1', { one_way = true })",
 		  "1001" },
-		{ "cluster 'branch-office' advance '1s' c:fail_wan 'branch' advance '40s' c:kill "
+		{ "cluster 'branch-office' advance '1s' c:fail_wan 'branch' advance '10s' c:kill "
 		  "'ccm1'",
 		  "2002" },
 	};
 	char scenario[300];
 
-	snprintf(scenario, sizeof(scenario), "local c = %s advance '1s' say 'waits' advance '20s'",
+	snprintf(scenario, sizeof(scenario), "local c = %s advance '1s' say 'waits' advance '1m'",
 		 faults[_i][0]);
 	open_report(scenario);
 	go_to("waits");
 	browser_askf("window.phone = film.of.device.find(d => d.number === '%s'), 0",
 		     faults[_i][1]);
+	browser_ask("window.left = phone.times.find((t, i) => i > phone.index && "
+		    "!phone.values[i].at), player.goTo(left - 10000)");
 	ck_assert_str_eq(browser_ask("{ const { words, until } = waitOf(film, phone.name);"
-				     "const left = phone.times.find((t, i) => i > phone.index && "
-				     "!phone.values[i].at);"
 				     "words + ' ' + (Math.abs(until - left) < 1000) }"),
 			 "gives up true");
 }

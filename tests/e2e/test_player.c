@@ -35,8 +35,8 @@ static void has(const char *expression, const char *words)
 static const char two_faults[] =
 	"local c = cluster([[ return { nodes = { 'ccm1', 'ccm2', 'ccm3' }, groups = { g = { "
 	"'ccm1', 'ccm2' } },\n"
-	"  pools = { p = 'g' }, phones = { { 'SEP1', dn = '1001' } } } ]], { realistic = true })\n"
-	"advance '1s' c:kill 'ccm1' advance '10s' c:start 'ccm1' advance '5m'\n"
+	"  pools = { p = 'g' }, phones = { { 'SEP1', dn = '1001' } } } ]])\n"
+	"advance '1s' c:kill 'ccm1' advance '10s' c:start 'ccm1' advance '1m'\n"
 	"c:freeze 'ccm1' advance '20s' c:kill 'ccm3' advance '80s'";
 
 START_TEST(a_caption_begins_with_the_fault_that_caused_the_change)
@@ -71,7 +71,7 @@ START_TEST(a_caption_takes_its_cause_from_the_film)
 {
 	open_report(
 		"local c = cluster 'three-nodes' advance '1s' c:cut('ccm1', 'phones') advance '1s' "
-		"c:kill 'ccm1:callmanager' advance '20s'");
+		"c:kill 'ccm1:callmanager' advance '1m'");
 	browser_ask("player.goTo(film.beats.findLast(beat => "
 		    "beat.events.some(e => e.type === 'failsOver')).end)");
 	has(CHANGE, "ccm1 was cut off from the phones.");
@@ -82,7 +82,7 @@ END_TEST
 START_TEST(lost_service_leads_the_caption_and_a_phone_names_its_group)
 {
 	open_report("local c = cluster 'three-nodes' advance '2s' c:kill 'ccm1:callmanager' "
-		    "advance '5s' c:freeze 'ccm2:callmanager' advance '20s' assert(c:why '1001')");
+		    "advance '5s' c:freeze 'ccm2:callmanager' advance '95s' assert(c:why '1001')");
 	has(CHANGE, "timeout: 8 devices have no service.");
 	has(CAPTION, "ccm2 hangs, so 8 phones have no service.");
 	has(NEXT, "nothing changes until somebody repairs it");
@@ -151,7 +151,7 @@ END_TEST
 
 START_TEST(keys_move_the_film_and_the_panel_follows)
 {
-	open_report("local c = cluster 'three-nodes' advance '1s' c:freeze 'ccm1' advance '20s'");
+	open_report("local c = cluster 'three-nodes' advance '1s' c:freeze 'ccm1' advance '40s'");
 	browser_ask("player.goTo(film.beats.find(beat => beat.fault).end - 1)");
 	has(CAPTION, "8 phones are registered, and nothing has failed.");
 	browser_click(PHONE("1"));
@@ -159,7 +159,11 @@ START_TEST(keys_move_the_film_and_the_panel_follows)
 	browser_press("ArrowRight");
 	has(TEXT("#menu .why b"), "It still believes");
 	has(CAPTION, "ccm1 hangs, so 8 phones look fine but cannot call.");
-	has(NEXT, "8 phones give up on ccm1 in 3 s and try ccm2");
+	has(NEXT, "phones miss a keepalive within");
+	has(NEXT, "s and later try ccm2");
+	browser_ask("player.goTo(player.t + 35000)");
+	has(NEXT, "8 phones give up on ccm1 within");
+	has(NEXT, "s and try ccm2");
 
 	/* Nothing changes on the page while nothing changes in the film. */
 	ck_assert_str_eq(

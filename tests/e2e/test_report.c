@@ -57,7 +57,7 @@ START_TEST(a_run_that_failed_says_what_was_seen_instead)
 		     "local c = cluster 'three-nodes'\n"
 		     "local ivr = c:app('ivr', { user = 'ivr', ctimanagers = { 'ccm1' } })\n"
 		     "c:kill 'ccm1:callmanager'\n"
-		     "expect(ivr, 'DeviceInService', { device = 'CTIRP_5000' }, within '1s', "
+		     "expect(ivr, 'DeviceInService', { device = 'CTIRP_5000' }, within '2m', "
 		     "clause 'CMF-01')\n");
 	char path[200];
 
@@ -67,7 +67,7 @@ START_TEST(a_run_that_failed_says_what_was_seen_instead)
 	browser_click("input[value=bad]");
 	browser_shows("document.querySelectorAll('#story-table tbody tr').length === 1");
 	browser_shows(TEXT("#story-table tbody") ".includes('not seen')");
-	/* The phones failed over in a moment of that second: both CallManagers can be seen. */
+	/* The phones failed over in a moment of that time: both CallManagers can be seen. */
 	ck_assert_str_eq(browser_ask(WIDE("n1") " && " WIDE("n2")), "true");
 	browser_click("[data-zoom=all]");
 	ck_assert_str_eq(browser_ask(WIDE("n1")), "false");

@@ -78,6 +78,6 @@ local faults = {
 }
 for n = 1, 3 do
 	pick(faults)()
-	advance(pick { "1s", "4s", "12s" })
+	advance(pick { "1s", "40s", "2m" })
 	say("fault " .. n)
 end
