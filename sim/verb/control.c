@@ -422,15 +422,29 @@ static void tell_obstacle(struct waiting *w, const json_t *report)
 		sim_clock_notice(why, "This command can take", left_ns, notice));
 }
 
-/* Shows the progress lines at the start of the text, and removes them. Returns the remaining length. */
-static size_t take_progress(struct waiting *w, char *text, size_t n)
+json_t *sim_control_take_progress(char *text, size_t *n)
 {
 	static const char start[] = "{\"waiting\":";
 	const char *end;
+	json_t *report;
 
-	while (n > strlen(start) && !memcmp(text, start, strlen(start)) &&
-	       (end = memchr(text, '\n', n))) {
-		json_t *report = json_loadb(text, (size_t)(end - text), 0, NULL);
+	if (*n <= strlen(start) || memcmp(text, start, strlen(start)) != 0)
+		return NULL;
+	end = memchr(text, '\n', *n);
+	if (!end)
+		return NULL;
+	report = json_loadb(text, (size_t)(end - text), 0, NULL);
+	*n -= (size_t)(end + 1 - text);
+	memmove(text, end + 1, *n);
+	return report;
+}
+
+/* Shows the progress lines at the start of the text, and removes them. Returns the remaining length. */
+static size_t take_progress(struct waiting *w, char *text, size_t n)
+{
+	json_t *report;
+
+	while ((report = sim_control_take_progress(text, &n))) {
 		const json_int_t seconds = json_integer_value(json_object_get(report, "seconds"));
 		const char *what = sim_json_string(report, "waiting");
 		const int64_t real_s = (sim_clock_real_ns() - w->began_ns) / SECOND_NS;
@@ -442,8 +456,6 @@ static size_t take_progress(struct waiting *w, char *text, size_t n)
 			w->noticed_s = 2 * real_s;
 		}
 		json_decref(report);
-		n -= (size_t)(end + 1 - text);
-		memmove(text, end + 1, n);
 	}
 	return n;
 }

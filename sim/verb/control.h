@@ -60,6 +60,8 @@ int sim_control_supervisor(const char *dir, struct sim_error *err);
 struct json_t;
 int sim_control_args(struct json_t *object, const struct sim_verb *verb, const char **args,
 		     struct sim_error *err);
+/* Removes a complete progress line from the start of an answer, and returns it; NULL if there is none. */
+struct json_t *sim_control_take_progress(char *text, size_t *n);
 /* Whether blanks around the value of an argument are ignored. */
 bool sim_control_is_token(const struct sim_arg *arg);
 

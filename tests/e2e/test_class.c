@@ -322,6 +322,8 @@ START_TEST(a_student_reaches_only_their_own_console)
 	ask(s2, "/events", NULL, "\"asks\":");
 	ask(s2, "/time", "{\"time\":\"step\"}", "answer the question first");
 	ask(s2, "/do", KILL, "read-only until");
+	ask(s2, "/advance", "{\"seconds\":60}", "read-only until");
+	ask(s1, "/advance", "{\"seconds\":60}", FINE);
 	ask(s2, "/do", "{\"verb\":\"status\"}", "read-only until");
 	ask(s2, "/do", "{\"verb\":\"status\",\"args\":{\"json\":false}}", "read-only until");
 	ask(s2, "/do", STATUS, FINE);

@@ -3,6 +3,7 @@
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 
+#include <arpa/inet.h>
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
@@ -108,13 +109,15 @@ START_TEST(what_was_done_is_saved_as_a_scenario_that_runs_on_the_virtual_host)
 	do { /* somebody has noticed */
 		get("/scenario");
 	} while (!rehome_said(":wait_for_node(\"ccm2\""));
+	post("/advance", token, "{\"seconds\":10}"); /* the other phones follow */
 	post("/do", token, "{\"verb\":\"start\",\"args\":{\"target\":\"ccm1:callmanager\"}}");
-	do /* the phone may be on its way home */
-		post("/do", token,
-		     "{\"verb\":\"call\",\"subject\":\"phone\",\"name\":\"SEP000000000002\","
-		     "\"args\":{"
-		     "\"number\":\"1003\"}}");
-	while (rehome_said("registered nowhere"));
+	post("/advance", token, "{\"seconds\":180}");
+	do { /* the phones have returned */
+		get("/scenario");
+	} while (!rehome_said(":wait_for_node(\"ccm1\")"));
+	post("/do", token,
+	     "{\"verb\":\"call\",\"subject\":\"phone\",\"name\":\"SEP000000000002\","
+	     "\"args\":{\"number\":\"1003\"}}");
 	rehome_says("c:phone(\\\"SEP000000000002\\\"):call(\\\"1003\\\")");
 	post("/save", token, "{\"name\":\"../out\"}");
 	rehome_says("the name must be 1 to 64 letters");
@@ -123,6 +126,36 @@ START_TEST(what_was_done_is_saved_as_a_scenario_that_runs_on_the_virtual_host)
 	post("/save", token, "{\"name\":\"mine\"}");
 	rehome_says("File exists");
 	ck_assert_msg(rehome_run("run mine.lua --host=virtual") == 0, "%s", rehome_output);
+}
+END_TEST
+
+START_TEST(time_is_skipped_unless_an_outside_client_is_connected)
+{
+	struct sockaddr_in node = { .sin_family = AF_INET, .sin_port = htons(2748) };
+	const int client = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	unsigned cluster;
+
+	post("/advance", token, "{\"seconds\":901}");
+	rehome_says("seconds must be an integer from 1 to 900");
+	post("/do", token, KILL);
+	post("/do", token, "{\"verb\":\"start\",\"args\":{\"target\":\"ccm1:callmanager\"}}");
+	ck_assert_int_eq(rehome_run("status"), 0);
+	rehome_says("ccm1:callmanager  starting");
+	post("/advance", token, "{\"seconds\":70}");
+	rehome_says("\"status\":0");
+	ck_assert_int_eq(rehome_run("status"), 0);
+	rehome_says("ccm1:callmanager  ready");
+
+	ck_assert_int_eq(rehome_run("status --json"), 0);
+	rehome_says("\"address\":\"127.");
+	ck_assert_int_eq(
+		sscanf(strstr(rehome_output, "\"address\""), "\"address\":\"127.%u", &cluster), 1);
+	node.sin_addr.s_addr = htonl(127U << 24 | cluster << 16 | 1);
+	ck_assert_int_eq(connect(client, (struct sockaddr *)&node, sizeof(node)), 0);
+	post("/advance", token, "{\"seconds\":900}");
+	rehome_says("\"status\":3");
+	rehome_says("the clock cannot skip idle time, because ");
+	close(client);
 }
 END_TEST
 
@@ -250,6 +283,7 @@ int main(int argc, char **argv)
 		CASE(who_has_not_the_address_changes_nothing),
 		CASE(the_stream_begins_with_all_there_is_and_goes_on_with_what_happens),
 		CASE(what_was_done_is_saved_as_a_scenario_that_runs_on_the_virtual_host),
+		CASE(time_is_skipped_unless_an_outside_client_is_connected),
 		CASE(a_recording_of_a_saved_cluster_gets_the_database_as_it_was),
 		CASE(a_console_for_other_machines_has_no_access_to_files),
 		CASE(a_challenge_is_described_graded_and_recorded),

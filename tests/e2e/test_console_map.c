@@ -18,6 +18,16 @@ static void press_until(const char *key, const char *script)
 	}
 }
 
+/* Clicks Skip when it offers that many minutes, and waits until they have passed. */
+static void skip(int minutes)
+{
+	browser_showsf("window.before = player.to, $('advance').textContent === 'Skip %d min'",
+		       minutes);
+	browser_click("#advance");
+	browser_showsf("$('advance').ariaDisabled === 'false' && player.t >= before + %d * 59000",
+		       minutes);
+}
+
 static void kill_and_go_back(void)
 {
 	browser_shows(HEALTHY);
@@ -48,6 +58,9 @@ static void kill_and_go_back(void)
 	/* An action applies to the present, and returns to it. */
 	browser_click(PROGRAM("ccm1:callmanager"));
 	browser_click("#menu .action.good");
+	browser_shows(STATE("ccm1:callmanager") " === 'starting'");
+	skip(1); /* the start */
+	skip(1); /* the phones' polls */
 	browser_shows(HEALTHY " && player.live && " STATE("ccm2:ctimanager") " === 'down'");
 	browser_reload();
 	browser_shows(HEALTHY " && $('cluster').textContent !== ''");
@@ -67,10 +80,10 @@ START_TEST(so_it_does_in_the_running_cluster)
 }
 END_TEST
 
-/* In realistic mode, the phones need a minute or more to notice a frozen CallManager. */
+/* The phones need a minute or more to notice a frozen CallManager. */
 START_TEST(a_paused_simulation_skips_to_the_next_change)
 {
-	console_page_open("--realistic", "three-nodes");
+	console_page_open("--host=virtual", "three-nodes");
 	browser_shows(HEALTHY);
 	browser_click("#play");
 	browser_shows("model.paused");
@@ -84,6 +97,48 @@ START_TEST(a_paused_simulation_skips_to_the_next_change)
 		browser_shows("film.now > known");
 	}
 	browser_shows(DEVICES("2") " === 8 && model.paused && player.t > frozen + 30000");
+}
+END_TEST
+
+static void skip_a_boot(void)
+{
+	browser_shows(HEALTHY);
+	browser_ask("await act('power_off', { node: 'ccm1' })");
+	skip(1);
+	browser_shows(DEVICES("2") " === 8");
+	browser_ask("await act('start', { target: 'ccm1' })");
+	browser_shows(WORD("ccm1:callmanager") " === 'booting'");
+	browser_keep("console-skip");
+	skip(6);
+	skip(1);
+	browser_shows(HEALTHY);
+
+	/* The recording has the skipped time. */
+	browser_ask("await act('kill', { target: 'ccm2:ctimanager' })");
+	browser_shows("model.session.length === 3 && "
+		      "model.session[2][0] - model.session[1][0] >= 420000");
+	browser_ask("await post('save', { name: 'boot' })");
+	ck_assert_msg(rehome_run("run boot.lua --no-report") == 0, "%s", rehome_output);
+}
+
+START_TEST(a_boot_is_skipped_in_two_clicks)
+{
+	console_page_open("--host=virtual", "three-nodes");
+	skip_a_boot();
+}
+END_TEST
+
+START_TEST(a_running_cluster_skips_a_boot_and_its_time_of_day_runs_ahead)
+{
+	console_page_open(NULL, NULL);
+	skip_a_boot();
+	browser_reload();
+	browser_shows("model.ready");
+	ck_assert_str_eq(browser_ask("{ const ahead = Date.parse(new Date().toDateString() + ' ' + "
+				     "clock(model.now)) - Date.now();"
+				     "const minutes = (ahead + 864e5) % 864e5 / 60000;"
+				     "minutes > 6 && minutes < 9 || minutes }"),
+			 "true");
 }
 END_TEST
 
@@ -167,6 +222,9 @@ int main(int argc, char **argv)
 		CASE(an_application_can_be_started_in_a_cluster_from_a_database),
 		CASE(the_page_starts_the_application_of_the_default_cluster_once),
 		CASE(a_paused_simulation_skips_to_the_next_change),
+		CASE(a_boot_is_skipped_in_two_clicks),
+		SUITE_CASE_WITH(a_running_cluster_skips_a_boot_and_its_time_of_day_runs_ahead,
+				console_page_set_up_real, console_page_tear_down),
 		CASE(an_application_is_started_by_keyboard_and_the_saved_scenario_runs),
 	};
 

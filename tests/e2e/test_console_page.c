@@ -125,14 +125,15 @@ END_TEST
 
 START_TEST(pwr_04_a_node_is_powered_off_and_booted_from_the_menus)
 {
-	console_page_open("--realistic", "three-nodes");
+	console_page_open("--host=virtual", "three-nodes");
 	browser_click("[data-server=ccm2]");
 	console_page_more("Power off");
 	browser_shows(WORD("ccm2:callmanager") " === 'no power'");
 	browser_shows("repairActions().map(e => e.textContent).join() === 'Start ccm2'");
 	browser_click(PROGRAM("ccm2:ctimanager"));
 	browser_click("#menu .action.good");
-	browser_shows(WORD("ccm2:callmanager") " === 'booting' && " DONE("c:start(\"ccm2\")"));
+	browser_shows(WORD("ccm2:callmanager") " === 'booting' && " DONE(
+		"c:start(\"ccm2\", { no_wait = true })"));
 	browser_shows("!repairActions().length");
 }
 END_TEST
@@ -355,11 +356,13 @@ END_TEST
 static void heal_what_was_cut(void)
 {
 	browser_ask("await act('cut', { a: 'ccm1:callmanager', b: 'ccm2:callmanager' })");
+	browser_ask("await skipAhead()");
 	browser_reload();
 	browser_shows("film.present('link').some(l => !l.value.up)");
 	console_page_inspect("links");
 	browser_click(".link-cell.cut");
 	browser_shows(DONE("c:heal(\"ccm1:callmanager\", \"ccm2:callmanager\")"));
+	browser_ask("await skipAhead()");
 	browser_shows("film.present('link').every(l => l.value.up)");
 	browser_shows("!document.querySelector('.link-cell.cut')");
 }
@@ -590,9 +593,9 @@ START_TEST(a_call_counts_once_however_many_legs_it_has)
 		} else {
 			/* Media starts within this much virtual time. */
 			browser_shows("model.now > (window.until ||= model.now + 50)");
-			browser_ask(
-				_i ? "await act('freeze', { target: 'ccm1' }), await moveTime('50')"
-				   : "await act('kill', { target: 'ccm1:callmanager' })");
+			browser_ask(_i ? "await act('freeze', { target: 'ccm1' }), await "
+					 "post('advance', { seconds: 90 })"
+				       : "await act('kill', { target: 'ccm1:callmanager' })");
 			shows_calls(call_steps[i].calls);
 			browser_reload();
 		}
@@ -675,7 +678,8 @@ static const char busy[] =
 	"  if n >= 120 then phone(n - 120, 20000):hangup() end\n"
 	"  n = n + 1\n"
 	"end)\n"
-	"advance '1500ms'; c:kill 'ccm1:callmanager'; advance '1s'; c:start 'ccm1:callmanager'\n"
+	"advance '1500ms'; c:kill 'ccm1:callmanager'; advance '1s'; c:start('ccm1:callmanager', { "
+	"no_wait = true })\n"
 	"advance '1500ms'\n";
 
 /* How many frames there are depends on what else the machine does; how much the page works for one does not. */

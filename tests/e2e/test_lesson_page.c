@@ -570,13 +570,15 @@ START_TEST(only_the_lesson_acts_until_it_is_over)
 }
 END_TEST
 
-START_TEST(the_header_shows_realistic_mode)
+START_TEST(time_cannot_be_skipped_during_a_lesson)
 {
-	browser_shows("$('where').textContent === 'virtual time'");
+	browser_shows("$('advance').checkVisibility()");
 	begin("15");
-	browser_shows("$('where').textContent === 'virtual time, realistic mode'");
+	browser_shows("!$('advance').checkVisibility()");
+	ck_assert_ptr_nonnull(
+		strstr(browser_ask("(await post('advance', { seconds: 60 })).error"), "read-only"));
 	browser_click_button("Leave");
-	browser_shows("$('where').textContent === 'virtual time'");
+	browser_shows("$('advance').checkVisibility()");
 }
 END_TEST
 
@@ -598,7 +600,7 @@ int main(int argc, char **argv)
 		CASE(a_lesson_without_steps_is_played_one_fault_at_a_time),
 		CASE(a_clicker_presents_a_lesson_without_a_score),
 		CASE(only_the_lesson_acts_until_it_is_over),
-		CASE(the_header_shows_realistic_mode),
+		CASE(time_cannot_be_skipped_during_a_lesson),
 	};
 
 	browser_share();

@@ -208,6 +208,7 @@ const struct web_route class_routes[] = {
 	{ "GET", "/events", .handler = on_student, .access = WEB_OPEN },
 	{ "POST", "/do", .handler = on_student, .access = WEB_OPEN },
 	{ "POST", "/time", .handler = on_student, .access = WEB_OPEN },
+	{ "POST", "/advance", .handler = on_student, .access = WEB_OPEN },
 	{ "POST", "/scores", .handler = on_student, .access = WEB_OPEN },
 	{ "POST", "/lesson", .handler = on_student, .access = WEB_OPEN },
 	{ "POST", "/answer", .handler = on_student, .access = WEB_OPEN },

@@ -15,6 +15,8 @@
 #define TIME_MS	      250	 /* a page redraws for each new time, even if nothing happens */
 #define CHART_BATCHES 8		 /* the whole chart is sent, so less often */
 
+static constexpr int ADVANCE_MAX_S = 900;
+
 static void tell_time(struct console *c, uint64_t id);
 
 static bool is_watched(const struct console *c)
@@ -59,6 +61,7 @@ static void send_history(struct console *c, uint64_t follower)
 	json_t *history = news_history(c->now.news);
 
 	json_object_set_new(history, "can_leave", json_boolean(c->home.stage));
+	json_object_set_new(history, "epoch", rows_ms(c->now.stage->epoch_ns));
 	send_json(c, follower, "history", history);
 	send_chart(c, follower);
 }
@@ -319,6 +322,13 @@ static void tell_time(struct console *c, uint64_t id)
 	json_decref(time);
 }
 
+/* A batch has only the last few of the signals that were just simulated. */
+static void send_simulated(struct console *c)
+{
+	send_news(c);
+	send_history(c, 0);
+}
+
 static void on_time(void *arg, const struct web_request *request)
 {
 	struct console *c = arg;
@@ -337,12 +347,31 @@ static void on_time(void *arg, const struct web_request *request)
 		console_refuse(c, request->id, &err);
 	else
 		console_answer(c, request->id, json_pack("{s:i}", "status", 0));
-	/* A batch has only the last few of the signals that were just simulated. */
-	if (how && (!strcmp(how, "ahead") || !strcmp(how, "skip"))) {
-		send_news(c);
-		send_history(c, 0);
-	}
+	if (how && (!strcmp(how, "ahead") || !strcmp(how, "skip")))
+		send_simulated(c);
 	json_decref(o);
+	console_tick(c);
+}
+
+static void on_advance(void *arg, const struct web_request *request)
+{
+	struct console *c = arg;
+	json_t *o = sim_json_parse(request->body, request->body_n, 0, NULL);
+	const json_int_t seconds = json_integer_value(json_object_get(o, "seconds"));
+	struct stage *stage = c->now.stage;
+	struct sim_error err = { 0 };
+
+	json_decref(o);
+	if (seconds < 1 || seconds > ADVANCE_MAX_S) {
+		sim_fail(&err, SIM_USAGE, "seconds must be an integer from 1 to %d", ADVANCE_MAX_S);
+		console_refuse(c, request->id, &err);
+		return;
+	}
+	stage->ops->advance(stage, (int)seconds, on_done, pending_new(c, request->id, NULL, NULL));
+	if (!stage->ops->move)
+		return; /* a running cluster has only begun to skip */
+	json_object_clear(c->time);
+	send_simulated(c);
 	console_tick(c);
 }
 
@@ -371,6 +400,7 @@ const struct web_route console_routes[CONSOLE_ROUTES] = {
 	{ "POST", "/do", .handler = on_do },
 	{ "POST", "/save", .handler = on_save },
 	{ "POST", "/time", .handler = on_time },
+	{ "POST", "/advance", .handler = on_advance },
 	{ "POST", "/clear", .handler = on_clear },
 	{ "POST", "/scores", .handler = on_scores },
 	{ "GET", "/lessons", .handler = console_on_lessons, .access = WEB_TOKEN },

@@ -2,6 +2,7 @@
 const TABS = [['signals', 'Signals'], ['calls', 'Calls'], ['devices', 'Devices'], ['chart', 'Chart'], ['trunks', 'Trunks'],
 	['links', 'Links'], ['alarms', 'Alarms'], ['events', 'Events'], ['session', 'Actions']];
 const DEVICE_ROW = 26, EVENTS_LISTED = 40;
+const SKIP_MINUTES_MAX = 15;
 const PANE_MS = 100; // nobody reads faster than that; what one does oneself is shown at once
 let tab = '', frame = 0, paneDrawn = 0, paneTimer = 0;
 
@@ -29,6 +30,23 @@ async function moveTime(how) {
 		say(answer.error);
 }
 
+// Whole minutes, past the end of the wait that the timeline names.
+function minutesToSkip() {
+	const left = (player.told?.next.until || 0) - player.t;
+	return Math.min(Math.max(Math.ceil(left / 60000), 1), SKIP_MINUTES_MAX);
+}
+
+// The button keeps the focus while it waits, which a disabled one would lose.
+async function skipAhead() {
+	if ($('advance').ariaDisabled === 'true')
+		return;
+	$('advance').ariaDisabled = 'true';
+	const answer = await post('advance', { seconds: 60 * minutesToSkip() });
+	$('advance').ariaDisabled = 'false';
+	if (answer.status)
+		say(answer.error);
+}
+
 const isVirtual = () => model.host === 'virtual';
 const player = new Player($('player'), {
 	actions: actionsFor,
@@ -41,6 +59,8 @@ const player = new Player($('player'), {
 	onMove() {
 		$('now').toggleAttribute('hidden', !!(player.live || storyPlays()));
 		document.body.classList.toggle('replaying', !$('now').hidden);
+		$('advance').toggleAttribute('hidden', !player.live || storyPlays());
+		setText($('advance'), `Skip ${minutesToSkip()} min`);
 		if (film.version !== player.drawn || !player.live)
 			changed.add('devices').add('calls').add('links').add('events').add('ladder');
 		player.drawn = film.version;
@@ -93,6 +113,7 @@ function onTime(t) {
 function startTime() {
 	player.controls.append($('time'));
 	$('now').addEventListener('click', showPresent);
+	$('advance').addEventListener('click', skipAhead);
 	for (const b of document.querySelectorAll('[data-time]'))
 		b.addEventListener('click', () => moveTime(b.dataset.time));
 	$('speed').addEventListener('change', () => moveTime($('speed').value));
@@ -245,7 +266,7 @@ function drawHead() {
 	$('tab-trunks').hidden = !model.trunks.length && !model.routeLists.length && tab !== 'trunks';
 	drawAdmin();
 	$('cluster').textContent = story || model.topology === 'own' ? '' : model.topology;
-	$('where').textContent = (model.host === 'virtual' ? 'virtual time' : model.address + '.0/24');
+	$('where').textContent = model.host === 'virtual' ? 'virtual time' : model.address + '.0/24';
 	$('speed').hidden = !isVirtual() || storyPlays();
 	$('signal-time').hidden = !isVirtual() || !!story;
 	$('start-app').hidden = storyPlays();
@@ -294,8 +315,8 @@ function handleEvents() {
 	const on = (name, does) => handlers.set(name, text => { does(JSON.parse(text)); draw(); });
 	on('snapshot', s => {
 		onSnapshot(s);
-		if (s.host === 'real') { // its clock counts from the machine's start
-			const now = new Date();
+		if (s.host === 'real') { // its time of day is ahead of the browser's by what it has skipped
+			const now = new Date(model.epoch + s.now);
 			model.day = now - new Date(now).setHours(0, 0, 0, 0) - s.now;
 			model.heard = performance.now();
 		}

@@ -8,7 +8,7 @@
 #include "sim/web/web.h"
 
 #define CONSOLE_TICK_MS 40 /* how often to call console_tick */
-#define CONSOLE_ROUTES	11 /* with the empty one at the end */
+#define CONSOLE_ROUTES	12 /* with the empty one at the end */
 
 /* How requests arrive and events leave: HTTP (server.c), a class (student.c) or the web page
  * (sim/browser/console.c). A follower is the ID of a request for "/events"; 0 means all of them. */

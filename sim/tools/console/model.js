@@ -6,6 +6,7 @@ const ROWS_MAX = 3000, ALARMS_MAX = 300;
 const model = {
 	ready: false,
 	host: '', address: '', topology: '', now: 0, nodes: [], users: [],
+	epoch: 0, // milliseconds since 1970 when a running cluster's `now` was 0
 	programs: new Map(),  // "node,application": { key, name, node, app, state }
 	trunks: [], routeLists: [], trunksStale: false, // as in `rehome status --json`
 	chart: { nodes: [], samples: [], faults: [], complete: true }, // see sim/report/chart.h
@@ -47,7 +48,7 @@ function readAlarm(time, text) {
 }
 
 function onHistory(history) {
-	Object.assign(model, { rows: [], alarms: [], rowsGone: history.omitted.rows, alarmsGone: history.omitted.alarms });
+	Object.assign(model, { epoch: history.epoch, rows: [], alarms: [], rowsGone: history.omitted.rows, alarmsGone: history.omitted.alarms });
 	history.rows.forEach(addRow);
 	changed.add('ladder').add('alarms');
 }

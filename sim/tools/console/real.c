@@ -21,6 +21,7 @@
 #include "sim/verb/control.h"
 #include "sim/verb/hint.h"
 #include "sim/clock/clock.h"
+#include "sim/host/process_types.h"
 #include "sim/host/run_dir.h"
 
 #define LOOK_NS 200000000LL /* how often new records are looked for */
@@ -221,6 +222,33 @@ static void real_score(struct stage *stage, bool requested)
 	json_decref(request);
 }
 
+static void real_advance(struct stage *stage, int seconds, stage_answer *done, void *arg)
+{
+	json_t *request = json_pack("{s:s, s:b, s:{s:o}}", "verb", "advance", "progress", true,
+				    "args", "time", json_sprintf("%ds", seconds));
+
+	real_ask(stage, request, done, arg);
+	json_decref(request);
+}
+
+/* Time passes without the request too, so it is abandoned if the clock cannot skip. */
+static void take_progress(struct real *r, struct asked *a)
+{
+	char error[SIM_CLOCK_NOTICE_SIZE] = "";
+	json_t *report;
+
+	while ((report = sim_control_take_progress(a->text, &a->n))) {
+		const char *obstacle = json_string_value(json_object_get(report, "cannot_skip"));
+
+		if (obstacle)
+			snprintf(error, sizeof(error),
+				 "the clock cannot skip idle time, because %s", obstacle);
+		json_decref(report);
+	}
+	if (*error)
+		finish(r, a, error);
+}
+
 static void take(struct real *r, struct asked *a)
 {
 	ssize_t got;
@@ -234,6 +262,7 @@ static void take(struct real *r, struct asked *a)
 		return;
 	if (got > 0) {
 		a->n += (size_t)got;
+		take_progress(r, a);
 		return;
 	}
 	a->text[a->n] = '\0';
@@ -289,6 +318,7 @@ static const struct stage_ops real_ops = {
 	.score = real_score,
 	.fd = real_fd,
 	.dispatch = real_dispatch,
+	.advance = real_advance,
 	.gone = real_gone,
 	.destroy = real_destroy,
 };
@@ -304,6 +334,7 @@ int stage_real(struct stage **stage, const char *cluster, struct news *news, str
 	}
 	snprintf(r->database, sizeof(r->database), "%s/" SDL_DATABASE_FILE, r->dir);
 	r->stage.database = r->database;
+	r->stage.epoch_ns = sim_record_epoch_ns();
 	r->epoll = epoll_create1(EPOLL_CLOEXEC);
 	r->dir_fd = open(r->dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	real_read(&r->stage, news);

@@ -53,6 +53,9 @@ struct stage_ops {
 	/* "pause", "go", "step", "back", "skip" (to the next change), "ahead" (a story runs on quickly, then
 	 * pauses), or a speed; -1 with *err. NULL if time cannot be controlled. */
 	int (*move)(struct stage *stage, const char *how, struct sim_error *err);
+	/* Lets that much cluster time pass without waiting for it. The answer is an error if less has
+	 * passed. */
+	void (*advance)(struct stage *stage, int seconds, stage_answer *done, void *arg);
 	/* Whether the cluster has shut down. NULL if it cannot. */
 	bool (*gone)(const struct stage *stage);
 	void (*destroy)(struct stage *stage);
@@ -61,6 +64,7 @@ struct stage_ops {
 struct stage {
 	const struct stage_ops *ops;
 	int64_t now_ns;
+	int64_t epoch_ns;     /* the time since 1970 when now_ns was 0; 0 in virtual time */
 	const char *database; /* the file with the configuration, or NULL */
 	/* Virtual time. */
 	bool paused;

@@ -27,6 +27,10 @@
 #define SETTLED_NS     100000000000LL /* without a change; longer than three missed keepalives */
 #define SETTLE_NS      300000000000LL /* the longest wait for that */
 #define SEED	       1
+#define READ_ONLY      "the cluster is read-only until the scenario finishes"
+
+static constexpr int64_t SECOND_NS = 1'000'000'000;
+static constexpr int64_t ADVANCE_NS = 5 * SECOND_NS; /* of the machine's time, for one advance */
 
 /* The turns of programs that were had before; from when all was ready. */
 struct deed {
@@ -225,8 +229,7 @@ static void virtual_ask(struct stage *stage, const json_t *request, stage_answer
 	char *line, *answer;
 
 	if (acts(v) && !read_only) {
-		stage_refuse(done, arg, SIM_USAGE,
-			     "the cluster is read-only until the scenario finishes");
+		stage_refuse(done, arg, SIM_USAGE, READ_ONLY);
 		return;
 	}
 	line = checked_pointer(json_dumps(request, JSON_COMPACT));
@@ -374,6 +377,29 @@ static int virtual_move(struct stage *stage, const char *how, struct sim_error *
 	return 0;
 }
 
+static void virtual_advance(struct stage *stage, int seconds, stage_answer *done, void *arg)
+{
+	struct virtual *v = virtual_of(stage);
+	const int64_t give_up_ns = wall_ns() + ADVANCE_NS;
+	int64_t end_ns;
+
+	if (acts(v)) {
+		stage_refuse(done, arg, SIM_USAGE, READ_ONLY);
+		return;
+	}
+	catch_up(v);
+	end_ns = sim_host_now(v->host) + seconds * SECOND_NS;
+	while (wall_ns() < give_up_ns && turn(v, end_ns))
+		;
+	v->wall_ns = wall_ns();
+	stage->now_ns = sim_host_now(v->host);
+	if (stage->now_ns < end_ns)
+		stage_refuse(done, arg, SIM_UNKNOWN,
+			     "this cluster is too busy to skip so far at once; skip again");
+	else
+		stage_reply(done, arg, "{\"status\": 0}");
+}
+
 static void virtual_read(struct stage *stage, struct news *news)
 {
 	struct virtual *v = virtual_of(stage);
@@ -431,6 +457,7 @@ static const struct stage_ops virtual_ops = {
 	.score = virtual_score,
 	.fd = virtual_fd,
 	.move = virtual_move,
+	.advance = virtual_advance,
 	.destroy = virtual_destroy,
 };
 
