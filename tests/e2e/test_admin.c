@@ -100,6 +100,9 @@ static void enable(void)
 {
 	database();
 	DONE("change parameter enterprise 'Enable Dependency Records' --paramvalue True");
+	ck_assert_int_eq(
+		ADMIN("change parameter callmanager 'T302 Timer' --value 4000 --node ccm1"), 2);
+	rehome_says("cannot be changed");
 }
 
 START_TEST(dep_01_of_a_route_point_the_directory_numbers_that_use_it_are_summed_up)

@@ -159,7 +159,7 @@ each(line_groups, function(g)
 end)
 add("hunt_lists", hunt_list and { hunt_list, group = one(groups), line_groups = some(line_groups, 0, 2) })
 add("hunt_pilots", hunt_list and { take(), hunt_list = hunt_list, cfna = digits(), max_hunt = maybe(30) })
-add("voice_mail_pilots", maybe { "8000", css = space(), default = maybe(true) })
+add("voice_mail_pilots", maybe({ "8000", css = space(), default = maybe(true) }, 2))
 add("unchecked", maybe { "mobility", type = "feature", reason = one { "a", "b" } })
 add("unchecked", line_groups[1] and maybe { line_groups[1], type = "linegroup", reason = "a" })
 
