@@ -62,6 +62,37 @@ static int read_limits(struct drill *d, const struct sim_command *c, struct sim_
 	return 0;
 }
 
+/* The first required argument that was not given; NULL = none. */
+static const char *first_missing(const struct drill *d, bool attach)
+{
+	if (!attach && !d->user)
+		return "--user";
+	if (!d->number)
+		return "--call";
+	return !attach && !*d->command ? "the application's command after --" : NULL;
+}
+
+/* Checks the options that depend on --attach. */
+static int check_mode(const struct drill *d, const struct sim_command *c, struct sim_error *err)
+{
+	const bool attach = sim_command_value(c, "attach");
+	const char *missing = first_missing(d, attach);
+
+	if (attach && (*d->command || d->password || sim_command_value(c, "clock-rate")))
+		return sim_fail(err, SIM_USAGE,
+				"drill: --attach takes no command, --password or --clock-rate");
+	if (!attach && sim_command_value(c, "app"))
+		return sim_fail(err, SIM_USAGE, "drill: --app requires --attach");
+	if (missing)
+		return sim_fail(err, SIM_USAGE, "drill: %s is required, as in\n  " EXAMPLE,
+				missing);
+	if (c->cluster && !attach)
+		return sim_fail(err, SIM_USAGE,
+				"drill: it starts its own clusters; name a topology or --database "
+				"in place of --cluster, or add --attach");
+	return 0;
+}
+
 static int read_options(struct drill *d, const struct sim_command *c, struct sim_error *err)
 {
 	const char *save = sim_command_value(c, "save");
@@ -78,20 +109,8 @@ static int read_options(struct drill *d, const struct sim_command *c, struct sim
 	d->hosts = getenv("REHOME_HOSTS");
 	d->terminal = !d->json && series_on_terminal();
 	d->scenarios = save ? save : d->report;
-	if (attach && (*d->command || d->password || sim_command_value(c, "clock-rate")))
-		return sim_fail(err, SIM_USAGE,
-				"drill: --attach takes no command, --password or --clock-rate");
-	if (!attach && sim_command_value(c, "app"))
-		return sim_fail(err, SIM_USAGE, "drill: --app requires --attach");
-	if ((!attach && (!*d->command || !d->user)) || !d->number)
-		return sim_fail(err, SIM_USAGE, "drill: %s is required, as in\n  " EXAMPLE,
-				!d->user && !attach ? "--user"
-				: !d->number	    ? "--call"
-						    : "the application's command after --");
-	if (c->cluster && !attach)
-		return sim_fail(err, SIM_USAGE,
-				"drill: it starts its own clusters; name a topology or --database "
-				"in place of --cluster, or add --attach");
+	if (check_mode(d, c, err) < 0)
+		return -1;
 	if (!attach && sim_listen_read_relay(c, &d->relay, err) < 0)
 		return -1;
 	if (sim_wine_inspect(&wine, d->command))
