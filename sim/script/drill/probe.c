@@ -14,7 +14,8 @@
 #include "sim/host/task.h"
 #include "sim/script/fiber.h"
 
-#define STALL_NS (PROBE_SECOND * 3 / 4)
+/* The extension of deadlines makes up for a shorter wait for a processor. */
+#define STALL_NS (2 * PROBE_SETTLE_NS)
 
 /* ---- time ---------------------------------------------------------------------------- */
 
