@@ -7,6 +7,7 @@
 #include "sdl/deferred_keys.h"
 #include "sdl/real.h"
 #include "sim/admin/key.h"
+#include "sim/clock/clock.h"
 #include "sim/host/host_child.h"
 #include "sim/media/wav.h"
 
@@ -39,6 +40,32 @@ void sdl_real_record_path(const char *run_dir, const char *name, uint16_t app, u
 void crash_out_of_memory(void)
 {
 	abort(); /* worker.js finds the cause */
+}
+
+/* ---- the clock of real processes ---- */
+
+int64_t sim_clock_real_ns(void)
+{
+	abort();
+}
+
+int64_t sim_clock_skipped_in(const char *dir)
+{
+	(void)dir;
+	return 0; /* no cluster runs there */
+}
+
+const char *sim_clock_obstacle(const struct sim_clock *clock)
+{
+	(void)clock;
+	abort();
+}
+
+const char *sim_clock_notice(const char *obstacle, const char *takes, int64_t ns,
+			     char text[static SIM_CLOCK_NOTICE_SIZE])
+{
+	(void)obstacle, (void)takes, (void)ns, (void)text;
+	abort();
 }
 
 /* ---- sound files ---- */
