@@ -3,7 +3,7 @@
 // the file opens in Design.
 /* global el, listOf, model, player, story, playing, openMenu, ask, transform, fromBase64, toBase64, design, decodeText, mode, writing, filesToRun, FILE_NAME, TEXT_MAX */
 /* exported readLink, showLink */
-const LINK_FILES_MAX = 20, LINK_WAIT_MAX_S = 600;
+const LINK_FILES_MAX = 20, LINK_WAIT_MAX_S = 3600;
 
 async function linkFor(files, t) {
 	const bytes = await transform(JSON.stringify(files), new CompressionStream('gzip'));
