@@ -508,7 +508,7 @@ ssize_t recvfrom(int fd, void *bytes, size_t n, int flags, __SOCKADDR_ARG from, 
 	const ssize_t result =
 		has_input(fd, flags) ? libc.recvfrom(fd, bytes, n, flags, from, size) : -1;
 
-	if (result >= 0 && from.__sockaddr__)
+	if (result >= 0 && from.__sockaddr__ && size)
 		note_peer(fd, from.__sockaddr__, *size, CLOCK_DATAGRAM_SENDER_NS);
 	return received(fd, result);
 }

@@ -25,7 +25,8 @@ class Clocks {
     final RehomeCluster cluster = new RehomeCluster("three-nodes");
 
     private static double realSeconds() throws IOException {
-        return Double.parseDouble(Files.readAllLines(Paths.get("/proc/uptime")).get(0).split(" ")[0]);
+        String uptime = Files.readAllLines(Paths.get("/proc/uptime")).get(0);
+        return Double.parseDouble(uptime.split(" ")[0]);
     }
 
     @RepeatedTest(2)
