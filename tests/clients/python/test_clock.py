@@ -59,8 +59,8 @@ def test_an_application_leaves_a_frozen_ctimanager_after_a_minute(cluster, own_b
 
 def test_the_waits_of_the_standard_library_are_skipped(cluster):
     answers = queue.SimpleQueue()
-    threading.Timer(40, answers.put, ["late"]).start()
     with skipping(40):
+        threading.Timer(40, answers.put, ["late"]).start()
         assert answers.get(timeout=120) == "late"
     with skipping(40):
         time.sleep(40)

@@ -47,10 +47,10 @@ def server():
             return subprocess.check_output([program, "--cluster", name, *words], text=True)
 
         # Nothing is skipped while a remote application is connected.
-        for service, name in (("callmanager", "CallManager Start Time"),
-                              ("ctimanager", "CTIManager Start Time"),
-                              ("ctimanager", "Provider Open Time")):
-            run("admin", "change", "parameter", service, name, "--value=0")
+        for service, timer in (("callmanager", "CallManager Start Time"),
+                               ("ctimanager", "CTIManager Start Time"),
+                               ("ctimanager", "Provider Open Time")):
+            run("admin", "change", "parameter", service, timer, "--value=0")
         for node in ("ccm1", "ccm2", "ccm3"):
             run("restart", f"{node}:ctimanager")
         variables = json.loads(run("env", "--json", "--user=ivr"))
