@@ -130,7 +130,9 @@ static int review(struct sdl_process *self)
 	}
 	if (best && (!r->at || (reaches(self, r->at) && report(self, manager(0), 0))))
 		move_to(self, best);
-	return is_off(r) ? OFF : r->at ? REGISTERED : UNREGISTERED;
+	if (is_off(r))
+		return OFF;
+	return r->at ? REGISTERED : UNREGISTERED;
 }
 
 static void tell_media(struct sdl_process *self, const struct use *u)

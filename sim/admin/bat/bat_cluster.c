@@ -331,6 +331,14 @@ static int skip_parameter(struct bat *bat, void (*note)(struct bat *, const char
 	return 0;
 }
 
+/* CUCM exports a switch as one letter. */
+static const char *spelled_out(const char *value)
+{
+	if (!strcmp(value, "T"))
+		return "True";
+	return strcmp(value, "F") != 0 ? value : "False";
+}
+
 static int write_parameter(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
 	const struct bat_place at = { row, BAT_F_PARAMETER_VALUE, 0 };
@@ -362,11 +370,7 @@ static int write_parameter(struct bat *bat, struct bat_row *row, struct db_error
 	bat_set(&d, "tkservice", service, at);
 	bat_set(&d, "paramname", name, at);
 	bat_set(&d, "fkprocessnode", node, at);
-	bat_set(&d, "paramvalue",
-		!strcmp(value, "T")   ? "True"
-		: !strcmp(value, "F") ? "False"
-				      : value,
-		at);
+	bat_set(&d, "paramvalue", spelled_out(value), at);
 	rc = bat_save(bat, &d, e);
 	if (rc == DB_EINPUT)
 		return skip_parameter(bat, bat_skipped,

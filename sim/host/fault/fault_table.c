@@ -188,7 +188,9 @@ int sim_fault_names(const struct sim_fault *f, const char *program)
 	case FAULT_ON_SERVICE:
 		return rest && *rest && !strcmp(rest + 1, f->b);
 	case FAULT_ON_PAIR:
-		return rest ? 1 : after(program, f->b) ? 2 : 0;
+		if (rest)
+			return 1;
+		return after(program, f->b) ? 2 : 0;
 	default:
 		return 0;
 	}

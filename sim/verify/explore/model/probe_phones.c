@@ -299,7 +299,9 @@ static void draw_timers(struct phones *m, FILE *f)
 	m->avoid_ms = m->sip ? 0 : 1000 * avoid;
 	m->srst_ms = 3000 * probe_roll(m->p, 2);
 	m->monitor_ms = m->poll_ms + 5000;
-	m->return_ms = m->gap_ms ? m->gap_ms : depth == 1 ? m->retry_ms : 0;
+	m->return_ms = m->gap_ms;
+	if (!m->gap_ms && depth == 1)
+		m->return_ms = m->retry_ms;
 	m->resend_ms = m->sip ? 32000 : 3000;
 	m->answer_ms = MAX(m->resend_ms, 5000);
 	m->hang_ms = m->sip ? m->resend_ms : (missed - 1) * m->period_ms;

@@ -73,6 +73,34 @@ static void inject_fault(struct replication *r, struct probe *p, bool locked)
 	}
 }
 
+/* The end of what `status` says about a node that is not current. */
+static const char *reason_of(const struct node *node)
+{
+	if (node->broken)
+		return "* broken *";
+	return node->state == STALE ? "*[n1]." : "it catches up *";
+}
+
+static void predict_state(struct replication *r, struct probe *p, unsigned n, bool locked)
+{
+	struct node *node = &r->nodes[n];
+	const unsigned was = node->state;
+	const bool stale = node->broken || !reaches(r, n, 0);
+
+	if (stale && !was) {
+		probe_expect(p, "stale ccm%u at 0 ms", n + 1);
+		node->has = r->nodes[0].has;
+		node->missed = false;
+	}
+	if (stale)
+		node->state = STALE;
+	else
+		node->state = was ? CATCHING_UP : CURRENT;
+	if (node->state && !locked)
+		probe_expect(p, "ccm%u uses * of %s s ago * missed %s row *: %s", n + 1,
+			     was ? "*" : "0.1", node->missed ? "[1-9]*" : "0", reason_of(node));
+}
+
 /* The database may be locked until 200 ms after the catch-up is due. */
 static void change(struct replication *r, struct probe *p, bool locked)
 {
@@ -85,23 +113,8 @@ static void change(struct replication *r, struct probe *p, bool locked)
 			probe_press(p, 1091 + n, "forward", 3999); /* which must fail */
 	if (!locked)
 		probe_run(p, "* uses its *;status");
-	for (struct node *node = r->nodes + 1; node < r->nodes + PROBE_NODES; node++) {
-		const unsigned n = (unsigned)(node - r->nodes), was = node->state;
-		const bool stale = node->broken || !reaches(r, n, 0);
-
-		if (stale && !was) {
-			probe_expect(p, "stale ccm%u at 0 ms", n + 1);
-			node->has = r->nodes[0].has;
-			node->missed = false;
-		}
-		node->state = stale ? STALE : was ? CATCHING_UP : CURRENT;
-		if (node->state && !locked)
-			probe_expect(p, "ccm%u uses * of %s s ago * missed %s row *: %s", n + 1,
-				     was ? "*" : "0.1", node->missed ? "[1-9]*" : "0",
-				     node->broken ? "* broken *"
-				     : stale	  ? "*[n1]."
-						  : "it catches up *");
-	}
+	for (unsigned n = 1; n < PROBE_NODES; n++)
+		predict_state(r, p, n, locked);
 	exchange(r);
 	p->wait_ms = r->catch_up_ms + 100;
 	if (locked)

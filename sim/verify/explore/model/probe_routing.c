@@ -142,33 +142,50 @@ static unsigned change(struct routing *r)
 
 enum outcome { SKIPPED, NEXT_TRUNK, OVER };
 
+static enum outcome try_gateway(struct routing *r, unsigned node)
+{
+	probe_expect(r->p, "%u. ccm%u gateway at %u ms: *", ++r->attempts, node + 1, r->ms);
+	if (!r->wan_down) {
+		r->cause = 0;
+		return OVER;
+	}
+	r->cause = CAUSE_CALL_TEMPORARYFAILURE;
+	r->ms += H225_MS;
+	return NEXT_TRUNK;
+}
+
+/* Predicts an INVITE to one destination, with its cause and the time that it takes. */
+static void invite(struct routing *r, const struct trunk *t, unsigned node, unsigned destination)
+{
+	probe_expect(r->p, "%u. ccm%u INVITE *.%u:5060 %s at %u ms: %s", ++r->attempts, node + 1,
+		     host_of(r, t, destination), t->udp ? "UDP" : "TCP", r->ms, r->parties);
+	if (destination != t->far_end || (t->cut >> node & 1)) {
+		r->cause = t->udp ? 102 : 41;
+		r->ms += t->udp ? SILENCE_MS : 0;
+		return;
+	}
+	r->cause = t->response->cause;
+	if (!strcmp(t->response->name, "answer") && *r->parties == '1')
+		probe_expect(r->p, "%.4s talks to *", r->parties); /* a phone calls */
+	if (r->cause >= 38 && !strcmp(t->response->name, "trying"))
+		r->ms += EXPIRES_MS;
+}
+
 static enum outcome try_node(struct routing *r, const struct trunk *t, unsigned node)
 {
 	enum outcome outcome = SKIPPED;
 
 	if (!runs(r, t, node))
 		return SKIPPED;
-	if (t == &r->trunks[GATEWAY]) {
-		probe_expect(r->p, "%u. ccm%u gateway at %u ms: *", ++r->attempts, node + 1, r->ms);
-		r->cause = r->wan_down ? CAUSE_CALL_TEMPORARYFAILURE : 0;
-		r->ms += r->wan_down ? H225_MS : 0;
-		return r->wan_down ? NEXT_TRUNK : OVER;
-	}
+	if (t == &r->trunks[GATEWAY])
+		return try_gateway(r, node);
 	for (unsigned i = 0; i < t->destinations; i++) {
-		const bool responds = i == t->far_end && !(t->cut >> node & 1);
-
 		if (t->ping && failure(t, node, i))
 			continue;
 		outcome = NEXT_TRUNK;
-		probe_expect(r->p, "%u. ccm%u INVITE *.%u:5060 %s at %u ms: %s", ++r->attempts,
-			     node + 1, host_of(r, t, i), t->udp ? "UDP" : "TCP", r->ms, r->parties);
-		r->cause = responds ? t->response->cause : t->udp ? 102 : 41;
-		if (responds && !strcmp(t->response->name, "answer") && *r->parties == '1')
-			probe_expect(r->p, "%.4s talks to *", r->parties); /* a phone calls */
+		invite(r, t, node, i);
 		if (r->cause < 38)
 			return r->cause == r->unstopped || r->cause == 21 ? NEXT_TRUNK : OVER;
-		if (responds ? !strcmp(t->response->name, "trying") : t->udp)
-			r->ms += responds ? EXPIRES_MS : SILENCE_MS;
 	}
 	return outcome;
 }
