@@ -166,6 +166,21 @@ START_TEST(play_opens_with_a_call_and_its_failover_can_be_shared)
 }
 END_TEST
 
+/* Release 0.5.0 recorded such a deadline, with its shorter timers. */
+START_TEST(a_replay_says_which_check_ends_it_and_its_cluster_can_skip_ahead)
+{
+	browser_ask("location.hash = await linkFor([['actions.lua', `local c = cluster "
+		    "'three-nodes' c:freeze 'ccm1'\\nexpect(c, 'SDLLinkOOS', within '10s')`]], 0)");
+	says("$('ending').textContent", "It ends early, because a check fails: actions.lua:2:");
+	browser_ask("await showPresent()");
+	browser_click("#advance");
+	browser_shows("model.alarms.some(a => a.name === 'SDLLinkOOS') && model.now > 70000");
+	browser_size(390, 844);
+	browser_keep("web-skip");
+	browser_shows("$('advance').getBoundingClientRect().right <= innerWidth");
+}
+END_TEST
+
 START_TEST(every_lesson_gives_the_native_score_which_is_kept)
 {
 	glob_t all;
@@ -516,6 +531,8 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(each_disaster_passes_and_ends_with_something_to_try, set_up,
 				tear_down),
 		SUITE_CASE_WITH(each_cluster_of_play_starts_with_its_calls, set_up, tear_down),
+		SUITE_CASE_WITH(a_replay_says_which_check_ends_it_and_its_cluster_can_skip_ahead,
+				set_up, tear_down),
 		SUITE_CASE_WITH(every_lesson_gives_the_native_score_which_is_kept, set_up,
 				tear_down),
 		SUITE_CASE_WITH(a_lesson_survives_a_reload_and_leads_into_play, set_up, tear_down),
