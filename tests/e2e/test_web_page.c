@@ -177,7 +177,8 @@ START_TEST(a_replay_says_which_check_ends_it_and_its_cluster_can_skip_ahead)
 	browser_shows("model.alarms.some(a => a.name === 'SDLLinkOOS') && model.now > 70000");
 	browser_size(390, 844);
 	browser_keep("web-skip");
-	browser_shows("$('advance').getBoundingClientRect().right <= innerWidth");
+	browser_shows("$('advance').getBoundingClientRect().right <= innerWidth && "
+		      "$('ending').offsetHeight < innerHeight / 3");
 }
 END_TEST
 

@@ -121,7 +121,8 @@ function drawEnding() {
 		{ id: 'show-lua', class: 'button flat' });
 	const close = button(symbol('cross'), () => { bar.hidden = true; }, { class: 'button flat', 'aria-label': 'Close' });
 	bar.hidden = !disaster && name !== 'actions.lua';
-	const advice = story?.verdict ? ' It ends early, because a check fails: ' + story.error : ' Watch it, or break something yourself.';
+	const advice = story?.verdict ? ' It ends early, because a check fails: ' + story.error.split('\n')[0] :
+		' Watch it, or break something yourself.';
 	if (!disaster)
 		return bar.replaceChildren(el('p', {}, el('b', {}, 'A shared replay.'), advice),
 			button([symbol('play'), 'Play from the start'], () => playing.started && player.play(player.from)), lua, close);
