@@ -344,7 +344,7 @@ START_TEST(a_mistake_is_shown_at_its_line_and_the_page_stays_usable)
 		  "a topology has no field 'phonse'", 3 },
 		{ "local c = cluster 'three-nodes'\nc:spawn { 'true', name = 'x' }\n",
 		  "run: rehome run first-test.lua --host=real --seed 1 --allow-spawn", 0 },
-		{ "local c = cluster 'three-nodes'\nc:kill 'ccm1'\nsettle '1s'\n",
+		{ "local c = cluster 'three-nodes'\nc:kill 'ccm1'\nsettle '5s'\n",
 		  "has no expectations", 0 },
 		{ "local c = cluster 'three-nodes'\nc:phone('1001'):answer()\n", "2: refused", 0 },
 	};
