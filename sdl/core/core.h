@@ -107,6 +107,11 @@ struct timers {
 	uint32_t length;
 	uint32_t size;
 	uint64_t started;
+	struct {				   /* the timer whose signal is being handled */
+		const struct sdl_process *process; /* null = none */
+		uint16_t number;
+		int64_t at;
+	} firing;
 };
 void timers_free(struct timers *timers);
 /* The earliest that is due, taken out; NULL if none. The caller frees it, or gives it back. */

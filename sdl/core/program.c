@@ -387,10 +387,12 @@ static bool step_timer(struct sdl_program *p)
 	e.bytes = p->scratch;
 	e.tag.origin = t->process->pid;
 	e.tag.seq = ++p->triggers;
+	p->timers.firing = (typeof(p->timers.firing)){ t->process, t->number, t->at };
 	if (deliver(p, &e, 0, &t->met))
 		free(t);
 	else
 		timers_back(p, t);
+	p->timers.firing.process = nullptr;
 	return true;
 }
 

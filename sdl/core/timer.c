@@ -12,6 +12,9 @@
 #define VISITS_MAX    16
 #define MS_NS	      INT64_C(1000000)
 
+/* A periodic timer makes up for a lateness of up to this share of its duration. */
+static constexpr int64_t CATCH_UP_DIVISOR = 16;
+
 static bool earlier(struct timer_slot a, struct timer_slot b)
 {
 	return a.at != b.at ? a.at < b.at : a.timer->order < b.timer->order;
@@ -88,6 +91,18 @@ static struct timer **find(struct sdl_process *process, uint16_t number)
 	return at;
 }
 
+/* A timer that its own handler starts again counts from when it was due. Otherwise the slack of all
+ * periods would add up. After a longer delay, such as a freeze, it counts from now. */
+static int64_t start_of(const struct sdl_process *self, uint16_t number, int64_t delay_ns)
+{
+	const struct sdl_program *p = self->type->program;
+	const int64_t due = p->timers.firing.at;
+
+	if (p->timers.firing.process != self || p->timers.firing.number != number)
+		return p->now;
+	return p->now - due <= delay_ns / CATCH_UP_DIVISOR ? due : p->now;
+}
+
 void sdl_timer_start(struct sdl_process *self, uint16_t number, int64_t delay_ns)
 {
 	struct timers *ts = &self->type->program->timers;
@@ -104,7 +119,7 @@ void sdl_timer_start(struct sdl_process *self, uint16_t number, int64_t delay_ns
 		*t = (struct timer){ .process = self, .number = number };
 		*at = t;
 	}
-	t->at = self->type->program->now + (delay_ns > 0 ? delay_ns : 0);
+	t->at = start_of(self, number, delay_ns) + (delay_ns > 0 ? delay_ns : 0);
 	t->slack_ms = (uint8_t)(slack_ms < SLACK_MAX_MS ? slack_ms : SLACK_MAX_MS);
 	t->met = false;
 	t->order = ++ts->started;

@@ -153,6 +153,14 @@ static void farewell(struct sdl_process *self)
 	sdl_send(self, sdl_local(self, LOW_TYPE), SIG_StationKeepAlive, NULL);
 }
 
+static constexpr int64_t PERIOD_NS = 5'000'000'000;
+
+static int on_StationPollTimer(struct sdl_process *self, const struct sdl_signal *)
+{
+	sdl_timer_start(self, SIG_StationPollTimer, PERIOD_NS);
+	return WAIT;
+}
+
 static const struct sdl_state states[] = {
 	[WAIT] = { .name = "wait", .waits = "" },
 };
@@ -161,6 +169,7 @@ static const struct sdl_row rows[] = {
 	{ WAIT, SIG_Heartbeat, on_Heartbeat, 0 },
 	{ WAIT, SIG_SdlConnDown, on_SdlConnDown, 0 },
 	{ WAIT, SIG_StationKeepAlive, on_StationKeepAlive, 0 },
+	{ WAIT, SIG_StationPollTimer, on_StationPollTimer, 0 },
 };
 #define TYPE(type_name, type_number)                                                               \
 	{                                                                                          \
@@ -405,6 +414,21 @@ START_TEST(a_timer_that_a_handler_arms_for_its_next_state_runs_on_there)
 }
 END_TEST
 
+START_TEST(a_periodic_timer_makes_up_for_a_short_delay_but_not_for_a_freeze)
+{
+	struct sdl_process *low =
+		process_find(t.program, (struct sdl_pid){ .type = LOW_TYPE, .inst = 1 });
+
+	sdl_timer_start(low, SIG_StationPollTimer, PERIOD_NS);
+	sdl_program_wake(t.program, PERIOD_NS + 20'000'000);
+	turn();
+	ck_assert_int_eq(low->timers->at, 2 * PERIOD_NS);
+	sdl_program_wake(t.program, 10 * PERIOD_NS + 1);
+	turn();
+	ck_assert_int_eq(low->timers->at, 11 * PERIOD_NS + 1);
+}
+END_TEST
+
 START_TEST(what_a_process_sends_when_the_program_starts_says_where_it_began)
 {
 	ck_assert_uint_gt(t.program->tag.seq, 0);
@@ -500,6 +524,8 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(applications_out_of_the_ordinary_are_told_apart, up, down),
 		SUITE_CASE_WITH(a_timer_that_a_handler_arms_for_its_next_state_runs_on_there, up,
 				down),
+		SUITE_CASE_WITH(a_periodic_timer_makes_up_for_a_short_delay_but_not_for_a_freeze,
+				up, down),
 		SUITE_CASE_WITH(what_a_process_sends_when_the_program_starts_says_where_it_began,
 				up, down),
 		SUITE_CASE_WITH(a_label_may_be_made_from_itself, up, down),
