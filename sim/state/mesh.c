@@ -150,7 +150,10 @@ int sim_host_up(struct sim_host *host, int64_t deadline_ns, struct sim_error *er
 		}
 	/* Otherwise thousands of phones would register with their backups first, and then move. */
 	host->plug_held = large;
+	/* The CallManagers sleep while our thread prepares their numbers, which the clock cannot see. */
+	host->clock_holds += large;
 	until = sim_host_until(host, all_ready, host, deadline_ns);
+	host->clock_holds -= large;
 	if (until == SIM_DONE)
 		until = host->broken ? SIM_BROKEN : meet(host, deadline_ns);
 	host->plug_held = false;
