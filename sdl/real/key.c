@@ -89,7 +89,8 @@ int key_of_user(const struct sdl_real *r, const char *name, struct key_pair *pai
 	if (*r->keys && key_name_is_sound(name) && !key_read_pair(path, pair))
 		return 0;
 	snprintf(why, why_size,
-		 "there is no key '%.63s' in %.255s; a key file is named by its path, with a '/'",
+		 "there is no key '%.63s'; it is not in %.255s, and a key file is named by its "
+		 "path, with a '/'",
 		 name, *r->keys ? r->keys : "any directory of keys");
 	return -1;
 }

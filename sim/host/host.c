@@ -1,3 +1,4 @@
+#include "sim/host/launches.h"
 #include "sim/host/service_alarm.h"
 #include "sim/host/host_private.h"
 #include "sim/host/reader.h"
@@ -490,6 +491,7 @@ void sim_host_control(struct sim_host *host, struct sim_program *program,
 {
 	if (e->number == SIG_Ready && !program->was_ready) {
 		program->was_ready = true;
+		sim_launches_ready(host, program);
 		if (program->state == SIM_STARTING) /* else frozen since it said so */
 			sim_host_state(host, program, SIM_READY);
 		host->plug = host->plug || program->app == SDL_APP_PHONES;

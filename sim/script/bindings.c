@@ -31,12 +31,10 @@
 #include "sim/script/refusal.h"
 #include "sim/script/result.h"
 #include "sim/script/strict.h"
+#include "sim/script/timeline.h"
 #include "sim/state/film.h"
 
 #define ACTOR "rehome.actor"
-/* Of a calm run. */
-#define CALM_NS	     250000000LL
-#define CALM_MOST_NS 5000000000LL
 
 /* ---- errors -------------------------------------------------------------------------- */
 
@@ -63,26 +61,11 @@ void engine_doing(struct engine *e, int line, const char *what, const char *whom
 			 whom);
 }
 
-/* Real work takes time, which shifts later faults against keepalives. A follower shifts alike. */
-static void act_calmly(struct engine *e)
-{
-	struct sim_run *run = e->run;
-	const struct sim_run *leader = run->options.follows;
-
-	engine_rest(e, CALM_NS, CALM_MOST_NS);
-	if (leader && run->acted_n < leader->acted_n)
-		sim_host_until(e->host, NULL, NULL, run->ready_ns + leader->acted_ns[run->acted_n]);
-	run->acted_ns = checked_realloc(run->acted_ns, (run->acted_n + 1) * sizeof(*run->acted_ns));
-	run->acted_ns[run->acted_n++] = sim_host_now(e->host) - run->ready_ns;
-}
-
 void engine_act(struct engine *e, const char *what, bool fault)
 {
 	if (e->mode == ENGINE_CHECK)
 		return;
-	/* Who acts beside others would hold them up. */
-	if (e->run->options.calm && !fibers_run(e))
-		act_calmly(e);
+	timeline_act(e);
 	if (fault && e->run->options.step && engine_may_ask(e)) {
 		engine_ask(e, what);
 	} else if ((fault && e->run->options.step) ||
@@ -242,7 +225,8 @@ static void perform(lua_State *L, const struct actor *a, struct sim_call *call)
 	char what[300];
 
 	describe(a, verb, call->args, what, sizeof(what));
-	if (!(verb->where & (e->run->options.real ? SIM_REAL : SIM_VIRTUAL))) {
+	if (!(verb->where & (e->run->options.real ? SIM_REAL : SIM_VIRTUAL)) ||
+	    (verb->run == sim_do_rest && timeline_is_compared(e))) {
 		if (verb->run == sim_do_rest)
 			account_skipped_rest(L);
 		else

@@ -17,6 +17,7 @@
 #include "sim/script/files.h"
 #include "sim/script/live_trace.h"
 #include "sim/script/option.h"
+#include "sim/script/timeline.h"
 #include "sim/state/effects.h"
 #include "sim/state/film.h"
 #include "sim/state/home.h"
@@ -89,6 +90,7 @@ static void make_host(lua_State *L, struct engine *e)
 		engine_raise(L, (enum sim_exit)e->err.status, "%.2000s", e->err.text);
 	if (e->run->options.rerun)
 		effects_rerun(e->host)->plan = json_incref(e->run->options.rerun);
+	timeline_begin(e);
 	e->history = sim_history_new(e->host);
 	e->chart = e->bundle ? report_chart_new() : NULL;
 	sim_history_observe(e->history, observe, e);
@@ -165,8 +167,9 @@ static void read_speed(lua_State *L, struct engine *e)
 /* { seed = "12", speed = 10 }: of the virtual host; for scenarios that come from exploration. */
 static void cluster_options(lua_State *L, struct engine *e)
 {
-	static const char *const known[] = { "seed",	  "speed", "parameters", "auto_restart",
-					     "realistic", "sites", "virtual",	 NULL };
+	static const char *const known[] = { "seed",	     "speed",	  "parameters",
+					     "auto_restart", "realistic", "sites",
+					     "virtual",	     "races",	  NULL };
 	const char *seed;
 
 	if (lua_isnoneornil(L, 2))
@@ -186,6 +189,7 @@ static void cluster_options(lua_State *L, struct engine *e)
 	if (!engine_option_flag(L, 2, "realistic", true))
 		sim_warn_retired(e->run->path, "realistic");
 	e->run->virtual_only |= engine_option_flag(L, 2, "virtual", false);
+	e->run->races |= engine_option_flag(L, 2, "races", false);
 	database_parameters(L, 2);
 	read_sites(L, e);
 }

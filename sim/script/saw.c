@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
+#include <uthash.h>
 
 #include "common/base/checked.h"
 #include "common/msg/address.h"
@@ -11,145 +12,206 @@
 #include "sdl/view/fields.h"
 #include "sim/script/transcript_events.h"
 
-#define KEY_SIZE (2 * SIM_NAME_SIZE + 170)
+#define KEY_SIZE (2 * SIM_NAME_SIZE + 240)
 
 #define REST_NS	 20000000000LL /* how long applications may go on hearing news */
-#define QUIET_NS 500000000LL
-/* What comes so soon after something else, or so long before the end, the other run had time for. */
-#define SOON_NS 250000000LL
+#define QUIET_NS (SIM_SAW_TOLERANCE_NS + 250000000LL)
 
 struct told {
 	char *text; /* what has to be the same */
 	char *line; /* as in events.txt */
 	int64_t at_ns;
-	int64_t quiet_ns; /* since anybody was told anything */
 };
 
 struct stream {
-	char key[KEY_SIZE];
-	char device[SIM_NAME_SIZE]; /* "" = the application's own */
-	char call[32];		    /* its handle; "" = none */
-	struct sdl_pid app;
+	UT_hash_handle hh;
+	char *key;
 	struct told *told;
 	size_t n;
-	size_t own; /* up to the last that is of the call itself */
+	size_t own;	      /* up to the last that is of the call itself, if it is of a call */
+	struct stream *calls; /* a device's newest call, or a call's previous one at its device */
+	char call[32];	      /* its handle; "" = none */
+	struct sdl_pid app;   /* of a call */
+	unsigned namesakes;   /* of the first of numbered streams: how many more there are */
+};
+
+/* The stream for the response to a request. */
+struct request {
+	UT_hash_handle hh;
+	struct stream *stream;
+	char key[SIM_NAME_SIZE + 32]; /* the application and the request's number */
 };
 
 struct sim_saw {
 	struct stream *streams;
-	size_t n;
-	int64_t end_ns;
+	struct request *requests;
+	int64_t ready_ns, end_ns;
 };
-
-static void *grown(void *list, size_t n, size_t size)
-{
-	return checked_realloc(list, (n + 1) * size);
-}
 
 /* ---- sorting ------------------------------------------------------------------------- */
 
 static struct stream *find(const struct sim_saw *saw, const char *key)
 {
-	for (size_t i = 0; i < saw->n; i++)
-		if (!strcmp(saw->streams[i].key, key))
-			return &saw->streams[i];
-	return NULL;
+	struct stream *s;
+
+	HASH_FIND_STR(saw->streams, key, s);
+	return s;
 }
 
-static struct stream *stream(struct sim_saw *saw, struct sdl_pid app, const char *key)
+static struct stream *stream(struct sim_saw *saw, const char *key)
 {
 	struct stream *s = find(saw, key);
 
 	if (s)
 		return s;
-	saw->streams = grown(saw->streams, saw->n, sizeof(*s));
-	s = &saw->streams[saw->n++];
-	*s = (struct stream){ .app = app };
-	snprintf(s->key, sizeof(s->key), "%s", key);
+	s = checked_calloc(1, sizeof(*s));
+	s->key = checked_strdup(key);
+	HASH_ADD_KEYPTR(hh, saw->streams, s->key, strlen(s->key), s);
 	return s;
 }
 
-/* Addresses have the cluster's number in them, keys are drawn by chance. */
+/* A new stream, whose key has the next free number between the two texts. */
+static struct stream *numbered_stream(struct sim_saw *saw, const char *before, const char *after)
+{
+	char key[2 * KEY_SIZE];
+
+	snprintf(key, sizeof(key), "%s 1 %s", before, after);
+
+	struct stream *first = find(saw, key);
+
+	if (first)
+		snprintf(key, sizeof(key), "%s %u %s", before, 1 + ++first->namesakes, after);
+	return stream(saw, key);
+}
+
 static void put_field(void *arg, const char *field, const char *text)
 {
-	if (strcmp(field, "ip") != 0 && strcmp(field, "key") != 0 && strcmp(field, "salt") != 0)
+	/* Addresses have the cluster's number in them, keys are drawn by chance. */
+	if (!strcmp(field, "ip") || !strcmp(field, "key") || !strcmp(field, "salt"))
+		return;
+	if (!strcmp(field, "consult_of")) /* a handle, so only its presence counts */
+		fprintf(arg, " %s", field);
+	else if (!strcmp(field, "text")) /* the advice after an error can depend on the backend */
+		fprintf(arg, " %s=%.*s", field, (int)strcspn(text, ";"), text);
+	else
 		transcript_field(arg, field, text);
 }
 
 static void add(struct stream *s, const struct told *like)
 {
-	s->told = grown(s->told, s->n, sizeof(*s->told));
+	s->told = checked_realloc(s->told, (s->n + 1) * sizeof(*s->told));
 	s->told[s->n] = *like;
 	s->told[s->n].text = checked_strdup(like->text);
 	s->told[s->n].line = checked_strdup(like->line);
 	s->n++;
 }
 
-static struct stream *call_stream(struct sim_saw *saw, const struct sim_event *event,
-				  const char *app, const char *device, const char *call,
+static struct stream *call_stream(struct sim_saw *saw, struct stream *device,
+				  const struct sim_event *event, const char *call,
 				  const ProtobufCMessage *m)
 {
-	char calling[60], called[60], key[KEY_SIZE];
+	char calling[60], called[60], name[KEY_SIZE], parties[KEY_SIZE];
 	struct stream *s;
 
-	for (size_t i = 0; i < saw->n; i++)
-		if (sdl_pid_equal(saw->streams[i].app, event->to) &&
-		    !strcmp(saw->streams[i].device, device) && !strcmp(saw->streams[i].call, call))
-			return &saw->streams[i];
+	for (s = device->calls; s; s = s->calls)
+		if (sdl_pid_equal(s->app, event->to) && !strcmp(s->call, call))
+			return s;
 	sdl_field_text(m, "calling", calling, sizeof(calling));
 	sdl_field_text(m, "called", called, sizeof(called));
-	for (int k = 1; k == 1 || find(saw, key); k++)
-		snprintf(key, sizeof(key), "%s for %s, call %d from %s to %s", app, device, k,
-			 *calling ? calling : "?", *called ? called : "?");
-	s = stream(saw, event->to, key);
-	snprintf(s->device, sizeof(s->device), "%s", device);
+	snprintf(name, sizeof(name), "%s, call", device->key);
+	snprintf(parties, sizeof(parties), "from %s to %s", *calling ? calling : "?",
+		 *called ? called : "?");
+	s = numbered_stream(saw, name, parties);
 	snprintf(s->call, sizeof(s->call), "%s", call);
+	s->app = event->to;
+	s->calls = device->calls;
+	device->calls = s;
 	return s;
+}
+
+/* Returns null if the message has no request number. */
+static struct request *request_of(struct sim_saw *saw, const struct sim_event *event,
+				  const ProtobufCMessage *m)
+{
+	char seq[16], key[sizeof(saw->requests->key)];
+	struct request *r;
+
+	if (sdl_field_text(m, "seq", seq, sizeof(seq)) < 0)
+		return nullptr;
+	snprintf(key, sizeof(key), "%s %s", event->label, seq);
+	HASH_FIND_STR(saw->requests, key, r);
+	if (r)
+		return r;
+	r = checked_calloc(1, sizeof(*r));
+	memcpy(r->key, key, sizeof(key));
+	HASH_ADD_STR(saw->requests, key, r);
+	return r;
+}
+
+/* The library wraps some requests in a message that names the provider. */
+static const ProtobufCMessage *unwrap(const ProtobufCMessage *m)
+{
+	if (m->descriptor == &client_device_open__descriptor)
+		return &((const ClientDeviceOpen *)m)->open->base;
+	if (m->descriptor == &client_device__descriptor)
+		return &((const ClientDevice *)m)->device->base;
+	if (m->descriptor == &client_change_event_filter__descriptor)
+		return &((const ClientChangeEventFilter *)m)->filter->base;
+	return m;
+}
+
+/* An application numbers its requests in the order in which earlier responses come, which can differ.
+ * So a request is known by its name and subject. */
+static void note_request(struct sim_saw *saw, const struct sim_event *event,
+			 const ProtobufCMessage *m)
+{
+	static const char *const subjects[] = { "device", "dn", "text" };
+	const ProtobufCMessage *asked = unwrap(m);
+	struct request *r = request_of(saw, event, asked);
+	char name[KEY_SIZE], what[KEY_SIZE], subject[SIM_NAME_SIZE] = "";
+
+	if (!r)
+		return;
+	for (size_t i = 0; !*subject && i < sizeof(subjects) / sizeof(subjects[0]); i++)
+		sdl_field_text(asked, subjects[i], subject, sizeof(subject));
+	snprintf(name, sizeof(name), "%s in response to request", event->label);
+	snprintf(what, sizeof(what), "of type %s%s%s", signal_def(event->number)->name,
+		 *subject ? " for " : "", subject);
+	r->stream = numbered_stream(saw, name, what);
 }
 
 static void sort(struct sim_saw *saw, const struct sim_event *event, const struct told *told,
 		 const ProtobufCMessage *m)
 {
-	char device[SIM_NAME_SIZE], call[32], seq[16], key[KEY_SIZE];
-	const char *app = event->label;
-	struct stream *s;
+	char device[SIM_NAME_SIZE], call[32], key[KEY_SIZE];
+	const struct request *r = request_of(saw, event, m);
 
-	sdl_field_text(m, "device", device, sizeof(device));
-	sdl_field_text(m, "call_handle", call, sizeof(call));
-	sdl_field_text(m, "seq", seq, sizeof(seq));
-	if (*seq) {
-		snprintf(key, sizeof(key), "%s in response to request %s", app, seq);
-		add(stream(saw, event->to, key), told);
+	if (r) {
+		add(r->stream ? r->stream : stream(saw, r->key), told);
 		return;
 	}
+	sdl_field_text(m, "device", device, sizeof(device));
+	sdl_field_text(m, "call_handle", call, sizeof(call));
+	snprintf(key, sizeof(key), "%s%s%s", event->label, *device ? " for " : "", device);
+
+	struct stream *owner = stream(saw, key);
+
 	if (*device && *call) {
-		s = call_stream(saw, event, app, device, call, m);
+		struct stream *s = call_stream(saw, owner, event, call, m);
+
 		add(s, told);
 		s->own = s->n;
 		return;
 	}
-	for (size_t i = 0; *device && i < saw->n; i++)
-		if (*saw->streams[i].call && !strcmp(saw->streams[i].device, device) &&
-		    sdl_pid_equal(saw->streams[i].app, event->to))
-			add(&saw->streams[i], told);
-	snprintf(key, sizeof(key), "%s%s%s", app, *device ? " for " : "", device);
-	add(stream(saw, event->to, key), told);
+	for (struct stream *s = owner->calls; s; s = s->calls)
+		if (sdl_pid_equal(s->app, event->to))
+			add(s, told);
+	add(owner, told);
 }
 
-/* Only what goes to the application's own callbacks. */
-static bool is_told(const struct sim_event *event)
-{
-	const struct signal_def *def = signal_def(event->number);
-
-	return event->kind == SIM_EVENT_SIGNAL && event->to.app == SDL_APP_CTI &&
-	       event->to.type == APP_CTI_APPLICATION && def->reach == REACH_CTI_EVENT &&
-	       def->message != &empty__descriptor;
-}
-
-static void look(struct sim_saw *saw, struct engine *e, size_t i, int64_t *last_ns)
+static void note_event(struct sim_saw *saw, struct engine *e, size_t i, const ProtobufCMessage *m)
 {
 	const struct sim_event *event = sim_history_at(e->history, i);
-	ProtobufCMessage *m = sdl_fields_unpack(event->number, event->bytes, event->len);
 	char line[600];
 	size_t size = 0;
 	struct told told = { .line = line, .at_ns = event->time_ns };
@@ -157,44 +219,77 @@ static void look(struct sim_saw *saw, struct engine *e, size_t i, int64_t *last_
 
 	sim_history_print(e->history, i, line, sizeof(line));
 	fputs(signal_def(event->number)->name, f);
-	if (m)
-		sdl_fields_each(m, put_field, f);
+	sdl_fields_each(m, put_field, f);
 	fclose(f);
-	told.quiet_ns = event->time_ns - *last_ns;
-	*last_ns = event->time_ns;
-	if (m)
-		sort(saw, event, &told, m);
-	sdl_fields_free(&m);
+	sort(saw, event, &told, m);
 	free(told.text);
+}
+
+/* Only what goes to the application's own callbacks. */
+static bool is_told(const struct sim_event *event)
+{
+	const struct signal_def *def = signal_def(event->number);
+
+	return event->to.type == APP_CTI_APPLICATION && def->reach == REACH_CTI_EVENT &&
+	       def->message != &empty__descriptor;
+}
+
+static void look(struct sim_saw *saw, struct engine *e, size_t i)
+{
+	const struct sim_event *event = sim_history_at(e->history, i);
+
+	if (event->kind != SIM_EVENT_SIGNAL || event->to.app != SDL_APP_CTI)
+		return;
+
+	ProtobufCMessage *m = sdl_fields_unpack(event->number, event->bytes, event->len);
+
+	if (m && is_told(event))
+		note_event(saw, e, i, m);
+	else if (m && signal_def(event->number)->reach != REACH_CTI_EVENT)
+		note_request(saw, event, m);
+	sdl_fields_free(&m);
 }
 
 struct sim_saw *saw_new(struct engine *e)
 {
 	struct sim_saw *saw = checked_calloc(1, sizeof(*saw));
-	int64_t last_ns = 0;
+	const struct sim_run *leader = e->run->options.follows;
 
-	engine_rest(e, QUIET_NS + sim_host_slack(e->host, NULL), REST_NS);
+	saw->ready_ns = e->run->ready_ns;
+	if (leader && leader->saw)
+		sim_host_until(e->host, nullptr, nullptr,
+			       saw->ready_ns + leader->saw->end_ns - leader->ready_ns +
+				       SIM_SAW_TOLERANCE_NS);
+	else
+		engine_rest(e, QUIET_NS + sim_host_slack(e->host, NULL), REST_NS);
 	saw->end_ns = sim_host_now(e->host);
+	sim_history_update(e->history);
 	for (size_t i = 0; i < sim_history_n(e->history); i++)
-		if (is_told(sim_history_at(e->history, i)))
-			look(saw, e, i, &last_ns);
+		look(saw, e, i);
 	return saw;
 }
 
 void sim_saw_destroy(struct sim_saw **saw)
 {
+	struct stream *s, *next_stream;
+	struct request *r, *next_request;
+
 	if (!*saw)
 		return;
-	for (size_t i = 0; i < (*saw)->n; i++) {
-		struct stream *s = &(*saw)->streams[i];
-
+	HASH_ITER (hh, (*saw)->streams, s, next_stream) {
+		HASH_DEL((*saw)->streams, s);
 		for (size_t k = 0; k < s->n; k++) {
 			free(s->told[k].text);
 			free(s->told[k].line);
 		}
 		free(s->told);
+		free(s->key);
+		free(s);
 	}
-	free((*saw)->streams);
+	HASH_ITER (hh, (*saw)->requests, r, next_request) {
+		HASH_DEL((*saw)->requests, r);
+		free(r);
+	}
 	free(*saw);
 	*saw = NULL;
 }
@@ -208,22 +303,30 @@ struct difference {
 	int64_t at_ns;
 };
 
-static size_t length(const struct stream *s)
+/* The events to compare. A call's stream ends with the last event of the call in either run. */
+static size_t length(const struct stream *s, const struct stream *other)
 {
-	return !s ? 0 : *s->call ? s->own : s->n;
+	if (!s)
+		return 0;
+	if (!*s->call)
+		return s->n;
+	return MIN(s->n, MAX(s->own, other ? other->own : 0));
 }
 
-/* Nothing in its place on the other host: it had the time for it. Virtual time is never the longer one. */
-static bool is_missed(const struct told *told, const struct sim_saw *saw, bool virtual)
+/* The simulation goes on for longer, so the real run may have ended before its last events. */
+static bool is_due(const struct sim_saw *virtual, const struct sim_saw *real,
+		   const struct told *simulated)
 {
-	return told->quiet_ns < SOON_NS || (virtual && saw->end_ns - told->at_ns > SOON_NS);
+	const int64_t at_ns = simulated->at_ns - virtual->ready_ns;
+
+	return at_ns + SIM_SAW_TOLERANCE_NS < real->end_ns - real->ready_ns;
 }
 
 /* The first of one stream, if it is earlier than what was found. */
 static void compare(const struct sim_saw *virtual, const struct sim_saw *real,
 		    const struct stream *a, const struct stream *b, struct difference *first)
 {
-	size_t n = length(a), m = length(b), i = 0;
+	size_t n = length(a, b), m = length(b, a), i = 0;
 	struct difference d = { .stream = a ? a : b };
 
 	while (i < n && i < m && !strcmp(a->told[i].text, b->told[i].text))
@@ -231,10 +334,11 @@ static void compare(const struct sim_saw *virtual, const struct sim_saw *real,
 	d.at = i;
 	d.a = i < n ? &a->told[i] : NULL;
 	d.b = i < m ? &b->told[i] : NULL;
-	if ((!d.a && !d.b) || (!d.b && !is_missed(d.a, virtual, true)) ||
-	    (!d.a && !is_missed(d.b, real, false)))
+	if (!d.a && !d.b)
 		return;
-	d.at_ns = d.a ? d.a->at_ns : i ? a->told[i - 1].at_ns : virtual->end_ns;
+	if (!d.b && !is_due(virtual, real, d.a))
+		return;
+	d.at_ns = d.a ? d.a->at_ns - virtual->ready_ns : d.b->at_ns - real->ready_ns;
 	if (!first->stream || d.at_ns < first->at_ns)
 		*first = d;
 }
@@ -244,12 +348,11 @@ char *sim_saw_differ(struct sim_saw *virtual, struct sim_saw *real)
 	struct difference first = { .stream = NULL };
 	char *text = NULL;
 
-	for (size_t i = 0; i < virtual->n; i++)
-		compare(virtual, real, &virtual->streams[i], find(real, virtual->streams[i].key),
-			&first);
-	for (size_t i = 0; i < real->n; i++)
-		if (!find(virtual, real->streams[i].key))
-			compare(virtual, real, NULL, &real->streams[i], &first);
+	for (const struct stream *a = virtual->streams; a; a = a->hh.next)
+		compare(virtual, real, a, find(real, a->key), &first);
+	for (const struct stream *b = real->streams; b; b = b->hh.next)
+		if (!find(virtual, b->key))
+			compare(virtual, real, NULL, b, &first);
 	if (first.stream &&
 	    asprintf(&text,
 		     "the backends differ in the events sent to %s, starting at event %zu\n  "
@@ -289,10 +392,10 @@ static void compare_event_times(struct delay *first)
 {
 	const struct sim_saw *virtual = first->virtual->saw;
 
-	for (const struct stream *a = virtual->streams; a < virtual->streams + virtual->n; a++) {
+	for (const struct stream *a = virtual->streams; a; a = a->hh.next) {
 		const struct stream *b = find(first->real->saw, a->key);
 
-		for (size_t i = 0; i < length(a) && i < length(b); i++)
+		for (size_t i = 0; i < length(a, b) && i < length(b, a); i++)
 			if (is_first_delay(first, a->told[i].at_ns, b->told[i].at_ns))
 				snprintf(first->what, sizeof(first->what), "%.*s was sent to %s",
 					 (int)strcspn(a->told[i].text, " "), a->told[i].text,

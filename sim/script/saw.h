@@ -4,7 +4,8 @@
  *
  * Order means something within one device and one request only, so what was told is sorted into streams: an
  * answer is one by itself; so is a call at a device, together with what the device was told meanwhile; so is
- * the device's own service. Calls are known by their parties, for handles are other numbers each time.
+ * the device's own service. Calls are known by their parties, and requests by their type and subject, because
+ * handles and request numbers differ between runs.
  */
 #ifndef SIM_SCRIPT_SAW_H
 #define SIM_SCRIPT_SAW_H
@@ -12,7 +13,8 @@
 #include "sim/script/engine.h"
 
 struct sim_saw;
-/* Of the run so far. Time passes until applications are told nothing new. */
+/* Of the run so far. Time passes until applications are told nothing new or, in a run that follows
+ * another, until that one had ended. */
 struct sim_saw *saw_new(struct engine *e);
 
 #endif

@@ -23,6 +23,7 @@
 #include "sim/script/refusal.h"
 #include "sim/script/saw.h"
 #include "sim/script/strict.h"
+#include "sim/script/timeline.h"
 #include "sim/script/transcript.h"
 #include "sim/state/effects.h"
 
@@ -239,9 +240,8 @@ static void forget(struct sim_run *run)
 	free(run->judged);
 	run->judged = NULL;
 	run->judged_n = 0;
-	free(run->acted_ns);
-	run->acted_ns = NULL;
-	run->acted_n = 0;
+	timeline_destroy(&run->timeline);
+	run->stalled_ns = 0;
 	free(run->refusals);
 	run->refusals = NULL;
 	run->refusals_n = 0;
@@ -390,6 +390,7 @@ static void looked_back(struct engine *e, bool bundle)
 	/* Time passes in it, which is no part of the run. */
 	if (run->options.saw && run->verdict == SIM_PASSED)
 		run->saw = saw_new(e);
+	timeline_end(e);
 	if (run->options.over)
 		run->options.over(run->options.over_arg, run, e->host,
 				  run->options.real ? &e->dir : NULL);
@@ -437,7 +438,8 @@ void sim_scenario_run(struct sim_run *run, const char *path, const struct sim_ru
 		run->verdict = (enum sim_exit)run->err.status;
 		return;
 	}
-	if (options->real && !options->attached && !options->rerun) {
+	/* A run that is compared has had its simulation. */
+	if (options->real && !options->attached && !options->rerun && !options->saw) {
 		/* The rehearsal takes milliseconds; only errors of usage stop the run. */
 		run->options = (struct sim_run_options){ .seed = options->seed,
 							 .speed = options->speed,

@@ -22,6 +22,7 @@ struct engine;
 struct sim_run;
 struct sim_run_dir;
 struct sim_saw;
+struct sim_timeline;
 
 struct sim_command;
 
@@ -92,7 +93,7 @@ struct sim_run_options {
 	bool step;		  /* waits for Enter before each fault */
 	bool saw;		  /* what applications were told is kept, to be compared */
 	bool calm;		  /* before each verb all hear out what is under way */
-	/* With calm: no action comes earlier than it did in that run; NULL = none. */
+	/* With saw: it keeps in step with that run (timeline.h); NULL = none. */
 	const struct sim_run *follows;
 	enum sim_strictness strictness;
 	bool strict_budgets; /* an exceeded budget fails the run in real time too */
@@ -173,6 +174,7 @@ struct sim_run {
 	bool is_data; /* the file only returns a table or defines functions, so it cannot be run */
 	uint64_t loop_steps; /* that the check pass needed; see loops.h */
 	bool virtual_only;   /* the real-time backend skips it */
+	bool races;	     /* a race decides what applications receive, so --parity skips it */
 	bool seeded;	     /* its seed is its own: it shows what happens by chance */
 	enum sim_exit verdict;
 	struct sim_error err; /* why it is not passed; begins with file:line where there is one */
@@ -214,8 +216,8 @@ struct sim_run {
 	bool challenge; /* it has a goal */
 	struct sim_told *times;
 	size_t times_n;
-	int64_t *acted_ns; /* with calm: when each action came, counted from ready_ns */
-	size_t acted_n;
+	struct sim_timeline *timeline; /* with the option saw; owned */
+	int64_t stalled_ns;  /* with saw: the longest sim_host_stalled between two actions */
 	struct sim_saw *saw; /* of a run that passed, if it was asked for; owned */
 	char bundle[600];    /* its directory, "" = none */
 	char unwritten[800]; /* why a file of the bundle could not be written; "" = all were */
@@ -239,6 +241,8 @@ bool sim_bundle_invalidate(const char *path);
 /* Writes run->repeat, from its path and options. */
 void sim_run_repeat(struct sim_run *run);
 
+/* How far the times of one event may be apart. */
+constexpr int64_t SIM_SAW_TOLERANCE_NS = 1'000'000'000;
 /* The first difference in what applications were told on both hosts; NULL = there is none. The
  * caller's. saw.h says what is compared. */
 char *sim_saw_differ(struct sim_saw *virtual, struct sim_saw *real);

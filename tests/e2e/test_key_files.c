@@ -80,7 +80,7 @@ START_TEST(grp_06_a_removed_key_is_refused)
 	DONE("admin list userkey");
 	ck_assert(!rehome_said("ivr"));
 	is_refused("one", key, "does not know this key");
-	is_refused("two", "ivr", "there is no key 'ivr' in");
+	is_refused("two", "ivr", "there is no key 'ivr'; it is not in");
 	ck_assert_int_eq(rehome_run("admin remove userkey ivr"), 2);
 	DONE("admin add userkey ivr --file %s", second);
 	is_in("three", second);

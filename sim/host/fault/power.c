@@ -1,6 +1,7 @@
 #include "sim/host/gateway.h"
 #include "sim/host/fault/server.h"
 #include "sim/host/host_private.h"
+#include "sim/host/launches.h"
 #include "sim/host/service_alarm.h"
 
 #include <stdio.h>
@@ -54,6 +55,7 @@ static int64_t duration_ns(const struct sim_host *host, uint8_t node, enum param
 
 static int launch(struct sim_host *host, struct sim_program *p, struct sim_error *err)
 {
+	host->power.due_ns[p - host->programs] = launch_time(host, p);
 	host->power.launch_ns[p - host->programs] = 0;
 	sim_service_started(host, p);
 	if (host->ops->start(host, p, err) < 0) {
@@ -80,6 +82,7 @@ int sim_power_schedule(struct sim_host *host, struct sim_program *p, struct sim_
 	delay_ns = duration_ns(host, p->node, start_time);
 	if (!delay_ns && !booting)
 		return launch(host, p, err);
+	delay_ns += sim_launches_delay_ns(host, p);
 	host->power.used = true;
 	host->power.launch_ns[p - host->programs] =
 		(booting ? host->power.nodes[p->node].booted_ns : sim_host_now(host)) + delay_ns;

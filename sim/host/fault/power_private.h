@@ -15,6 +15,9 @@ struct sim_power_state {
 		int64_t since_ns;
 	} servers[SDL_NODES_MAX + 1];
 	int64_t launch_ns[SIM_PROGRAMS_MAX]; /* of a pending start; 0 = none */
+	int64_t due_ns[SIM_PROGRAMS_MAX];    /* launch_ns of the last launch */
+	struct sim_launches *recorded;	     /* see launches.h; these two may be null */
+	const struct sim_launches *followed;
 	bool used; /* a start has been delayed; otherwise there is no deadline to look for */
 };
 

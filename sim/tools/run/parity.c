@@ -5,10 +5,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/mutant.h"
 #include "common/base/shell_text.h"
 
-static constexpr int64_t TOLERANCE_NS = 1'000'000'000;
+/* Simulated loads, as for --busy. A machine that has kept a program waiting for longer was overloaded. */
+static constexpr int LOADS_MS[] = { 2, 5, 10, 20, 30, 50, 100, 200 };
+static constexpr int64_t STALLED_MAX_NS = 250'000'000;
+
+static const char RACE[] = "The scenario has a race: simulated load changes its outcome too.";
 
 void parity_repeat(struct sim_run *run, struct mutant_set mutants)
 {
@@ -23,96 +28,160 @@ void parity_repeat(struct sim_run *run, struct mutant_set mutants)
 		 *names ? " --mutant " : "", names);
 }
 
-static void set_verdict(struct sim_run *run, enum sim_exit verdict, enum sim_blame blame)
+/* Runs a simulation that keeps in step with the leader, in place of the one in *virtual. */
+static void follow(struct sim_run *virtual, const struct sim_run *leader, struct sim_run_options o)
 {
-	run->verdict = verdict;
-	run->blame = blame;
+	o.follows = leader;
+	o.quiet = true;
+	sim_run_free(virtual);
+	sim_scenario_run(virtual, leader->path, &o);
 }
 
-/* Returns the first difference, which the caller frees, and sets the real run's verdict by it. */
-static char *compare(const struct sim_run *virtual, struct sim_run *real)
+/* Returns the first difference that the real run's slack does not cover, which the caller frees. */
+static char *compare(const struct sim_run *virtual, const struct sim_run *real)
 {
 	char *difference = sim_saw_differ(virtual->saw, real->saw);
 
-	if (!difference)
-		difference = sim_saw_differ_in_time(virtual, real, TOLERANCE_NS + real->slack_ns);
-	if (difference) {
-		if (real->options.calm)
-			set_verdict(real, SIM_FAILED, SIM_BLAME_PRODUCT);
-		else
-			set_verdict(real, SIM_UNKNOWN, SIM_BLAME_HARNESS);
-		return difference;
-	}
-	/* A slow machine can explain a smaller difference. */
-	difference = sim_saw_differ_in_time(virtual, real, TOLERANCE_NS);
 	if (difference)
-		set_verdict(real, SIM_UNKNOWN, SIM_BLAME_OVERLOAD);
-	return difference;
+		return difference;
+	return sim_saw_differ_in_time(virtual, real, SIM_SAW_TOLERANCE_NS + real->slack_ns);
 }
 
-/* Repeats the virtual run with each action at the time that it had in the real one. */
-static void follow(struct sim_run *virtual, const struct sim_run *real, const char *path)
+enum load_effect { LOAD_CHANGES_NOTHING, LOAD_CHANGES_EVENTS, LOAD_FAILS };
+
+/* Compares a simulation under load, in place of a real run. */
+static enum load_effect try_load(const char *path, struct sim_run_options o, int busy_ms)
+{
+	struct sim_run *loaded = checked_calloc(1, sizeof(*loaded));
+	struct sim_run *idle = checked_calloc(1, sizeof(*idle));
+	enum load_effect effect = LOAD_FAILS;
+
+	o.busy_ms = busy_ms;
+	sim_scenario_run(loaded, path, &o);
+	o.busy_ms = 0;
+	if (loaded->verdict == SIM_PASSED)
+		follow(idle, loaded, o);
+	if (loaded->verdict == SIM_PASSED && idle->verdict == SIM_PASSED) {
+		char *difference = compare(idle, loaded);
+
+		effect = difference ? LOAD_CHANGES_EVENTS : LOAD_CHANGES_NOTHING;
+		free(difference);
+	}
+	sim_run_free(idle);
+	sim_run_free(loaded);
+	free(idle);
+	free(loaded);
+	return effect;
+}
+
+/* Whether any simulated load has at least that effect on the scenario. */
+static bool load_can(enum load_effect effect, const struct sim_run *virtual)
 {
 	struct sim_run_options o = virtual->options;
 
-	o.follows = real;
+	o.follows = nullptr;
+	o.mutants = MUTANTS_NONE;
+	o.report = o.bundle = nullptr;
+	o.trace = nullptr;
+	o.explain = false;
 	o.quiet = true;
+	for (size_t i = 0; i < sizeof(LOADS_MS) / sizeof(LOADS_MS[0]); i++)
+		if (try_load(virtual->path, o, LOADS_MS[i]) >= effect)
+			return true;
+	return false;
+}
+
+/* Makes the verdict unknown, and adds the reason to the message. */
+static void blame_load(struct sim_run *run, const char *why)
+{
+	const size_t used = strlen(run->err.text);
+
+	run->verdict = SIM_UNKNOWN;
+	run->blame = SIM_BLAME_OVERLOAD;
+	snprintf(run->err.text + used, sizeof(run->err.text) - used, "\n%s", why);
+}
+
+static void report(struct sim_run *real, const struct sim_run *virtual, const char *difference)
+{
+	real->verdict = SIM_FAILED;
+	real->blame = SIM_BLAME_PRODUCT;
+	snprintf(real->err.text, sizeof(real->err.text), "%s: %.1200s%s%s%s%s", real->path,
+		 difference, *virtual->bundle ? "\nboth runs are in " : "", virtual->bundle,
+		 *real->bundle ? " and " : "", real->bundle);
+}
+
+/* The real run has passed, and the simulation has followed it. */
+static void judge(struct sim_run *real, const struct sim_run *virtual)
+{
+	if (virtual->verdict != SIM_PASSED) {
+		report(real, virtual, virtual->err.text);
+		blame_load(real, "The simulation fails only with the delays of the real run.");
+		return;
+	}
+
+	const bool overloaded = real->stalled_ns > STALLED_MAX_NS;
+	char *difference = compare(virtual, real);
+
+	if (difference) {
+		report(real, virtual, difference);
+		if (overloaded)
+			blame_load(real, "The machine was overloaded, which can cause this.");
+		else if (load_can(LOAD_CHANGES_EVENTS, virtual))
+			blame_load(real, RACE);
+	} else if ((difference = sim_saw_differ_in_time(virtual, real, SIM_SAW_TOLERANCE_NS))) {
+		report(real, virtual, difference);
+		blame_load(real,
+			   overloaded ? "The machine was overloaded, and this is within the slack."
+				      : "A slow machine can cause this.");
+	}
+	free(difference);
+}
+
+/* Leaves the simulation in *virtual. Commands wait for events in progress unless that fails the
+ * scenario, which then lives on injecting its faults in the middle of them. */
+static void simulate(struct sim_run *virtual, const char *path, struct sim_run_options o)
+{
+	o.calm = true;
+	sim_scenario_run(virtual, path, &o);
+	if (virtual->verdict != SIM_FAILED)
+		return;
 	sim_run_free(virtual);
+	o.calm = false;
 	sim_scenario_run(virtual, path, &o);
 }
 
 void parity_run(struct sim_run *run, const char *path, const struct sim_run_options *options,
 		const char *const bundles[2], enum series_retention retention)
 {
-	struct sim_run *virtual = calloc(1, sizeof(*virtual));
+	struct sim_run *virtual = checked_calloc(1, sizeof(*virtual));
 	struct sim_run_options o = *options;
-	char *difference;
 
-	if (!virtual)
-		abort();
 	o.saw = true;
 	o.real = false;
 	o.bundle = bundles[0];
-	/* A verb that strikes while something is under way strikes it at another place each time. Scenarios that
-	 * live on that are taken as they are. */
-	o.calm = true;
-	sim_scenario_run(virtual, path, &o);
-	if (virtual->verdict == SIM_FAILED) {
-		sim_run_free(virtual);
-		o.calm = false;
-		sim_scenario_run(virtual, path, &o);
-	}
+	simulate(virtual, path, o);
 	if (virtual->verdict != SIM_PASSED) {
 		*run = *virtual;
 		free(virtual);
 		return;
 	}
+	o = virtual->options;	 /* with the scenario's own seed */
 	o.real = o.quiet = true; /* the story has been told */
 	o.mutants = MUTANTS_NONE;
 	o.bundle = bundles[1];
 	sim_scenario_run(run, path, &o);
-	if (run->verdict == SIM_PASSED && o.calm)
-		follow(virtual, run, path);
-	if (virtual->verdict != SIM_PASSED) {
-		sim_run_free(run);
-		*run = *virtual;
-		parity_repeat(run, options->mutants);
-		free(virtual);
-		return;
+	if (run->verdict == SIM_PASSED) {
+		follow(virtual, run, virtual->options);
+		judge(run, virtual);
+	} else if (run->verdict == SIM_FAILED && load_can(LOAD_FAILS, virtual)) {
+		blame_load(run, RACE);
 	}
-	difference = run->verdict == SIM_PASSED ? compare(virtual, run) : NULL;
-	if (difference) {
-		snprintf(run->err.text, sizeof(run->err.text), "%s: %s%s%s%s%s%s", path,
-			 o.calm ? "" : "the scenario depends on timing, so this may be a race: ",
-			 difference, *virtual->bundle ? "\nboth runs are in " : "", virtual->bundle,
-			 *run->bundle ? " and " : "", run->bundle);
+	if (run->verdict != SIM_PASSED)
 		parity_repeat(run, options->mutants);
-	}
 	if (!*run->unwritten)
 		memcpy(run->unwritten, virtual->unwritten, sizeof(run->unwritten));
 	if (run->verdict == SIM_PASSED)
 		series_retain(virtual, retention);
-	free(difference);
 	sim_run_free(virtual);
 	free(virtual);
 }

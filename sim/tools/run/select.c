@@ -83,13 +83,14 @@ static const char *skip_reason(const struct series *s, const struct sim_run *run
 
 	if (run->is_data)
 		return SIM_NOT_A_SCENARIO;
-	if (s->parity && (transcript || run->spawns || run->seeded))
-		return "--parity cannot run transcripts, or scenarios that set a seed or use "
-		       "c:spawn";
+	if (s->parity && (transcript || run->spawns))
+		return "--parity cannot run transcripts, or scenarios that use c:spawn";
 	if (s->options.real && transcript)
 		return "transcripts require --host=virtual";
 	if ((s->options.real || s->parity) && run->virtual_only)
 		return "'virtual = true' requires --host=virtual";
+	if (s->parity && run->races)
+		return "'races = true' rules out --parity; use --host=real";
 	if (!s->options.real && run->spawns)
 		return run->attaches ? "c:attach requires --host=real --relay"
 				     : "c:spawn requires --host=real --allow-spawn";
