@@ -8,7 +8,7 @@ lesson {
 		be registered twice. After the repair, the earlier member of its group wins.]],
 }
 
-local c = cluster [[ return {
+local c = cluster([[ return {
 	nodes = { "ccm1", "ccm2" },
 	groups = { office = { "ccm1", "ccm2" } }, pools = { office = "office" },
 	ports = { { "CTIP_6001", dn = "6001" } },
@@ -18,7 +18,7 @@ local c = cluster [[ return {
 		far = { application = true, password = "far", groups = { "Standard CTI Enabled" },
 			devices = { "CTIP_6001" } },
 	},
-} ]]
+} ]], { races = true })
 
 step("The cast", [[Port 6001 has the group ccm1, then ccm2. Each CTIManager that has it open registers it with the first
 	member that it can reach.

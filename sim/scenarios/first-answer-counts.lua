@@ -9,6 +9,7 @@ ivr:open "CTIRP_5000"
 acd:open "CTIRP_5000"
 expect(ivr, "LineInService", { device = "CTIRP_5000" }, clause "MED-05")
 expect(acd, "LineInService", { device = "CTIRP_5000" }, clause "MED-05")
+c:slow("ccm1:ctimanager", "ccm1:callmanager", "500ms") -- so that the order is known
 local m = mark()
 anna:call "5000"
 expect(ivr, "NewCall", from(m))

@@ -61,7 +61,7 @@ expect(a, "MediaHeard", { said = "We are sorry, this call cannot go on. Please c
 	clause "APP-08")
 shows("CTIRP_5000 is in service at node 2", "10s", m)
 shows("2 of 2 ports are in service", "10s", m)
-a:hangup()
+a:wait_for_state "IDLE"
 m = mark()
 a:call "5000"
 is_asked(a, m)

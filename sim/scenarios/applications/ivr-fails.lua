@@ -64,7 +64,7 @@ shows("CTIRP_5100 is out of service: CALLMANAGER_FAILURE", "5s", m)
 expect(b, "MediaHeard", { said = "We are sorry, this call cannot go on. Please call again." }, from(m),
 	clause "APP-08")
 shows("2 of 2 ports are in service", "10s", m)
-b:hangup()
+b:wait_for_state "IDLE"
 m = mark()
 b:call "5100"
 is_asked(b, m)

@@ -1,7 +1,8 @@
 -- Users call while nodes go down and come up again: what goes on beside what is said with parallel, every, on and
 -- with_down.
 
-local c    = cluster "three-nodes"
+strict(false) -- Eve cannot go off hook at the moment when her phone moves
+local c    = cluster("three-nodes", { races = true }) -- whether Eve is off hook when her phone can return
 local anna = c:phone "SEP000000000002" -- 1002
 local ben  = c:phone "SEP000000000003" -- 1003
 local eve  = c:phone "SEP000000000004" -- 1004

@@ -57,6 +57,7 @@ west:open "CTIP_6002"
 expect(west, "LineInService", { device = "CTIP_6002", node = "ccm1" }, from(m), clause "CMF-17")
 
 say "The partition heals."
+c:slow("ccm2:callmanager", "ccm2:ctimanager", "1s") -- so that the CTIManager knows of ccm1 before it loses a registration
 local healed = mark()
 m = healed
 c:heal("ccm1", "ccm2")

@@ -12,7 +12,7 @@ return {
 	users = { ivr = { application = true, password = "ivr", groups = { "Standard CTI Enabled" },
 		devices = { "CTIP_6001", "CTIP_6002", "CTIRP_5000", "SEP000000000001" } } },
 }
-]])
+]], { races = true }) -- how far each device has come when the second fault strikes
 local ivr   = c:app("ivr", { user = "ivr", ctimanagers = { "ccm4", "ccm3" } })
 local ports = { "CTIP_6001", "CTIP_6002", "CTIRP_5000" }
 local phone = "SEP000000000001"

@@ -11,7 +11,7 @@ return {
 	users = { ivr = { application = true, password = "ivr",
 		groups = { "Standard CTI Enabled", "Standard CTI Allow Control of All Devices" }, devices = {} } },
 }
-]])
+]], { races = true }) -- how far each device has come when its home fails
 local anna, bert, cfna = c:phone "SEP000000000001", c:phone "SEP000000000002", c:phone "SEP000000000004"
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3" } })
 local home, cti = "ccm1:callmanager", "ccm3:ctimanager"

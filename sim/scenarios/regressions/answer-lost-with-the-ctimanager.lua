@@ -15,7 +15,7 @@ return {
 		menus = { welcome = { say = "Whom do you want?", seconds = 30, dial = { "1XXX" } } },
 	} } },
 }
-]])
+]], { races = true }) -- which events the CTIManager sends before it dies
 local aa, a, b = c:app "aa", c:phone "SEP000000000001", c:phone "SEP000000000002"
 
 local function is_asked_after(caller, ctimanager, signal)

@@ -1,5 +1,5 @@
 -- Devices that fail over at the same moment must not exceed the backup's registration limit.
-local c = cluster [[ return {
+local c = cluster([[ return {
 	nodes = { "ccm1", "ccm2" },
 	groups = { g = { "ccm1", "ccm2" } },
 	pools = { p = "g" },
@@ -7,7 +7,7 @@ local c = cluster [[ return {
 	ports = { { "CTIP_6001", count = 20, dn = "6001" } },
 	users = { ivr = { application = true, password = "ivr",
 		groups = { "Standard CTI Enabled", "Standard CTI Allow Control of All Devices" } } },
-} ]]
+} ]], { races = true }) -- which devices get the five places
 c:administer "add parameter callmanager 'Maximum Number of Registered Devices' ccm2 5"
 c:restart "ccm2:callmanager"
 

@@ -35,7 +35,7 @@ return {
 		["Auto Call Pickup Enabled"] = true,
 	},
 }
-]], { seed = "30066", speed = 4 })
+]], { races = true, seed = "30066", speed = 4 })
 local app1 = c:app("app1", { user = "user2", heartbeat = "30s", ctimanagers = { "ccm1", "ccm2" }, wait = false })
 local app2 = c:app("app2", { user = "user2", heartbeat = "5s", ctimanagers = { "ccm1" }, wait = false })
 

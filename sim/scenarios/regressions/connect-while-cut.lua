@@ -1,6 +1,6 @@
 -- APF-05: an application connected while what its CTIManager sends it was cut. The welcome was lost, and the first event after
 -- the cut was taken for the second frame: a gap, and the connection was ended as malformed.
-local c = cluster "three-nodes"
+local c = cluster("three-nodes", { races = true }) -- whether the new process connects before it learns of the cut
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3" } })
 
 expect(ivr, "ProviderInService", { node = "ccm3" }, within "5s")

@@ -1,7 +1,7 @@
 -- CAL-04: a leg's agreement to a transfer that was canceled meanwhile does not count for the next request.
 -- Otherwise a call would be parked, or retrieved, although its other side has refused.
 strict(false) -- an action that loses the race is refused
-local c = cluster [[
+local c = cluster([[
 return {
 	nodes = { "ccm1", "ccm2" },
 	groups = { one = { "ccm1" }, two = { "ccm2" } },
@@ -16,7 +16,7 @@ return {
 	park_numbers = { { "881X", node = "ccm1" }, { "882X", node = "ccm2" } },
 	users = { operator = { password = "secret", groups = { "Standard CTI Enabled", "Standard CTI Allow Control of All Devices" } } },
 }
-]]
+]], { virtual = true }) -- it times requests in milliseconds, and needs c:rest between its parts
 local app = c:app("app", { user = "operator", ctimanagers = { "ccm2" } })
 local far, other = c:phone "1001", c:phone "1002"
 local near, first, second = c:phone "2001", c:phone "2002", c:phone "2003"

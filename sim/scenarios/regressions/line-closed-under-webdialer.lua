@@ -28,7 +28,7 @@ calls_by_click()
 local m = mark()
 c:start("ccm1", "callmanager")
 advance(scaled "61s") -- until the phone has polled it
-c:slow("ccm2:ctimanager", "ccm2:callmanager", "300ms")
+c:slow("ccm2:ctimanager", "ccm2:callmanager", "1s")
 c:kill("ccm1", "ctimanager")
 expect(dialer, "DeviceInService", { node = "ccm2" }, within "10s", from(m))
 phone:hangup()

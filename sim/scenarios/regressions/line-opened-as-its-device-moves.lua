@@ -12,7 +12,7 @@ end
 settle "5s"
 
 -- The CTIManager hears late that they have left.
-c:slow("ccm2:callmanager", "ccm3:ctimanager", "300ms")
+c:slow("ccm2:callmanager", "ccm3:ctimanager", "1s")
 local m = mark()
 c:start("ccm1", "callmanager", { no_wait = true })
 expect(c, "SDLLinkISV", { NodeID = "ccm3", LocalApplicationId = "200", RemoteNodeID = "1" }, from(m))

@@ -1,5 +1,5 @@
 -- A softphone opens its line when its port leaves for a better CallManager, and is refused: it opens the line again there.
-local c   = cluster "softphones"
+local c   = cluster("softphones", { races = true }) -- which requests meet a moving port
 local ada = c:app "ada"
 
 expect(ada, "LineInService")

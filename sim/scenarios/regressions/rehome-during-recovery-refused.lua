@@ -28,7 +28,7 @@ return {
 			devices = { "SEP000000000002", "CTIP_6002", "CTIRP_5000" } },
 	},
 }
-]], { seed = "12119607", speed = 4,
+]], { races = true, seed = "12119607", speed = 4,
 	-- The race needs a service that is back at once.
 	parameters = { ["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0 } })
 local app1 = c:app("app1", { user = "user1", heartbeat = "5s", ctimanagers = { "ccm1", "ccm2" }, wait = false })

@@ -9,7 +9,7 @@ return {
 	ports = { { "CTIP_6001", dn = "6001", pool = "p" } },
 	users = { ivr = { application = true, password = "ivr", groups = { "Standard CTI Enabled" }, devices = { "CTIP_6001" } } },
 }
-]])
+]], { races = true }) -- which provider gets the port
 local one = c:app("one", { user = "ivr", instance = "same", ctimanagers = { "ccm1" } })
 local two = c:app("two", { user = "ivr", instance = "same", ctimanagers = { "ccm2" } })
 one:open("CTIP_6001", { media = "static" })

@@ -1,5 +1,5 @@
 -- Applications see a login as one change of a phone's lines, also if it happens during a failure.
-local c = cluster [[
+local c = cluster([[
 local enabled = { "Standard CTI Enabled" }
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },
@@ -15,7 +15,7 @@ return {
 		crm = { application = true, password = "crm", groups = enabled, devices = { "Alice Desk" } },
 	},
 	apps = { soft = { kind = "softphone", user = "ben", ctimanagers = { "ccm1", "ccm3" }, config = { phone = "DESK1" } } },
-} ]]
+} ]], { races = true }) -- whether a CTIManager first sees the login or the restart
 local desk, caller, soft = c:phone "1001", c:phone "1009", c:app "soft"
 local ben = c:app("ben", { ctimanagers = { "ccm1", "ccm3" }, extended = true })
 local crm, alice = c:app("crm", { ctimanagers = { "ccm3" } }), c:app("alice", { ctimanagers = { "ccm3" } })

@@ -72,6 +72,7 @@ advance "5s"
 phone:wait_for_state "CONNECTED"
 
 say "An open phone is replaced by a newer model."
+c:slow("ccm1:callmanager", "ccm1:ctimanager", "1s") -- so that the CTIManager sees the change before the reset
 m = mark()
 c:administer "change phone OLD --model 8945"
 closed(crm, "OLD", m)

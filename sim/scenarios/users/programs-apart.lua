@@ -30,12 +30,16 @@ for _, app in ipairs { backed, alone } do
 	never(app, "ProviderOutOfService", within "300ms", from(m), clause "MGR-01 CMF-04")
 	never(app, "DeviceOutOfService", { device = "CTIP_7001" }, within "1ms", from(m), clause "MGR-01 CMF-13")
 end
+c:slow("ccm2:callmanager", "ccm3:ctimanager", "1s") -- so that both CTIManagers know of ccm1 when the port leaves ccm2
+c:slow("ccm2:callmanager", "ccm1:ctimanager", "1s")
 c:start("ccm1", "callmanager")
 for _, app in ipairs { backed, alone, other } do
 	expect(app, "LineInService", { device = "CTIP_6001", node = "ccm1" }, from(m), clause "CMF-07")
 end
 expect(a, "StationRegisterAck", { node = "ccm1" }, from(m), clause "CMF-15")
 expect(b, "StationRegisterAck", { node = "ccm1" }, from(m), clause "CMF-15")
+c:slow("ccm2:callmanager", "ccm3:ctimanager", "0")
+c:slow("ccm2:callmanager", "ccm1:ctimanager", "0")
 
 say "The CTIManager fails: its CallManager keeps running, and applications on other CTIManagers keep their devices."
 m = mark()

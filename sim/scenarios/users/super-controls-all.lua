@@ -40,8 +40,12 @@ m = mark()
 c:kill("ccm1", "callmanager")
 expect(all, sequence { { "DeviceOutOfService", device = "CTIP_6001", cause = "CALLMANAGER_FAILURE" }, { "DeviceInService", device = "CTIP_6001", node = "ccm2" } },
 	from(m), clause "SUP-03")
+c:slow("ccm2:callmanager", "ccm3:ctimanager", "1s") -- so that both CTIManagers know of ccm1 when the port leaves ccm2
+c:slow("ccm2:callmanager", "ccm1:ctimanager", "1s")
 c:start("ccm1", "callmanager")
 expect(all, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, from(m), clause "SUP-03")
+c:slow("ccm2:callmanager", "ccm3:ctimanager", "0")
+c:slow("ccm2:callmanager", "ccm1:ctimanager", "0")
 
 say "A device that is restricted from CTI is restricted for every user."
 c:set_device("SEP000000000002", { cti = "restricted" })
