@@ -1,5 +1,5 @@
-/* The scenarios of cluster/test_scenarios again, with simulated load and in real time. Real-time runs
- * mostly wait, so several run at once, each with its own cluster. */
+/* The scenarios of cluster/test_scenarios again, with simulated load and on real processes. Several real
+ * runs go on at once, each with its own cluster. */
 #include "tests/lib/rehome.h"
 #include "tests/lib/series.h"
 #include "tests/lib/suite.h"
@@ -11,23 +11,20 @@
 #define AT_A_TIME "8"
 #endif
 
-static void repeats_pass(const char *options)
-{
-	series_shipped_pass(options, series_repeat_share(), series_repeat_first());
-}
-
 /* A scenario that takes for granted what only a fast machine gives it fails here, and not once in a
- * while on the real host, where timers are as short. */
+ * while on real processes. */
 START_TEST(scenarios_pass_on_the_virtual_host_however_late_programs_and_they_themselves_are)
 {
-	repeats_pass("--host=virtual --jobs 2 --speed 5 --busy 100ms --name '*.lua'");
+	series_shipped_pass("--host=virtual --jobs 2 --speed 5 --busy 100ms --name '*.lua'",
+			    series_repeat_share(), series_repeat_first());
 }
 END_TEST
 
 /* What an overloaded machine left open is run again; what failed never is. */
-START_TEST(scenarios_pass_on_the_real_host_the_long_timers_five_times_as_fast)
+START_TEST(scenarios_give_the_same_events_at_the_same_times_on_both_backends)
 {
-	repeats_pass("--host=real --speed 5 --retry-unknown 3 --jobs " AT_A_TIME);
+	series_shipped_agree("--retry-unknown 3 --jobs " AT_A_TIME, series_repeat_share(),
+			     series_repeat_first());
 }
 END_TEST
 
@@ -37,7 +34,7 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(
 			scenarios_pass_on_the_virtual_host_however_late_programs_and_they_themselves_are,
 			rehome_set_up, rehome_tear_down),
-		SUITE_CASE_WITH(scenarios_pass_on_the_real_host_the_long_timers_five_times_as_fast,
+		SUITE_CASE_WITH(scenarios_give_the_same_events_at_the_same_times_on_both_backends,
 				rehome_set_up, rehome_tear_down),
 	};
 

@@ -49,19 +49,66 @@ static void show(const json_t *run)
 	fflush(stdout);
 }
 
-size_t series_passes(const char *arguments)
+/* Appends the paths of the scenarios that --parity has left to real processes, as shell words. */
+static void list_races(const json_t *end, FILE *paths)
+{
+	const json_t *skip;
+	size_t i;
+
+	json_array_foreach(json_object_get(end, "skipped"), i, skip)
+	{
+		if (strstr(text(skip, "reason"), "races = true"))
+			fprintf(paths, " %s", text(skip, "scenario"));
+	}
+}
+
+/* An overloaded machine cannot keep time to a second, however often it tries. */
+static bool was_only_delayed(const json_t *run)
+{
+	return strstr(text(run, "why"), "The machine was overloaded, and this is within the slack");
+}
+
+/* Most runs must have passed, and the others may only have been delayed. */
+static void assert_passed(json_t *runs, int status)
+{
+	constexpr size_t DELAYED_SHARE = 4;
+	const char *path;
+	json_t *run;
+	size_t delayed = 0;
+
+	json_object_foreach(runs, path, run)
+	{
+		if (was_only_delayed(run))
+			delayed++;
+		else if (strcmp(text(run, "verdict"), "passed") != 0)
+			tell(run);
+	}
+	ck_assert_msg((status == 0 || delayed) && !told_n,
+		      "%s\n\tAll that is known of them is above.", told);
+	ck_assert_msg(delayed <= json_object_size(runs) / DELAYED_SHARE,
+		      "the machine is too overloaded to compare the times of %zu scenarios",
+		      delayed);
+	if (delayed)
+		printf("skipped series: the times of %zu scenarios, because the machine was "
+		       "overloaded\n",
+		       delayed);
+}
+
+/* `races` may be null. */
+static size_t run_series(const char *arguments, FILE *races)
 {
 	json_t *last = json_object(); /* the run of each scenario that counts */
-	char command[PATH_MAX + 300], *line = NULL;
-	const char *path;
+	char *command, *line = NULL;
 	json_t *run;
 	size_t size = 0;
 	FILE *f;
 	int status;
 
-	snprintf(command, sizeof(command), "%s run --json --no-report %s 2>&1", rehome_program,
-		 arguments);
+	ck_assert_int_gt(
+		asprintf(&command, "%s run --json --no-report %s 2>&1", rehome_program, arguments),
+		0);
 	f = popen(command, "re");
+	free(command);
 	ck_assert_ptr_nonnull(f);
 	while (getline(&line, &size, f) > 0) {
 		run = json_loads(line, 0, NULL);
@@ -76,16 +123,37 @@ size_t series_passes(const char *arguments)
 			else if (!strcmp(text(run, "verdict"), "unknown"))
 				tell(run); /* a repetition must not hide a failure of the harness */
 		}
+		if (races && !strcmp(text(run, "event"), "end"))
+			list_races(run, races);
 		json_decref(run);
 	}
 	free(line);
 	status = pclose(f);
-	json_object_foreach(last, path, run) if (strcmp(text(run, "verdict"), "passed") != 0)
-		tell(run);
-	ck_assert_msg(status == 0 && !told_n, "%s\n\tAll that is known of them is above.", told);
+	assert_passed(last, status);
 	size = json_object_size(last);
 	json_decref(last);
 	return size;
+}
+
+size_t series_passes(const char *arguments)
+{
+	return run_series(arguments, nullptr);
+}
+
+void series_shipped_agree(const char *options, int share, int first)
+{
+	char arguments[250], *real_arguments;
+	size_t size;
+	FILE *races = open_memstream(&real_arguments, &size);
+	const int options_size = fprintf(races, "--host=real %s", options);
+
+	snprintf(arguments, sizeof(arguments),
+		 "sim/scenarios sim/lessons --shard %d/%d --parity %s", 1 + first, share, options);
+	ck_assert_uint_gt(run_series(arguments, races), (size_t)(100 / share));
+	fclose(races);
+	if (size > (size_t)options_size)
+		series_passes(real_arguments);
+	free(real_arguments);
 }
 
 void series_shipped_pass(const char *options, int share, int first)

@@ -9,6 +9,8 @@
 size_t series_passes(const char *arguments);
 /* Runs one in `share` of the shipped scenarios and lessons; `first` is from 0 to share - 1. */
 void series_shipped_pass(const char *options, int share, int first);
+/* The same with --parity. Those that cannot be compared because of a race run on real processes. */
+void series_shipped_agree(const char *options, int share, int first);
 /* The share and the first item of the scenarios that are repeated under other conditions. */
 int series_repeat_share(void);
 int series_repeat_first(void);
