@@ -31,7 +31,7 @@ void sim_launches_ready(struct sim_host *host, const struct sim_program *p)
 	struct sim_launches *launches = host->power.recorded;
 	const int64_t due_ns = host->power.due_ns[p - host->programs];
 
-	if (!launches || !due_ns)
+	if (!launches)
 		return;
 	launches->list =
 		checked_realloc(launches->list, (launches->n + 1) * sizeof(*launches->list));

@@ -18,9 +18,9 @@ struct sim_launches {
 	size_t n;
 };
 
-/* From now on, the host adds each launch that follows a start time. Borrowed while the host lives. */
+/* From now on, the host adds each launch to the list. Borrowed while the host lives. */
 void sim_launches_record(struct sim_host *host, struct sim_launches *launches);
-/* From now on, the host postpones each of these launches by the time that it took. Borrowed too. */
+/* From now on, the host postpones each restart of a service by the time that it took. Borrowed too. */
 void sim_launches_follow(struct sim_host *host, const struct sim_launches *launches);
 
 /* For the host: the time by which to postpone that program's launch, and the end of a launch. */

@@ -55,7 +55,8 @@ static int64_t duration_ns(const struct sim_host *host, uint8_t node, enum param
 
 static int launch(struct sim_host *host, struct sim_program *p, struct sim_error *err)
 {
-	host->power.due_ns[p - host->programs] = launch_time(host, p);
+	host->power.due_ns[p - host->programs] =
+		sim_host_start_pending(host, p) ? launch_time(host, p) : sim_host_now(host);
 	host->power.launch_ns[p - host->programs] = 0;
 	sim_service_started(host, p);
 	if (host->ops->start(host, p, err) < 0) {
@@ -69,20 +70,23 @@ static int launch(struct sim_host *host, struct sim_program *p, struct sim_error
 	return 0;
 }
 
+static enum param_id start_time_of(const struct sim_program *p)
+{
+	if (p->app == SDL_APP_CALLMANAGER)
+		return PARAM_CCM_START_TIME;
+	return p->app == SDL_APP_CTIMANAGER ? PARAM_CTIM_START_TIME : PARAM_WEB_START_TIME;
+}
+
 int sim_power_schedule(struct sim_host *host, struct sim_program *p, struct sim_error *err)
 {
-	const enum param_id start_time = p->app == SDL_APP_CALLMANAGER	? PARAM_CCM_START_TIME
-					 : p->app == SDL_APP_CTIMANAGER ? PARAM_CTIM_START_TIME
-									: PARAM_WEB_START_TIME;
 	const bool booting = sim_host_power(host, p->node) == SIM_POWER_BOOTING;
 	int64_t delay_ns;
 
 	if (p->node > SDL_NODES_MAX || (p->incarnation == 1 && !booting))
 		return launch(host, p, err);
-	delay_ns = duration_ns(host, p->node, start_time);
+	delay_ns = duration_ns(host, p->node, start_time_of(p)) + sim_launches_delay_ns(host, p);
 	if (!delay_ns && !booting)
 		return launch(host, p, err);
-	delay_ns += sim_launches_delay_ns(host, p);
 	host->power.used = true;
 	host->power.launch_ns[p - host->programs] =
 		(booting ? host->power.nodes[p->node].booted_ns : sim_host_now(host)) + delay_ns;
