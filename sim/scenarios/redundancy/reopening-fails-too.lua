@@ -13,7 +13,7 @@ return {
 		devices = { "CTIP_6001", "CTIRP_5000", "SEP000000000001" } } },
 	parameters = { ["CTIManager Start Time"] = 2 }, -- one case needs it back within a heartbeat interval
 }
-]])
+]], { races = true }) -- how far each device has come when the second fault strikes
 local ivr    = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1", "ccm2", "ccm3" }, heartbeat = "5s" })
 local states = { CTIP_6001 = "CONNECTED", CTIRP_5000 = "ONHOLD", SEP000000000001 = "CONNECTED" }
 local primary = "ccm1:ctimanager"

@@ -18,7 +18,7 @@ return {
 			devices = { "CTIP_6002" } },
 	},
 }
-]], { seed = "12415801", speed = 10,
+]], { races = true, seed = "12415801", speed = 10,
 	-- The race needs a service that is back at once.
 	parameters = { ["CallManager Start Time"] = 0, ["CTIManager Start Time"] = 0 } })
 local app1 = c:app("app1", { user = "user1", heartbeat = "30s", ctimanagers = { "ccm1" }, extended = true, wait = false })

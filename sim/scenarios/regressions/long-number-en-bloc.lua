@@ -10,6 +10,7 @@ return {
 ]]
 local phone = c:phone "1001"
 
+c:slow("ccm1:callmanager", "phones", "2s") -- so that the phone has all digits before the dial tone
 phone:offhook()
 phone:dial "3"
 phone:dial(("0"):rep(49) .. "#")

@@ -1,6 +1,6 @@
 -- An administrator works on a cluster that runs. What is added is there at once: phones register, ports can be opened; what is
 -- removed goes as soon as no call is on it, and applications are told. Nothing of that needs a new start of the cluster.
-local c   = cluster "three-nodes"
+local c   = cluster("three-nodes", { races = true }) -- whether a CTIManager sees that its node is removed before it is stopped
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm2" } })
 local a   = c:phone "SEP000000000001"
 
