@@ -29,7 +29,9 @@ static constexpr int64_t PAUSE_MAX_NS = 2 * CLOCK_MS;
 static constexpr int64_t OBSTACLE_LOOK_NS = 50 * CLOCK_MS;
 /* Shorter obstacles are not reported. */
 static constexpr int64_t CLIENT_REPORT_NS = CLOCK_SECOND / 2;
-static constexpr int64_t SERVER_REPORT_NS = 5 * CLOCK_SECOND;
+static constexpr int64_t SERVER_REPORT_NS = 8 * CLOCK_SECOND;
+/* If less is skipped in a period than its own length, that is reported too. */
+static constexpr int64_t PERIOD_NS = 15 * CLOCK_SECOND;
 /* With a limited rate, only this much real time can be saved up for one skip. */
 static constexpr int64_t SAVED_MAX_NS = 20 * CLOCK_MS;
 
@@ -49,6 +51,12 @@ struct sim_clock {
 		int64_t looked_real_ns;
 		int64_t report_after_ns;
 	} obstacle;
+	struct {
+		int64_t began_real_ns, looked_real_ns;
+		int64_t skipped_before_ns;
+		int64_t held_ns;
+		char why_slow[200]; /* about the period before; "" = it was not slow */
+	} period;
 };
 
 int64_t sim_clock_real_ns(void)
@@ -350,13 +358,49 @@ static int64_t until_next_look_ns(const struct sim_clock *c, int64_t real_ns)
 	       real_ns;
 }
 
+static void explain_period(struct sim_clock *c, int64_t length_ns)
+{
+	const pid_t busiest = clock_family_busiest(c->family, length_ns / 8);
+	char *why = c->period.why_slow;
+	const size_t size = sizeof(c->period.why_slow);
+
+	*why = '\0';
+	if (c->page->offset_ns - c->period.skipped_before_ns >= length_ns)
+		return;
+	if (c->period.held_ns > length_ns / 2)
+		snprintf(why, size, "%s", c->obstacle.why);
+	else if (busiest)
+		clock_describe(busiest, "hardly ever sleeps", why, size);
+}
+
+/* Many short obstacles, or a busy program, slow a run down as much as one long obstacle. */
+static void watch_period(struct sim_clock *c, int64_t real_ns)
+{
+	const int64_t step_ns = real_ns - c->period.looked_real_ns;
+	const int64_t length_ns = real_ns - c->period.began_real_ns;
+
+	c->period.looked_real_ns = real_ns;
+	if (step_ns > CLOCK_SECOND) { /* nobody has wanted a skip meanwhile */
+		*c->period.why_slow = '\0';
+		clock_family_busiest(c->family, 0);
+	} else if (length_ns >= PERIOD_NS) {
+		explain_period(c, length_ns);
+	} else {
+		c->period.held_ns += c->obstacle.since_real_ns ? step_ns : 0;
+		return;
+	}
+	c->period.began_real_ns = real_ns;
+	c->period.skipped_before_ns = c->page->offset_ns;
+	c->period.held_ns = 0;
+}
+
 const char *sim_clock_obstacle(const struct sim_clock *c)
 {
 	const int64_t lasted_ns = c->obstacle.looked_real_ns - c->obstacle.since_real_ns;
 
-	if (!c->obstacle.since_real_ns)
-		return nullptr;
-	return !c->page || lasted_ns >= c->obstacle.report_after_ns ? c->obstacle.why : nullptr;
+	if (c->obstacle.since_real_ns && (!c->page || lasted_ns >= c->obstacle.report_after_ns))
+		return c->obstacle.why;
+	return *c->period.why_slow ? c->period.why_slow : nullptr;
 }
 
 const char *sim_clock_notice(const char *obstacle, const char *takes, int64_t ns,
@@ -432,6 +476,8 @@ int sim_clock_poll(struct sim_clock *c, struct pollfd *fds, nfds_t n,
 	const int64_t held_ns = skips ? until_next_look_ns(c, sim_clock_real_ns()) : 0;
 	int64_t pause_ns = wait->real_max_ns;
 
+	if (skips)
+		watch_period(c, sim_clock_real_ns());
 	if (skips && held_ns <= 0)
 		pause_ns = MIN(pause_ns, try_to_skip(c, fds, n, wait->until_ns));
 	else if (skips)

@@ -30,6 +30,7 @@ struct process {
 	struct thread *threads;
 	enum clock_member state;
 	int64_t marked_cpu_ns;
+	int64_t counted_cpu_ns; /* by clock_family_busiest */
 	/* When its threads and children were listed. */
 	int64_t listed_cpu_ns;
 	long listed_newest_pid;
@@ -299,6 +300,24 @@ void clock_family_mark(struct clock_family *f)
 	{
 		p->marked_cpu_ns = cpu_ns_of(p);
 	}
+}
+
+pid_t clock_family_busiest(struct clock_family *f, int64_t least_ns)
+{
+	struct process *p;
+	pid_t busiest = 0;
+
+	DL_FOREACH(f->processes, p)
+	{
+		const int64_t used_ns = p->marked_cpu_ns - p->counted_cpu_ns;
+
+		p->counted_cpu_ns = p->marked_cpu_ns;
+		if (used_ns > least_ns) {
+			least_ns = used_ns;
+			busiest = p->pid;
+		}
+	}
+	return busiest;
 }
 
 static bool has_worked_since_mark(const struct clock_family *f)

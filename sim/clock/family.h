@@ -25,6 +25,10 @@ enum clock_member clock_family_add(struct clock_family *family, pid_t pid);
 /* Notes how much processor time each process has used. */
 void clock_family_mark(struct clock_family *family);
 
+/* The process that has used the most processor time since the last call, if that was more than
+ * least_ns. Otherwise 0. */
+pid_t clock_family_busiest(struct clock_family *family, int64_t least_ns);
+
 enum clock_activity {
 	CLOCK_WORKING,
 	CLOCK_HAS_WORKED, /* all sleep, but something has happened since the mark */

@@ -105,14 +105,19 @@ static const char *obstacle_of(pid_t pid, const char *page_path)
 bool clock_is_outsider(pid_t pid, const char *page_path, char *why, size_t size)
 {
 	const char *obstacle = obstacle_of(pid, page_path);
+
+	if (obstacle)
+		clock_describe(pid, obstacle, why, size);
+	return obstacle;
+}
+
+void clock_describe(pid_t pid, const char *predicate, char *text, size_t size)
+{
 	char path[32], name[32] = "";
 
-	if (!obstacle)
-		return false;
 	snprintf(path, sizeof(path), "/proc/%d/comm", (int)pid);
 	sim_file_head(path, name, sizeof(name) - 1);
-	snprintf(why, size, "%.*s %s", (int)strcspn(name, "\n"), name, obstacle);
-	return true;
+	snprintf(text, size, "%.*s %s", (int)strcspn(name, "\n"), name, predicate);
 }
 
 /* ---- the machine's sockets ----------------------------------------------------------- */
@@ -235,30 +240,32 @@ static bool is_present(struct clock_connections *c, const struct clock_page *pag
 	if (is_bound(socket_list(&c->datagrams, "udp", real_ns - LIST_AGE_MAX_NS, real_ns),
 		     peer->address))
 		return true;
-
 	/* Media can go to a closed port all the time, but a sender may be newer than that list. */
-	const bool has_sent = peer->held_real_ns > real_ns + CLOCK_DATAGRAM_ANSWER_NS;
-
-	return has_sent &&
+	return peer->has_sent &&
 	       is_bound(socket_list(&c->datagrams, "udp", real_ns, real_ns), peer->address);
 }
 
-static clock_address datagram_peer(struct clock_connections *c, struct clock_page *page,
-				   int64_t real_ns)
+/* One that has sent something comes before one that may still answer. */
+static const struct clock_peer *datagram_peer(struct clock_connections *c, struct clock_page *page,
+					      int64_t real_ns)
 {
+	const struct clock_peer *found = nullptr;
+
 	if (!page->has_peers)
-		return 0;
+		return nullptr;
 	page->has_peers = false;
 	for (struct clock_peer *p = page->peers; p < page->peers + CLOCK_PEERS_MAX; p++) {
-		if (!p->address)
+		/* The entry of a silent peer stays, so that it is not waited for again. */
+		if (!p->address || (!p->has_sent && real_ns >= p->held_real_ns))
 			continue;
-		if (is_present(c, page, p, real_ns)) {
-			page->has_peers = true;
-			return p->address;
-		}
-		p->address = 0;
+		if (!is_present(c, page, p, real_ns))
+			p->address = 0;
+		else if (!found || p->has_sent)
+			found = p;
 	}
-	return 0;
+	if (found)
+		page->has_peers = true;
+	return found;
 }
 
 enum clock_peer_kind clock_outside_peer(struct clock_connections *c, struct clock_page *page,
@@ -274,20 +281,24 @@ enum clock_peer_kind clock_outside_peer(struct clock_connections *c, struct cloc
 				 address_text(s->local, local));
 			return CLOCK_PEER_CLIENT;
 		}
-		if (s->pid && s->peer_kind == CLOCK_PEER_SERVER && s->held_real_ns > real_ns)
+		if (clock_awaits_server(s, real_ns))
 			awaited = s;
 	}
 
-	const clock_address sender = datagram_peer(c, page, real_ns);
+	const struct clock_peer *datagrams = datagram_peer(c, page, real_ns);
 
-	if (sender) {
+	if (datagrams && datagrams->has_sent) {
 		snprintf(why, size, "a phone or program that Rehome did not start is at %s",
-			 address_text(sender, peer));
+			 address_text(datagrams->address, peer));
 		return CLOCK_PEER_CLIENT;
 	}
-	if (awaited) {
-		snprintf(why, size, "an application is waiting for its server at %s",
-			 address_text(awaited->peer, peer));
+	if (awaited || datagrams) {
+		snprintf(why, size, "a program may be waiting for an answer from %s",
+			 address_text(awaited ? awaited->peer : datagrams->address, peer));
+		return CLOCK_PEER_SERVER;
+	}
+	if (real_ns < page->locked_real_ns) {
+		snprintf(why, size, "a program that Rehome did not start holds a lock on a file");
 		return CLOCK_PEER_SERVER;
 	}
 	if (real_ns < c->lingers_real_ns) {

@@ -7,6 +7,9 @@
 /* Whether a process that has finished loading does not follow the page. The text then says why. */
 bool clock_is_outsider(pid_t pid, const char *page_path, char *why, size_t size);
 
+/* Writes the name of the process, followed by the predicate. */
+void clock_describe(pid_t pid, const char *predicate, char *text, size_t size);
+
 /* What is remembered of the machine's sockets between two calls. It begins zeroed. */
 struct clock_connections {
 	struct clock_socket_list {

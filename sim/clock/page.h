@@ -74,22 +74,37 @@ enum clock_peer_kind : uint8_t {
 /* In place of a pid: the socket was closed, but its connection may go on in another process. */
 constexpr pid_t CLOCK_ORPHAN = -1;
 
+/* How an application waits for the answers of an outside server. */
+enum clock_listening : uint8_t {
+	CLOCK_LISTENS_UNKNOWN,
+	CLOCK_LISTENS_DIRECTLY, /* a thread waits on this socket alone */
+	CLOCK_LISTENS_ALWAYS,	/* an event loop, which does not show whether it expects anything */
+};
+
 struct clock_socket {
 	_Atomic pid_t pid; /* 0 = free */
 	bool stream;
 	_Atomic enum clock_peer_kind peer_kind;
 	_Atomic clock_address local, peer;
 	_Atomic int64_t held_real_ns; /* until then, a server's answer may come */
+	_Atomic enum clock_listening listening;
+	_Atomic int waiters;
+	_Atomic bool wants_more; /* it has looked for input in vain, and will look again */
+	_Atomic bool was_asked, has_answered;
 };
 
-/* The real time for which a datagram to or from another machine forbids a skip. */
-constexpr int64_t CLOCK_DATAGRAM_ANSWER_NS = 5 * CLOCK_SECOND;
-constexpr int64_t CLOCK_DATAGRAM_SENDER_NS = 600 * CLOCK_SECOND;
+static inline bool clock_awaits_server(const struct clock_socket *s, int64_t real_ns)
+{
+	if (!s->pid || s->peer_kind != CLOCK_PEER_SERVER || s->held_real_ns <= real_ns)
+		return false;
+	return s->listening != CLOCK_LISTENS_DIRECTLY || s->waiters > 0 || s->wants_more;
+}
 
 /* The other end of a datagram. The harness finds out whether it follows. */
 struct clock_peer {
 	_Atomic clock_address address; /* 0 = free */
-	_Atomic int64_t held_real_ns;  /* if it is on another machine */
+	_Atomic int64_t held_real_ns;
+	_Atomic bool has_sent; /* or else it has only received, as a log server does */
 };
 
 /* A test's process, which was already running when it joined (library/join.c). */
@@ -106,6 +121,7 @@ struct clock_page {
 	uint32_t servers_first, servers_last; /* the addresses of the cluster's nodes */
 	_Atomic bool incomplete;	      /* a table was full, so nothing can be skipped */
 	_Atomic bool has_peers;
+	_Atomic int64_t locked_real_ns; /* until then, a follower waits for an outside file lock */
 	struct clock_test test;
 	_Atomic int waits_n, sockets_n; /* the entries after these were never used */
 	struct clock_wait waits[CLOCK_WAITS_MAX];

@@ -29,7 +29,8 @@ int sim_require_power(const struct sim_call *call, const char *node)
 				"%s is powered off; use another node, or boot it with 'start %s'",
 				node, SHELL_ARGUMENTS(node));
 	case SIM_POWER_BOOTING:
-		return sim_fail(call->err, SIM_USAGE, "%s is booting; use another node, or wait",
+		return sim_fail(call->err, SIM_USAGE,
+				"%s is booting; use another node, or let time pass with 'advance'",
 				node);
 	default:
 		return 0;

@@ -155,7 +155,8 @@ START_TEST(a_program_that_cannot_follow_keeps_real_speed_and_is_named)
 }
 END_TEST
 
-/* The server thinks, and pauses in the middle of its answer. Each timeout is far longer. */
+/* The server thinks, and pauses in the middle of its answer. Each timeout is far longer. The
+ * run would miss its own if logging kept real speed. */
 START_TEST(requests_to_an_outside_server_do_not_time_out)
 {
 	struct background server = start("python3 \"$SCRIPTS/server.py\"");
@@ -172,7 +173,7 @@ START_TEST(requests_to_an_outside_server_do_not_time_out)
 	stop(&server);
 	ck_assert_msg(status == 0, "%.3000s", rehome_output);
 	ck_assert(rehome_wrote("rehome-report/s-real-1/logs/app-x.log",
-			       "http: whole\nevent loop: whole\nunix: whole\n"));
+			       "http: whole\nevent loop: whole\nunix: whole\ndatabase: free\n"));
 }
 END_TEST
 

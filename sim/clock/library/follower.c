@@ -67,6 +67,16 @@ struct clock_wait *follower_new_wait(void)
 	return nullptr;
 }
 
+bool follower_shares_clock(pid_t pid)
+{
+	const struct clock_page *page = followed->page;
+
+	for (int i = 0; pid > 0 && i < page->waits_n; i++)
+		if (page->waits[i].pid == pid)
+			return true;
+	return pid == page->harness;
+}
+
 /* The entries of this process before its exec. */
 static void free_inherited_entries(struct clock_page *page)
 {

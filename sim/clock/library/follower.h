@@ -12,6 +12,7 @@
 #undef _FORTIFY_SOURCE /* its inline wrappers have the names that are defined here */
 
 #include <errno.h>
+#include <fcntl.h>
 #include <mqueue.h>
 #include <netdb.h>
 #include <poll.h>
@@ -40,7 +41,7 @@
 	X(mq_timedreceive) X(timerfd_settime) X(timerfd_gettime) X(timer_settime) X(timer_gettime) \
 	X(timer_create) X(timer_delete) X(setitimer) X(getitimer) X(getaddrinfo) X(setsockopt) \
 	X(bind) X(connect) X(accept4) X(close) X(dup2) X(write) X(writev) X(sendto) X(sendmsg) \
-	X(sendmmsg) X(read) X(readv) X(recvfrom) X(recvmsg) X(recvmmsg)
+	X(sendmmsg) X(read) X(readv) X(recvfrom) X(recvmsg) X(recvmmsg) X(epoll_ctl) X(fcntl)
 /* clang-format on */
 
 /* The C library's own functions. Use them through LIBC. */
@@ -78,6 +79,8 @@ struct clock_wait *follower_new_wait(void);
 /* Takes an entry of a table if it is free, or at the last attempt if its owner is gone. */
 enum follower_attempt { FOLLOWER_IF_FREE, FOLLOWER_IF_ABANDONED, FOLLOWER_ATTEMPTS };
 bool follower_claim(_Atomic pid_t *owner, enum follower_attempt attempt);
+/* Whether that process is a follower or the harness. Only for a follower to ask. */
+bool follower_shares_clock(pid_t pid);
 void follower_raise_count(_Atomic int *count, int least);
 /* The set without CLOCK_SIGNAL, in *copy. Threads such as ZeroMQ's block every signal. */
 const sigset_t *follower_without_signal(const sigset_t *set, sigset_t *copy);
@@ -137,14 +140,34 @@ void socket_after_fork(void);
 void socket_closing(int fd);
 /* After follower_switch: publishes the sockets that are open. It allocates memory. */
 void socket_publish_all(void);
-/* If the descriptor leads to an outside server, keeps real speed for that long. */
-void socket_awaited(int fd, int64_t timeout_ns);
+/* Null unless the descriptor is connected to an outside server. */
+struct clock_socket *socket_to_server(int fd);
+/* The other end of a datagram, or 0 if it is a node or no internet address. */
+clock_address socket_datagram_peer(int fd, const void *address, socklen_t size);
+/* SO_RCVTIMEO; 0 = none. */
+int64_t socket_receive_timeout_ns(int fd);
 
 /* ---- rebind.c ---- */
 
 /* Makes the loaded objects, and those loaded later, call this library as if it had been preloaded.
  * It allocates memory. False if this processor is not supported. */
 bool rebind_all(void);
+
+/* ---- traffic.c ---- */
+
+void traffic_connecting(int fd);
+void traffic_in_event_loop(int fd);
+/* Waits for SO_RCVTIMEO, which the kernel would count in real time. False, with errno, after it. */
+bool traffic_has_input(int fd, int flags);
+
+/* A library that awaits an answer polls its socket, and perhaps a pipe that cancels it. */
+constexpr size_t TRAFFIC_POLLED_MAX = 2;
+struct traffic_poll {
+	struct clock_socket *servers[TRAFFIC_POLLED_MAX];
+};
+struct traffic_poll traffic_poll_begin(const struct pollfd *fds, nfds_t n,
+				       const struct timespec *t);
+void traffic_poll_end(const struct traffic_poll *waiting);
 
 #pragma GCC visibility pop
 

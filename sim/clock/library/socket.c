@@ -1,28 +1,12 @@
-/*
- * Publishes a follower's sockets and their traffic. The harness cannot see whether a process outside
- * is working, so it keeps real speed while one is connected or owes an answer.
- */
+/* Publishes a follower's sockets, and finds out whether the other end of each follows too. */
 #include "sim/clock/library/follower.h"
 
 #include <dirent.h>
-#include <fcntl.h>
 #include <netinet/in.h>
 #include <stdlib.h>
 #include <string.h>
 
 /* NOLINTBEGIN(readability-inconsistent-declaration-parameter-name): those of the C library */
-
-/* Not declared without _FORTIFY_SOURCE. */
-/* NOLINTBEGIN(clang-diagnostic-reserved-identifier) */
-ssize_t __read_chk(int fd, void *bytes, size_t n, size_t size);
-ssize_t __recv_chk(int fd, void *bytes, size_t n, size_t size, int flags);
-ssize_t __recvfrom_chk(int fd, void *bytes, size_t n, size_t size, int flags, __SOCKADDR_ARG from,
-		       socklen_t *from_size);
-/* NOLINTEND(clang-diagnostic-reserved-identifier) */
-
-/* In real time. docs/reference/clock.md has these figures. */
-static constexpr int64_t ANSWER_NS = 30 * CLOCK_SECOND;
-static constexpr int64_t REST_OF_ANSWER_NS = CLOCK_SECOND;
 
 static constexpr int DESCRIPTORS_MAX = 65536;
 
@@ -128,6 +112,11 @@ static struct clock_socket *publish(struct clock_page *page, int fd)
 	entry->peer_kind = CLOCK_PEER_FOLLOWS;
 	entry->peer = 0;
 	entry->held_real_ns = 0;
+	entry->listening = CLOCK_LISTENS_UNKNOWN;
+	entry->waiters = 0;
+	entry->wants_more = false;
+	entry->was_asked = false;
+	entry->has_answered = false;
 	entry->local = local_address(fd);
 	descriptors[fd].entry = entry;
 	follower_raise_count(&descriptors_n, fd + 1);
@@ -176,31 +165,6 @@ int dup2(int from, int to)
 
 /* ---- connections --------------------------------------------------------------------- */
 
-static void hold(int fd, int64_t ns)
-{
-	struct clock_socket *entry = entry_of(fd);
-
-	if (!entry || entry->peer_kind != CLOCK_PEER_SERVER)
-		return;
-
-	const int error = errno;
-
-	/* fclose, for example, closes a socket unseen, and a file can then get its number. */
-	if (getsockopt(fd, SOL_SOCKET, SO_TYPE, &(int){}, &(socklen_t){ sizeof(int) }) < 0)
-		socket_closing(fd);
-	else
-		entry->held_real_ns = follower_real_ns(CLOCK_MONOTONIC) + ns;
-	errno = error;
-}
-
-void socket_awaited(int fd, int64_t timeout_ns)
-{
-	const struct clock_socket *entry = entry_of(fd);
-
-	if (entry && entry->held_real_ns < follower_real_ns(CLOCK_MONOTONIC) + timeout_ns)
-		hold(fd, timeout_ns);
-}
-
 int bind(int fd, __CONST_SOCKADDR_ARG address, socklen_t size)
 {
 	if (LIBC(bind)(fd, address, size) < 0)
@@ -210,21 +174,18 @@ int bind(int fd, __CONST_SOCKADDR_ARG address, socklen_t size)
 	return 0;
 }
 
-static bool is_local_follower(const struct clock_page *page, int fd)
+static bool is_local_follower(int fd)
 {
 	struct ucred peer = {};
 
 	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &(socklen_t){ sizeof(peer) }) < 0)
 		return false;
-	for (int i = 0; i < page->waits_n; i++)
-		if (peer.pid && page->waits[i].pid == peer.pid)
-			return true;
-	return peer.pid == page->harness;
+	return follower_shares_clock(peer.pid);
 }
 
 static void connected_locally(struct clock_page *page, int fd)
 {
-	struct clock_socket *entry = is_local_follower(page, fd) ? nullptr : publish(page, fd);
+	struct clock_socket *entry = is_local_follower(fd) ? nullptr : publish(page, fd);
 
 	if (entry)
 		entry->peer_kind = CLOCK_PEER_SERVER;
@@ -250,7 +211,7 @@ static void connected(struct clock_page *page, int fd, clock_address peer)
 static void accepted(struct clock_page *page, int fd)
 {
 	const clock_address peer = peer_address(fd);
-	const bool may_be_outside = peer || !is_local_follower(page, fd);
+	const bool may_be_outside = peer || !is_local_follower(fd);
 	struct clock_socket *entry = may_be_outside ? publish(page, fd) : nullptr;
 
 	if (!entry)
@@ -286,7 +247,7 @@ int connect(int fd, __CONST_SOCKADDR_ARG to, socklen_t size)
 	/* The handshake with another machine can block. */
 	if (page && peer && !clock_is_loopback(peer)) {
 		connected(page, fd, peer);
-		hold(fd, ANSWER_NS);
+		traffic_connecting(fd);
 	}
 
 	const int result = libc.connect(fd, to, size);
@@ -298,10 +259,23 @@ int connect(int fd, __CONST_SOCKADDR_ARG to, socklen_t size)
 		connected(page, fd, peer);
 	else if (to.__sockaddr__->sa_family == AF_UNIX)
 		connected_locally(page, fd);
-	if (entry_of(fd) && entry_of(fd)->stream)
-		hold(fd, result < 0 ? ANSWER_NS : REST_OF_ANSWER_NS);
+	traffic_connecting(fd);
 	errno = error;
 	return result;
+}
+
+int accept4(int fd, __SOCKADDR_ARG from, socklen_t *size, int flags)
+{
+	const int new_fd = traffic_has_input(fd, 0) ? libc.accept4(fd, from, size, flags) : -1;
+
+	if (new_fd >= 0 && follower_page())
+		accepted(follower_page(), new_fd);
+	return new_fd;
+}
+
+int accept(int fd, __SOCKADDR_ARG from, socklen_t *size)
+{
+	return accept4(fd, from, size, 0);
 }
 
 /* ---- sockets that are older than the page -------------------------------------------- */
@@ -353,7 +327,7 @@ void socket_publish_all(void)
 	for_each_descriptor(publish_if_connected);
 }
 
-/* ---- SO_RCVTIMEO --------------------------------------------------------------------- */
+/* ---- other changes ------------------------------------------------------------------- */
 
 int setsockopt(int fd, int level, int name, const void *value, socklen_t size)
 {
@@ -370,192 +344,39 @@ int setsockopt(int fd, int level, int name, const void *value, socklen_t size)
 	return 0;
 }
 
-/* The kernel's timeout would be in real time. False, with errno, if no input has come. */
-static bool has_input(int fd, int flags)
+int64_t socket_receive_timeout_ns(int fd)
 {
-	const struct descriptor *d = known(fd);
-
-	follower_load();
-	if (!d || d->receive_timeout_ns <= 0 || flags & MSG_DONTWAIT)
-		return true;
-	if (fcntl(fd, F_GETFL) & O_NONBLOCK)
-		return true;
-
-	const int ready = wait_until_readable(fd, d->receive_timeout_ns);
-
-	if (ready == 0)
-		errno = EAGAIN;
-	return ready > 0;
+	return known(fd) ? descriptors[fd].receive_timeout_ns : 0;
 }
 
-int accept4(int fd, __SOCKADDR_ARG from, socklen_t *size, int flags)
-{
-	const int new_fd = has_input(fd, 0) ? libc.accept4(fd, from, size, flags) : -1;
-
-	if (new_fd >= 0 && follower_page())
-		accepted(follower_page(), new_fd);
-	return new_fd;
-}
-
-int accept(int fd, __SOCKADDR_ARG from, socklen_t *size)
-{
-	return accept4(fd, from, size, 0);
-}
-
-/* ---- traffic ------------------------------------------------------------------------- */
-
-static void note_peer(int fd, const void *address, socklen_t size, int64_t held_ns)
+clock_address socket_datagram_peer(int fd, const void *address, socklen_t size)
 {
 	struct clock_page *page = follower_page();
 	const clock_address peer = page ? address_of(address, size) : 0;
 
 	if (!peer || is_node(page, peer))
-		return;
+		return 0;
 	if (!entry_of(fd)) /* the first datagram has bound the socket */
 		publish(page, fd);
-
-	struct clock_peer *p = &page->peers[(clock_ip(peer) * 31 + peer) % CLOCK_PEERS_MAX];
-	const int64_t until_ns = follower_real_ns(CLOCK_MONOTONIC) + held_ns;
-
-	if (p->address != peer || p->held_real_ns < until_ns)
-		p->held_real_ns = until_ns;
-	p->address = peer;
-	page->has_peers = true;
+	return peer;
 }
 
-/* Before the call, because another thread may read the answer before it returns. */
-static void sending(int fd)
+struct clock_socket *socket_to_server(int fd)
 {
-	const struct clock_socket *entry = entry_of(fd);
+	struct clock_socket *entry = entry_of(fd);
 
-	follower_load();
-	if (entry)
-		hold(fd, entry->stream ? ANSWER_NS : REST_OF_ANSWER_NS);
-}
+	if (!entry || entry->peer_kind != CLOCK_PEER_SERVER)
+		return nullptr;
 
-static ssize_t received(int fd, ssize_t result)
-{
-	if (result >= 0)
-		hold(fd, result ? REST_OF_ANSWER_NS : 0);
-	return result;
-}
+	const int error = errno;
 
-ssize_t write(int fd, const void *bytes, size_t n)
-{
-	sending(fd);
-	return libc.write(fd, bytes, n);
-}
-
-ssize_t writev(int fd, const struct iovec *parts, int n)
-{
-	sending(fd);
-	return libc.writev(fd, parts, n);
-}
-
-ssize_t sendto(int fd, const void *bytes, size_t n, int flags, __CONST_SOCKADDR_ARG to,
-	       socklen_t size)
-{
-	sending(fd);
-
-	const ssize_t result = libc.sendto(fd, bytes, n, flags, to, size);
-
-	if (result >= 0)
-		note_peer(fd, to.__sockaddr__, size, CLOCK_DATAGRAM_ANSWER_NS);
-	return result;
-}
-
-ssize_t send(int fd, const void *bytes, size_t n, int flags)
-{
-	sending(fd);
-	return libc.sendto(fd, bytes, n, flags, (__CONST_SOCKADDR_ARG){}, 0);
-}
-
-ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
-{
-	sending(fd);
-
-	const ssize_t result = libc.sendmsg(fd, message, flags);
-
-	if (result >= 0)
-		note_peer(fd, message->msg_name, message->msg_namelen, CLOCK_DATAGRAM_ANSWER_NS);
-	return result;
-}
-
-int sendmmsg(int fd, struct mmsghdr *messages, unsigned n, int flags)
-{
-	sending(fd);
-
-	const int result = libc.sendmmsg(fd, messages, n, flags);
-
-	for (int i = 0; i < result; i++)
-		note_peer(fd, messages[i].msg_hdr.msg_name, messages[i].msg_hdr.msg_namelen,
-			  CLOCK_DATAGRAM_ANSWER_NS);
-	return result;
-}
-
-ssize_t read(int fd, void *bytes, size_t n)
-{
-	return has_input(fd, 0) ? received(fd, libc.read(fd, bytes, n)) : -1;
-}
-
-ssize_t readv(int fd, const struct iovec *parts, int n)
-{
-	return has_input(fd, 0) ? received(fd, libc.readv(fd, parts, n)) : -1;
-}
-
-ssize_t recvfrom(int fd, void *bytes, size_t n, int flags, __SOCKADDR_ARG from, socklen_t *size)
-{
-	const ssize_t result =
-		has_input(fd, flags) ? libc.recvfrom(fd, bytes, n, flags, from, size) : -1;
-
-	if (result >= 0 && from.__sockaddr__ && size)
-		note_peer(fd, from.__sockaddr__, *size, CLOCK_DATAGRAM_SENDER_NS);
-	return received(fd, result);
-}
-
-ssize_t recv(int fd, void *bytes, size_t n, int flags)
-{
-	return recvfrom(fd, bytes, n, flags, (__SOCKADDR_ARG){}, nullptr);
-}
-
-ssize_t recvmsg(int fd, struct msghdr *message, int flags)
-{
-	const ssize_t result = has_input(fd, flags) ? libc.recvmsg(fd, message, flags) : -1;
-
-	if (result >= 0)
-		note_peer(fd, message->msg_name, message->msg_namelen, CLOCK_DATAGRAM_SENDER_NS);
-	return received(fd, result);
-}
-
-int recvmmsg(int fd, struct mmsghdr *messages, unsigned n, int flags, struct timespec *timeout)
-{
-	const int result =
-		has_input(fd, flags) ? libc.recvmmsg(fd, messages, n, flags, timeout) : -1;
-
-	for (int i = 0; i < result; i++)
-		note_peer(fd, messages[i].msg_hdr.msg_name, messages[i].msg_hdr.msg_namelen,
-			  CLOCK_DATAGRAM_SENDER_NS);
-	return (int)received(fd, result);
-}
-
-ssize_t __read_chk(int fd, void *bytes, size_t n, size_t size)
-{
-	if (n > size)
-		__builtin_abort();
-	return read(fd, bytes, n);
-}
-
-ssize_t __recvfrom_chk(int fd, void *bytes, size_t n, size_t size, int flags, __SOCKADDR_ARG from,
-		       socklen_t *from_size)
-{
-	if (n > size)
-		__builtin_abort();
-	return recvfrom(fd, bytes, n, flags, from, from_size);
-}
-
-ssize_t __recv_chk(int fd, void *bytes, size_t n, size_t size, int flags)
-{
-	return __recvfrom_chk(fd, bytes, n, size, flags, (__SOCKADDR_ARG){}, nullptr);
+	/* fclose, for example, closes a socket unseen, and a file can then get its number. */
+	if (getsockopt(fd, SOL_SOCKET, SO_TYPE, &(int){}, &(socklen_t){ sizeof(int) }) < 0) {
+		socket_closing(fd);
+		entry = nullptr;
+	}
+	errno = error;
+	return entry;
 }
 
 /* NOLINTEND(readability-inconsistent-declaration-parameter-name) */

@@ -275,16 +275,21 @@ unsigned sleep(unsigned seconds)
 
 #define OPENED(mask) follower_without_signal(mask, &(sigset_t){})
 
+static int poll_until(struct pollfd *fds, nfds_t n, int64_t at_ns, const sigset_t *mask)
+{
+	RETURN_AFTER_WAIT(at_ns, RELATIVE, timeout, libc.ppoll(fds, n, timeout, OPENED(mask)))
+}
+
 int ppoll(struct pollfd *fds, nfds_t n, const struct timespec *t, const sigset_t *mask)
 {
-	/* A library that awaits an answer polls its socket, and perhaps a pipe that cancels it. */
-	constexpr nfds_t AWAITED_MAX = 2;
-
 	if (is_passed_on(t))
 		return LIBC(ppoll)(fds, n, t, mask);
-	for (nfds_t i = 0; t && n <= AWAITED_MAX && i < n; i++)
-		socket_awaited(fds[i].fd, ns_of(t));
-	RETURN_AFTER_WAIT(after(t), RELATIVE, timeout, libc.ppoll(fds, n, timeout, OPENED(mask)))
+
+	const struct traffic_poll waiting = traffic_poll_begin(fds, n, t);
+	const int result = poll_until(fds, n, after(t), mask);
+
+	traffic_poll_end(&waiting);
+	return result;
 }
 
 int poll(struct pollfd *fds, nfds_t n, int ms)
@@ -321,6 +326,9 @@ int pselect(int n, fd_set *in, fd_set *out, fd_set *except, const struct timespe
 {
 	if (is_passed_on(t))
 		return LIBC(pselect)(n, in, out, except, t, mask);
+	for (int fd = 0; in && fd < n && fd < FD_SETSIZE; fd++)
+		if (FD_ISSET(fd, in))
+			traffic_in_event_loop(fd);
 	RETURN_AFTER_WAIT(after(t), RELATIVE, timeout,
 			  libc.pselect(n, in, out, except, timeout, OPENED(mask)))
 }

@@ -14,6 +14,8 @@ int sim_host_start(struct sim_host *host, struct sim_program *program, struct si
 	const struct sim_program *management =
 		sim_host_program_at(host, program->node, SDL_APP_MANAGEMENT);
 
+	if (program->state == SIM_FROZEN)
+		return sim_fail(err, SIM_USAGE, "%s is frozen: thaw or kill it", program->name);
 	if (program->state != SIM_DOWN)
 		return sim_fail(err, SIM_USAGE, "%s runs already", program->name);
 	if (sim_host_remote(host, program) && !sim_host_app_of(host, program)->connection)

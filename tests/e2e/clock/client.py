@@ -1,7 +1,9 @@
-"""An application that asks server.py in three ways, each with a timeout."""
+"""An application that waits for server.py in four ways, each with a timeout, and then only logs."""
 
 import asyncio
 import http.client
+import socket
+import sqlite3
 import sys
 import time
 
@@ -22,4 +24,12 @@ web.request("GET", "/")
 print("http:", web.getresponse().read().decode())
 print("event loop:", asyncio.run(ask(asyncio.open_connection("127.0.0.1", PORT))))
 print("unix:", asyncio.run(ask(asyncio.open_unix_connection("server.sock"))))
-time.sleep(999)
+sqlite3.connect("shared.db", timeout=TIMEOUT).execute("BEGIN EXCLUSIVE")
+print("database: free")
+log = socket.create_connection(("127.0.0.1", PORT), timeout=TIMEOUT)
+while True:
+    time.sleep(10)
+    try:
+        log.sendall(b"a line that expects no answer")
+    except OSError:
+        log = socket.create_connection(("127.0.0.1", PORT), timeout=TIMEOUT)
