@@ -15,7 +15,7 @@
  * while on real processes. */
 START_TEST(scenarios_pass_on_the_virtual_host_however_late_programs_and_they_themselves_are)
 {
-	series_shipped_pass("--host=virtual --jobs 2 --speed 5 --busy 100ms --name '*.lua'",
+	series_shipped_pass("--host=virtual --jobs 2 --busy 100ms --name '*.lua'",
 			    series_repeat_share(), series_repeat_first());
 }
 END_TEST
