@@ -16,7 +16,8 @@
 static void open_virtual(const char *topology)
 {
 	console_page_open("--host=virtual", topology);
-	browser_shows("model.now > 500");
+	browser_ask("await post('advance', { seconds: 3 })");
+	browser_shows("model.now > 3000");
 }
 
 static void open_console(void)
