@@ -43,6 +43,7 @@ function chipWire(map, { owner, member, look, box, role }) {
 		starts: [role ? endAt(x, box.y + box.h, 'bottom') : endAt(x, box.y, 'top')],
 		goals: edgeEnds(target.box, role ? 'top' : 'bottom', x),
 		stop: look === 'belief' && stopOf(map.film, owner.value.site, server, role ? owner.name : 'phones'),
+		tears: look === 'use' && owner.value.site !== server.value.site, // a CTI device can stay registered behind a failed link
 		beats,
 		rank: WIRE_RANKS[look] + (owner.value.site === server.value.site) + Math.abs(x - middleOf(target.box).x) / FAR_PIXELS,
 	};
