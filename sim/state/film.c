@@ -14,8 +14,10 @@
 #include "sim/host/host_private.h"
 #include "sim/host/reader.h"
 
-#define MARK_NS	  1000		    /* a mark is this much later than what came before it */
-#define BURST_NS  INT64_C(50000000) /* without a change, after which the state is scored */
+#define MARK_NS 1000 /* a mark is this much later than what came before it */
+/* Without a change, after which the state is scored. It is longer than the pause between two phones
+ * at the default Station Registration Rate. */
+#define BURST_NS  INT64_C(250000000)
 #define RESYNC_NS INT64_C(2000000000)
 
 static json_t *fault_json(const struct sim_fault *fault);
