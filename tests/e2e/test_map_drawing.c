@@ -160,11 +160,18 @@ END_TEST
 START_TEST(generated_clusters_are_laid_out_cleanly_at_three_widths)
 {
 	static const int sizes[][2] = { { 390, 844 }, { 900, 700 }, { 1600, 900 } };
-	char scenario[PATH_MAX + 80];
+	char scenario[PATH_MAX + 80], shorten[PATH_MAX + 160];
 
 	snprintf(scenario, sizeof(scenario), "%s/tests/lib/random_map.lua", console_page_root);
+	/* A scoreboard is computed again for each phone that leaves a silent server. */
+	snprintf(shorten, sizeof(shorten),
+		 "sed 's/\"40s\", \"2m\"/\"4s\", \"12s\"/' '%s' >short.lua\n", scenario);
+	rehome_script("", shorten);
 	for (int seed = 1; seed <= LAYOUT_SEEDS; seed++) {
-		open_report_of(scenario, seed, seed % 4 == 1 ? "--scoreboard" : "");
+		if (seed % 4 == 1)
+			open_report_of("short.lua", seed, "--scoreboard");
+		else
+			open_report_of(scenario, seed, "");
 		browser_ask("document.querySelector('main').style.display = 'none', "
 			    "document.body.classList.add('presenting')");
 		for (size_t i = 0; i < sizeof(sizes) / sizeof(sizes[0]); i++) {
