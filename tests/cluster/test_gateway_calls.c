@@ -102,7 +102,7 @@ START_TEST(gwy_05_gwy_09_a_call_waits_for_an_unplugged_gateway)
 				 "mgcp:wait_for_state('RINGING', within '500ms')\n"
 				 "mgcp:unplug() never(c, 'MGCPGatewayLostComm', within '15s')\n"
 				 "expect(c, 'MGCPGatewayLostComm', within '15s')\n"
-				 "mgcp:plug() never(mgcp, 'GatewayRegistered', within '59s') "
+				 "mgcp:plug() never(mgcp, 'GatewayRegistered', within '49s') "
 				 "mgcp:wait_for_node('ccm1', within '2s')\n"
 				 "c:rest { why = true }\n");
 }

@@ -49,8 +49,8 @@ static const struct {
 	const char *says;
 } failing[] = {
 	{ PAIR "c:kill 'ccm1' g:wait_for_node 'ccm3'", SIM_FAILED,
-	  "the default deadline was 201 s" },
-	{ BRANCH "c:freeze 'ccm1' g:wait_for_node 'branch:srst'", SIM_FAILED, "was 1091 s" },
+	  "the default deadline was 191 s" },
+	{ BRANCH "c:freeze 'ccm1' g:wait_for_node 'branch:srst'", SIM_FAILED, "was 1081 s" },
 	{ BRANCH "c:fail_wan 'branch' g:wait_for_node('branch:srst', within '20s')", SIM_FAILED,
 	  "2001 is registered with branch:srst (one of 4), but" },
 	/* Each of them rings, but not both at once. */

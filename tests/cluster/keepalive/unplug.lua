@@ -19,14 +19,14 @@ c:restart "phones"
 never(sccp[1], "StationRegisterAck", from(m), within "70s")
 m = mark()
 sccp[1]:plug()
-move({ sccp[1] }, "ccm1", m, 60, 61)
+move({ sccp[1] }, "ccm1", m, 50, 51)
 expect(app, "DeviceInService", from(m), within "1s")
 
 -- It returns before its CallManager has missed it.
 m = mark()
 sip[1]:unplug()
 c:plug "SEP000000000011"
-move({ sip[1] }, "ccm1", m, 60, 61)
+move({ sip[1] }, "ccm1", m, 50, 51)
 c:unplug "1003"
 c:rest({ prove = true })
 
