@@ -235,7 +235,7 @@ static int choose_option(void *arg, const struct db_number *n)
 		  "--fkcallingsearchspace_cfur", "--fkcallingsearchspace_cfurint" },
 	};
 
-	if (!e164_same(n->dn, o->note->pattern ? o->note->pattern : o->note->number))
+	if (!e164_same(n->dn, *o->note->pattern ? o->note->pattern : o->note->number))
 		return 0;
 	for (size_t i = 0; i < sizeof(pairs) / sizeof(*pairs); i++) {
 		if (pairs[i].kind != o->note->forward)
@@ -247,7 +247,7 @@ static int choose_option(void *arg, const struct db_number *n)
 		else
 			o->name = pairs[i].both;
 	}
-	return !strcmp(n->partition, o->note->partition ? o->note->partition : "");
+	return !strcmp(n->partition, o->note->partition);
 }
 
 static const char *forward_space_option(const struct advice *v, const struct call_step *forward)

@@ -21,3 +21,13 @@ try("61", "1001", "the patterns form a loop")
 try("8801", "1007", "the park number 8801, but it is in partition Park")
 try("4999", "1001", "No number or pattern in any partition matches 4999")
 try("07", "spare", "would be offered to 1007")
+
+-- The line's search space would not help a forward other than Forward All.
+c:administer "change number 1006 --cfur 1002 --cfur-int 1002"
+c:phone("1006"):unplug()
+advance "2m"
+for words in try("1006", "1001", "would fail with reorder tone", "--cfur-css"):gmatch "rehome admin ([^\n]*)" do
+	c:administer(words)
+end
+advance "2s"
+try("1006", "1001", "would be offered to 1002")
