@@ -125,10 +125,10 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CcFeatureInd, cm_station_on_feature, 0 },
 	{ SDL_ANY, SIG_CcConferenceInd, cm_station_on_conference, 0 },
 	{ SDL_ANY, SIG_CcDtmfInd, cti_station_on_dtmf, 0 },
-	{ SDL_ANY, SIG_CtiLineCallAcceptRes, sdl_ignore, 0 },	  /* of an automatic accept */
-	{ SDL_ANY, SIG_CtiLineCallAnswerRes, sdl_ignore, 0 },	  /* of a call picked up */
-	{ SDL_ANY, SIG_CtiLineCallRetrieveRes, sdl_ignore, 0 },	  /* of a conference */
-	{ SDL_ANY, SIG_CtiLineCallHoldRes, sdl_ignore, 0 },	  /* of a second active call */
+	{ SDL_ANY, SIG_CtiLineCallAcceptRes, sdl_ignore, 0 },	/* of an automatic accept */
+	{ SDL_ANY, SIG_CtiLineCallAnswerRes, sdl_ignore, 0 },	/* of a call picked up */
+	{ SDL_ANY, SIG_CtiLineCallRetrieveRes, sdl_ignore, 0 }, /* of a conference */
+	{ SDL_ANY, SIG_CtiLineCallHoldRes, sdl_ignore, 0 },	/* of a second active call */
 };
 
 #define REOPEN_NS INT64_C(1000000000)

@@ -100,6 +100,18 @@ START_TEST(an_application_sees_the_skipped_time_and_keeps_its_own_preload)
 }
 END_TEST
 
+START_TEST(an_application_with_a_sanitizer_follows)
+{
+	rehome_write("sleeper.c",
+		     "#include <stdio.h>\n#include <unistd.h>\n"
+		     "int main(void) { sleep(200); dprintf(1, \"woke\"); return pause(); }\n");
+	ck_assert_int_eq(system("${CC:-gcc} -fsanitize=address -o sleeper sleeper.c"), 0);
+	write_scenario("cmd = { './sleeper' }", "advance '5m' assert(true)");
+	runs(0, RUN "--timeout 199s", "verdict: passed");
+	ck_assert(rehome_wrote("rehome-report/s-real-1/logs/app-x.log", "woke"));
+}
+END_TEST
+
 START_TEST(a_rate_limits_the_skips_and_results_record_it)
 {
 	write_scenario("cmd = { 'sleep', '999' }", "advance '100s' assert(true)");
@@ -217,6 +229,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(invalid_rates_are_input_errors),
 		CASE(an_application_sees_the_skipped_time_and_keeps_its_own_preload),
+		CASE(an_application_with_a_sanitizer_follows),
 		CASE(a_rate_limits_the_skips_and_results_record_it),
 		{ .name = "a_program_that_cannot_follow_keeps_real_speed_and_is_named",
 		  .test = a_program_that_cannot_follow_keeps_real_speed_and_is_named,

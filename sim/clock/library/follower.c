@@ -22,7 +22,7 @@ const char *__asan_default_options(void)
 /* NOLINTEND(clang-diagnostic-reserved-identifier) */
 
 struct libc libc;
-static bool loaded;
+static bool loading, loaded;
 static const struct follower_clock *_Atomic followed; /* null unless the process follows */
 
 /* ---- entries ------------------------------------------------------------------------- */
@@ -171,6 +171,12 @@ static bool is_wine(void)
 	return !strncmp(program_invocation_short_name, "wine", strlen("wine"));
 }
 
+/* A sanitizer initializes itself before the C library has done so, and there is no environment yet. */
+static bool is_before_startup(void)
+{
+	return !loaded && !environ;
+}
+
 [[gnu::constructor]] void follower_load(void)
 {
 	if (loaded)
@@ -178,10 +184,12 @@ static bool is_wine(void)
 
 	const int error = errno;
 
+	loading = true;
 #define RESOLVE(name) libc.name = (typeof(name) *)dlsym(RTLD_NEXT, #name);
 	REPLACED(RESOLVE)
 #undef RESOLVE
-	loaded = true;
+	loading = false;
+	loaded = !is_before_startup();
 
 	const char *path = getenv(CLOCK_VARIABLE);
 
@@ -309,6 +317,12 @@ int64_t follower_time_of(clockid_t clock, const struct timespec *t)
 
 int clock_gettime(clockid_t clock, struct timespec *t)
 {
+	/* AddressSanitizer's allocator asks from within dlsym, which cannot be entered again. */
+	if (loading || is_before_startup()) {
+		*t = (struct timespec){};
+		return 0;
+	}
+
 	const int result = LIBC(clock_gettime)(clock, t);
 	const struct follower_clock *c = followed;
 

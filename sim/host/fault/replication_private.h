@@ -12,11 +12,11 @@
 
 struct store {
 	enum sim_fault_kind stopped_by; /* see server.h */
-	struct db *db;	 /* NULL: the node uses the shared database */
-	char path[256];	 /* "" in memory */
-	int64_t base;	 /* see db_replica_base */
-	int64_t cursor;	 /* the last change that was searched for forwards */
-	int64_t written; /* db_rows_written at that time */
+	struct db *db;			/* NULL: the node uses the shared database */
+	char path[256];			/* "" in memory */
+	int64_t base;			/* see db_replica_base */
+	int64_t cursor;			/* the last change that was searched for forwards */
+	int64_t written;		/* db_rows_written at that time */
 	bool broken;
 	char refusal[REFUSAL_SIZE]; /* why the node cannot change the configuration, or "" */
 	struct sim_replica replica;
