@@ -82,6 +82,8 @@ static const char *skip(const char *p)
 {
 	if (!strncmp(p, "/*", 2))
 		return strstr(p, "*/") + 2;
+	if (isdigit(*p) && p[1] == '\'') /* a digit separator */
+		return p + 2;
 	if (*p == '"' || *p == '\'')
 		for (const char quote = *p++; *p != quote; p++)
 			p += *p == '\\';
