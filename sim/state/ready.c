@@ -71,7 +71,7 @@ static void survey_boots(struct survey *s)
 {
 	const struct sim_topology *t = s->host->options.topology;
 
-	for (uint8_t node = 1; node <= t->nodes_n; node++) {
+	for (uint8_t node = 1; node <= (uint8_t)t->nodes_n; node++) {
 		const int64_t booted_ns = s->host->power.nodes[node].booted_ns;
 
 		if (sim_host_power(s->host, node) != SIM_POWER_BOOTING ||

@@ -53,7 +53,7 @@ void sim_ready_add_node(struct sim_ready *r, struct sim_host *host, uint8_t node
 /* Fails if a program did not start, or if the default deadline has passed. Takes a moment on a real
  * host. */
 enum sim_ready_verdict sim_ready_look(struct sim_ready *r, struct sim_error *err);
-bool sim_ready_has_news(void *r);
+bool sim_ready_has_news(void *arg); /* a struct sim_ready */
 int sim_ready_await(struct sim_ready *r, struct sim_error *err);
 /* For a new cluster, whose applications, and services such as WebDialer, need time to open their
  * providers. */

@@ -162,8 +162,8 @@ START_TEST(a_wait_that_cannot_be_skipped_counts_down)
 
 		const char *at = strstr(t.shown, label);
 
-		if (at)
-			sscanf(at + strlen(label), "%lf s", &left_s);
+		if (at && strstr(at, " s left"))
+			left_s = strtod(at + strlen(label), nullptr);
 	}
 	kill(t.pid, SIGKILL);
 	ck_assert_int_eq(waitpid(t.pid, nullptr, 0), t.pid);
