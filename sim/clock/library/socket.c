@@ -286,7 +286,7 @@ static void publish_if_bound(struct clock_page *page, int fd)
 		publish(page, fd);
 }
 
-/* Who has connected is not known, so every outside peer counts as a server. */
+/* It is not known which end has connected, so every outside peer counts as a server. */
 static void publish_if_connected(struct clock_page *page, int fd)
 {
 	struct sockaddr_storage any = {};

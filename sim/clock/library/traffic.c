@@ -29,7 +29,7 @@ static int64_t real_after(int64_t ns)
 	return follower_real_ns(CLOCK_MONOTONIC) + ns;
 }
 
-/* ---- who waits for a server ---------------------------------------------------------- */
+/* ---- waiting for a server ------------------------------------------------------------ */
 
 static void listens(struct clock_socket *server, enum clock_listening how)
 {
