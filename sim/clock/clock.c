@@ -449,6 +449,8 @@ static int64_t try_to_skip(struct sim_clock *c, struct pollfd *fds, nfds_t n, in
 	}
 	if (poll(fds, n, 0) != 0 || next_deadline(c) != earlier_ns)
 		return 0;
+	if (sim_clock_real_ns() < c->page->firing_real_ns)
+		return PAUSE_MAX_NS;
 	if (finds_obstacle(c, sim_clock_real_ns()))
 		return 0;
 

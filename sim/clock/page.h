@@ -123,6 +123,7 @@ struct clock_page {
 	_Atomic bool has_peers;
 	_Atomic int64_t locked_real_ns; /* until then, a follower waits for an outside file lock */
 	struct clock_test test;
+	_Atomic int64_t firing_real_ns; /* until then, a timer's signal is on its way */
 	_Atomic int waits_n, sockets_n; /* the entries after these were never used */
 	struct clock_wait waits[CLOCK_WAITS_MAX];
 	struct clock_socket sockets[CLOCK_SOCKETS_MAX];

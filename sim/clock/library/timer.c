@@ -3,10 +3,12 @@
 
 #include <sched.h>
 #include <stdatomic.h>
+#include <sys/param.h>
 
 /* NOLINTBEGIN(readability-inconsistent-declaration-parameter-name): those of the C library */
 
 static constexpr int TIMERS_MAX = 256;
+static constexpr int64_t SIGNAL_DELAY_NS = 2 * CLOCK_MS;
 
 enum timer_kind { UNUSED, DESCRIPTOR, POSIX_TIMER, ALARM };
 
@@ -142,14 +144,14 @@ static struct itimerspec setting_of(const struct timer *t, int64_t left_ns)
 }
 
 /* The deadline stays published after it has passed, until the kernel has fired the timer. */
-static int arm(struct timer *t, int64_t at_ns)
+static int arm(struct timer *t, int64_t at_ns, int64_t least_ns)
 {
 	const int64_t offset_ns = follower_offset_ns();
 	const int64_t real_ns = follower_real_ns(CLOCK_MONOTONIC);
 	struct itimerspec setting = {};
 
 	if (at_ns != CLOCK_NEVER)
-		setting = setting_of(t, at_ns - offset_ns - real_ns);
+		setting = setting_of(t, MAX(at_ns - offset_ns - real_ns, least_ns));
 	if (set_in_kernel(t->kind, t->id, &setting) < 0)
 		return -1;
 	t->fires_real_ns = follower_real_ns(CLOCK_MONOTONIC) + ns_of(&setting.it_value);
@@ -178,6 +180,17 @@ static void count_expirations(struct timer *t)
 		t->entry->at_ns = follower_now_ns();
 }
 
+/* A timer's own signal must come after the harness's, or the wait that it ends would be repeated. */
+static int arm_again(struct timer *t)
+{
+	const int64_t at_ns = t->entry->at_ns;
+
+	if (t->kind == DESCRIPTOR || at_ns > follower_now_ns() + SIGNAL_DELAY_NS)
+		return arm(t, at_ns, 0);
+	follower_page()->firing_real_ns = follower_real_ns(CLOCK_MONOTONIC) + 2 * SIGNAL_DELAY_NS;
+	return arm(t, at_ns, SIGNAL_DELAY_NS);
+}
+
 void timer_on_signal(void)
 {
 	if (!timers_n)
@@ -192,7 +205,7 @@ void timer_on_signal(void)
 		    t->entry->armed_offset == follower_offset_ns())
 			continue;
 		/* It fails if the descriptor was closed without close(). */
-		if (arm(t, t->entry->at_ns) < 0)
+		if (arm_again(t) < 0)
 			t->entry->at_ns = CLOCK_NEVER;
 	}
 	atomic_flag_clear(&locked);
@@ -252,7 +265,7 @@ static bool set(enum timer_kind kind, intptr_t id, int flags, const struct itime
 	if (t) {
 		t->interval_ns = interval_ns;
 		t->entry->tid = gettid();
-		done = arm(t, at_ns) == 0;
+		done = arm(t, at_ns, 0) == 0;
 	}
 	unlock(&mask);
 	return done;
