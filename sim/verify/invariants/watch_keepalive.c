@@ -93,7 +93,8 @@ static void gives_up(struct watch *w, const struct sdl_record_entry *e, struct w
 	k->left_ns = now_ns;
 }
 
-/* A timer that expires during a freeze is handled at the thaw. */
+/* A timer that expires during a freeze is handled at the thaw. If that is soon, its next period
+ * counts from its expiry, which is not logged. */
 static void recurs(struct watch *w, const struct sdl_record_entry *e, int64_t *last_ns,
 		   int64_t period_ns)
 {
@@ -106,7 +107,7 @@ static void recurs(struct watch *w, const struct sdl_record_entry *e, int64_t *l
 			    "%s of %s expires after %lld ms", signal_def(e->number)->name,
 			    name_of(w, watch_place_of(w, e->to)),
 			    (long long)((now_ns - *last_ns) / NS_PER_MS));
-	*last_ns = now_ns;
+	*last_ns = w->troubled_ns == w->now_ns ? 0 : now_ns;
 }
 
 static void handles(struct watch *w, const struct sdl_record_entry *e, struct watch_place *p)
