@@ -386,6 +386,18 @@ bool calls_is_trial(const struct sdl_record_entry *e)
 	return trial_of(e) != 0;
 }
 
+/* A trunk that runs on all nodes tries every node ID, including those that no node has. */
+static bool misses_no_node(const struct calls *all, const CallNote *note)
+{
+	if (note->kind != NOTED(NODE_UNREACHABLE) || !note->device || !all->state)
+		return false;
+	for (uint8_t node = 1; node < 64; node++)
+		if ((note->nodes >> node & 1) &&
+		    state_program_at(all->state, node, SDL_APP_CALLMANAGER))
+			return false;
+	return true;
+}
+
 static void on_note(struct calls *all, const struct sdl_record_entry *e, const CallNote *note)
 {
 	struct call *c = note->gci ? find(all->by_id, note->gci) : NULL;
@@ -395,6 +407,8 @@ static void on_note(struct calls *all, const struct sdl_record_entry *e, const C
 		on_record(all, sdl_pid_pack(e->to), note);
 		return;
 	}
+	if (misses_no_node(all, note))
+		return;
 	/* These can name the call by one of its legs, and can arrive after its end. */
 	if (note->kind >= NOTED(RESOURCE_USED) && note->kind <= NOTED(RESOURCE_CUT_OFF)) {
 		c = c ? c : calls_with_id(all, note->gci);

@@ -19,6 +19,7 @@
  *            STRANDED              BROKEN
  *            INTACT                STRANDED           a device drops the answered call, and fewer than
  *            IMPAIRED              BROKEN             two parties remain: strand()
+ *            IMPAIRED              INTACT             the unanswered call reaches another party: reach()
  * release    any                   HANGING_UP         a user presses the key
  *            WANTED                HUNG_UP            a party ends it normally: calls_hang_up()
  *            HANGING_UP            HUNG_UP            a party leaves
@@ -68,6 +69,16 @@ void calls_impair(struct call *c)
 static void strand(struct call *c)
 {
 	c->damage = call_has_failed_party(c) ? CALL_BROKEN : CALL_STRANDED;
+}
+
+/* A forward or a hunt list has found a party in place of a called one that failed. */
+static void reach(struct call *c)
+{
+	const struct call_party *caller = c->parties;
+
+	if (c->damage == CALL_IMPAIRED && !c->answered && call_party_is_present(caller) &&
+	    !call_party_is_orphan(caller))
+		c->damage = CALL_INTACT;
 }
 
 void calls_hang_up(struct call *c)
@@ -313,6 +324,9 @@ static void on_new_state(struct calls *all, struct call_party *p, CtiCallState b
 {
 	const bool told = p->role && p->role != ROLE_GATEWAY;
 
+	if (p->state != before &&
+	    (p->state == CTI_CALL_STATE__OFFERING || p->state == CTI_CALL_STATE__CONNECTED))
+		reach(p->call);
 	if (p->state == CTI_CALL_STATE__CONNECTED && p->call->outcome < CALL_ANSWERED) {
 		p->call->answered = true;
 		p->call->outcome = CALL_ANSWERED;

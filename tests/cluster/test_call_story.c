@@ -52,6 +52,15 @@ START_TEST(each_fix_works_for_each_kind_of_caller)
 }
 END_TEST
 
+START_TEST(a_call_that_is_forwarded_from_a_failed_port_ends_normally)
+{
+	struct sim_run *run = run_file("", "tests/cluster/story/overcome.lua", "");
+
+	ck_assert_msg(run->verdict == SIM_PASSED, "%s", run->err.text);
+	scenario_done(run);
+}
+END_TEST
+
 static const struct {
 	const char *text, *says;
 } stories[] = {
@@ -180,6 +189,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		EACH(why_explains_calls, COUNT(scenarios)),
 		EACH(each_fix_works_for_each_kind_of_caller, COUNT(callers)),
+		EACH(a_call_that_is_forwarded_from_a_failed_port_ends_normally, 1),
 		EACH(why_names_the_right_devices, COUNT(stories)),
 		EACH(a_failed_check_tells_the_story_of_its_call_once, COUNT(misses)),
 		EACH(an_effect_line_counts_new_calls_and_routes, COUNT(effects)),
