@@ -407,8 +407,6 @@ static void on_note(struct calls *all, const struct sdl_record_entry *e, const C
 		on_record(all, sdl_pid_pack(e->to), note);
 		return;
 	}
-	if (misses_no_node(all, note))
-		return;
 	/* These can name the call by one of its legs, and can arrive after its end. */
 	if (note->kind >= NOTED(RESOURCE_USED) && note->kind <= NOTED(RESOURCE_CUT_OFF)) {
 		c = c ? c : calls_with_id(all, note->gci);
@@ -448,7 +446,7 @@ void calls_follow(struct calls *all, const struct sdl_record_entry *e)
 		return;
 	}
 	m = sdl_fields_unpack(SIG_CallNote, e->payload, e->payload_len);
-	if (m)
+	if (m && !misses_no_node(all, (const CallNote *)m))
 		on_note(all, e, (const CallNote *)m);
 	sdl_fields_free(&m);
 }
