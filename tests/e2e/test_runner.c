@@ -43,10 +43,11 @@ static void has(const char *name, const char *what)
 	ck_assert_msg(strstr(text, what) != NULL, "%s does not say '%s':\n%s", name, what, text);
 }
 
-#define HEAD                                                                                       \
+#define WITH_IVR                                                                                   \
 	"local c = cluster 'three-nodes'\n"                                                        \
-	"local ivr = c:app('ivr', { user = 'ivr', ctimanagers = { 'ccm1', 'ccm2' } })\n"           \
-	"ivr:open 'CTIRP_5000'\n"
+	"local ivr = c:app('ivr', { user = 'ivr', ctimanagers = { 'ccm1', 'ccm2' } })\n"
+#define OPEN "ivr:open 'CTIRP_5000'\n"
+#define HEAD WITH_IVR OPEN
 
 /* A folder with two scenarios that pass and one that fails. */
 static void set_up(void)
@@ -323,11 +324,12 @@ START_TEST(a_run_that_only_lets_time_pass_is_unknown_too_when_its_time_is_over)
 }
 END_TEST
 
+/* The mark comes first, because real processes can answer before the next line runs. */
 #define OVER_BUDGET                                                                                \
-	HEAD "budget '2s'\nlocal m = mark()\n"                                                     \
-	     "local e = expect(ivr, 'DeviceInService', within '2s')\n"                             \
-	     "took('open', m, e, within '1us')\n"                                                  \
-	     "took('open, with room', m, e, within '10s')\n"
+	WITH_IVR "budget '2s'\nlocal m = mark()\n" OPEN                                            \
+		 "local e = expect(ivr, 'DeviceInService', within '2s')\n"                         \
+		 "took('open', m, e, within '1us')\n"                                              \
+		 "took('open, with room', m, e, within '10s')\n"
 
 START_TEST(what_takes_longer_than_its_budget_fails)
 {

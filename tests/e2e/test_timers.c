@@ -163,7 +163,7 @@ START_TEST(a_wait_that_cannot_be_skipped_counts_down)
 
 		const char *at = strstr(t.shown, label);
 
-		if (at && strstr(at, " s left"))
+		if (at && strstr(at, "s left"))
 			left_s = strtod(at + strlen(label), nullptr);
 	}
 	kill(t.pid, SIGKILL);
