@@ -108,6 +108,9 @@ static void check_return(const struct subject *s, bool met)
 	bool works = false, backup = false;
 	int64_t timers_ns = 0;
 
+	/* The providers of an application share a certificate, which a CTIManager accepts once. */
+	if (s->providers > 1 && p->last_refusal == CTIERR_PROVIDER_ALREADY_OPEN)
+		return;
 	for (unsigned i = 0; i < p->nodes_n; i++) {
 		const enum progress_path path =
 			progress_path(w, s->program, p->nodes[i], SDL_APP_CTIMANAGER);
@@ -124,9 +127,10 @@ static void check_return(const struct subject *s, bool met)
 		}
 		works |= path == PROGRESS_WORKS;
 		backup |= path == PROGRESS_WORKS && p->nodes[i] != l->node;
-		timers_ns += path == PROGRESS_SILENT  ? attempt_ns
-			     : path == PROGRESS_WORKS ? wait_ns
-						      : 0;
+		if (path == PROGRESS_SILENT)
+			timers_ns += attempt_ns;
+		else if (path == PROGRESS_WORKS)
+			timers_ns += wait_ns;
 	}
 	if (!backup || changed)
 		timers_ns = 2 * timers_ns + own_timer(s, PARAM_PROVIDER_RETRY_INTERVAL);
@@ -366,6 +370,19 @@ static void set_deadline(struct subject *s)
 				       s->since_ns);
 }
 
+static bool is_provider(struct sdl_process *process)
+{
+	return sdl_self(process).type == CTI_TYPE_PROVIDER &&
+	       ((const struct provider *)sdl_data(process))->number;
+}
+
+static void count_provider(void *arg, struct sdl_process *process)
+{
+	struct subject *s = arg;
+
+	s->providers += is_provider(process);
+}
+
 static void check_provider(void *arg, struct sdl_process *process)
 {
 	struct subject *s = arg;
@@ -374,12 +391,11 @@ static void check_provider(void *arg, struct sdl_process *process)
 	const bool serves = sdl_state(process) == PROVIDER_IN_SERVICE;
 	enum progress_path path;
 
-	if (sdl_self(process).type != CTI_TYPE_PROVIDER || !p->number)
+	if (!is_provider(process))
 		return;
 	s->process = process;
 	s->provider = p;
 	s->ctimanager = NULL;
-	s->providers++;
 	if (sdl_state(process) != PROVIDER_CLOSING)
 		check_return(s, serves);
 	path = progress_path(w, s->program, p->nodes[p->current], SDL_APP_CTIMANAGER);
@@ -406,6 +422,7 @@ void progress_cti_check(struct watch *w)
 		s.program = progress_running(w, a->node, SDL_APP_CTI);
 		if (!s.program)
 			continue;
+		sdl_program_each(sim_host_running(w->host, s.program), count_provider, &s);
 		sdl_program_each(sim_host_running(w->host, s.program), check_provider, &s);
 		if (!s.providers && a->shipped)
 			check_reopening(&s);
