@@ -386,18 +386,6 @@ bool calls_is_trial(const struct sdl_record_entry *e)
 	return trial_of(e) != 0;
 }
 
-/* A trunk that runs on all nodes tries every node ID, including those that no node has. */
-static bool misses_no_node(const struct calls *all, const CallNote *note)
-{
-	if (note->kind != NOTED(NODE_UNREACHABLE) || !note->device || !all->state)
-		return false;
-	for (uint8_t node = 1; node < 64; node++)
-		if ((note->nodes >> node & 1) &&
-		    state_program_at(all->state, node, SDL_APP_CALLMANAGER))
-			return false;
-	return true;
-}
-
 static void on_note(struct calls *all, const struct sdl_record_entry *e, const CallNote *note)
 {
 	struct call *c = note->gci ? find(all->by_id, note->gci) : NULL;
@@ -446,7 +434,7 @@ void calls_follow(struct calls *all, const struct sdl_record_entry *e)
 		return;
 	}
 	m = sdl_fields_unpack(SIG_CallNote, e->payload, e->payload_len);
-	if (m && !misses_no_node(all, (const CallNote *)m))
+	if (m)
 		on_note(all, e, (const CallNote *)m);
 	sdl_fields_free(&m);
 }

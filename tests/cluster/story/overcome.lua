@@ -9,8 +9,13 @@ return {
 		{ "TO_DESK", pool = "p", lines = { { dn = "6001", cfna = "1002" } } },
 		{ "TO_TRUNK", pool = "p", lines = { { dn = "6002", cfna = "4000" } } },
 	},
-	sip_trunks = { { "down", destinations = { "127.c.0.92:5060" }, pool = "p", all_nodes = true, ping = true } },
-	route_patterns = { { "4XXX", trunk = "down" } },
+	sip_trunks = {
+		{ "down", destinations = { "127.c.0.92:5060" }, pool = "p", all_nodes = true, ping = true },
+		{ "spare", destinations = { "127.c.0.91:5060" }, pool = "p", transport = "udp" },
+	},
+	route_groups = { { "out", trunks = { "down", "spare" }, algorithm = "top_down" } },
+	route_lists = { { "list", route_groups = { "out" }, group = "g" } },
+	route_patterns = { { "4XXX", route_list = "list" } },
 	users = { u = { application = true, password = "secret", groups = { "Standard CTI Enabled" },
 		devices = { "CALLER", "TO_DESK", "TO_TRUNK" } } },
 }
@@ -38,8 +43,11 @@ app:drop "CALLER"
 advance "1s"
 assert(story("1|1"):find "Call 1|1 ended at", story "1|1")
 
--- The trunk's reason is not hidden by the node IDs that the cluster does not use.
+-- The same holds if a route list has skipped a trunk on the way.
 advance "2m"
 forward("TO_TRUNK", "6002")
+app:drop "CALLER"
+advance "1s"
 c:rest { why = true }
-assert(story("CALLER"):find "no destination that answered", story "CALLER")
+assert(story("1|4"):find "no destination that answered", story "1|4")
+assert(story("1|4"):find "Call 1|4 ended unanswered", story "1|4")
