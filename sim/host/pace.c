@@ -9,10 +9,12 @@
 #include "sim/base/proc.h"
 #include "sim/clock/clock.h"
 
-#define LEAST_NS   500000000LL	/* of slack, on any machine */
-#define READY_MAX  5000000000LL /* of that of the start that counts */
-#define LAG_MAX	   1000000000LL
-#define LAG_TIMES  10
+#define LEAST_NS  500000000LL  /* of slack, on any machine */
+#define READY_MAX 5000000000LL /* of that of the start that counts */
+#define LAG_MAX	  1000000000LL
+#define LAG_TIMES 10
+/* The waits of several busy threads add up faster than time passes, so they need a limit too. */
+#define KEPT_MAX   30000000000LL
 #define BUSY_TIMES 30 /* a deadline covers so many turns of programs, more or less */
 #define TOO_LATE                                                                                   \
 	300000000LL /* the harness was woken that much later, or a program that long kept */
@@ -99,7 +101,7 @@ int64_t sim_host_delay(const struct sim_host *host, const struct sim_pace *pace)
 	const char *name;
 
 	return LAG_TIMES * least(host->pace.lag_ns, LAG_MAX) +
-	       (pace ? kept_waiting(host, pace, &name) : 0);
+	       (pace ? least(kept_waiting(host, pace, &name), KEPT_MAX) : 0);
 }
 
 int64_t sim_host_slack(const struct sim_host *host, const struct sim_pace *pace)

@@ -168,6 +168,19 @@ START_TEST(each_thread_of_a_program_counts)
 }
 END_TEST
 
+START_TEST(a_deadline_passes_however_long_a_program_is_kept_waiting)
+{
+	const int64_t hour_ns = 3600 * INT64_C(1000000000);
+	struct sim_host host = { .ops = &real, .programs_n = 1 };
+	struct sim_pace pace;
+
+	host.programs[0].pid = getpid();
+	sim_host_pace_begin(&host, &pace);
+	pace.waited_ns[0] -= hour_ns;
+	ck_assert_int_eq(sim_host_delay(&host, &pace), INT64_C(30000000000));
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -176,6 +189,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(a_harness_that_was_late_while_somebody_waited_can_judge_nothing),
 		SUITE_CASE(a_program_that_gets_no_processor_is_seen_and_extends_the_deadline),
 		SUITE_CASE(each_thread_of_a_program_counts),
+		SUITE_CASE(a_deadline_passes_however_long_a_program_is_kept_waiting),
 	};
 
 	return suite_main(argc, argv, "unit/test_pace", cases, sizeof(cases) / sizeof(cases[0]));
