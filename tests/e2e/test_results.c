@@ -151,15 +151,17 @@ START_TEST(a_named_file_that_cannot_run_is_an_input_error)
 }
 END_TEST
 
-/* Two processes share a processor for two seconds, so the application is kept waiting. */
+/* Sixteen processes share a processor for at least a second. The application's wait of 15 s is an
+ * overload even with the longest slack that a slow start can add to a deadline. */
 #define OVERLOADS                                                                                  \
-	"c:spawn { name = 'hog', wait = false, cmd = { 'taskset', '-c', '0', 'bash', beside "      \
-	"'hog.sh' } }\n"
+	"c:spawn { name = 'hog', wait = false, cmd = { 'nice', 'taskset', '-c', '0', 'bash', "     \
+	"beside 'hog.sh' } }\n"
 
 START_TEST(an_overloaded_machine_does_not_hide_a_mistake)
 {
-	rehome_write("s/hog.sh", "spin() { while ((SECONDS < 3)); do :; done; }\n"
-				 "spin & spin; exec sleep 600\n");
+	rehome_write("s/hog.sh", "spin() { while ((SECONDS < 2)); do :; done; exec sleep 600; }\n"
+				 "for _ in {1..16}; do spin & done\n"
+				 "wait\n");
 	rehome_write("s/idle.lua",
 		     PHONES "on(b, 'StationCallState', function() c:kill 'ccm3' end)\n"
 			    "c:freeze 'ccm1' advance '1ms' a:offhook()\n" OVERLOADS);
