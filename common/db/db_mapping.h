@@ -1,4 +1,4 @@
-/* db_mapping: the memory that holds a replica. The web page has its own in sim/browser/memory.c. */
+/* db_mapping: the memory that holds a large replica. The web page has its own in sim/browser/memory.c. */
 #ifndef COMMON_DB_DB_MAPPING_H
 #define COMMON_DB_DB_MAPPING_H
 

@@ -418,6 +418,7 @@ void db_close(struct db **db)
 {
 	if (!*db)
 		return;
+	db_close(&(*db)->spare);
 	db_file_finish(*db);
 	for (int id = 0; id < DB_S_COUNT; id++)
 		sqlite3_finalize((*db)->stmts[id]);

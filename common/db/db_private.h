@@ -51,7 +51,7 @@ struct db {
 	bool own_transaction; /* the running writer began it */
 	unsigned broken;      /* see db_break */
 	bool bulk;	      /* between db_begin and db_commit or db_rollback */
-	void *mapping;	      /* holds the pages of a replica in memory */
+	void *mapping;	      /* holds the pages of a large replica in memory */
 	size_t mapping_size;
 	struct db_cluster cluster;
 	struct db_load load;
@@ -59,7 +59,7 @@ struct db {
 	struct db_work work;
 	struct db_file file;
 	sqlite3_file *image; /* of a database that was opened from an image in memory */
-	bool from_fresh;     /* from db_memory(), or a replica of such a database */
+	struct db *spare;    /* the list of its discarded replicas; see db_replica_recycle */
 	bool recycled;	     /* still has its old contents; db_clone() replaces them */
 	int64_t rows_before; /* written before the connection was recycled */
 	struct db_cache_entry *cache;
@@ -160,8 +160,8 @@ int db_open_image(struct db **out, unsigned char *image, size_t size, unsigned f
 int db_open_mapping(struct db **out, void *mapping, size_t size, size_t room, struct db_error *err);
 /* Whether it is in memory, and not much larger than a new database. */
 bool db_is_small_image(struct db *db);
-/* Whether it is such a database, and is known to have the schema of a new one. */
-bool db_is_like_fresh(struct db *db);
+/* Replaces the contents of an idle connection from db_open_image(), which must be resizable. */
+bool db_overwrite_image(struct db *db, const unsigned char *image, size_t size);
 /* Forgets all but the contents, the parsed schema and the statements. If this returns false, the
  * connection can only be closed. */
 bool db_reset(struct db *db);

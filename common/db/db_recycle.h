@@ -2,6 +2,8 @@
 #ifndef COMMON_DB_DB_RECYCLE_H
 #define COMMON_DB_DB_RECYCLE_H
 
+#include <stddef.h>
+
 struct db;
 struct db_template;
 
@@ -12,8 +14,12 @@ struct db_template;
 void db_recycle(struct db **db);
 /* The same for a database from db_clone(). */
 void db_template_recycle(struct db_template *t, struct db **db);
-/* The same for a replica. Only small replicas of a database from db_memory() are reused. */
-void db_replica_recycle(struct db **db);
+/* The same for a replica of `origin`, which keeps the connection for its next replica, even after it
+ * has been recycled itself. Only small replicas in memory are reused. */
+void db_replica_recycle(struct db *origin, struct db **replica);
+/* Opens the connections for the next `n` replicas. This pays off in a process that is about to fork
+ * many children, which would each parse the schema for each replica. */
+void db_replica_prepare(struct db *origin, size_t n);
 
 /* Prepares all statements of the template's next clone, or of the next db_memory() if `t` is NULL.
  * This pays off in a process that is about to fork many children, which each use that clone. */

@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
-#include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -13,12 +12,9 @@
 #include "common/db/db_mapping.h"
 #include "common/db/db_private.h"
 #include "common/db/db_recycle.h"
+#include "common/db/db_snapshot.h"
 
-#define GROWTH_BYTES (64 << 20) /* a replica in memory can grow by this plus its initial size */
-#define SPARES	     4
-
-/* Connections of discarded replicas. Parsing the schema is most of the cost of a small replica. */
-static _Atomic(struct db *) spares[SPARES];
+#define GROWTH_BYTES (64 << 20) /* a mapped replica can grow by this plus its initial size */
 
 static void fail(struct db_query *q)
 {
@@ -65,33 +61,55 @@ static void open_in_file(struct db_query *q, const struct db_origin *origin, con
 		q->rc = db_open(&q->db, path, DB_READ_WRITE, q->err);
 }
 
-void db_replica_recycle(struct db **db)
+void db_replica_recycle(struct db *origin, struct db **replica)
 {
-	if (*db && db_is_like_fresh(*db) && db_reset(*db))
-		for (int i = 0; *db && i < SPARES; i++)
-			*db = atomic_exchange(&spares[i], *db);
-	db_close(db);
+	struct db *db = *replica;
+
+	if (!db || db->mapping || !db_is_small_image(db) || !db_reset(db)) {
+		db_close(replica);
+		return;
+	}
+	db->spare = origin->spare;
+	origin->spare = db;
+	*replica = NULL;
 }
 
-static struct db *reuse_spare(const struct db_origin *origin)
+void db_replica_prepare(struct db *origin, size_t n)
 {
-	const sqlite3_int64 size = (sqlite3_int64)origin->size;
-	struct db *db = NULL;
+	if (!db_is_small_image(origin))
+		return;
+	for (const struct db *db = origin->spare; db && n; db = db->spare)
+		n--;
+	for (struct db *db; n && db_copy_to_memory(&db, origin, NULL) == 0; n--)
+		db_replica_recycle(origin, &db);
+}
 
-	for (int i = 0; !db && i < SPARES; i++)
-		db = atomic_exchange(&spares[i], NULL);
+/* If the schema has changed since the spare was in use, SQLite parses it again. */
+static struct db *reuse_spare(struct db *origin)
+{
+	struct db *db = origin->spare;
+	sqlite3_int64 size;
+	const unsigned char *image;
+
 	if (!db)
 		return NULL;
+	origin->spare = db->spare;
+	db->spare = NULL;
 	db_draw_seed(db);
-	/* Only a write can make SQLite's file longer. */
-	if (db->image->pMethods->xWrite(db->image, "", 1, size - 1) ||
-	    db->image->pMethods->xTruncate(db->image, size) ||
-	    !db_mapping_fill(db->mapping, origin->fd, origin->size))
+	image = sqlite3_serialize(origin->sq, "main", &size, SQLITE_SERIALIZE_NOCOPY);
+	if (!image || !db_overwrite_image(db, image, (size_t)size))
 		db_close(&db);
 	return db;
 }
 
-static void open_in_memory(struct db_query *q, const struct db_origin *origin)
+static void open_small(struct db_query *q, struct db *origin)
+{
+	q->db = reuse_spare(origin);
+	if (!q->db)
+		q->rc = db_copy_to_memory(&q->db, origin, q->err);
+}
+
+static void open_mapped(struct db_query *q, const struct db_origin *origin)
 {
 	const size_t room = 2 * origin->size + GROWTH_BYTES;
 	void *mapping = db_mapping_new(room);
@@ -113,21 +131,30 @@ void db_origin_release(struct db_origin *origin)
 	origin->size = 0;
 }
 
+static void open_replica(struct db_query *q, struct db_origin *origin, const char *path)
+{
+	if (!path && db_is_small_image(origin->db)) {
+		open_small(q, origin->db);
+		return;
+	}
+	if (!origin->size)
+		take_image(q, origin);
+	q->db = NULL;
+	if (q->rc)
+		return;
+	if (path)
+		open_in_file(q, origin, path);
+	else
+		open_mapped(q, origin);
+}
+
 int db_replica_new(struct db **out, struct db_origin *origin, const char *path,
 		   struct db_error *err)
 {
 	struct db_query q = { origin->db, "Copying the database", err, 0 };
-	const bool reusable = !path && db_is_like_fresh(origin->db);
 
-	if (!origin->size)
-		take_image(&q, origin);
-	q.db = !q.rc && reusable ? reuse_spare(origin) : NULL;
-	if (!q.rc && path)
-		open_in_file(&q, origin, path);
-	else if (!q.rc && !q.db)
-		open_in_memory(&q, origin);
+	open_replica(&q, origin, path);
 	if (q.db) {
-		q.db->from_fresh = reusable;
 		q.db->verified.customized |= origin->db->verified.customized;
 		db_watch_progress(q.db);
 	}

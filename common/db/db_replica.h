@@ -15,8 +15,8 @@ struct db_origin {
 	size_t size;
 };
 
-/* Makes a replica in the new file `path`, or in memory if that is NULL. Replicas in memory that have
- * the same origin share the pages that they do not change. */
+/* Makes a replica in the new file `path`, or in memory if that is NULL. Large replicas in memory that
+ * have the same origin share the pages that they do not change. */
 int db_replica_new(struct db **out, struct db_origin *origin, const char *path,
 		   struct db_error *err);
 /* The replicas remain valid. */

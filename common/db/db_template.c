@@ -5,6 +5,7 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "common/base/checked.h"
 #include "common/db/db_fresh.h"
@@ -64,15 +65,34 @@ void db_template_destroy(struct db_template **t)
 	*t = NULL;
 }
 
-/* To SQLite this looks like a write by another process. It keeps the parsed schema, because the
- * schema cookie is the same. */
+/* To SQLite this looks like a write by another process. It keeps the parsed schema if the schema
+ * cookie is the same. Equal blocks are not written, so that a fork goes on sharing them. */
+bool db_overwrite_image(struct db *db, const unsigned char *image, size_t size)
+{
+	enum { BLOCK = 4096 };
+	sqlite3_file *file = db->image;
+	sqlite3_int64 old_size = 0;
+	unsigned char *old = sqlite3_serialize(db->sq, "main", &old_size, SQLITE_SERIALIZE_NOCOPY);
+	const size_t common = MIN(size, (size_t)old_size);
+
+	if (!old)
+		return false;
+	for (size_t at = 0; at < common; at += BLOCK) {
+		const size_t length = MIN(BLOCK, common - at);
+
+		if (memcmp(old + at, image + at, length))
+			memcpy(old + at, image + at, length);
+	}
+	if (size > common)
+		return !file->pMethods->xWrite(file, image + common, (int)(size - common),
+					       old_size);
+	return !file->pMethods->xTruncate(file, (sqlite3_int64)size);
+}
+
 static bool restore_image(struct db *db, const struct db_template *t)
 {
-	sqlite3_file *file = db->image;
-
 	db->recycled = false;
-	return !file->pMethods->xWrite(file, t->image, (int)t->size, 0) &&
-	       !file->pMethods->xTruncate(file, (sqlite3_int64)t->size);
+	return db_overwrite_image(db, t->image, t->size);
 }
 
 int db_clone(struct db **out, struct db_template *t, struct db_error *err)
@@ -134,13 +154,8 @@ void db_template_prepare(struct db_template *t)
 
 int db_memory(struct db **out, struct db_error *err)
 {
-	int rc;
-
 	pthread_once(&fresh_once, expand_fresh);
-	rc = db_clone(out, &fresh, err);
-	if (!rc)
-		(*out)->from_fresh = true;
-	return rc;
+	return db_clone(out, &fresh, err);
 }
 
 /* Whether the connection has a statement that is not in its table. */
@@ -165,17 +180,9 @@ static bool has_cookie_of(struct db *db, const struct db_template *t)
 	       !memcmp(cookie, t->image + COOKIE, sizeof(cookie));
 }
 
-bool db_is_like_fresh(struct db *db)
-{
-	return db->from_fresh && db_is_small_image(db) && has_cookie_of(db, &fresh);
-}
-
 bool db_reset(struct db *db)
 {
-	struct db blank = { .sq = db->sq,
-			    .image = db->image,
-			    .mapping = db->mapping,
-			    .mapping_size = db->mapping_size };
+	struct db blank = { .sq = db->sq, .image = db->image, .spare = db->spare };
 	struct db_query q = { .db = db, .doing = "" };
 	char *drops;
 

@@ -108,11 +108,11 @@ static bool use_replica(void)
 				  db_fixture_hash_rows(db, same[i]));
 	OK(db_add_partition(replica, "private", &err));
 	db_break(replica, DB_LOCKED | DB_FULL);
-	db_replica_recycle(&replica);
+	db_replica_recycle(db, &replica);
 	return reused;
 }
 
-START_TEST(a_replica_is_reused_for_another_size_but_not_for_another_schema)
+START_TEST(a_replica_is_reused_for_any_later_state_of_its_origin)
 {
 	open_and_fill();
 	use_replica();
@@ -122,7 +122,11 @@ START_TEST(a_replica_is_reused_for_another_size_but_not_for_another_schema)
 	open_and_fill();
 	ck_assert(use_replica());
 	execute(db, "ALTER TABLE region ADD COLUMN own");
-	ck_assert(!use_replica());
+	ck_assert(use_replica());
+	execute(db, "UPDATE region SET defaultcodec = NULL; VACUUM");
+	ck_assert(use_replica());
+	db_recycle(&db);
+	open_and_fill();
 	ck_assert(!use_replica());
 	db_close(&db);
 }
@@ -180,7 +184,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(the_connection_is_reused_without_its_rows_and_faults),
 		SUITE_CASE(no_transaction_or_change_of_the_schema_survives),
 		SUITE_CASE(statements_are_kept_and_temporary_tables_are_emptied),
-		SUITE_CASE(a_replica_is_reused_for_another_size_but_not_for_another_schema),
+		SUITE_CASE(a_replica_is_reused_for_any_later_state_of_its_origin),
 		SUITE_CASE(the_cache_hides_no_write_rollback_lock_or_reuse),
 	};
 

@@ -210,7 +210,7 @@ static void discard(struct sim_host *host, uint8_t node)
 	struct sim_replication *r = host->replication;
 	struct store *s = &r->stores[node];
 
-	db_replica_recycle(&s->db);
+	db_replica_recycle(host->options.db, &s->db);
 	if (*s->path)
 		db_replica_remove(s->path);
 	s->replica = (struct sim_replica){ 0 };

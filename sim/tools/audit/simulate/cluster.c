@@ -5,6 +5,7 @@
 
 #include "common/base/srst.h"
 #include "common/base/station_timer.h"
+#include "common/db/db_recycle.h"
 #include "common/db/db_snapshot.h"
 #include "common/msg/address.h"
 #include "sim/state/film.h"
@@ -139,6 +140,8 @@ int audit_cluster_start(struct audit_cluster *c, struct audit *a, bool for_map,
 	a->params = audit_alloc(a, AUDIT_NODES, sizeof(*a->params));
 	for (size_t node = 0; node <= a->topology->nodes_n; node++)
 		sim_host_params(c->host, (uint8_t)node, &a->params[node]);
+	/* Each failure runs in a fork, and that of the publisher makes all subscribers stale. */
+	db_replica_prepare(copy, a->topology->nodes_n - 1);
 	if (for_map)
 		start_film(c);
 	plug_phones(c);
