@@ -64,6 +64,13 @@ function tailOf(box, anchor) {
 	return { from, to, length: Math.hypot(to.x - from.x, to.y - from.y) };
 }
 
+// Squares along a tail.
+function tailPieces({ from, to, length }) {
+	const side = 8, n = Math.floor(length / side);
+	const pieceAt = share => boxAt(from.x + (to.x - from.x) * share - side / 2, from.y + (to.y - from.y) * share - side / 2, side, side);
+	return Array.from({ length: n }, (_, i) => pieceAt(i / n));
+}
+
 // The place near the anchor that covers the least, also with its tail. That and each of `covered` is { box, cost }.
 function calloutPlace(anchor, w, h, room, covered) {
 	const { x: left, y: top } = anchor, right = left + anchor.w, bottom = top + anchor.h;
@@ -72,11 +79,18 @@ function calloutPlace(anchor, w, h, room, covered) {
 	const ys = [top + (anchor.h - h) / 2, top, bottom - h, ...CALLOUT_GAPS.flatMap(gap => [bottom + gap, top - h - gap])];
 	const all = [{ box: boxAt(left - 6, top - 6, anchor.w + 12, anchor.h + 12), cost: COVER_COSTS.essential }, ...covered];
 	const hidden = (box, among) => sumOf(among, other => sharedArea(box, other.box) * other.cost);
-	return cheapest(xs.flatMap(x => ys.map(y => {
-		const box = place(x, y), { from, to, length } = tailOf(box, anchor), n = Math.floor(length / 8);
-		const tail = Array.from({ length: n }, (_, i) => boxAt(from.x + (to.x - from.x) * i / n - 4, from.y + (to.y - from.y) * i / n - 4, 8, 8));
-		return { box, cost: hidden(box, all) + 2 * sumOf(tail, piece => hidden(piece, covered)) + length * COVER_COSTS.tail + h * COVER_COSTS.height };
-	})));
+	let best = null;
+	for (const box of xs.flatMap(x => ys.map(y => place(x, y)))) {
+		const tail = tailOf(box, anchor);
+		const withoutTail = hidden(box, all) + tail.length * COVER_COSTS.tail + h * COVER_COSTS.height;
+		// What the tail covers takes longest to measure, and can only add to the cost.
+		if (best && withoutTail >= best.cost)
+			continue;
+		const cost = withoutTail + 2 * sumOf(tailPieces(tail), piece => hidden(piece, covered));
+		if (!best || cost < best.cost)
+			best = { box, cost };
+	}
+	return best;
 }
 
 function calloutTail(box, anchor) {

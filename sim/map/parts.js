@@ -11,8 +11,8 @@ const SCALED_TEXT_FACTOR = 1.02; // scaled text is a little wider
 
 const boxAt = (x, y, w, h) => ({ x, y, w, h });
 const middleOf = box => ({ x: box.x + box.w / 2, y: box.y + box.h / 2 });
-const sharedLength = (a, b, at, size) => Math.max(0, Math.min(a[at] + a[size], b[at] + b[size]) - Math.max(a[at], b[at]));
-const sharedArea = (a, b) => sharedLength(a, b, 'x', 'w') * sharedLength(a, b, 'y', 'h');
+const sharedLength = (a, aSize, b, bSize) => Math.max(0, Math.min(a + aSize, b + bSize) - Math.max(a, b));
+const sharedArea = (a, b) => sharedLength(a.x, a.w, b.x, b.w) * sharedLength(a.y, a.h, b.y, b.h);
 const keyOf = thing => thing.kind + ' ' + thing.name;
 const classes = (...names) => names.filter(name => name).join(' ');
 const numeral = n => n.toLocaleString('en');
