@@ -205,6 +205,8 @@ END_TEST
 START_TEST(rep_05_a_break_that_cannot_copy_the_database_has_no_effect)
 {
 	verbs_up_as(TOPOLOGY);
+	/* Only the replica of a large database needs a file. */
+	run("predicted", "REPLICATED", "sqlite CREATE TABLE filler AS SELECT zeroblob(5000000)");
 	run("predicted", "REPLICATED", "no-files ;break_replication;sub");
 	verbs_advance(1);
 	ck_assert(!sim_host_has_replicas(verbs.host));
