@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define LAYOUT_SEEDS 16
+#define SEEDS_PER_PART 4
 
 #define UNIT(number)	"wordsAt('" number "')"
 #define COUNT(selector) "document.querySelectorAll('" selector "').length"
@@ -156,10 +156,12 @@ START_TEST(among_many_sites_each_fault_stays_in_view)
 }
 END_TEST
 
-/* Each seed gives another cluster, with calls and three faults. */
+/* Each seed gives another cluster, with calls and three faults. The first of each part has a scoreboard,
+ * which takes most of the time. The parts are separate cases, so that samples cost about the same. */
 START_TEST(generated_clusters_are_laid_out_cleanly_at_three_widths)
 {
 	static const int sizes[][2] = { { 390, 844 }, { 900, 700 }, { 1600, 900 } };
+	const int first = _i * SEEDS_PER_PART + 1;
 	char scenario[PATH_MAX + 80], shorten[PATH_MAX + 160];
 
 	snprintf(scenario, sizeof(scenario), "%s/tests/lib/random_map.lua", console_page_root);
@@ -167,8 +169,8 @@ START_TEST(generated_clusters_are_laid_out_cleanly_at_three_widths)
 	snprintf(shorten, sizeof(shorten),
 		 "sed 's/\"40s\", \"2m\"/\"4s\", \"12s\"/' '%s' >short.lua\n", scenario);
 	rehome_script("", shorten);
-	for (int seed = 1; seed <= LAYOUT_SEEDS; seed++) {
-		if (seed % 4 == 1)
+	for (int seed = first; seed < first + SEEDS_PER_PART; seed++) {
+		if (seed == first)
 			open_report_of("short.lua", seed, "--scoreboard");
 		else
 			open_report_of(scenario, seed, "");
@@ -341,6 +343,14 @@ START_TEST(a_countdown_follows_the_timer_that_applies)
 }
 END_TEST
 
+#define LAYOUT_PART(n)                                                                             \
+	{                                                                                          \
+		"generated_clusters_are_laid_out_cleanly_at_three_widths_" #n,                     \
+			generated_clusters_are_laid_out_cleanly_at_three_widths,                   \
+			console_page_set_up, console_page_tear_down, .loop_from = (n)-1,           \
+								     .loop_to = (n)                \
+	}
+
 int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, console_page_set_up, console_page_tear_down)
@@ -352,7 +362,10 @@ int main(int argc, char **argv)
 		  a_gateway_name_is_shortened_to_whole_words_that_tell_it_apart,
 		  console_page_set_up, console_page_tear_down, .loop_to = 3 },
 		CASE(among_many_sites_each_fault_stays_in_view),
-		CASE(generated_clusters_are_laid_out_cleanly_at_three_widths),
+		LAYOUT_PART(1),
+		LAYOUT_PART(2),
+		LAYOUT_PART(3),
+		LAYOUT_PART(4),
 		CASE(a_pool_has_one_block_for_each_state_and_a_pulse_stops_at_a_torn_link),
 		CASE(the_scoreboard_names_the_sites_that_cannot_be_called),
 		CASE(a_call_shows_its_path_its_hold_and_its_audio),
