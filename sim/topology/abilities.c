@@ -252,17 +252,29 @@ bool sim_caller_reaches(const json_t *caller, const json_t *number)
 	       json_object_get(json_object_get(caller, "partitions"), partition);
 }
 
-const json_t *sim_best_number(const json_t *numbers, const json_t *caller)
+const json_t *sim_best_number_by(const json_t *numbers, const json_t *caller,
+				 sim_number_rank *rank_of, const void *arg)
 {
 	const json_t *best = NULL, *number;
 	json_int_t highest = -1;
 
 	for (size_t i = 0; (number = json_array_get(numbers, i)); i++) {
-		json_int_t rank = json_integer_value(json_object_get(number, "rank"));
+		json_int_t rank = rank_of(arg, number);
 
 		rank += rank >= 0 && sim_caller_reaches(caller, number) ? INT_MAX : 0;
 		best = rank > highest ? number : best;
 		highest = MAX(rank, highest);
 	}
 	return best;
+}
+
+static json_int_t own_rank(const void *unused, const json_t *number)
+{
+	(void)unused;
+	return json_integer_value(json_object_get(number, "rank"));
+}
+
+const json_t *sim_best_number(const json_t *numbers, const json_t *caller)
+{
+	return sim_best_number_by(numbers, caller, own_rank, NULL);
 }

@@ -36,5 +36,9 @@ json_t *sim_callers(struct db *db);
 bool sim_caller_reaches(const json_t *caller, const json_t *number);
 /* The best one that the caller, who may be NULL, reaches; or else the best. Skips a negative rank. */
 const json_t *sim_best_number(const json_t *numbers, const json_t *caller);
+/* The same, with other ranks than the numbers' own. */
+typedef json_int_t sim_number_rank(const void *arg, const json_t *number);
+const json_t *sim_best_number_by(const json_t *numbers, const json_t *caller,
+				 sim_number_rank *rank_of, const void *arg);
 
 #endif

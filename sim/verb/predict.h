@@ -21,8 +21,8 @@ struct sim_dialed {
  * sentences have STATE_NBSP. */
 json_t *sim_predict(struct sim_call *call, const struct sim_dialed *asked, size_t n);
 
-/* Places one call in call->host, which must be a copy. Returns its "says", "uses" (twin.h) and
- * "suspects"; and its "story", unless it has reached no CallManager. from: what to call the caller. */
+/* Places one call in call->host, which must be a copy. Returns its "says" and "suspects"; and its
+ * "story", unless it has reached no CallManager. from: what to call the caller. */
 json_t *sim_predict_here(struct sim_call *call, const struct call_order *order, const char *from,
 			 struct call_placed *r);
 

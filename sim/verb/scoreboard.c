@@ -102,25 +102,24 @@ static int rank_colleague(const struct test *t, const struct film_thing *d, cons
 }
 
 /* An application is called at a device that it has open: a route point, or else an idle port. */
+static json_int_t rank_number(const void *test, const json_t *number)
+{
+	const struct test *t = test;
+	const struct film_thing *d = device_of(t, number);
+	const json_int_t rank = json_integer_value(json_object_get(number, "rank"));
+
+	if (!d)
+		return t->between_sites ? -1 : rank;
+	if (!t->order.application)
+		return rank_colleague(t, d, number);
+	return rank + 4 * (state_of(d)->seen[0][0] == t->order.application) +
+	       !(d->calls && d->calls->value);
+}
+
 static const json_t *choose_number(const struct test *t, const json_t *numbers)
 {
-	json_t *ranked = json_deep_copy(json_array_size(numbers) ? numbers : t->callers), *row;
-
-	for (size_t i = 0; (row = json_array_get(ranked, i)); i++) {
-		const struct film_thing *d = device_of(t, row);
-		json_int_t rank = json_integer_value(json_object_get(row, "rank"));
-
-		if (!d && t->between_sites)
-			rank = -1;
-		if (d && t->order.application)
-			rank += 4 * (state_of(d)->seen[0][0] == t->order.application) +
-				!(d->calls && d->calls->value);
-		json_object_set_new(row, "rank",
-				    json_integer(d && !t->order.application
-							 ? rank_colleague(t, d, row)
-							 : rank));
-	}
-	return sim_best_number(ranked, t->caller);
+	return sim_best_number_by(json_array_size(numbers) ? numbers : t->callers, t->caller,
+				  rank_number, t);
 }
 
 /* A call that is forwarded to another site, such as to the operator, does not count. */
@@ -157,6 +156,11 @@ static json_t *verdict(const struct test *t, const struct call_placed *r)
 					 (d && !sim_device_is_voice_mail(d))));
 }
 
+static bool is_in_twin(const struct test *t)
+{
+	return t->host != t->film->host;
+}
+
 static json_t *place(struct sim_host *copy, void *arg)
 {
 	const struct test *t = arg;
@@ -172,8 +176,8 @@ static json_t *place(struct sim_host *copy, void *arg)
 			json_sprintf(
 				"A call from %s to %s would fail before it reaches a CallManager.",
 				from, t->order.number));
-	return json_pack("{s:o, s:O, s:O}", "works", verdict(t, &r), "story", story, "uses",
-			 json_object_get(found, "uses"));
+	return json_pack("{s:o, s:O, s:o*}", "works", verdict(t, &r), "story", story, "uses",
+			 is_in_twin(t) ? sim_twin_uses(copy, t->order.caller, r.call) : NULL);
 }
 
 static json_t *try(struct test *t, const json_t *numbers, const json_t *group)
@@ -189,9 +193,8 @@ static json_t *try(struct test *t, const json_t *numbers, const json_t *group)
 	if (t->number && call_has_keys(t->host, t->order.caller) &&
 	    (!t->order.application || sim_host_program(t->host, t->ability)))
 		result = sim_host_in_copy(t->host, place, t, RESULT_SIZE, &err);
-	if (!result ||
-	    (t->host != t->film->host &&
-	     !sim_twin_agrees(t->host, t->film->host, json_object_get(result, "uses"), &err)))
+	if (!result || (is_in_twin(t) && !sim_twin_agrees(t->host, t->film->host,
+							  json_object_get(result, "uses"), &err)))
 		result = json_pack("{s:n, s:[o]}", "works", "story",
 				   json_sprintf("This call was not tried, because %s.", err.text));
 	json_object_del(result, "uses");
@@ -214,6 +217,19 @@ static json_t *groups_at(const struct test *t, unsigned site)
 	return groups;
 }
 
+static bool has_phones(const struct test *t, unsigned site)
+{
+	const json_t *caller;
+
+	for (size_t i = 0; (caller = json_array_get(t->callers, i)); i++) {
+		const struct film_thing *phone = device_of(t, caller);
+
+		if (phone && phone->site == site)
+			return true;
+	}
+	return false;
+}
+
 /* From each group to a colleague at each other site that has phones. */
 static json_t *call_other_sites(struct test *t, unsigned site, json_t *groups)
 {
@@ -226,7 +242,7 @@ static json_t *call_other_sites(struct test *t, unsigned site, json_t *groups)
 	for (t->called_site = 0; t->called_site <= topology->sites_n; t->called_site++) {
 		if (t->called_site == site ||
 		    (site && t->called_site && topology->sites_n > MESHED_MAX) ||
-		    !json_object_size(groups_at(t, t->called_site)))
+		    !has_phones(t, t->called_site))
 			continue;
 		json_object_foreach(groups, key, group)
 		{

@@ -149,6 +149,13 @@ static int tell_stranded(struct sim_why *w, const struct question *q)
 	return result;
 }
 
+static const char *why_partial(enum call_reach reach)
+{
+	if (reach == REACH_APPLICATION)
+		return SIM_WHY_PARTIAL "an application decides what happens next";
+	return reach ? SIM_WHY_PARTIAL "the far end is not simulated" : "";
+}
+
 json_t *sim_predict_here(struct sim_call *call, const struct call_order *order, const char *from,
 			 struct call_placed *r)
 {
@@ -159,7 +166,6 @@ json_t *sim_predict_here(struct sim_call *call, const struct call_order *order, 
 	struct call_names names;
 
 	calls_place(copy, order, r);
-	json_object_set_new(w.json, "uses", sim_twin_uses(copy, order->caller, r->call));
 	if (!r->call || (r->call->steps && r->call->steps->note->kind == NOTED(NO_SERVICE)))
 		return w.json;
 	r->call->trial = CALL_FORETOLD;
@@ -173,11 +179,7 @@ json_t *sim_predict_here(struct sim_call *call, const struct call_order *order, 
 	text_copy(r->call->dialed, sizeof(r->call->dialed), order->number);
 	names = sim_why_names(copy);
 	call_forecast(&names, r, &text);
-	sim_why_say(&w, "%s%s.", line,
-		    r->reach == REACH_APPLICATION ? SIM_WHY_PARTIAL
-			    "an application decides what happens next"
-		    : r->reach ? SIM_WHY_PARTIAL "the far end is not simulated"
-			       : "");
+	sim_why_say(&w, "%s%s.", line, why_partial(r->reach));
 	if (r->hung_up)
 		sim_why_say(
 			&w,
@@ -202,9 +204,12 @@ static json_t *place(struct sim_host *copy, void *arg)
 					  q->number, q->stays_inside, 0 };
 	struct sim_call call = *q->call;
 	struct call_placed r;
+	json_t *found;
 
 	call.host = copy;
-	return sim_predict_here(&call, &order, q->caller.name, &r);
+	found = sim_predict_here(&call, &order, q->caller.name, &r);
+	json_object_set_new(found, "uses", sim_twin_uses(copy, order.caller, r.call));
+	return found;
 }
 
 /* Returns NULL with an error. Without a story, no CallManager serves the caller. */
