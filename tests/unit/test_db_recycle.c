@@ -132,6 +132,58 @@ START_TEST(a_replica_is_reused_for_any_later_state_of_its_origin)
 }
 END_TEST
 
+static int open_connections;
+
+static void count_close(void *unused)
+{
+	(void)unused;
+	open_connections--;
+}
+
+/* SQLite destroys a collation when its connection is closed. */
+static int count_open(sqlite3 *connection)
+{
+	open_connections++;
+	return sqlite3_create_collation_v2(connection, "counted", SQLITE_UTF8, NULL, NULL,
+					   count_close);
+}
+
+START_TEST(prepared_connections_serve_the_next_replicas_and_close_with_their_origin)
+{
+	struct db_origin origin = { 0 };
+	struct db *replicas[2];
+
+	open_and_fill();
+	origin.db = db;
+	sqlite3_auto_extension((void (*)(void))count_open);
+	db_replica_prepare(db, 1);
+	db_replica_prepare(db, 2);
+	ck_assert_int_eq(open_connections, 2);
+	OK(db_add_partition(db, "later", &err));
+	for (int i = 0; i < 2; i++) {
+		OK(db_replica_new(&replicas[i], &origin, NULL, &err));
+		ck_assert_uint_eq(db_fixture_hash_rows(replicas[i], "SELECT * FROM routepartition"),
+				  db_fixture_hash_rows(db, "SELECT * FROM routepartition"));
+	}
+	ck_assert_int_eq(open_connections, 2);
+	for (int i = 0; i < 2; i++)
+		db_replica_recycle(db, &replicas[i]);
+	db_close(&db);
+	ck_assert_int_eq(open_connections, 0);
+	sqlite3_reset_auto_extension();
+}
+END_TEST
+
+START_TEST(a_large_replica_is_a_private_copy_that_is_not_reused)
+{
+	open_and_fill();
+	execute(db, "CREATE TABLE filler AS SELECT zeroblob(5000000)");
+	ck_assert(!use_replica());
+	ck_assert(!use_replica());
+	db_close(&db);
+}
+END_TEST
+
 static bool was_cached(void)
 {
 	struct db_cached *c = db_cached(db, __func__, "key");
@@ -185,6 +237,9 @@ int main(int argc, char **argv)
 		SUITE_CASE(no_transaction_or_change_of_the_schema_survives),
 		SUITE_CASE(statements_are_kept_and_temporary_tables_are_emptied),
 		SUITE_CASE(a_replica_is_reused_for_any_later_state_of_its_origin),
+		SUITE_CASE(
+			prepared_connections_serve_the_next_replicas_and_close_with_their_origin),
+		SUITE_CASE(a_large_replica_is_a_private_copy_that_is_not_reused),
 		SUITE_CASE(the_cache_hides_no_write_rollback_lock_or_reuse),
 	};
 
