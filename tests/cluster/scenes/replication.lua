@@ -46,6 +46,8 @@ local function change_notice(at_node, caught_up)
 end
 
 scene("A command that cannot copy the database has no effect", "REP-05", function()
+	-- Only the replica of a large database needs a file.
+	sqlite "create table filler as select zeroblob(5000000)"
 	check(function() run_without_files("break_replication", "ccm2") end, {
 		refusal(text(containing " of ccm2: Copying ", " open files.")),
 	})
