@@ -139,8 +139,16 @@ static void leave(struct sdl_process *self, struct phone_place *p)
 	sim_place_set(self, p, &p->target, 0);
 }
 
+/* Whether the phone already polls at the rate of one that has found no CallManager. */
+static bool is_searching(struct sdl_process *self, const struct phone_place *p)
+{
+	return sdl_state(self) == PHONE_UNREGISTERED && !p->booting &&
+	       sdl_timer_running(self, SIG_StationPollTimer);
+}
+
 bool sim_place_choose(struct sdl_process *self, struct phone_place *p)
 {
+	const bool searching = is_searching(self, p);
 	uint8_t best = best_before(self, p, p->group_n, p->refused | avoided(self, p));
 
 	if (!best) /* an avoided member is better than none */
@@ -155,7 +163,8 @@ bool sim_place_choose(struct sdl_process *self, struct phone_place *p)
 		ask_turn(self, p, best);
 	if (best)
 		return true;
-	sim_connection_poll_later(self);
+	if (!searching) /* else each further attempt would postpone the poll */
+		sim_connection_poll_later(self);
 	if (p->refused)
 		sdl_timer_start_param(self, SIG_StationRetryTimer, PARAM_STATION_RETRY_INTERVAL);
 	return false;
