@@ -68,7 +68,7 @@ public final class CallCenter
     private static final long SETTLE_MS = 1500;
     private static final long RETRY_MS = 1000;
     private static final long REOPEN_MS = 5000;
-    /** How long an unseen caller keeps a ticket. This must outlast any outage that calls survive. */
+    /** How long an unseen caller keeps a ticket. It must outlast any outage that calls survive. */
     private static final long TICKET_MS = TimeUnit.MINUTES.toMillis(30);
     private static final int MAX_REFUSALS = 3;
     private static final int FIRST_RTP_PORT = 24000;
