@@ -1,10 +1,11 @@
 /* What a film records of calls: the legs of each device, and what their stories add to them. */
 #include "sim/state/film_private.h"
 
-#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "common/base/cause.h"
+#include "common/base/checked.h"
 #include "sim/base/json_text.h"
 
 #define CALLS_MAX 16 /* of one device; a route point or a trunk can have more */
@@ -97,32 +98,81 @@ static bool is_parked(const struct call_party *p)
 	return last && last->feature == FEATURE_REASON__PARK && !strcmp(last->to, p->far);
 }
 
-/* What distinguishes the leg from one of a direct call with audio in both directions, or NULL. */
-static json_t *leg_json(const struct call_party *p)
+static struct film_leg_facts facts_of(const struct call_party *p)
 {
 	const struct call_party *own = audio_party(p), *far = NULL;
-	const bool talks = p->state == CTI_CALL_STATE__CONNECTED,
-		   lost = p->control != PARTY_CONTROLLED;
-	const bool parked = talks && is_parked(p);
-	json_t *path = path_json(p->call);
-	unsigned others = 0;
-	bool deaf;
+	const bool talks = p->state == CTI_CALL_STATE__CONNECTED;
+	struct film_leg_facts facts = { .call = p->call->number,
+					.id = p->id,
+					.steps = p->call->steps_n + p->call->steps_omitted,
+					.lost = p->control != PARTY_CONTROLLED,
+					.parked = talks && is_parked(p) };
 
 	for (const struct call_party *o = p->call->parties; o; o = o->next)
 		if (call_party_is_present(o) && o->device != p->device && o == audio_party(o)) {
 			far = o;
-			others++;
+			facts.others++;
 		}
-	deaf = talks && (own->deaf || (others == 1 && far->role && far->role != ROLE_GATEWAY &&
-				       !call_audio_flows(far, own)));
-	if (!path && !deaf && !lost && !parked)
+	if (facts.others != 1)
+		far = NULL;
+	facts.peer = far ? far->device->name : NULL;
+	if (far && far->role && far->role != ROLE_GATEWAY)
+		facts.deaf = talks && !call_audio_flows(far, own);
+	facts.deaf |= talks && own->deaf;
+	return facts;
+}
+
+static bool are_same_facts(const struct film_leg_facts *a, const struct film_leg_facts *b)
+{
+	if (a->call != b->call || a->id != b->id || a->steps != b->steps)
+		return false;
+	if (a->others != b->others || a->peer != b->peer)
+		return false;
+	return a->lost == b->lost && a->parked == b->parked && a->deaf == b->deaf;
+}
+
+static json_t *true_if(bool condition)
+{
+	return condition ? json_true() : NULL;
+}
+
+/* What distinguishes the leg from one of a direct call with audio in both directions, or NULL. */
+static json_t *leg_json(const struct call_party *p, const struct film_leg_facts *is)
+{
+	json_t *path = path_json(p->call);
+
+	if (!path && !is->deaf && !is->lost && !is->parked)
 		return NULL;
 	return json_pack("{s:o, s:b, s:o, s:o*, s:o*, s:o*, s:o*, s:o*}", "gci", gci_json(p->call),
 			 "caller", p->outgoing, "line", sim_json_text(p->line), "path", path,
-			 "parked", parked ? json_true() : NULL, "deaf",
-			 deaf && !parked ? json_true() : NULL, "alone",
-			 lost && !others ? json_true() : NULL, "peer",
-			 lost && others == 1 ? sim_json_text(far->device->name) : NULL);
+			 "parked", true_if(is->parked), "deaf", true_if(is->deaf && !is->parked),
+			 "alone", true_if(is->lost && !is->others), "peer",
+			 is->lost && is->peer ? sim_json_text(is->peer) : NULL);
+}
+
+/* A gateway under load has many legs, of which only one changes at a time. So each keeps its text,
+ * which this takes from the device's old legs if it can. */
+static struct film_leg leg_of(struct film_thing *device, const struct call_party *p)
+{
+	struct film_leg leg = { .facts = facts_of(p) };
+	json_t *json;
+
+	for (struct film_leg *old = device->legs; old && old < device->legs + device->legs_n; old++)
+		if (are_same_facts(&old->facts, &leg.facts)) {
+			leg.text = old->text;
+			*old = (struct film_leg){};
+			return leg;
+		}
+	json = leg_json(p, &leg.facts);
+	leg.text = json ? film_text_of(json) : NULL;
+	return leg;
+}
+
+void film_forget_legs(struct film_thing *device)
+{
+	for (size_t i = 0; i < device->legs_n; i++)
+		free(device->legs[i].text);
+	device->legs_n = 0;
 }
 
 /* A party that has left normally, such as one that parked the call, does not explain its end. */
@@ -213,12 +263,13 @@ static bool describe(const struct film_thing *device, const struct call_party *p
 		     ? !tells && d->at
 		     : p->role == ROLE_STATION && p->node != d->at && !(d->twice >> p->node & 1)))
 		return false;
-	*leg = (struct film_call){ .state = (uint8_t)p->state };
+	memset(leg, 0, sizeof(*leg)); /* it is compared as bytes */
+	leg->state = (uint8_t)p->state;
 	if (p->control != PARTY_CONTROLLED)
 		leg->state = tells || call_party_is_preserved(p) ? FILM_CALL_PRESERVED
 								 : FILM_CALL_UNKNOWN;
-	snprintf(leg->gci, sizeof(leg->gci), "%u|%u", (unsigned)(p->call->gci >> 32),
-		 (unsigned)p->call->gci);
+	leg->gci[0] = (uint32_t)(p->call->gci >> 32);
+	leg->gci[1] = (uint32_t)p->call->gci;
 	memcpy(leg->line, p->line, strnlen(p->line, sizeof(leg->line) - 1));
 	memcpy(leg->party, p->far, strnlen(p->far, sizeof(leg->party) - 1));
 	return true;
@@ -232,32 +283,64 @@ static struct film_thing *detail(struct sim_film *f, const struct film_thing *de
 				    sim_json_text(FILM_NAME(device))));
 }
 
+static char *put(char *end, const char *text)
+{
+	return mempcpy(end, text, strlen(text));
+}
+
+/* { "legs": [...], "failure": ... } without the members that are empty, or NULL if both are. Takes the
+ * failure. */
+static char *story_text(const struct film_thing *device, json_t *failure)
+{
+	char *failed = failure ? film_text_of(failure) : NULL, *text, *end;
+	size_t size = failed ? strlen(failed) : 0, legs = 0;
+
+	for (size_t i = 0; i < device->legs_n; i++)
+		size += device->legs[i].text ? strlen(device->legs[i].text) + 1 : 0;
+	if (!size)
+		return NULL;
+	text = checked_malloc(size + sizeof("{\"legs\":[],\"failure\":}"));
+	end = put(text, "{");
+	for (size_t i = 0; i < device->legs_n; i++)
+		if (device->legs[i].text)
+			end = put(put(end, legs++ ? "," : "\"legs\":["), device->legs[i].text);
+	if (legs)
+		end = put(end, failed ? "]," : "]");
+	if (failed)
+		end = put(put(end, "\"failure\":"), failed);
+	memcpy(end, "}", sizeof("}"));
+	free(failed);
+	return text;
+}
+
 void film_calls(struct sim_film *f, struct film_thing *device)
 {
 	const struct call_device *d = calls_device(f->state->calls, FILM_NAME(device));
 	struct film_call calls[CALLS_MAX];
-	json_t *legs = NULL, *failure = failure_json(f, d), *leg;
+	struct film_leg legs[CALLS_MAX];
 	size_t n = 0;
+	char *story;
 
 	for (const struct call_party *p = d ? d->parties : NULL; p && n < CALLS_MAX;
-	     p = p->device_next) {
-		if (!describe(device, p, &calls[n]))
-			continue;
-		n++;
-		if ((leg = leg_json(p)))
-			json_array_append_new(legs = legs ? legs : json_array(), leg);
+	     p = p->device_next)
+		if (describe(device, p, &calls[n]))
+			legs[n++] = leg_of(device, p);
+	film_forget_legs(device);
+	if (n) {
+		device->legs = memcpy(checked_realloc(device->legs, n * sizeof(*legs)), legs,
+				      n * sizeof(*legs));
+		device->legs_n = n;
 	}
+	story = story_text(device, failure_json(f, d));
 	if (n && !device->calls)
 		device->calls = detail(f, device, FILM_CALLS);
-	if ((legs || failure) && !device->story)
+	if (story && !device->story)
 		device->story = detail(f, device, FILM_STORY);
-	if (device->story && film_set_json(f, device->story,
-					   legs || failure ? json_pack("{s:o*, s:o*}", "legs", legs,
-								       "failure", failure)
-							   : NULL))
+	if (device->story && film_set(f, device->story, story, story ? strlen(story) + 1 : 0))
 		film_blame(f, effects_cause_of_call(f->effects, FILM_NAME(device)));
 	if (device->calls && film_set(f, device->calls, calls, n * sizeof(*calls)))
 		film_blame(f, effects_cause_of_call(f->effects, FILM_NAME(device)));
+	free(story);
 }
 
 json_t *film_calls_json(const struct film_value *value)
@@ -268,7 +351,7 @@ json_t *film_calls_json(const struct film_value *value)
 	for (const struct film_call *c = calls; c < calls + value->size / sizeof(*c); c++)
 		json_array_append_new(
 			list,
-			json_pack("[s, s, o, o]", c->gci,
+			json_pack("[o, s, o, o]", json_sprintf("%u|%u", c->gci[0], c->gci[1]),
 				  c->state == FILM_CALL_PRESERVED ? "PRESERVED"
 				  : c->state == FILM_CALL_UNKNOWN
 					  ? "UNKNOWN"

@@ -67,8 +67,20 @@ struct film_device {
 /* After those of CtiCallState: the call goes on without a CallManager, or nothing is known of it. */
 enum { FILM_CALL_PRESERVED = 100, FILM_CALL_UNKNOWN };
 struct film_call {
-	char gci[24], line[32], party[32];
+	uint32_t gci[2];
+	char line[32], party[32];
 	uint8_t state;
+};
+
+/* The story of a leg, and all that it depends on. */
+struct film_leg {
+	struct film_leg_facts {
+		unsigned call, steps, others;
+		uint32_t id;
+		const char *peer;
+		bool lost, parked, deaf;
+	} facts;
+	char *text; /* JSON; NULL = it has none */
 };
 
 struct film_thing {
@@ -91,6 +103,8 @@ struct film_thing {
 	bool drops;    /* a gateway that does not preserve its calls */
 	const struct film_thing *pool;
 	struct state_subject *subject; /* of a device; NULL while it has had no process */
+	struct film_leg *legs;
+	size_t legs_n;
 	struct film_thing *calls, *story, *wait, *next_dirty;
 	UT_hash_handle hh;
 	char key[]; /* the kind as a letter, and the name */
@@ -186,6 +200,8 @@ void film_blame(struct sim_film *f, uint32_t cause);
 void film_event(struct sim_film *f, const char *name, json_t *value);
 char *film_print(struct sim_film *f, uint64_t since);
 void film_store_free(struct sim_film *f);
+/* Takes the value, and returns its text. */
+char *film_text_of(json_t *value);
 json_t *film_ms(int64_t ns);
 
 /* ---- film_cast.c: what is configured ---- */
@@ -211,6 +227,7 @@ json_t *film_nodes_json(uint64_t nodes);
 call_observer film_on_call;
 /* Records the calls of a device, and their stories. */
 void film_calls(struct sim_film *f, struct film_thing *device);
+void film_forget_legs(struct film_thing *device);
 json_t *film_calls_json(const struct film_value *value);
 
 /* ---- film_app.c ---- */

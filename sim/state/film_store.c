@@ -13,7 +13,7 @@
 #define CHANGES_MAX	  50000
 #define CHANGES_PER_THING 16
 
-static char *text_of(json_t *value)
+char *film_text_of(json_t *value)
 {
 	char *text = checked_pointer(
 		json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY | JSON_REAL_PRECISION(15)));
@@ -48,7 +48,7 @@ struct film_thing *film_thing(struct sim_film *f, enum film_kind kind, const cha
 {
 	struct film_thing *thing = film_find(f, kind, name);
 	const size_t len = strnlen(name, SIM_NOTE_SIZE - 1);
-	char *text = text_of(description);
+	char *text = film_text_of(description);
 
 	if (thing && !strcmp(thing->description, text)) {
 		free(text);
@@ -168,7 +168,7 @@ bool film_set(struct sim_film *f, struct film_thing *thing, const void *bytes, s
 
 bool film_set_json(struct sim_film *f, struct film_thing *thing, json_t *value)
 {
-	char *text = value ? text_of(value) : NULL;
+	char *text = value ? film_text_of(value) : NULL;
 	const bool changed = film_set(f, thing, text, text ? strlen(text) + 1 : 0);
 
 	free(text);
@@ -201,6 +201,8 @@ void film_store_free(struct sim_film *f)
 	}
 	HASH_CLEAR(hh, f->names);
 	for (size_t i = 0; i < f->things_n; i++) {
+		film_forget_legs(f->things[i]);
+		free(f->things[i]->legs);
 		free(f->things[i]->description);
 		free(f->things[i]);
 	}
@@ -212,8 +214,8 @@ void film_store_free(struct sim_film *f)
 
 static void print_value(FILE *out, const struct film_change *c)
 {
-	char *text = c->thing->kind == FILM_DEVICE  ? text_of(film_device_json(c->value))
-		     : c->thing->kind == FILM_CALLS ? text_of(film_calls_json(c->value))
+	char *text = c->thing->kind == FILM_DEVICE  ? film_text_of(film_device_json(c->value))
+		     : c->thing->kind == FILM_CALLS ? film_text_of(film_calls_json(c->value))
 						    : NULL;
 
 	fprintf(out, ",%s", text ? text : c->value->bytes);
@@ -228,10 +230,10 @@ char *film_print(struct sim_film *f, uint64_t since)
 	uint32_t values = 0;
 	char *text = NULL;
 	FILE *out = checked_memstream(&text, &size);
-	char *head = text_of(json_pack("{s:I, s:I, s:o, s:o, s:o}", "since", (json_int_t)since,
-				       "next", (json_int_t)f->seq, "now",
-				       film_ms(MAX(f->last_ns, sim_host_now(f->host))), "lost",
-				       film_ms(f->lost_ns), "merged", film_ms(f->merged_ns)));
+	char *head = film_text_of(json_pack("{s:I, s:I, s:o, s:o, s:o}", "since", (json_int_t)since,
+					    "next", (json_int_t)f->seq, "now",
+					    film_ms(MAX(f->last_ns, sim_host_now(f->host))), "lost",
+					    film_ms(f->lost_ns), "merged", film_ms(f->merged_ns)));
 
 	while (first > f->changes && first[-1].seq >= since)
 		first--;
