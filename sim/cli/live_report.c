@@ -18,14 +18,15 @@
 
 #define PART_MAX (SIM_CONTROL_MAX / 8) /* JSON can need six bytes for one */
 
-/* Returns the output of `rehome status` with those arguments, to be freed, or NULL with *err. */
-static char *ask(const char *dir, const char *args[SIM_ARGS_MAX], struct sim_error *err)
+/* Returns the output of the command with those arguments, to be freed, or NULL with *err. */
+static char *ask(const char *dir, const char *command, const char *args[SIM_ARGS_MAX],
+		 struct sim_error *err)
 {
 	char *text = NULL;
 	size_t size;
 	FILE *out = checked_memstream(&text, &size);
 	const int result =
-		sim_control_ask(dir, sim_verb(SIM_ON_CLUSTER, "status"), "", args, out, err);
+		sim_control_ask(dir, sim_verb(SIM_ON_CLUSTER, command), "", args, out, err);
 
 	fclose(out);
 	if (result == 0)
@@ -37,14 +38,31 @@ static char *ask(const char *dir, const char *args[SIM_ARGS_MAX], struct sim_err
 /* Returns the result of `rehome status --json`, perhaps with --effects, or NULL with *err. */
 static json_t *ask_status(const char *dir, bool effects, struct sim_error *err)
 {
-	char *text = ask(dir, (const char *[SIM_ARGS_MAX]){ "true", [3] = effects ? "true" : NULL },
-			 err);
+	char *text =
+		ask(dir, "status",
+		    (const char *[SIM_ARGS_MAX]){ "true", [3] = effects ? "true" : NULL }, err);
 	json_t *status = text ? json_loads(text, 0, NULL) : NULL;
 
 	if (text && !status)
 		sim_fail(err, SIM_UNKNOWN, "report: the cluster's status is not valid JSON");
 	free(text);
 	return status;
+}
+
+/* NULL if the cluster does not tell. */
+static json_t *ask_traffic(const char *dir)
+{
+	const char *args[SIM_ARGS_MAX] = { 0 };
+	struct sim_error unread;
+	json_t *traffic;
+	char *text;
+
+	args[sim_verb_option(sim_verb(SIM_ON_CLUSTER, "traffic"), "report", strlen("report"))] =
+		"true";
+	text = ask(dir, "traffic", args, &unread);
+	traffic = text ? json_loads(text, 0, NULL) : NULL;
+	free(text);
+	return traffic;
 }
 
 static void put_hidden(const char *dir, const char *text, size_t n, FILE *out)
@@ -176,7 +194,7 @@ static int write_report(const char *dir, const char *title, const char *failure,
 		.type_of = sim_type_of,
 		.time_of_day_ns = sim_record_day_ns(),
 	};
-	json_t *status, *effects;
+	json_t *status, *effects, *traffic;
 	int result;
 
 	if (!(status = ask_status(dir, false, err)))
@@ -185,11 +203,13 @@ static int write_report(const char *dir, const char *title, const char *failure,
 	describe_cluster(&report, status, programs, nodes);
 	effects = ask_status(dir, true, err);
 	report.effects = json_object_get(effects, "effects");
+	report.traffic = traffic = ask_traffic(dir);
 	report.log = output = application_output(&report, dir);
-	report.film = film = ask(dir, (const char *[SIM_ARGS_MAX]){ [2] = "0" }, err);
+	report.film = film = ask(dir, "status", (const char *[SIM_ARGS_MAX]){ [2] = "0" }, err);
 	result = film ? write_with_records(report, dir, file, err) : -1;
 	free(film);
 	free(output);
+	json_decref(traffic);
 	json_decref(effects);
 	json_decref(status);
 	return result;

@@ -33,6 +33,7 @@ static json_t *do_job(const struct copy *c)
 	host->listener = NULL;
 	host->collector = NULL;
 	host->broken = NULL;
+	host->people.traffic = NULL;
 	host->filming.continuous = false;
 	sim_tasks_forget();
 	sim_sound_files_mute();

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "callmanager/base/callmanager.h"
 #include "callmanager/base/process.h"
@@ -93,6 +94,8 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 
 void sim_host_free(struct sim_host *host)
 {
+	if (host->people.traffic)
+		host->people.destroy(host);
 	sim_replication_free(host);
 	sim_cdr_free(host);
 	sim_login_free(host);
@@ -558,10 +561,15 @@ struct sim_program *sim_host_broken(struct sim_host *host)
 int64_t sim_host_deadline(const struct sim_host *host)
 {
 	const int64_t power_ns = sim_power_deadline(host), wan_ns = sim_wan_next(host);
-	const int64_t fault_ns = power_ns < wan_ns ? power_ns : wan_ns, cdr_ns = host->cdr->due_ns;
-	const int64_t first_ns = cdr_ns && cdr_ns < fault_ns ? cdr_ns : fault_ns;
+	int64_t first_ns = MIN(power_ns, wan_ns);
 
-	return host->login_due_ns && host->login_due_ns < first_ns ? host->login_due_ns : first_ns;
+	if (host->cdr->due_ns)
+		first_ns = MIN(first_ns, host->cdr->due_ns);
+	if (host->login_due_ns)
+		first_ns = MIN(first_ns, host->login_due_ns);
+	if (host->people.traffic)
+		first_ns = MIN(first_ns, MIN(host->people.due_ns, host->people.look_ns));
+	return first_ns;
 }
 
 void sim_host_advance(struct sim_host *host)
@@ -594,6 +602,8 @@ static void catch_up(struct sim_host *host)
 		host->filming.follow(host->film);
 	if (host->tracking.continuous)
 		host->tracking.follow(host->effects, false);
+	if (host->people.traffic)
+		host->people.act(host);
 	sim_readers_keep_up(host);
 }
 

@@ -134,6 +134,17 @@ struct sim_tracking {
 	bool continuous;
 };
 
+/* The same for callers and agents (sim/traffic/traffic.h). The other members count only with a traffic. */
+struct sim_people {
+	struct traffic *traffic;
+	void (*act)(struct sim_host *host);
+	void (*stop)(struct sim_host *host); /* no more callers arrive */
+	void (*destroy)(struct sim_host *host);
+	int64_t due_ns, look_ns; /* they must act by the earlier of these */
+	bool watching;		 /* and whenever the logs have grown */
+	unsigned started, outside_callers;
+};
+
 struct sim_device;
 struct sim_app_kind;
 struct sim_memory;
@@ -155,6 +166,7 @@ struct sim_host {
 	struct sim_filming filming;
 	struct effects *effects; /* likewise */
 	struct sim_tracking tracking;
+	struct sim_people people;
 	struct sim_replication *replication;
 	struct sim_cdr *cdr;
 	int64_t cdr_agent_ns[SDL_NODES_MAX + 1]; /* service.c: when each was last restarted */

@@ -32,6 +32,7 @@
 #include "sim/topology/topology.h"
 
 #define LOOK_NS	    2000000   /* how often records are looked at while somebody waits for them */
+#define PEOPLE_NS   10000000  /* the same while callers and agents wait */
 #define REPLICAS_NS 50000000  /* how often the forwards in replicas are collected */
 #define STOPS_NS    100000000 /* how often stops that nobody ordered are looked for */
 #define OWN_RECORD  (1u << 20)
@@ -69,6 +70,8 @@ int host_real_poll(struct sim_host *host, struct pollfd *fds, nfds_t n, struct s
 	wait.skips = wait.skips && !host->clock_holds && host->options.clock_rate != SIM_CLOCK_REAL;
 	if (sim_replication_has_replicas(host))
 		wait.real_max_ns = MIN(wait.real_max_ns, REPLICAS_NS);
+	if (host->people.traffic && host->people.watching)
+		wait.real_max_ns = MIN(wait.real_max_ns, PEOPLE_NS);
 	if (wait.skips && !host->ending)
 		tell_of_changes(host);
 	return sim_clock_poll(r->clock, fds, n, &wait);

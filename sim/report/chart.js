@@ -6,6 +6,7 @@ const CHART = { height: 250, top: 50, bottom: 22, lanes: 3, lane: 15, letter: 6.
 
 const chartColor = node => 'n' + ((node - 1) % 8 + 1);
 const chartNumber = n => n.toLocaleString('en');
+const CHART_NODES = { label: 'Devices in service over time, by node', total: 'In service', color: chartColor };
 // The devices on the first n nodes of a sample.
 const chartSum = (sample, n = sample.length) => sample.slice(1, n + 1).reduce((a, b) => a + b, 0);
 
@@ -49,12 +50,14 @@ function chartFaults(faults, view, x, bottom) {
 function chartLegend(chart, view, ms) {
 	const sample = chart.samples.findLast(s => s[0] <= ms) || [ms];
 	const item = (swatch, name, n) => el('span', {}, swatch, name + ' ', el('b', {}, chartNumber(n || 0)));
-	return [item(null, 'In service at ' + view.time(ms) + ':', chartSum(sample)),
-		...chart.nodes.map(([node, name], i) => item(el('i', { class: 'swatch ' + chartColor(node) }), name, sample[i + 1]))];
+	return [item(null, view.series.total + ' at ' + view.time(ms) + ':', chartSum(sample)),
+		...chart.nodes.map(([node, name], i) => item(el('i', { class: 'swatch ' + view.series.color(node) }), name, sample[i + 1]))];
 }
 
-// view: { from, to, left: room for the scale, ticks: [[ms, label]], time(ms): a label, onFault(ms) }
+// view: { from, to, left: room for the scale, ticks: [[ms, label]], time(ms): a label, onFault(ms),
+//   series: like CHART_NODES, for a chart of something else }
 function drawChart(box, chart, view) {
+	view.series = view.series ?? CHART_NODES;
 	const width = view.width = view.width || box.clientWidth, bottom = CHART.height - CHART.bottom;
 	const first = Math.max(chart.samples.findLastIndex(s => s[0] <= view.from), 0);
 	const shown = chart.samples.slice(first).filter(s => s[0] <= view.to);
@@ -62,7 +65,7 @@ function drawChart(box, chart, view) {
 	const x = ms => +(view.left + Math.max(ms - view.from, 0) / (view.to - view.from) * (width - view.left)).toFixed(2);
 	const y = n => +(bottom - n / most * (bottom - CHART.top - 6)).toFixed(1);
 	const outline = n => shown.map((s, i) => (i ? 'H' + x(s[0]) + 'V' : 'M' + x(s[0]) + ' ') + y(chartSum(s, n))).join('') + 'H' + width;
-	const picture = svg('svg', { width, height: CHART.height, role: 'img', 'aria-label': 'Devices in service over time, by node' });
+	const picture = svg('svg', { width, height: CHART.height, role: 'img', 'aria-label': view.series.label });
 
 	for (let n = 0; n <= most; n += step)
 		picture.append(svg('line', { class: 'tick', x1: view.left, x2: width, y1: y(n), y2: y(n) }),
@@ -72,7 +75,7 @@ function drawChart(box, chart, view) {
 			x(ms) + label.length * CHART.letter < width ? svg('text', { x: x(ms) + 3, y: CHART.height - 7 }, label) : '');
 	if (shown.length) {
 		// Each band reaches down to zero, and is covered by those below it.
-		picture.append(...chart.nodes.map(([node], i) => svg('path', { class: 'band ' + chartColor(node),
+		picture.append(...chart.nodes.map(([node], i) => svg('path', { class: 'band ' + view.series.color(node),
 			d: outline(i + 1) + 'V' + bottom + 'H' + x(shown[0][0]) + 'Z' })).reverse());
 		// The line shows an outage that is narrower than a pixel.
 		picture.append(svg('path', { class: 'total', d: outline(chart.nodes.length) }));

@@ -52,6 +52,8 @@ static void head(struct report_writer *w, const struct report_model *m)
 	report_member(w, "result", json_integer(in->result));
 	if (in->lesson)
 		report_member(w, "lesson", json_deep_copy(in->lesson));
+	if (json_array_size(in->traffic))
+		report_member(w, "traffic", json_incref((json_t *)in->traffic));
 	report_member(w, "why", text(in->why));
 	report_member(w, "host", text(in->host));
 	report_member(w, "seed", json_sprintf("%" PRIu64, in->seed));

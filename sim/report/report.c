@@ -30,6 +30,8 @@ static const char *const scripts[] = {
 	,
 #include "devices.js.inc"
 	,
+#include "callers.js.inc"
+	,
 #include "ladder.js.inc"
 	,
 #include "row.js.inc"

@@ -117,6 +117,7 @@ struct sim_report {
 	const struct sim_report_warning *warnings;
 	size_t warnings_n;
 	const struct json_t *effects; /* as from effects_json() */
+	const struct json_t *traffic; /* as from traffic_report() */
 	const struct json_t *lesson;  /* the steps and results of a lesson that was taken */
 	const char *film;	      /* as from sim_film_json(); NULL = the page has no map */
 	const char *source;	      /* the text of the scenario */

@@ -105,6 +105,7 @@ $('ladder-rows').addEventListener('click', e => {
 $('overview').addEventListener('click', e =>
 	goToTime(e.offsetX / $('overview').clientWidth * Math.max(data.to, 1)));
 addEventListener('resize', () => {
+	drawCallerCharts();
 	drawDeviceChart();
 	drawDevices();
 	drawOverview();

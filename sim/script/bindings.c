@@ -352,7 +352,7 @@ const char *engine_nearest_command(struct sim_nearest *near, enum sim_subject su
 
 	sim_nearest_of(near,
 		       subject == SIM_ON_CLUSTER ? "app phone phones gateway outside spawn attach "
-						   "talk why explain node wait_for_apps"
+						   "talk traffic why explain node wait_for_apps"
 						 : failover_methods(subject),
 		       word);
 	for (size_t i = 0; i < n; i++)

@@ -26,6 +26,7 @@
 #include "sim/script/strict.h"
 #include "sim/script/stack.h"
 #include "sim/state/film.h"
+#include "sim/traffic/traffic.h"
 
 /* Of a long run the texts show the end, which is what is read; the records have the rest (`rehome trace
  * FILE.rec`), as far as their rings go. */
@@ -317,7 +318,7 @@ static json_t *lesson_results(const struct sim_run *run)
 static void write_page(struct engine *e, const char *commit, const char *film)
 {
 	const struct sim_run *run = e->run;
-	json_t *lesson = lesson_results(run);
+	json_t *lesson = lesson_results(run), *traffic = traffic_report(e->host);
 	struct page p;
 	char path[800], why[300];
 	struct stat st;
@@ -327,6 +328,7 @@ static void write_page(struct engine *e, const char *commit, const char *film)
 	p.report.film = film;
 	p.report.small = run->options.small_report && run->verdict == SIM_PASSED;
 	p.report.lesson = lesson;
+	p.report.traffic = traffic;
 	p.report.source = e->text;
 	snprintf(path, sizeof(path), "%s/report.html", run->bundle);
 	p.report.signals_max = p.report.small ? SMALL_PAGE_ROWS : 0;
@@ -340,6 +342,7 @@ static void write_page(struct engine *e, const char *commit, const char *film)
 		unwritten(e, "", why);
 	page_free(&p);
 	json_decref(lesson);
+	json_decref(traffic);
 }
 
 static void write_times(const struct engine *e)

@@ -305,6 +305,8 @@ void engine_show_judged(const struct engine *e, struct sim_judged *j);
 void engine_tell(struct sim_told **list, size_t *n, int64_t at_ns, const char *text,
 		 int64_t took_ns, int64_t budget_ns);
 
+/* narrate.c: like say. */
+void engine_say(struct engine *e, const char *text);
 /* narrate.c: time passes until phones and applications have heard nothing new for so long, at most so much.
  */
 void engine_rest(struct engine *e, int64_t quiet_ns, int64_t most_ns);

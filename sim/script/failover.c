@@ -4,15 +4,18 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "common/base/quick_text.h"
 #include "sim/script/warnings/account.h"
 #include "sim/script/fiber.h"
 #include "sim/script/group.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"
 #include "sim/script/result.h"
+#include "sim/script/traffic.h"
 #include "sim/state/deadline.h"
 #include "sim/state/effects.h"
 #include "sim/topology/site.h"
+#include "sim/traffic/traffic.h"
 #include "sim/verb/expectation.h"
 
 #define CALL	 "rehome.call"
@@ -39,6 +42,7 @@ static const char *const usages[EXPECTED_KINDS] = {
 	"call:expect_dropped(within \"10s\")",
 	"expect_failover(app, \"CTIRP_5000\", \"ccm2\", within \"10s\")",
 	"c:wait_for_apps() or c:wait_for_apps { \"ivr\" }",
+	"calls:expect_served() or calls:expect_served { accept = \"forwarded\" }",
 };
 
 [[noreturn]] static void misuse(lua_State *L, enum sim_expected kind)
@@ -90,7 +94,7 @@ static void turn_to(struct waiting *w, size_t subject)
 {
 	w->at = subject % w->n;
 	memcpy(w->x.subject, w->subjects[w->at], SIM_NAME_SIZE);
-	if (w->x.kind != EXPECT_FAILOVER)
+	if (w->x.kind != EXPECT_FAILOVER && w->x.kind != EXPECT_SERVED)
 		memcpy(w->actors[0].name, w->x.subject, SIM_NAME_SIZE);
 }
 
@@ -101,7 +105,8 @@ static void describe(const struct waiting *w, struct sim_judged *j)
 	if (w->n > 1)
 		snprintf(j->text + strlen(j->text), sizeof(j->text) - strlen(j->text),
 			 " (one of %zu)", w->n);
-	snprintf(j->device, sizeof(j->device), "%s", w->x.kind == EXPECT_READY ? "" : w->x.subject);
+	if (w->x.kind != EXPECT_READY && w->x.kind != EXPECT_SERVED)
+		snprintf(j->device, sizeof(j->device), "%s", w->x.subject);
 	memcpy(j->actor, w->actors[w->x.kind == EXPECT_FAILOVER].name, SIM_NAME_SIZE);
 	j->deadline_ns = w->x.within_ns;
 }
@@ -137,6 +142,9 @@ static void account(lua_State *L, const struct waiting *w)
 		account_moved(w->e, &w->actors[x->kind == EXPECT_FAILOVER]);
 		account_met(L, x->arrived_ns, x->began_ns, x->untimed ? INT64_MAX : x->within_ns);
 	}
+	if (x->kind == EXPECT_SERVED)
+		account_checked(w->e, NULL,
+				sim_expectation_traffic(x, w->e->host)->ledger->began_ns);
 	for (int i = 0; i < 2; i++)
 		if (*w->actors[i].name)
 			account_checked(w->e, &w->actors[i], looks_back ? 0 : x->began_ns);
@@ -170,7 +178,7 @@ static int look(lua_State *L, int status, lua_KContext ctx)
 		e->view.expecting = true;
 		return engine_wait_again(L, has_news, w, x->next_ns, look);
 	}
-	snprintf(j->seen, sizeof(j->seen), "%s", x->seen);
+	text_copy(j->seen, sizeof(j->seen), x->seen);
 	if (w->n > 1)
 		describe(w, j);
 	j->deadline_ns = x->within_ns;
@@ -190,25 +198,54 @@ static int look(lua_State *L, int status, lua_KContext ctx)
 	for (size_t i = 0; i < w->n; i++, turn_to(w, w->at + 1))
 		account(L, w);
 	engine_show_judged(e, j);
+	if (x->kind == EXPECT_SERVED)
+		engine_say(e, x->seen);
 	engine_passed(e);
 	return finish(L, w);
 }
 
+static void copy_option(lua_State *L, const char *option, const char *text, char *to, size_t size)
+{
+	if (text && strlen(text) >= size)
+		engine_blame(L, option, "%s is longer than %zu characters", option, size - 1);
+	snprintf(to, size, "%s", text ? text : "");
+}
+
 static void read_route(lua_State *L, int table, struct sim_expectation *x)
 {
-	for (lua_pushnil(L); lua_next(L, table); lua_pop(L, 1)) {
+	const int top = lua_gettop(L);
+
+	copy_option(L, "answered_by", traffic_push_names(L, table, "answered_by"), x->answerers,
+		    sizeof(x->answerers));
+	lua_settop(L, top);
+	for (lua_pushnil(L); lua_next(L, table); lua_settop(L, top + 1)) {
 		const char *key = lua_type(L, -2) == LUA_TSTRING ? lua_tostring(L, -2) : "";
 		const char *value = engine_name_at(L, lua_gettop(L));
 		size_t i = 0;
 
 		while (i < ROUTE_FACTS && strcmp(key, sim_route_facts[i]) != 0)
 			i++;
-		if (i == ROUTE_FACTS || !value || !*value)
+		if (i < ROUTE_FACTS && value && *value)
+			snprintf(x->route[i], sizeof(x->route[i]), "%s", value);
+		else if (!strcmp(key, "keys") && value)
+			copy_option(L, "keys", value, x->keys, sizeof(x->keys));
+		else if (strcmp(key, "answered_by") != 0)
 			engine_blame(L, *key ? key : "talk",
 				     "talk: write { gateway = \"hq-gw\", sent = \"911\", "
-				     "sent_calling = \"1001\" }, or a part of that");
-		snprintf(x->route[i], sizeof(x->route[i]), "%s", value);
+				     "sent_calling = \"1001\" }, or a part of that, or { keys = "
+				     "\"1\", answered_by = \"1003\" }");
 	}
+}
+
+static void read_accepted(lua_State *L, int table, struct sim_expectation *x)
+{
+	static const char *const known[] = { "accept", NULL };
+	const int top = lua_gettop(L);
+
+	engine_check_options(L, table, known);
+	copy_option(L, "accept", traffic_push_names(L, table, "accept"), x->wanted,
+		    sizeof(x->wanted));
+	lua_settop(L, top);
 }
 
 static void read_options(lua_State *L, int first, int last, struct sim_expectation *x,
@@ -224,6 +261,8 @@ static void read_options(lua_State *L, int first, int last, struct sim_expectati
 			snprintf(j->clause, sizeof(j->clause), "%s", o->text);
 		else if (x->kind == EXPECT_TALK && lua_istable(L, i))
 			read_route(L, i, x);
+		else if (x->kind == EXPECT_SERVED && lua_istable(L, i))
+			read_accepted(L, i, x);
 		else
 			misuse(L, x->kind);
 	}
@@ -367,6 +406,16 @@ static int do_fate(lua_State *L)
 	return begin(L, &x, 0, 2);
 }
 
+int failover_expect_served(lua_State *L)
+{
+	struct sim_expectation x = { .kind = EXPECT_SERVED };
+
+	if (!traffic_at(L, 1))
+		misuse(L, x.kind);
+	snprintf(x.subject, sizeof(x.subject), "%u", *traffic_at(L, 1));
+	return begin(L, &x, 0, 2);
+}
+
 static int do_hangup(lua_State *L)
 {
 	const struct sim_expectation *call = luaL_testudata(L, 1, CALL);
@@ -382,7 +431,7 @@ static int do_hangup(lua_State *L)
 
 const char *failover_methods(enum sim_subject subject)
 {
-	return subject == SIM_ON_CLUSTER ? "talk why explain node wait_for_apps"
+	return subject == SIM_ON_CLUSTER ? "talk traffic why explain node wait_for_apps"
 	       : subject == SIM_ON_PHONE ? "wait_for_state wait_for_node why node"
 					 : "why";
 }
@@ -405,6 +454,10 @@ void failover_push_method(lua_State *L, const char *key)
 			lua_pushcclosure(L, do_with_names, 1);
 			return;
 		}
+	if (!strcmp(key, "traffic")) {
+		lua_pushcfunction(L, traffic_new);
+		return;
+	}
 	lua_pushstring(L, key);
 	lua_pushcclosure(L, strcmp(key, "wait_for_apps") ? engine_question : do_wait_for_apps, 1);
 }

@@ -5,57 +5,49 @@
 
 #include "sim/script/option.h"
 #include "sim/script/sandbox.h"
-#include "sim/topology/site.h"
+#include "sim/topology/phone_choice.h"
 
 #define GROUP "rehome.phones"
 #define USAGE "write { \"1001\", \"1002\" }, { pool = \"NAME\" } or { site = \"NAME\" }"
 
 /* ---- members ---- */
 
-static void check_pool(lua_State *L, const struct sim_topology *t, const char *pool)
+static int push_phones(lua_State *L)
 {
-	struct sim_nearest near;
+	const json_t *names = lua_touserdata(L, 1);
 
-	if (!pool || sim_topology_pool(t, pool))
-		return;
-	sim_nearest_begin(&near, pool);
-	for (size_t i = 0; i < t->pools_n; i++)
-		sim_nearest_try(&near, t->pools[i].name);
-	engine_blame(L, pool, "there is no pool '%s' in %s%s", pool, t->name,
-		     sim_nearest_says(&near));
+	for (size_t i = 0; i < json_array_size(names); i++) {
+		engine_push_actor(L, ACTOR_PHONE, json_string_value(json_array_get(names, i)));
+		lua_rawseti(L, 2, (lua_Integer)i + 1);
+	}
+	return 0;
 }
 
 /* Appends the simulated phones of a pool or site (NULL = any) to the list on top of the stack. */
 static void select_phones(lua_State *L, const char *pool, const char *site)
 {
 	struct engine *e = engine_of(L);
-	const struct sim_topology *t = engine_topology(e);
 	struct sim_error err = { 0 };
-	const int number =
-		site && strcmp(site, SIM_MAIN_SITE) != 0 ? sim_site_number(t, site, &err) : 0;
-	lua_Integer n = 0;
+	json_t *names = json_array();
+	const int result = sim_phones_choose(engine_topology(e),
+					     (struct sim_phone_choice){ pool, site }, names, &err);
+	int status;
 
-	for (size_t i = 0; i < t->devices_n; i++) {
-		const struct sim_device *d = &t->devices[i];
-
-		if (!sim_device_simulated(d) || sim_device_is_voice_mail(d) ||
-		    (pool && sim_topology_pool(t, pool) != sim_topology_pool(t, d->pool)) ||
-		    (site && (int)sim_site_of_pool(t, d->pool, NULL) != number))
-			continue;
-		engine_push_actor(L, ACTOR_PHONE, d->name);
-		lua_rawseti(L, -2, ++n);
-	}
+	/* The names are also freed if Lua runs out of memory. */
+	lua_pushcfunction(L, push_phones);
+	lua_pushlightuserdata(L, names);
+	lua_pushvalue(L, -3);
+	status = lua_pcall(L, 2, 0, 0);
+	json_decref(names);
+	if (status != LUA_OK)
+		lua_error(L);
 	/* The scenario may add them, which the check pass cannot know. This ends it silently. */
-	if (!n && e->mode == ENGINE_CHECK && e->may_administer) {
+	if (result < 0 && e->mode == ENGINE_CHECK && e->may_administer) {
 		e->guessed = e->queried = true;
 		luaL_error(L, "no phones yet");
 	}
-	if (number < 0)
+	if (result < 0)
 		engine_raise_error(L, &err);
-	check_pool(L, t, pool);
-	if (!n)
-		engine_blame(L, pool ? pool : "", "%s has no simulated phones%s", t->name,
-			     pool || site ? " there" : "");
 }
 
 static void push_member(lua_State *L, int list, lua_Integer k, bool phones)

@@ -28,13 +28,8 @@ void engine_tell(struct sim_told **list, size_t *n, int64_t at_ns, const char *t
 	(*n)++;
 }
 
-static int do_say(lua_State *L)
+void engine_say(struct engine *e, const char *text)
 {
-	struct engine *e = engine_of(L);
-	const char *text = luaL_checkstring(L, 1);
-
-	if (e->mode == ENGINE_CHECK)
-		return 0;
 	engine_tell(&e->run->said, &e->run->said_n, e->host ? sim_host_now(e->host) : 0, text, -1,
 		    -1);
 	sim_film_mark(e->host, json_pack("{s:o}", "say", sim_json_text(text)));
@@ -44,6 +39,15 @@ static int do_say(lua_State *L)
 		sim_wrap("%s\n", shown);
 		free(shown);
 	}
+}
+
+static int do_say(lua_State *L)
+{
+	struct engine *e = engine_of(L);
+	const char *text = luaL_checkstring(L, 1);
+
+	if (e->mode != ENGINE_CHECK)
+		engine_say(e, text);
 	return 0;
 }
 

@@ -69,10 +69,10 @@ static json_t *guess(const char *type, size_t n)
 	n -= type[n - 1] == '?';
 	if (type[n - 1] == ']')
 		return json_pack("[o]", guess(type, n - 2));
+	if (!strncmp(type, "integer", n) || !strncmp(type, "number", n))
+		return json_integer(0);
 	if (*type != '$')
-		return !strncmp(type, "integer", n)   ? json_integer(0)
-		       : !strncmp(type, "boolean", n) ? json_false()
-						      : json_string(SIM_VALUE_ANY);
+		return !strncmp(type, "boolean", n) ? json_false() : json_string(SIM_VALUE_ANY);
 	object = json_object();
 	for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++)
 		if (strlen(fields[i].class) == n && !strncmp(fields[i].class, type, n))

@@ -24,6 +24,7 @@
 #include "sim/script/saw.h"
 #include "sim/script/strict.h"
 #include "sim/script/timeline.h"
+#include "sim/script/traffic.h"
 #include "sim/script/transcript.h"
 #include "sim/state/effects.h"
 
@@ -117,6 +118,7 @@ static int execute(struct engine *e)
 	expect_open(e);
 	audio_open(e);
 	failover_open(e);
+	traffic_open(e);
 	narrate_open(e);
 	lesson_open(e);
 	actors_open(e);

@@ -191,6 +191,12 @@ static inline bool call_party_is_present(const struct call_party *p)
 	return p->presence == PARTY_PRESENT;
 }
 
+static inline bool call_party_rings(const struct call_party *p)
+{
+	return call_party_is_present(p) &&
+	       (p->state == CTI_CALL_STATE__OFFERING || p->state == CTI_CALL_STATE__ACCEPTED);
+}
+
 static inline bool call_party_is_orphan(const struct call_party *p)
 {
 	return p->control == PARTY_ORPHANED || p->control == PARTY_PHONE_PRESERVES;

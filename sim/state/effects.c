@@ -207,6 +207,34 @@ void effects_follow(void *arg, const struct sdl_record_entry *entry)
 		e->code_yellow = true;
 }
 
+static void follow_watched(void *arg, const struct sdl_record_entry *entry)
+{
+	const struct effects *all = arg;
+
+	effects_follow(arg, entry);
+	for (const struct effect_watcher *w = all->watchers; w; w = w->next)
+		w->entry(w->arg, entry);
+}
+
+static void on_watched_call(void *arg, const struct call_event *event)
+{
+	const struct effects *all = arg;
+
+	effects_on_call(arg, event);
+	for (const struct effect_watcher *w = all->watchers; w; w = w->next)
+		w->call(w->arg, event);
+}
+
+void effects_watch(struct effects *all, struct effect_watcher *watcher)
+{
+	LL_APPEND(all->watchers, watcher);
+}
+
+void effects_unwatch(struct effects *all, struct effect_watcher *watcher)
+{
+	LL_DELETE(all->watchers, watcher);
+}
+
 void effects_on_change(void *arg, const struct state_process *p, enum state_phase before)
 {
 	struct effects *all = arg;
@@ -246,7 +274,7 @@ static void follow(struct effects *all)
 
 	all->read_ns = sim_host_now(all->host);
 	follow_host(all, false);
-	sim_reader_read(all->reader, effects_follow, all);
+	sim_reader_read(all->reader, follow_watched, all);
 	follow_host(all, true);
 	if (sim_reader_lost(all->reader) == lost)
 		return;
@@ -358,7 +386,7 @@ struct effects *effects_track(struct sim_host *host)
 			1U << ROLE_BINDING | 1U << ROLE_TRUNK_CALL | 1U << ROLE_GATEWAY_CALL;
 		all->state->changed = effects_on_change;
 		all->state->changed_arg = all;
-		state_follow_calls(all->state, effects_on_call, all);
+		state_follow_calls(all->state, on_watched_call, all);
 	}
 	return all;
 }

@@ -44,6 +44,16 @@ struct effects *effects_known(const struct sim_host *host);
 /* Reads what has been logged since, without asking a program. */
 void effects_update(struct effects *all);
 
+/* Sees each change of a call after the tracker has, and each entry once all its changes are made. */
+struct effect_watcher {
+	call_observer *call;
+	sim_visit *entry;
+	void *arg;
+	struct effect_watcher *next; /* private */
+};
+void effects_watch(struct effects *all, struct effect_watcher *watcher);
+void effects_unwatch(struct effects *all, struct effect_watcher *watcher);
+
 /* Grows with each change of a link, device or provider, and each fault, that has been read. */
 uint64_t effects_changes(const struct effects *all);
 
@@ -129,6 +139,28 @@ struct effect_service {
  * there has never been one. */
 struct effect_service *effects_service(struct effects *all, const char *device, const char *app);
 
+/* What keeps a device from serving calls. An application that could open it again is not hindered. */
+struct effect_hindrance {
+	enum effect_hindrance_kind {
+		EFFECT_UNHINDERED,
+		EFFECT_OUTAGE, /* no failover is possible */
+		EFFECT_FAILOVER, /* the fault is undetected, or the device has had no time to return */
+	} kind;
+	enum effect_part {
+		EFFECT_CALLMANAGER,
+		EFFECT_CTIMANAGER,
+		EFFECT_APPLICATION,
+		EFFECT_REHOME,
+	} part;
+	const char *fault; /* the command */
+	int64_t since_ns;  /* its time */
+	int64_t until_ns;  /* when the kind changes without an event; 0 = it does not */
+};
+struct effect_hindrance effects_hindrance(struct effects *all, const char *device, int64_t now_ns);
+/* The longest time that a CTIManager takes to open a provider. */
+struct param_set;
+int64_t effects_opening_ns(const struct sim_topology *t, const struct param_set *params);
+
 /* ---- calls ---- */
 
 enum effect_outcome { FATE_GOES_ON, FATE_ENDED, FATE_DROPPED, FATE_NOT_KNOWN };
@@ -145,6 +177,8 @@ struct effect_fate {
 unsigned effects_call(struct effects *all, const char *device, const char *other, bool keep);
 /* The gateway that the device's newest call has reached, or NULL. *id is the call as it shows it. */
 const char *effects_gateway(struct effects *all, const char *device, uint64_t *id);
+/* The newest fault that has touched the call while it was in progress, or NULL. */
+const char *effects_fault_of_call(const struct call *c);
 /* False if there is no such call. */
 bool effects_fate(struct effects *all, unsigned call, struct effect_fate *fate);
 

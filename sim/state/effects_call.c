@@ -536,6 +536,13 @@ uint32_t effects_cause_of_call(const struct effects *all, const char *device)
 	return e && (e->breaks || c->damage != CALL_INTACT) ? e->number : 0;
 }
 
+const char *effects_fault_of_call(const struct call *c)
+{
+	const struct effect *e = blame_of(c)->fault;
+
+	return e ? e->text : NULL;
+}
+
 bool effects_fate(struct effects *all, unsigned call, struct effect_fate *fate)
 {
 	const struct call *c = calls_numbered(all->state->calls, call);

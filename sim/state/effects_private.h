@@ -79,6 +79,7 @@ struct effect {
 	int line;
 	uint64_t seq; /* of its first entry */
 	int64_t at_ns;
+	int64_t failover_ns; /* the longest that one takes after it; 0 = not computed yet */
 	struct target *targets;
 	bool is_fault, incomplete, code_yellow;
 	bool breaks, ends_break; /* it begins or ends a break */
@@ -117,8 +118,9 @@ struct view {
 	bool preserved;			     /* during this outage, the phone has kept a call */
 	int64_t first_ns;		     /* of its first arrival */
 	uint64_t opened_seq;
-	struct effect *blamed;	      /* for this outage */
-	const struct tally **counted; /* the tallies that include it */
+	struct effect *blamed;	       /* for this outage */
+	const struct effect *returned; /* the cause of its last return, or NULL */
+	const struct tally **counted;  /* the tallies that include it */
 	size_t counted_n;
 	struct view *next;
 };
@@ -172,6 +174,7 @@ struct effects {
 	struct device *devices;
 	uint32_t down; /* as in an effect */
 
+	struct effect_watcher *watchers;
 	struct witness *witnesses;
 	struct span *spans; /* the times that any check has covered */
 	size_t spans_n;

@@ -269,7 +269,7 @@ static void arrive(struct effects *all, struct view *v, uint8_t node)
 		if (v->role == ROLE_GATEWAY)
 			calls_gateway_moves(all, v, node, e);
 	}
-	v->device->cause = e;
+	v->returned = v->device->cause = e;
 	v->device->changed_ns = now_ns;
 	end_outage(v);
 	if (!v->is.was_at)

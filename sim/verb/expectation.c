@@ -2,6 +2,7 @@
 #include "sim/verb/expectation_private.h"
 
 #include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -303,8 +304,9 @@ static int look_connected(struct look *l, const struct state_process *caller,
 		x->step = MIN(x->step, TALK_CONNECT);
 		if (callee)
 			return say(l, EXPECTATION_PENDING, x->other, "%s is %s and %s is %s%s", who,
-				   state_of(caller), x->wanted, state_of(callee),
-				   a && b ? ", without audio" : "");
+				   state_of(caller),
+				   *x->answerers ? label(l->topology, x->other) : x->wanted,
+				   state_of(callee), a && b ? ", without audio" : "");
 		return say(l, EXPECTATION_PENDING, *x->other ? x->other : x->subject, "%s is %s%s",
 			   who, state_of(caller),
 			   a ? ", without audio"
@@ -322,6 +324,10 @@ static int look_connected(struct look *l, const struct state_process *caller,
 	x->ids[1] = b ? b->id : 0;
 	if (caller->role == ROLE_GATEWAY)
 		find_channel(l, caller);
+	/* The application may still be consulting that phone. */
+	if (!x->call && *x->answerers)
+		return say(l, EXPECTATION_PENDING, x->other, "%s has not been connected with %s",
+			   who, label(l->topology, x->other));
 	if (!x->call)
 		return say(l, EXPECTATION_FAILED, x->subject,
 			   "%s is connected to another party, or a fault has stopped its audio",
@@ -361,6 +367,43 @@ static const struct state_process *callee_of(struct look *l)
 	return phone_of(l, x->other);
 }
 
+/* Whether that phone has got the call, which it then answers if nobody else has. */
+static bool takes_call(struct look *l, const char *name)
+{
+	const struct state_process *phone = phone_of(l, name);
+
+	if (phone && shown_in(phone, DISPLAY_RINGING))
+		press(l, SIM_ON_PHONE, name, "answer", "");
+	else if (!phone || !shown_in(phone, DISPLAY_CONNECTED) ||
+		 !effects_call(l->effects, l->x->subject, name, false))
+		return false;
+	COPY(l->x->other, name);
+	go_to(l, TALK_CONNECT);
+	return true;
+}
+
+static int look_behind_queue(struct look *l, const struct state_process *caller)
+{
+	struct sim_expectation *x = l->x;
+	const char *who = label(l->topology, x->subject);
+	char names[sizeof(x->answerers)];
+
+	x->next_ns = MIN(x->next_ns, l->now_ns + POLL_NS);
+	if (*x->keys && !shown_in(caller, DISPLAY_CONNECTED)) {
+		go_to(l, TALK_RING);
+	} else if (*x->keys && has_lasted(l, ANSWER_NS)) {
+		press(l, SIM_ON_PHONE, x->subject, "dial", x->keys);
+		*x->keys = '\0';
+		return say(l, EXPECTATION_PENDING, x->subject, "%s has just pressed its keys", who);
+	}
+	COPY(names, x->answerers);
+	for (char *rest = names, *name; (name = strtok_r(rest, ",", &rest));)
+		if (takes_call(l, name))
+			break;
+	return say(l, EXPECTATION_PENDING, x->subject, "%s is %s, and no such phone has answered",
+		   who, state_of(caller));
+}
+
 static int look_talk(struct look *l)
 {
 	struct sim_expectation *x = l->x;
@@ -393,6 +436,8 @@ static int look_talk(struct look *l)
 		return say(l, EXPECTATION_FAILED, *x->other ? x->other : x->subject,
 			   "%s hears %s tone", who,
 			   shown_in(caller, DISPLAY_BUSY) ? "busy" : "reorder");
+	if (x->step == TALK_RING && *x->answerers)
+		return look_behind_queue(l, caller);
 	if (x->step == TALK_RING)
 		answer(l, caller, callee);
 	return look_connected(l, caller, callee);
@@ -605,8 +650,14 @@ static void say_not_in_group(const struct look *l)
 
 bool sim_expectation_checked(const struct sim_expectation *x, struct sim_checked *checked)
 {
-	*checked = (struct sim_checked){ x->call, x->kind == EXPECT_STATE ? NULL : x->subject,
-					 x->kind == EXPECT_TALK ? x->began_ns : 0 };
+	if (x->kind == EXPECT_SERVED) {
+		*checked = (struct sim_checked){ .traffic = (unsigned)atoi(x->subject),
+						 .traffic_caller = x->caller };
+		return true;
+	}
+	*checked = (struct sim_checked){ .call = x->call,
+					 .caller = x->kind == EXPECT_STATE ? NULL : x->subject,
+					 .since_ns = x->kind == EXPECT_TALK ? x->began_ns : 0 };
 	return x->kind != EXPECT_NODE && x->kind != EXPECT_FAILOVER && x->kind != EXPECT_READY &&
 	       (x->kind != EXPECT_TALK || x->step > TALK_DIAL);
 }
@@ -658,6 +709,8 @@ int sim_expectation_look(struct sim_expectation *x, struct sim_host *host, int64
 	struct look l = { .x = x, .host = host, .err = err, .hold_ns = HOLD_NS };
 	int result;
 
+	if (x->kind == EXPECT_SERVED)
+		return sim_expectation_look_served(x, host, slack_ns, err);
 	l.effects = effects_of(host, false);
 	l.topology = sim_host_options(host)->topology;
 	l.now_ns = sim_host_now(host);

@@ -1,6 +1,6 @@
 /*
  * expectation.h - the checks that Lua, Python and Java tests share: talk, expect_preserved,
- * expect_dropped, expect_failover, wait_for_state and wait_for_node.
+ * expect_dropped, expect_failover, expect_served, wait_for_state and wait_for_node.
  *
  * A caller fills a sim_expectation, calls sim_expectation_look() until the verdict is no longer
  * pending, and presses the key that a look asks for. All that a check remembers is in the struct, so
@@ -19,6 +19,7 @@ enum sim_expected {
 	EXPECT_DROPPED,
 	EXPECT_FAILOVER, /* subject: a device; other: an application; wanted: a node */
 	EXPECT_READY,	 /* subject: an application */
+	EXPECT_SERVED,	 /* subject: the ID of a traffic; wanted: further outcomes to accept */
 	EXPECTED_KINDS,
 };
 
@@ -39,18 +40,21 @@ struct sim_expectation {
 	int64_t within_ns;
 	bool untimed; /* a look extends within_ns to the default deadline (sim/state/deadline.h) */
 	char route[ROUTE_FACTS][SIM_NAME_SIZE]; /* "" = any */
-	char line[12]; /* the index of a talk's calling line; "" = the first */
+	char answerers[1000];	  /* of a talk: phones, with commas; "" = the callee */
+	char keys[SIM_NAME_SIZE]; /* that its caller has yet to press */
+	char line[12];		  /* the index of a talk's calling line; "" = the first */
 
 	/* Remembered between looks, and 0 at first. A talk also sets `other` to the device that it calls. */
 	int64_t began_ns, step_ns;
 	unsigned step;
+	unsigned caller; /* the ID of the one that a traffic's result is about; 0 = none */
 	unsigned call;	 /* see effects_call() */
 	uint64_t ids[2]; /* of that call on the two phones; 0 = that end is not simulated */
 
 	/* The result of a look. */
 	char channel[SIM_NAME_SIZE]; /* of a talk from a gateway; otherwise "" */
 	enum sim_expectation_verdict verdict;
-	char seen[400];
+	char seen[1000];
 	char culprit[SIM_NAME_SIZE]; /* the device or application whose `why` explains a timeout */
 	int64_t next_ns;	     /* look again by then, even if nothing happens */
 	uint64_t changes;	     /* effects_changes() at the look */
@@ -79,6 +83,9 @@ int sim_expectation_look(struct sim_expectation *x, struct sim_host *host, int64
  * are news too. */
 bool sim_expectation_has_news(const struct sim_expectation *x, struct sim_host *host);
 
+/* expectation_served.c: the traffic of an EXPECT_SERVED, or NULL. */
+struct traffic *sim_expectation_traffic(const struct sim_expectation *x, struct sim_host *host);
+
 /* What CallManager makes of a number from that caller, which may be a gateway or trunk. */
 const char *sim_inbound_number(const struct sim_topology *t, const char *caller, const char *dialed,
 			       char number[SIM_NAME_SIZE]);
@@ -86,9 +93,10 @@ const char *sim_inbound_number(const struct sim_topology *t, const char *caller,
 uint8_t sim_device_node(struct sim_host *host, const char *device);
 /* The call that a failed check is about. With neither member, it is guessed. */
 struct sim_checked {
-	unsigned call;	    /* see effects_call() */
-	const char *caller; /* a device, whose last call it is */
-	int64_t since_ns;   /* unless that began earlier */
+	unsigned call;			  /* see effects_call() */
+	const char *caller;		  /* a device, whose last call it is */
+	int64_t since_ns;		  /* unless that began earlier */
+	unsigned traffic, traffic_caller; /* IDs; 0 = the check is about no traffic */
 };
 /* Returns false if the check is about no call. */
 bool sim_expectation_checked(const struct sim_expectation *x, struct sim_checked *checked);

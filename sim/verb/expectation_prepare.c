@@ -7,6 +7,7 @@
 #include "sim/topology/nearest.h"
 #include "sim/topology/site.h"
 #include "sim/topology/trunk_place.h"
+#include "sim/traffic/traffic.h"
 #include "sim/verb/device_number.h"
 #include "sim/verb/outside.h"
 
@@ -17,7 +18,7 @@ const char *sim_expected_name(enum sim_expected kind)
 	static const char *const names[EXPECTED_KINDS] = { "wait_for_state", "wait_for_node",
 							   "talk",	     "expect_preserved",
 							   "expect_dropped", "expect_failover",
-							   "wait_for_apps" };
+							   "wait_for_apps",  "expect_served" };
 
 	return names[kind];
 }
@@ -76,6 +77,42 @@ static int prepare_gateway(char *name, const struct sim_topology *t, struct sim_
 			 sim_nearest_hint(&near));
 }
 
+static int resolve_answerers(struct sim_expectation *x, const struct sim_topology *t, struct db *db,
+			     struct sim_error *err)
+{
+	char names[2 * sizeof(x->answerers)] = "";
+	struct sdl_text text = sdl_text_in(names, sizeof(names));
+
+	for (char *rest = x->answerers, *word; (word = strtok_r(rest, ", ", &rest));) {
+		const char *name = e164_plain(word);
+		const struct sim_device *d;
+
+		if (sim_phone_resolve(t, db, &name, err) < 0)
+			return -1;
+		d = sim_topology_device(t, name);
+		if (!d || d->kind != SIM_PHONE)
+			return sim_phone_unknown(t, name, err);
+		sdl_text_put(&text, "%s%s", *names ? "," : "", d->name);
+	}
+	if (strlen(names) >= sizeof(x->answerers))
+		return sim_blame(err, "answered_by", "talk: answered_by has too many phones");
+	memcpy(x->answerers, names, strlen(names) + 1);
+	return 0;
+}
+
+static int prepare_answerers(struct sim_expectation *x, const struct sim_topology *t, struct db *db,
+			     struct sim_error *err)
+{
+	if (x->keys[strspn(x->keys, "0123456789*#")] && strcmp(x->keys, SIM_VALUE_ANY) != 0)
+		return sim_blame(err, x->keys, "talk: keys '%s' must be of the characters 0-9 * #",
+				 x->keys);
+	if (*x->keys && !*x->answerers)
+		return sim_blame(err, "keys", "talk: with keys, name who answers in answered_by");
+	if (strstr(x->answerers, SIM_VALUE_ANY))
+		return 0;
+	return resolve_answerers(x, t, db, err);
+}
+
 /* A number that several devices share, or none has, is only dialed. */
 static int prepare_talk(struct sim_expectation *x, const struct sim_topology *t, struct db *db,
 			struct sim_error *err)
@@ -96,14 +133,17 @@ static int prepare_talk(struct sim_expectation *x, const struct sim_topology *t,
 				 x->wanted, sim_nearest_device(&near, t, x->wanted));
 	if (d && !strcmp(d->name, x->subject))
 		return sim_blame(err, x->wanted, "talk: %s cannot call itself", label(t, d->name));
-	COPY(x->other, d ? d->name : "");
+	if (prepare_answerers(x, t, db, err) < 0)
+		return -1;
+	if (!*x->answerers || !x->step)
+		COPY(x->other, d ? d->name : "");
 	if (!is_number)
 		COPY(x->wanted, d->lines[0].dn);
 	return prepare_gateway(x->route[ROUTE_GATEWAY], t, err);
 }
 
-int sim_expectation_prepare(struct sim_expectation *x, const struct sim_topology *t, struct db *db,
-			    struct sim_error *err)
+static int prepare_device(struct sim_expectation *x, const struct sim_topology *t, struct db *db,
+			  struct sim_error *err)
 {
 	const bool of_phone = x->kind != EXPECT_NODE && x->kind != EXPECT_FAILOVER;
 	const char *name = e164_plain(x->subject);
@@ -115,8 +155,6 @@ int sim_expectation_prepare(struct sim_expectation *x, const struct sim_topology
 	char copy[SIM_NAME_SIZE];
 	size_t i = 0;
 
-	if (x->kind == EXPECT_READY)
-		return 0;
 	if ((of_phone ? sim_phone_resolve : sim_device_resolve)(t, db, &name, err) < 0)
 		return -1;
 	d = sim_topology_device(t, name);
@@ -142,6 +180,18 @@ int sim_expectation_prepare(struct sim_expectation *x, const struct sim_topology
 	return x->kind == EXPECT_TALK ? prepare_talk(x, t, db, err) : check_wanted(x, t, err);
 }
 
+int sim_expectation_prepare(struct sim_expectation *x, const struct sim_topology *t, struct db *db,
+			    struct sim_error *err)
+{
+	unsigned accepted;
+
+	if (x->kind == EXPECT_READY)
+		return 0;
+	if (x->kind == EXPECT_SERVED)
+		return traffic_read_outcomes(x->wanted, &accepted, err);
+	return prepare_device(x, t, db, err);
+}
+
 void sim_expectation_print(const struct sim_expectation *x, const struct sim_topology *t,
 			   char *text, size_t size)
 {
@@ -153,6 +203,13 @@ void sim_expectation_print(const struct sim_expectation *x, const struct sim_top
 		snprintf(text, size, "%s is registered with %s", who, x->wanted);
 	else if (x->kind == EXPECT_READY)
 		snprintf(text, size, "application %s is ready", x->subject);
+	else if (x->kind == EXPECT_SERVED)
+		snprintf(text, size, "every caller is served%s%s", *x->wanted ? " or " : "",
+			 x->wanted);
+	else if (x->kind == EXPECT_TALK && *x->answerers)
+		snprintf(text, size, "%s calls %s and talks with %s", who, x->wanted,
+			 strchr(x->answerers, ',') ? "one of the given phones"
+						   : label(t, x->answerers));
 	else if (x->kind == EXPECT_TALK)
 		snprintf(text, size, "%s talks with %s%s", who, x->wanted,
 			 route_words(x->route[ROUTE_GATEWAY], x->route[ROUTE_SENT],

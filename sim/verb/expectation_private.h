@@ -32,6 +32,10 @@ static inline struct route_words route_words(const char *gateway, const char *se
 	return words;
 }
 
+/* expectation_served.c */
+int sim_expectation_look_served(struct sim_expectation *x, struct sim_host *host, int64_t slack_ns,
+				struct sim_error *err);
+
 static inline const char *short_name(const char *app)
 {
 	return strncmp(app, "app:", 4) ? app : app + 4;

@@ -8,6 +8,7 @@
 #include "sim/base/spelling.h"
 #include "sim/verb/outside.h"
 #include "sim/verb/predicted.h"
+#include "sim/verb/traffic.h"
 #include "sim/verb/wan.h"
 #include "sim/verb/power.h"
 

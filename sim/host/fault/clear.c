@@ -54,6 +54,8 @@ void sim_host_end_faults(struct sim_host *host)
 {
 	struct sim_error unread;
 
+	if (host->people.traffic)
+		host->people.stop(host);
 	sim_host_forget_points(host);
 	sim_wan_restore_all(host);
 	sim_directory_set(host, NULL, false, &unread);

@@ -6,7 +6,8 @@
 
 #define CHECKS                                                                                     \
 	"expect, never, always, eventually, assert, expect_refused, expect_audio, expect_failover"
-#define METHODS	 "talk, expect_preserved, expect_dropped, wait_for_state, wait_for_node"
+#define METHODS                                                                                    \
+	"talk, expect_preserved, expect_dropped, expect_served, wait_for_state, wait_for_node"
 #define MATCHING "expect, never, seen, on, expect_audio"
 
 /* ---- blocks and variables ------------------------------------------------------------ */

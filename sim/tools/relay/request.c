@@ -93,7 +93,7 @@ static bool is_allowed(const struct sim_verb *verb)
 	for (size_t i = 0; i < sizeof(queries) / sizeof(queries[0]); i++)
 		if (!strcmp(verb->name, queries[i]))
 			return true;
-	return verb->task == SIM_TASK_FAULTS;
+	return verb->task == SIM_TASK_FAULTS || !strcmp(verb->name, "traffic");
 }
 
 static bool reveals_passwords(const struct sim_verb *verb, const struct sim_arg *arg)

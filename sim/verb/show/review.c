@@ -4,6 +4,7 @@
 
 #include "sim/base/json_text.h"
 #include "sim/state/effects.h"
+#include "sim/traffic/traffic.h"
 #include "sim/verb/device_number.h"
 
 void sim_review_command(const struct sim_call *call)
@@ -32,6 +33,11 @@ void sim_review_check(struct sim_host *host, const struct sim_expectation *x)
 	const bool looks_back = x->kind == EXPECT_PRESERVED || x->kind == EXPECT_DROPPED ||
 				x->kind == EXPECT_FAILOVER;
 
+	if (x->kind == EXPECT_SERVED) {
+		effects_checked(host, NULL, sim_expectation_traffic(x, host)->ledger->began_ns,
+				false);
+		return;
+	}
 	effects_checked(host, x->subject, looks_back ? 0 : x->began_ns, false);
 	if (*x->other && x->kind != EXPECT_FAILOVER)
 		effects_checked(host, x->other, looks_back ? 0 : x->began_ns, false);

@@ -14,6 +14,20 @@
 #define SECONDS_MAX 1e6
 #define PAUSE_NS    INT64_C(10000000) /* between two looks */
 
+static int read_text(const json_t *request, const char *key, char *text, size_t size,
+		     struct sim_error *err)
+{
+	const json_t *value = json_object_get(request, key);
+
+	if (!value || json_is_null(value))
+		return 0;
+	if (!json_is_string(value) || json_string_length(value) >= size)
+		return sim_fail(err, SIM_USAGE, "talk: %s must be a string of at most %zu bytes",
+				key, size - 1);
+	snprintf(text, size, "%s", json_string_value(value));
+	return 0;
+}
+
 static int read_check(struct sim_expectation *x, json_t *request, struct sim_error *err)
 {
 	const char *kind, *wanted = "", *other = "", *ids[2] = { "0", "0" };
@@ -44,6 +58,9 @@ static int read_check(struct sim_expectation *x, json_t *request, struct sim_err
 		snprintf(x->route[i], sizeof(x->route[i]), "%s",
 			 json_is_string(fact) ? json_string_value(fact) : "");
 	}
+	if (read_text(request, "answered_by", x->answerers, sizeof(x->answerers), err) < 0 ||
+	    read_text(request, "keys", x->keys, sizeof(x->keys), err) < 0)
+		return -1;
 	snprintf(x->wanted, sizeof(x->wanted), "%s", wanted);
 	snprintf(x->other, sizeof(x->other), "%s", other);
 	x->within_ns = (int64_t)(seconds * 1e9);
@@ -104,6 +121,10 @@ static void write_check(struct sim_call *call, const struct sim_expectation *x, 
 	for (size_t i = 0; i < ROUTE_FACTS; i++)
 		if (*x->route[i])
 			json_object_set_new(answer, sim_route_facts[i], sim_json_text(x->route[i]));
+	if (*x->answerers)
+		json_object_set_new(answer, "answered_by", sim_json_text(x->answerers));
+	if (*x->keys)
+		json_object_set_new(answer, "keys", sim_json_text(x->keys));
 	if (x->untimed)
 		json_object_set_new(answer, "untimed", json_true());
 	if (*x->channel)
@@ -159,12 +180,13 @@ static int await_verdict(struct sim_call *call, struct sim_expectation *x)
 
 	sim_expectation_print(x, sim_host_options(w.host)->topology, expected, sizeof(expected));
 	while (result == 0 && x->verdict == EXPECTATION_PENDING && !x->key.verb) {
-		if (!w.history)
+		if (!w.history && x->kind != EXPECT_SERVED)
 			w.history = sim_history_new(w.host);
 		w.news = false;
 		w.looked_ns = sim_host_now(w.host);
 		sim_host_broken(w.host); /* the end of the test reports it */
-		sim_host_await(w.host, has_news, &w, x->next_ns, "the check that %s", expected);
+		sim_host_await(w.host, w.history ? has_news : NULL, &w, x->next_ns,
+			       "the check that %s", expected);
 		if (sim_host_interrupted(w.host))
 			result = sim_fail(call->err, SIM_UNKNOWN, "why: the check was interrupted");
 		else

@@ -13,6 +13,7 @@
 #include "sim/host/process_types.h"
 #include "sim/state/effects.h"
 #include "sim/topology/trunk_place.h"
+#include "sim/traffic/traffic.h"
 
 #define CULPRITS_MAX 4 /* whose present state is explained */
 
@@ -315,7 +316,26 @@ static void tell_checked(struct sim_why *w, const struct call *c)
 	sim_why_story(w, c, NULL);
 }
 
-void sim_why_checked_call(struct sim_why *w, const struct sim_checked *checked)
+/* The cluster has moved on since, so its present state would mislead. */
+static void tell_caller(struct sim_why *w, const struct sim_checked *checked)
+{
+	const struct ledger *l = traffic_find(w->call->host, checked->traffic)->ledger;
+	const struct caller *c = l->callers[checked->traffic_caller - 1];
+	const struct call *call = ledger_call_of(l, c);
+	char line[SIM_WHY_TEXT_SIZE] = "";
+	struct sdl_text text = sdl_text_in(line, sizeof(line));
+
+	ledger_tell_events(c, &text);
+	if (*line)
+		sim_why_say(w, "%s", line);
+	if (!call || !call->gci)
+		return;
+	sim_why_say(w, "The story of call %u|%u:", (unsigned)(call->gci >> 32),
+		    (unsigned)call->gci);
+	sim_why_steps(w, call, c->device);
+}
+
+static void tell_checked_call(struct sim_why *w, const struct sim_checked *checked)
 {
 	const struct calls *all = effects_state(effects_of(w->call->host, false))->calls;
 	const struct call *c =
@@ -339,4 +359,12 @@ void sim_why_checked_call(struct sim_why *w, const struct sim_checked *checked)
 	if (newest && !checked->caller && !newest->trial && newest->number != own &&
 	    (!newest->answered || went_wrong(newest)))
 		tell_checked(w, newest);
+}
+
+void sim_why_checked_call(struct sim_why *w, const struct sim_checked *checked)
+{
+	if (checked->traffic_caller)
+		tell_caller(w, checked);
+	else if (!checked->traffic)
+		tell_checked_call(w, checked);
 }

@@ -10,10 +10,11 @@ from .gateway import Gateway
 from .phone import Phone
 from .program import Program
 from .provider import Capability, Provider, connect
+from .traffic import Traffic
 
 __all__ = [
     "BridgeError", "Call", "Capability", "Cluster", "CommandError", "Conversation", "Device",
     "Error", "ExpectationFailed", "Gateway", "InvalidRequest", "Line", "LoginError", "Phone",
-    "Program", "Provider", "RequestError", "Timeout", "Unreachable", "connect", "events",
-    "results", "status",
+    "Program", "Provider", "RequestError", "Timeout", "Traffic", "Unreachable", "connect",
+    "events", "results", "status",
 ]

@@ -32,6 +32,7 @@ from .program import Program
 from .provider import Provider, host_list
 from .results import CallRecord, Explanation
 from .status import Status
+from .traffic import Selection, Traffic, names_of
 
 __tracebackhide__ = True  # for pytest
 
@@ -186,12 +187,15 @@ class Cluster:
 
     def talk(self, caller: Phone | str, callee: Phone | Line | str, *,
              timeout: float | None = None, gateway: Gateway | str | None = None,
-             sent: str | None = None, sent_calling: str | None = None) -> Conversation:
+             sent: str | None = None, sent_calling: str | None = None,
+             answered_by: Phone | str | Sequence[Phone | str] | None = None,
+             keys: str | None = None) -> Conversation:
         """Makes a call, and returns once both parties are connected and audio flows.
 
         A phone or a `Line` is answered. Any other number must be answered by its application.
-        With the last three arguments, the call must leave through that gateway or trunk, and with
-        those called and calling numbers.
+        With `gateway`, `sent` and `sent_calling`, the call must leave through that gateway or
+        trunk, and with those numbers. Behind a queue, the first phone of `answered_by` that rings
+        is answered; the caller presses `keys` to get there.
         """
         name = caller.name if isinstance(caller, Phone) else caller
         wanted = (callee.dn if isinstance(callee, Line) else
@@ -202,10 +206,22 @@ class Cluster:
                 callee.wait_for_call(timeout=timeout).answer()
 
         route = {"gateway": gateway.name if isinstance(gateway, Gateway) else gateway,
-                 "sent": sent, "sent_calling": sent_calling}
+                 "sent": sent, "sent_calling": sent_calling,
+                 "answered_by": names_of(answered_by), "keys": keys}
         state = check(self, name, {"check": "talk", "wanted": wanted, "story": True, **route},
                       timeout, answer)
         return Conversation(self, name, state)
+
+    def traffic(self, to: str, *, callers: Selection | None = None, agents: Selection | None = None,
+                per_minute: float | None = None, keys: str | None = None, talk: float | None = None,
+                patience: float | None = None, answer: float | None = None,
+                seed: int | None = None) -> Traffic:
+        """Starts callers, and the people who answer them. Times are in seconds."""
+        times = {name: None if seconds is None else f"{round(seconds * 1000)}ms" for name, seconds
+                 in (("talk", talk), ("patience", patience), ("answer", answer))}
+        started = self.run("traffic", to, agents=names_of(agents), per_minute=per_minute, keys=keys,
+                           seed=seed, json=True, **times, **{"from": names_of(callers)})
+        return Traffic(self, json.loads(started)["id"])
 
     def expect_failover(self, application: Provider | Program | str, device: str, node: str,
                         within: float | None = None) -> None:

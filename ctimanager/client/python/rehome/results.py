@@ -1,5 +1,5 @@
-"""The results of `Cluster.explain()`, `Cluster.cdr()` and `Conversation.story`. Each object is also
-the dict of the command's JSON."""
+"""The results of `Cluster.explain()`, `Cluster.cdr()`, `Conversation.story` and `Traffic.ledger()`.
+Each object is also the dict of the command's JSON."""
 from __future__ import annotations
 
 from typing import Literal, Optional
@@ -49,6 +49,42 @@ class Explanation(_Record):
     node: Optional[str]
     story: Optional[Story]
     fixes: list[Fix]
+
+
+class Caller(_Record):
+    """What became of one caller. Times are in seconds."""
+
+    number: str
+    outcome: Literal["waiting", "served", "forwarded", "refused", "lost", "stranded", "abandoned",
+                     "dropped"]
+    at: Optional[str]  # the device that had the call last
+    dialed: float  # since the start of the traffic
+    waited: float
+    lasted: float
+    fault: Optional[str]
+    requirement: Optional[str]
+    offered_twice: bool
+    call: Optional[str]
+    says: str
+
+
+class Ledger(_Record):
+    """The callers of a traffic, and how many had each outcome."""
+
+    id: int
+    to: str
+    unplaced: int  # arrivals that found no free phone
+    waiting: int
+    served: int
+    forwarded: int
+    refused: int
+    lost: int
+    stranded: int
+    abandoned: int
+    dropped: int
+    offered_twice: int
+    idle_agents: list[str]
+    callers: list[Caller]
 
 
 class CallRecord(_Record):

@@ -228,6 +228,29 @@ public final class RehomeCluster
                 caller, check(caller, route + request("talk", callee, "", TIMEOUT).substring(1)));
     }
 
+    /**
+     * Calls a queue, presses the keys unless they are null, and answers the first of these phones
+     * that rings.
+     */
+    public Conversation talk(String caller, String callee, String keys, List<String> answeredBy)
+            throws IOException, InterruptedException {
+        String queue = "{\"story\":true,\"keys\":" + (keys == null ? null : quote(keys))
+                + ",\"answered_by\":" + quote(String.join(",", answeredBy)) + ",";
+        return new Conversation(
+                caller, check(caller, queue + request("talk", callee, "", TIMEOUT).substring(1)));
+    }
+
+    /**
+     * Starts callers, and the people who answer them. It takes the options of {@code rehome
+     * traffic}, such as "--per-minute=60" and "--agents=pool=agents".
+     */
+    public Traffic traffic(String to, String... options) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(Arrays.asList("traffic", to, "--json"));
+        command.addAll(Arrays.asList(options));
+        Object id = Results.parse(run(command.toArray(new String[0]))).get("id");
+        return new Traffic(String.valueOf(((Number) id).longValue()));
+    }
+
     /** Returns a simulated phone by number or device name. */
     public Phone phone(String phone) {
         return new Phone(phone);
@@ -292,6 +315,33 @@ public final class RehomeCluster
         /** Waits until the phone is registered with this node or router. */
         public void waitForNode(String node) throws IOException, InterruptedException {
             check(phone, request("wait_for_node", node, "", TIMEOUT));
+        }
+    }
+
+    /** The callers of {@link RehomeCluster#traffic}. */
+    public final class Traffic {
+        private final String id;
+
+        private Traffic(String id) {
+            this.id = id;
+        }
+
+        /**
+         * Waits for the callers so far. Each must have been served, lost as a requirement allows,
+         * or have one of these outcomes, such as "forwarded".
+         */
+        public void expectServed(String... accept) throws IOException, InterruptedException {
+            check(id, request("expect_served", String.join(",", accept), "", TIMEOUT));
+        }
+
+        /** Returns what has become of each caller so far. */
+        public Results.Ledger ledger() throws IOException, InterruptedException {
+            return new Results.Ledger(Results.parse(run("traffic", "--id=" + id, "--json")));
+        }
+
+        /** Ends the arrivals. Calls in progress go on. */
+        public void stop() throws IOException, InterruptedException {
+            run("traffic", "--id=" + id, "--stop");
         }
     }
 

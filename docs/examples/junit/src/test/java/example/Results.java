@@ -1,5 +1,6 @@
 package example;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -74,6 +75,43 @@ public final class Results {
         }
     }
 
+    /** The callers of a traffic. */
+    public static final class Ledger extends Result {
+        public final List<Caller> callers = list(json.get("callers"), Caller::new);
+        public final List<String> idleAgents = list(json.get("idle_agents"), String.class::cast);
+
+        Ledger(Object json) {
+            super(json);
+        }
+
+        /** Returns the number of callers with that outcome, such as "served". */
+        public long count(String outcome) {
+            if (!(json.get(outcome) instanceof Number)) {
+                throw new IllegalArgumentException("there is no outcome '" + outcome + "'");
+            }
+            return number(outcome);
+        }
+    }
+
+    /** What became of one caller. */
+    public static final class Caller extends Result {
+        public final String number = text("number");
+        public final String outcome = text("outcome");
+        public final String at = text("at");
+        public final Duration dialed = duration("dialed");
+        public final Duration waited = duration("waited");
+        public final Duration lasted = duration("lasted");
+        public final String fault = text("fault");
+        public final String requirement = text("requirement");
+        public final boolean offeredTwice = Boolean.TRUE.equals(json.get("offered_twice"));
+        public final String call = text("call");
+        public final String says = text("says");
+
+        Caller(Object json) {
+            super(json);
+        }
+    }
+
     /** A call detail record. */
     public static final class CallRecord extends Result {
         public final String call = text("call");
@@ -105,6 +143,10 @@ public final class Results {
 
         final long number(String key) {
             return json.get(key) == null ? 0 : ((Number) json.get(key)).longValue();
+        }
+
+        final Duration duration(String key) {
+            return Duration.ofMillis(Math.round(((Number) json.get(key)).doubleValue() * 1000));
         }
 
         @Override
