@@ -8,6 +8,7 @@
 #include "common/base/checked.h"
 #include "common/base/quick_text.h"
 #include "sim/base/grow.h"
+#include "sim/base/hash_table.h"
 #include "sim/topology/trunk_place.h"
 
 #define MARGIN_NS (10 * SECOND_NS)
@@ -82,6 +83,8 @@ static void link_call(struct ledger *l, struct caller *c, struct call *call)
 		HASH_ADD(hh, l->links, call, sizeof(link->call), link);
 	}
 	link->caller = c;
+	if (!c->routed_ns)
+		c->routed_ns = ledger_now(l);
 	c->call = call->number;
 	c->gci = call->gci;
 	call->kept |= c->id <= LEDGER_STORIES_MAX;
@@ -263,7 +266,7 @@ static void review(struct ledger *l, struct caller *c)
 		c->at_state = CTI_CALL_STATE__IDLE;
 		enter(l, c, c->served_ns ? STAGE_HELD : STAGE_QUEUED, ledger_now(l));
 	}
-	if (caller_is_waiting(l, c)) {
+	if (caller_is_waiting(l, c) && !c->stranded_ns) {
 		c->waited_at = c->at;
 		c->waited_state = c->at_state;
 	}
@@ -309,6 +312,42 @@ static struct caller *caller_of_leg(const struct ledger *l, const struct call_pa
 	return nullptr;
 }
 
+static void on_step(struct ledger *l, struct caller *c, const struct call *call,
+		    const struct call_step *step)
+{
+	const NoteKind kind = step->note->kind;
+
+	c->preserved |= kind == NOTED(PRESERVED);
+	if (c->diverted_ns)
+		return;
+	if (call_step_is_obstacle(step)) {
+		c->obstacle = kind;
+		c->excuse = ledger_excuse(l, c, step, ledger_now(l));
+	} else if (kind == NOTED(SENT_ON) && !c->served_ns && call_forward_step(call, step)) {
+		ledger_end_wait(l, c, ledger_now(l));
+		c->diverted_ns = ledger_now(l);
+		c->ignored = c->obstacle == NOTED(NOT_ACCEPTED);
+	} else if (kind == NOTED(OFFERED) || kind == NOTED(NOT_SENT_ON)) {
+		c->obstacle = 0;
+		c->excuse = (struct ledger_excuse){};
+	}
+}
+
+static void note_leg(struct caller *c, const struct call_party *p)
+{
+	if (p->outgoing && p->role != ROLE_GATEWAY && !strcmp(p->device->name, c->device) && !c->at)
+		c->leg = leg_of(p);
+}
+
+/* A gateway logs its channel only after the CallManager has routed the call. */
+static void catch_up(struct ledger *l, struct caller *c, const struct call *call)
+{
+	for (const struct call_party *p = call->parties; p; p = p->next)
+		note_leg(c, p);
+	for (const struct call_step *step = call->steps; step; step = step->next)
+		on_step(l, c, call, step);
+}
+
 static void on_join(struct ledger *l, const struct call_party *p)
 {
 	struct caller *c = p->role == ROLE_GATEWAY ? nullptr : caller_of_leg(l, p);
@@ -319,13 +358,16 @@ static void on_join(struct ledger *l, const struct call_party *p)
 		c = ledger_caller_at(l, p->device->name);
 		c = c && !c->call ? c : nullptr;
 	}
-	if (c && c->stage != STAGE_GONE)
+	if (c && c->stage != STAGE_GONE) {
+		const bool late = !c->call && p->role == ROLE_GATEWAY;
+
 		link_call(l, c, p->call);
+		if (late)
+			catch_up(l, c, p->call);
+	}
 	c = ledger_caller_in(l, p->call);
-	if (!c || !p->outgoing || p->role == ROLE_GATEWAY)
-		return;
-	if (!strcmp(p->device->name, c->device) && !c->at)
-		c->leg = leg_of(p);
+	if (c)
+		note_leg(c, p);
 }
 
 /* A call that is refused before it has a leg has no party. */
@@ -361,27 +403,6 @@ static void on_offer(struct ledger *l, const struct call *call, const struct cal
 	c->rang = true;
 }
 
-static void on_step(struct ledger *l, struct caller *c, const struct call *call,
-		    const struct call_step *step)
-{
-	const NoteKind kind = step->note->kind;
-
-	c->preserved |= kind == NOTED(PRESERVED);
-	if (c->diverted_ns)
-		return;
-	if (call_step_is_obstacle(step)) {
-		c->obstacle = kind;
-		c->excuse = ledger_excuse(l, c, step, ledger_now(l));
-	} else if (kind == NOTED(SENT_ON) && !c->served_ns && call_forward_step(call, step)) {
-		ledger_end_wait(l, c, ledger_now(l));
-		c->diverted_ns = ledger_now(l);
-		c->ignored = c->obstacle == NOTED(NOT_ACCEPTED);
-	} else if (kind == NOTED(OFFERED) || kind == NOTED(NOT_SENT_ON)) {
-		c->obstacle = 0;
-		c->excuse = (struct ledger_excuse){};
-	}
-}
-
 static void on_call(void *arg, const struct call_event *event)
 {
 	struct ledger *l = arg;
@@ -396,7 +417,8 @@ static void on_call(void *arg, const struct call_event *event)
 		on_end(l, event->call);
 	else if (event->kind == CALL_STEP && event->step->note->kind == NOTED(OFFERED))
 		on_offer(l, event->call, event->step);
-	if (event->kind == CALL_PARTY_JOINS || event->kind == CALL_PARTY_LEAVES)
+	if (event->kind == CALL_PARTY_JOINS || event->kind == CALL_PARTY_LEAVES ||
+	    event->kind == CALL_PARTY_CHANGES)
 		ledger_agent_changed(l, p->device);
 	if (event->kind == CALL_PARTY_CHANGES && p->state != event->before && call_party_rings(p) &&
 	    !ledger_is_application(l, p))
@@ -492,17 +514,6 @@ struct ledger *ledger_new(struct sim_host *host, struct ledger_owner owner)
 	return l;
 }
 
-#define FREE_TABLE(table)                                                                          \
-	do {                                                                                       \
-		typeof(table) entry = (table), next;                                               \
-                                                                                                   \
-		HASH_CLEAR(hh, table);                                                             \
-		for (; entry; entry = next) {                                                      \
-			next = entry->hh.next;                                                     \
-			free(entry);                                                               \
-		}                                                                                  \
-	} while (0)
-
 void ledger_destroy(struct ledger **ledger)
 {
 	struct ledger *l = *ledger;
@@ -510,10 +521,10 @@ void ledger_destroy(struct ledger **ledger)
 	if (!l)
 		return;
 	effects_unwatch(l->effects, &l->watcher);
-	FREE_TABLE(l->links);
-	FREE_TABLE(l->path);
-	FREE_TABLE(l->sources);
-	FREE_TABLE(l->agents);
+	SIM_FREE_TABLE(l->links);
+	SIM_FREE_TABLE(l->path);
+	SIM_FREE_TABLE(l->sources);
+	SIM_FREE_TABLE(l->agents);
 	for (size_t i = 0; i < l->callers_n; i++)
 		free(l->callers[i]);
 	free(l->callers);

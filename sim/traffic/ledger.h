@@ -96,10 +96,12 @@ struct caller {
 
 	/* 0 = it has not happened. */
 	int64_t dialed_ns;
+	int64_t routed_ns;   /* by a CallManager */
 	int64_t answered_ns; /* by an application */
 	int64_t served_ns;   /* answered by a person */
 	int64_t stage_ns;    /* when the present stage began */
 	int64_t ended_ns;
+	int64_t stranded_ns; /* see ledger_strands() */
 
 	struct ledger_agent *agent; /* who answered last */
 	enum caller_end end;
@@ -199,6 +201,8 @@ static inline bool ledger_is_failing_over(const struct ledger *l)
 
 /* A caller who is still talking is served so far. */
 enum caller_outcome ledger_outcome(const struct ledger *l, const struct caller *c);
+/* Judges a caller who is still waiting. One who is stranded stays so, whatever happens later. */
+bool ledger_strands(struct ledger *l, struct caller *c);
 /* When it got the answer that counts as its service; 0 = it has not. */
 int64_t ledger_served_ns(const struct ledger *l, const struct caller *c);
 /* Whether the agent gets no more calls, although it is free and there are callers. */
@@ -207,6 +211,8 @@ bool ledger_is_idle(const struct ledger *l, const struct ledger_agent *agent);
 /* ---- ledger_text.c ---- */
 
 const char *ledger_outcome_name(enum caller_outcome outcome);
+/* People know phones by their numbers, and other devices by their names. */
+const char *ledger_label(const struct ledger *l, const char *device);
 /* "Caller 17 (1005 at 10:02:13) was stranded: ...", with a full stop. */
 void ledger_tell(const struct ledger *l, const struct caller *c, struct sdl_text *text);
 /* "ringing at CTIRP_5000" */

@@ -10,11 +10,11 @@ static const char *requirement_of(const struct effect_hindrance *h, NoteKind obs
 {
 	if (h->part == EFFECT_REHOME)
 		return "CMF-16";
+	if (h->part == EFFECT_CALLMANAGER)
+		return "CMF-12";
 	if (obstacle == NOTED(UNREGISTERED) || obstacle == NOTED(NO_DEVICE))
 		return "APF-04";
-	if (h->part == EFFECT_APPLICATION)
-		return "APF-03";
-	return h->part == EFFECT_CTIMANAGER ? "CTF-09" : "CMF-12";
+	return h->part == EFFECT_APPLICATION ? "APF-03" : "CTF-09";
 }
 
 static struct ledger_excuse excuse_at(struct ledger *l, const struct caller *c, const char *device,

@@ -36,6 +36,17 @@ static bool is_stranded(const struct ledger *l, const struct caller *c)
 	return c->overtaken >= OVERTAKEN_MIN && !usual_of(l)->overtakes;
 }
 
+bool ledger_strands(struct ledger *l, struct caller *c)
+{
+	ledger_update(l);
+	if (!c->stranded_ns && caller_is_waiting(l, c)) {
+		ledger_end_wait(l, c, sim_host_now(l->host));
+		if (is_stranded(l, c))
+			c->stranded_ns = sim_host_now(l->host);
+	}
+	return c->stranded_ns;
+}
+
 static enum caller_outcome after_service(const struct ledger *l, const struct caller *c)
 {
 	const struct ledger_agent *agent = c->agent;
@@ -55,6 +66,8 @@ static enum caller_outcome after_service(const struct ledger *l, const struct ca
 
 enum caller_outcome ledger_outcome(const struct ledger *l, const struct caller *c)
 {
+	if (c->stranded_ns)
+		return CALLER_STRANDED;
 	if (ledger_served_ns(l, c))
 		return after_service(l, c);
 	if (c->stage != STAGE_GONE && !c->diverted_ns)

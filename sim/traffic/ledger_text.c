@@ -26,8 +26,7 @@ const char *ledger_outcome_name(enum caller_outcome outcome)
 	return names[outcome];
 }
 
-/* People know phones by their numbers. */
-static const char *label_of(const struct ledger *l, const char *device)
+const char *ledger_label(const struct ledger *l, const char *device)
 {
 	const struct sim_device *d =
 		sim_topology_device(sim_host_options(l->host)->topology, device);
@@ -44,7 +43,8 @@ static struct call_names names_of(const struct ledger *l)
 /* Until it was served, was sent elsewhere or left, or else until now. */
 static int64_t waited_ns(const struct ledger *l, const struct caller *c)
 {
-	const int64_t ends_ns[] = { ledger_served_ns(l, c), c->diverted_ns, c->ended_ns };
+	const int64_t ends_ns[] = { c->stranded_ns, ledger_served_ns(l, c), c->diverted_ns,
+				    c->ended_ns };
 
 	for (size_t i = 0; i < sizeof(ends_ns) / sizeof(ends_ns[0]); i++)
 		if (ends_ns[i])
@@ -73,7 +73,7 @@ static const char *condition_of(const struct caller *c)
 void ledger_tell_place(const struct ledger *l, const struct caller *c, struct sdl_text *text)
 {
 	if (c->waited_at)
-		sdl_text_put(text, "%s %s", condition_of(c), label_of(l, c->waited_at));
+		sdl_text_put(text, "%s %s", condition_of(c), ledger_label(l, c->waited_at));
 	else
 		sdl_text_put(text, "in silence after dialing");
 }
@@ -88,7 +88,7 @@ static void tell_stranding(const struct ledger *l, const struct caller *c, struc
 		sdl_text_put(text, "%u later caller%s served.", c->overtaken,
 			     c->overtaken == 1 ? " was" : "s were");
 	else if (c->neglected_by)
-		sdl_text_put(text, "%s was free.", label_of(l, c->neglected_by->name));
+		sdl_text_put(text, "%s was free.", ledger_label(l, c->neglected_by->name));
 	else
 		sdl_text_put(text, "nobody was busy.");
 }
@@ -104,7 +104,7 @@ static void tell_reason(const struct ledger *l, const struct caller *c, struct s
 		call_step_text(&names, call, reason, text);
 	} else if (!c->call) {
 		sdl_text_put(text, " No CallManager got the call: %s was out of service or full.",
-			     label_of(l, c->device));
+			     ledger_label(l, c->device));
 	}
 }
 
@@ -114,7 +114,7 @@ static void tell_forward(const struct ledger *l, const struct caller *c, struct 
 	if (c->at && c->at != c->waited_at)
 		sdl_text_put(text, " to %s", c->at_number);
 	else if (c->agent)
-		sdl_text_put(text, " to %s", label_of(l, c->agent->name));
+		sdl_text_put(text, " to %s", ledger_label(l, c->agent->name));
 	sdl_text_put(text, " after %s", state_duration(waited_ns(l, c)).text);
 	if (c->excuse.fault)
 		sdl_text_put(text, ", because of '%s' (%s)", c->excuse.fault,
@@ -128,7 +128,7 @@ static void tell_outcome(const struct ledger *l, const struct caller *c, struct 
 
 	switch (ledger_outcome(l, c)) {
 	case CALLER_SERVED:
-		sdl_text_put(text, "was served by %s after %s.", label_of(l, c->agent->name),
+		sdl_text_put(text, "was served by %s after %s.", ledger_label(l, c->agent->name),
 			     waited.text);
 		break;
 	case CALLER_FORWARDED:
@@ -152,7 +152,7 @@ static void tell_outcome(const struct ledger *l, const struct caller *c, struct 
 		break;
 	case CALLER_DROPPED:
 		sdl_text_put(text, "was dropped while talking with %s.",
-			     label_of(l, c->agent->name));
+			     ledger_label(l, c->agent->name));
 		tell_reason(l, c, text);
 		break;
 	case CALLER_WAITING:
@@ -250,7 +250,7 @@ void ledger_tell_remarks(const struct ledger *l, struct sdl_text *text)
 		if (ledger_is_idle(l, agent) && idle++ < NAMED_MAX)
 			sdl_text_put(text, "%s%s",
 				     idle == 1 ? " These agents get no more calls: " : ", ",
-				     label_of(l, agent->name));
+				     ledger_label(l, agent->name));
 	if (idle > NAMED_MAX)
 		sdl_text_put(text, " and %u more", idle - NAMED_MAX);
 	if (idle)

@@ -22,10 +22,11 @@ struct ledger_agent *ledger_agent(const struct ledger *l, const char *device)
 	return agent;
 }
 
-static bool has_call(const struct call_device *device)
+/* A port that leaves a call ringing is still free to answer it. */
+static bool has_call(const struct ledger_agent *agent, const struct call_device *device)
 {
 	for (const struct call_party *p = device ? device->parties : nullptr; p; p = p->device_next)
-		if (call_party_is_present(p))
+		if (call_party_is_present(p) && (agent->person || !call_party_rings(p)))
 			return true;
 	return false;
 }
@@ -46,7 +47,7 @@ struct ledger_agent *ledger_add_agent(struct ledger *l, const char *device, bool
 	memcpy(agent->name, device, length);
 	agent->person = person;
 	agent->available = is_registered(l, agent);
-	if (!has_call(calls_device(ledger_calls(l), device)))
+	if (!has_call(agent, calls_device(ledger_calls(l), device)))
 		agent->free_ns = sim_host_now(l->host);
 	HASH_ADD_KEYPTR(hh, l->agents, agent->name, length, agent);
 	return agent;
@@ -79,9 +80,9 @@ static int64_t ready_ns(const struct ledger *l, const struct ledger_agent *agent
 static void neglect(struct caller *c, const struct ledger_agent *agent, int64_t since_ns,
 		    int64_t now_ns)
 {
-	const int64_t ns = now_ns - MAX(since_ns, c->dialed_ns);
+	const int64_t ns = now_ns - MAX(since_ns, c->routed_ns);
 
-	if (ns <= c->neglect_ns)
+	if (!c->routed_ns || ns <= c->neglect_ns)
 		return;
 	c->neglect_ns = ns;
 	c->neglected_by = agent;
@@ -103,7 +104,7 @@ void ledger_agent_changed(struct ledger *l, const struct call_device *device)
 
 	if (!agent)
 		return;
-	if (has_call(device)) {
+	if (has_call(agent, device)) {
 		end_readiness(l, agent, ledger_now(l));
 		agent->free_ns = 0;
 	} else if (!agent->free_ns) {

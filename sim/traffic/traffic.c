@@ -7,6 +7,7 @@
 #include <utlist.h>
 
 #include "common/base/checked.h"
+#include "common/base/gateway_timer.h"
 #include "common/msg/address.h"
 #include "sim/base/grow.h"
 #include "sim/host/host_private.h"
@@ -117,6 +118,14 @@ static void press_key(struct traffic *t, struct caller *c)
 	schedule_key(t, c, keys->last_ns);
 }
 
+/* How long a caller waits for the call to reach a CallManager. NULL stands for a gateway. */
+static int64_t silence_ns(const struct traffic *t, const struct sim_device *phone)
+{
+	if (!phone)
+		return DIAL_TONE_NS + t->hunting_ns;
+	return DIAL_TONE_NS + (phone->sip ? t->interdigit_ns : 0);
+}
+
 struct caller *traffic_place(struct traffic *t, const char *device, const char *calling,
 			     const char *to)
 {
@@ -136,7 +145,7 @@ struct caller *traffic_place(struct traffic *t, const char *device, const char *
 	t->keys = sim_grow(t->keys, t->ledger->callers_n, sizeof(*t->keys));
 	c = ledger_dial(t->ledger, device, calling);
 	press(t, device, calling, "call", to);
-	schedule_caller(t, CHORE_DIAL_TONE, c, c->dialed_ns + DIAL_TONE_NS);
+	schedule_caller(t, CHORE_DIAL_TONE, c, c->dialed_ns + silence_ns(t, phone));
 	if (t->plan.patience_ns)
 		schedule_caller(t, CHORE_GIVE_UP, c, c->dialed_ns + t->plan.patience_ns);
 	return c;
@@ -311,10 +320,10 @@ static bool is_from_application(const struct traffic *t, const struct call *call
 static void on_ring(void *arg, const struct call_party *p)
 {
 	struct traffic *t = arg;
-	const struct caller *c = ledger_caller_in(t->ledger, p->call);
 
 	t->changes++;
-	if (c || (t->ledger->active && is_from_application(t, p->call)))
+	/* Whose call it is may show only later. */
+	if (t->ledger->active)
 		schedule(t, CHORE_ANSWER,
 			 (struct traffic_chore){ .due_ns = calls_of(t)->now_ns + t->plan.answer_ns,
 						 .device = p->device->name,
@@ -346,6 +355,8 @@ static void answer(struct traffic *t, struct traffic_chore chore)
 
 	if (!p || !call_party_rings(p) || has_later_chore(t, &chore))
 		return;
+	if (!ledger_caller_in(t->ledger, p->call) && !is_from_application(t, p->call))
+		return;
 	chore.due_ns = now_of(t) + REACTION_NS;
 	schedule(t, CHORE_ANSWER, chore);
 	if (!t->answering || is_in_other_call(p))
@@ -366,6 +377,13 @@ static void leave(struct traffic *t, struct traffic_chore chore)
 		press(t, chore.device, p->far, "hangup", nullptr);
 	chore.due_ns = now_of(t) + RETRY_NS;
 	schedule(t, CHORE_LEAVE, chore);
+}
+
+void traffic_answer_by(struct traffic *t, int64_t at_ns)
+{
+	for (struct traffic_chore *chore = t->chores[CHORE_ANSWER]; chore; chore = chore->next)
+		chore->due_ns = MIN(chore->due_ns, at_ns);
+	t->host->people.due_ns = MIN(t->host->people.due_ns, at_ns);
 }
 
 void traffic_press_at(struct traffic *t, const struct caller *c, const char *key)
@@ -513,6 +531,7 @@ struct traffic *traffic_start(struct sim_host *host, const struct traffic_plan *
 {
 	struct sim_people *people = &host->people;
 	struct traffic *t = checked_calloc(1, sizeof(*t));
+	struct param_set params;
 	char purpose[32];
 
 	if (!people->traffic)
@@ -524,6 +543,9 @@ struct traffic *traffic_start(struct sim_host *host, const struct traffic_plan *
 	t->host = host;
 	t->plan = *plan;
 	t->answering = true;
+	sim_host_params(host, 0, &params);
+	t->interdigit_ns = param_ns(&params, PARAM_T302_TIMER);
+	t->hunting_ns = 2 * gateway_timeout_ns(&params, PARAM_H225_CONNECT_TIMEOUT);
 	t->ledger = ledger_new(host, (struct ledger_owner){ on_moved, on_ring, t });
 	if (plan->patience_ns)
 		t->ledger->margin_ns = MIN(t->ledger->margin_ns, plan->patience_ns / 2);

@@ -55,6 +55,7 @@ struct traffic {
 	struct sim_host *host;
 	struct traffic_plan plan; /* the owner may change answer_ns */
 	struct ledger *ledger;
+	bool unlisted;	/* the report leaves it out */
 	bool answering; /* the owner may keep the agents from answering */
 	enum { TRAFFIC_FLOWS, TRAFFIC_PAUSED, TRAFFIC_STOPPED } state;
 	unsigned unplaced; /* arrivals that found no free phone */
@@ -64,6 +65,8 @@ struct traffic {
 	/* private */
 	struct prng random;
 	int64_t slot_ns;	   /* the start of the interval of the next arrival */
+	int64_t interdigit_ns;	   /* that a SIP phone may wait before it sends a number */
+	int64_t hunting_ns;	   /* that a gateway may spend on silent nodes */
 	size_t turn;		   /* of the phones */
 	struct traffic_keys *keys; /* by the caller's index */
 	struct traffic_chore *chores[CHORE_KINDS];
@@ -85,6 +88,8 @@ struct caller *traffic_place(struct traffic *t, const char *device, const char *
 void traffic_give_keys(struct traffic *t, struct caller *c, const char *keys);
 const struct traffic_keys *traffic_keys_of(const struct traffic *t, const struct caller *c);
 void traffic_hang_up(struct traffic *t, struct caller *c);
+/* The phones that are ringing now are answered by that time. */
+void traffic_answer_by(struct traffic *t, int64_t at_ns);
 /* Has the person with whom the caller talks press "hold" or "resume". */
 void traffic_press_at(struct traffic *t, const struct caller *c, const char *key);
 

@@ -154,7 +154,7 @@ json_t *traffic_report(const struct sim_host *host)
 	for (const struct traffic *t = traffic_first(host); t; t = t->next) {
 		json_t *json;
 
-		if (!t->ledger->callers_n)
+		if (!t->ledger->callers_n || t->unlisted)
 			continue;
 		json = traffic_json(t, true);
 		json_object_set_new(json, "began_ns", json_integer(t->ledger->began_ns));

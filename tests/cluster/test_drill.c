@@ -1,31 +1,14 @@
 /* The rows and verdicts of `rehome drill`, in virtual time, with applications that are scripted in Lua. */
 #include "sim/base/json_text.h"
-#include "sim/tools/drill/drill.h"
+#include "tests/lib/drill.h"
 #include "tests/lib/scenario.h"
 #include "tests/lib/suite.h"
 
-#include <fnmatch.h>
 #include <string.h>
 #include <unistd.h>
 
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-#define SAMPLE	     "callm*-frozen-ringing,cti*-killed-ringing,cti*-frozen-connected"
-#define NODES	     "node-killed-idle,node-frozen-connected"
-
-/* The default behavior, which each case below modifies. */
-#define APPLICATION                                                                                \
-	"local app\n"                                                                              \
-	"local managers, devices = { 'ccm1', 'ccm2' }, { 'CTIP_6001' }\n"                          \
-	"local function handle(call) app:answer(call.device) end\n"                                \
-	"local function resume(call) if call.state ~= 'CONNECTED' then handle(call) end end\n"     \
-	"strict(false) local handlers, lost = {}\n"                                                \
-	"%s\n"                                                                                     \
-	"app = c:app('drill', { user = 'ivr', ctimanagers = managers, wait = false })\n"           \
-	"on(app, 'ProviderOpenCompleted', function()\n"                                            \
-	"  for _, device in ipairs(devices) do app:open(device) end end)\n"                        \
-	"on(app, 'NewCall', function(call) handle(call) end)\n"                                    \
-	"on(app, 'ExistingCall', function(call) resume(call) end)\n"                               \
-	"for event, handler in pairs(handlers) do on(app, event, handler) end\n"
+#define SAMPLE "callm*-frozen-ringing,cti*-killed-ringing,cti*-frozen-connected"
+#define NODES  "node-killed-idle,node-frozen-connected"
 
 #define HANDLE(body)	" function handle(call) " body " end "
 #define ON(event, body) " function handlers." event "(e) " body " end "
@@ -67,21 +50,15 @@
 	"directory_servers = { { 'ldap1' } }, users = { ivr = { password = 'ivr', "                \
 	"groups = { 'Standard CTI Enabled' }, devices = { 'CTIP_6001' } } } }"
 
-static const struct example {
-	const char *behavior;
-	const char *actions;	    /* that the healthy run finds */
-	const char *rows, *outcome; /* the rows that do not pass, and their code or reason */
-	const char *number, *cluster, *from;
-	int pause_ms;
-	const char *sample; /* the rows to run; NULL = SAMPLE */
-	const char *keys;
-	const char *says; /* in the cause of a failure, or else in what is not checked */
-} examples[] = {
+static const struct example examples[] = {
 	/* Correct applications. */
 	{ "", .actions = "answer", .sample = "*" },
 	{ "devices = { 'CTIRP_5000' }" HANDLE("app:redirect(call.device, '1008')"), "redirect",
 	  .number = "5000" },
-	{ AFTER_ANSWER("1s", "app:drop(e.device)"), .actions = "answer, hangup" },
+	{ AFTER_ANSWER("1s", "late = true app:drop(e.device)") ON(
+		  "CallClosed", "late = nil") "local usual = resume function resume(call) if late "
+					      "then app:drop(call.device) else usual(call) end end",
+	  .actions = "answer, hangup" },
 	{ AFTER_ANSWER("0s", "app:transfer(e.device, '1002')"), .actions = "answer, transfer" },
 	{ HANDLE("app:drop(call.device)"), "reject", "*-connected", .outcome = "never connected" },
 	{ "devices = { 'SEP000000000001' }" HANDLE(""), "", .number = "1001" },
@@ -103,6 +80,9 @@ static const struct example {
 	{ "", "answer", .cluster = END_USER, .sample = "directory" },
 	{ FOLLOWS("true"), .number = "1001", HOT_DESK, .sample = "login" },
 	/* Bugs. */
+	{ AFTER_ANSWER("1s", "app:drop(e.device)"), "answer, hangup", "cti*-connected",
+	  "ignored-snapshot",
+	  .says = "CallDisconnect failed with PROTOCOL_TIMEOUT, and it did not" },
 	{ FOLLOWS("false"), .rows = "login*", "old-lines", "1001", HOT_DESK, .sample = "login",
 	  .says = "DESK/2001" },
 	{ FOLLOWS("e.line ~= '1001'"), .rows = "login*", "old-lines", "1001", HOT_DESK,
@@ -132,116 +112,6 @@ static const struct example {
 	  .sample = "callm*-killed-idle,group-down" },
 };
 
-static struct drill drill;
-static char application[3000];
-
-static int line_of(const char *text, const char *part)
-{
-	int line = 1;
-
-	for (const char *end = strstr(text, part); text < end; text++)
-		line += *text == '\n';
-	return line;
-}
-
-static void run_row(struct drill_row *row)
-{
-	struct sim_run *run;
-	char *text;
-	size_t size;
-	FILE *f = open_memstream(&text, &size);
-
-	drill_write_scenario(&drill, row, f);
-	fclose(f);
-	run = scenario_run(text, 1);
-	ck_assert_msg(run->verdict != SIM_USAGE, "%s", run->err.text);
-	/* The scripted applications have handlers that never run, but the drill's own lines count. */
-	for (size_t i = 0; run->verdict == SIM_PASSED && i < run->warnings_n; i++)
-		ck_assert_msg(run->warnings[i].line < line_of(text, "local p = probe"),
-			      "%s:%d has a warning", row->name, run->warnings[i].line);
-	row->result.verdict = run->verdict;
-	row->result.told = json_pack("{s:O?, s:s}", "probe", run->probe, "why", run->err.text);
-	scenario_done(run);
-	free(text);
-}
-
-static void run_healthy(const struct example *e, const char *rows)
-{
-	struct sim_error err;
-
-	snprintf(application, sizeof(application), APPLICATION, e->behavior);
-	drill = (struct drill){ .cluster = e->cluster ? e->cluster : "three-nodes",
-				.application = application,
-				.user = "ivr",
-				.number = e->number ? e->number : "6001",
-				.caller = e->from,
-				.startup_ms = 30000,
-				.recovery_ms = 15000,
-				.pause_ms = e->pause_ms ? e->pause_ms : 5000,
-				.keys = { e->keys },
-				.numbers_max = 2 };
-	if (strchr(drill.cluster, '{'))
-		sim_topology_parse(&drill.topology, "test", drill.cluster, &err);
-	else
-		sim_topology_load(&drill.topology, drill.cluster, &err);
-	ck_assert_msg(drill.topology, "%s", err.text);
-	ck_assert_int_eq(drill_select(&drill, rows, &err), 0);
-	drill_narrow(&drill);
-	run_row(&drill.healthy);
-}
-
-static void run_drill(const struct example *e, const char *rows)
-{
-	run_healthy(e, rows);
-	ck_assert_msg(drill.healthy.result.verdict == SIM_PASSED, "%s",
-		      series_text(&drill.healthy.result, "why"));
-	drill_plan_others(&drill);
-	for (size_t i = 0; i < drill.others_n; i++)
-		run_row(&drill.others[i]);
-	drill_plan(&drill);
-	for (size_t i = 0; i < drill.rows_n; i++)
-		if (!*drill.rows[i].skipped)
-			run_row(&drill.rows[i]);
-}
-
-static void tear_down(void)
-{
-	drill_free(&drill);
-	scenario_tear_down();
-}
-
-static void check_example(const struct example *e, const char *sample)
-{
-	unsigned expected = 0;
-	json_t *unchecked;
-	char *text;
-
-	run_drill(e, e->sample ? e->sample : sample);
-	if (e->actions)
-		ck_assert_str_eq(drill_text(&drill.healthy, "actions"), e->actions);
-	for (const struct drill_row *row = drill.rows; row < drill.rows + drill.rows_n; row++) {
-		bool passes = !e->rows || fnmatch(e->rows, row->name, FNM_EXTMATCH) != 0, right;
-		struct drill_cells cells;
-
-		drill_cells(&drill, row, &cells);
-		if (passes)
-			right = !strcmp(cells.verdict, "passed");
-		else
-			right = strstr(row->skipped, e->outcome) ||
-				(!strcmp(cells.verdict, "failed") &&
-				 !strcmp(cells.code, e->outcome) &&
-				 (!e->says || strstr(cells.cause, e->says)));
-		ck_assert_msg(right, "%s %s: %s", row->name, cells.verdict, cells.cause);
-		expected += !passes;
-	}
-	ck_assert(expected || !e->rows);
-	unchecked = drill_unchecked(&drill);
-	text = json_dumps(unchecked, 0);
-	ck_assert_msg(e->rows || !e->says || strstr(text, e->says), "%s", text);
-	free(text);
-	json_decref(unchecked);
-}
-
 START_TEST(exactly_the_expected_rows_fail_or_are_skipped)
 {
 	check_example(&examples[_i], SAMPLE);
@@ -261,31 +131,15 @@ END_TEST
 #define POOL(lost)                                                                                 \
 	" devices = { 'CTIRP_5000', 'CTIP_6001', 'CTIP_6002', 'CTIP_6003' } local taken = {} "     \
 	"function resume(call) if call.state ~= 'CONNECTED' then handle(call) "                    \
-	"else taken[call.dn] = call.call_handle end end " HANDLE(                                  \
-		"if call.dn ~= '5000' then taken[call.dn] = call.call_handle "                     \
-		"app:answer(call.device) return end "                                              \
-		"for i = 2, #devices do local dn = devices[i]:sub(6) "                             \
-		"if not taken[dn] then app:redirect(call.device, dn) return end end "              \
-		"app:drop(call.device)")                                                           \
+	"elseif taken[call.dn] ~= 'for good' then taken[call.dn] = call.call_handle end "          \
+	"end " HANDLE("if call.dn ~= '5000' then taken[call.dn] = call.call_handle "               \
+		      "app:answer(call.device) return end "                                        \
+		      "for i = 2, #devices do local dn = devices[i]:sub(6) "                       \
+		      "if not taken[dn] then app:redirect(call.device, dn) return end end "        \
+		      "app:drop(call.device)")                                                     \
 		ON("CallClosed", "if taken[e.dn] ~= 'for good' then taken[e.dn] = nil end")        \
 			ON("CallObservationEnded", lost)
-/* Keeps the calls at the route point until its one port is free. */
-#define QUEUE(resume)                                                                              \
-	" devices = { 'CTIRP_5000', 'CTIP_6001' } local queue, busy = {} "                         \
-	"local function serve() if queue[1] and not busy then busy = true "                        \
-	"app:redirect('CTIRP_5000', '6001', { party = table.remove(queue, 1) }) end end "          \
-	"local function wait(call) queue[#queue + 1] = call.calling serve() end " HANDLE(          \
-		"if call.dn == '6001' then app:answer(call.device) return end "                    \
-		"app:accept(call.device, { party = call.calling }) wait(call)")                    \
-		ON("CallClosed", "if e.dn == '6001' then busy = false serve() end "                \
-				 "if queue[#queue] == e.calling then queue[#queue] = nil end")     \
-			ON("ProviderOutOfService", "queue, busy, lost = {}, true, true")           \
-				ON("ExistingCallCompleted",                                        \
-				   "if e.dn == '6001' and lost then busy = false serve() "         \
-				   "end") " function resume(call) lost = lost and call.dn "        \
-					  "~= '6001' " resume " end "
-#define REQUEUE	   "if call.dn == '5000' then wait(call) end "
-#define REANSWER   "if call.dn == '6001' and call.state ~= 'CONNECTED' then handle(call) end "
+#define LEAKS_6001 "if e.dn ~= '6001' then taken[e.dn] = nil end"
 #define MENU(body) OUTAGES ON("Dtmf", body)
 #define IDLE	   "cti*-killed-idle"
 #define BUSY	   "cti*-killed-ringing,cti*-killed-connected"
@@ -316,9 +170,7 @@ static const struct example works[] = {
 									 "app:answer(call.device) "
 									 "end end",
 	  .actions = "answer, consult" },
-	{ QUEUE(REQUEUE REANSWER), .number = "5000", .sample = "repeated,full-load" },
 	/* What cannot be checked. */
-	{ "", .keys = "1", .says = "no action after the keys 1" },
 	{ "devices = { 'SEP000000000001' }" HANDLE(""), .number = "1001",
 	  .says = "did nothing with" },
 	{ "devices = { 'CTIP_6001', 'CTIP_6002', 'CTIP_6003', 'CTIP_6004' }",
@@ -363,14 +215,12 @@ static const struct example works[] = {
 	{ "devices[2] = 'CTIP_6002'" OUTAGES HANDLE(
 		  "if call.dn == '6001' or outages == 0 then app:answer(call.device) end"),
 	  NULL, "*", "not-resumed", .says = "a new call to 6002" },
-	{ POOL("taken[e.dn] = 'for good'") " function resume() end", NULL, "*-connected",
+	{ POOL("taken[e.dn] = e.dn == '6001' and 'for good' or nil"), NULL, "*-connected",
 	  "lost-capacity", "5000", .sample = "cti*-killed-connected," IDLE,
 	  .says = "only 2 of the calls to 5000 at once, but took 3" },
 	{ OUTAGES HANDLE("if outages < 2 then app:answer(call.device) end"), NULL, "repeated-*",
 	  "stale-call", .sample = "repeated," IDLE, .says = "After fault 2" },
-	{ QUEUE(REQUEUE), NULL, "repeated-*", "ignored-snapshot", "5000", .sample = "repeated" },
-	{ QUEUE(REANSWER), NULL, "full-load", "ignored-snapshot", "5000", .sample = "full-load" },
-	{ POOL(""), NULL, "repeated-*", "lost-capacity", "5000", .sample = "repeated" },
+	{ POOL(LEAKS_6001), NULL, "repeated-*", "lost-capacity", "5000", .sample = "repeated" },
 	{ ON("CallObservationEnded",
 	     "lost = e.call_handle") " function resume(e) if e.call_handle == lost and e.state ~= "
 				     "'CONNECTED' then handle(e) end end",
@@ -520,7 +370,7 @@ START_TEST(a_ringing_row_without_a_request_on_its_way_is_unknown)
 	row = drill.rows;
 	drill_plan(&drill);
 	for (size_t i = 0; i < COUNT(changes); i++) {
-		snprintf(application, sizeof(application), APPLICATION, changes[i][0]);
+		drill_behaves(changes[i][0]);
 		json_decref(row->result.told);
 		run_row(row);
 		ck_assert_int_eq(row->result.verdict, SIM_UNKNOWN);
@@ -567,6 +417,7 @@ static const struct example unhealthy[] = {
 	{ "", .outcome = "A call to 4711 from any phone does not reach", "4711" },
 	{ "", .outcome = "which has opened CTIP_6001/6001", "5000" },
 	{ HANDLE(""), .outcome = "ignored the call to 6001" },
+	{ "", .outcome = "no action after the keys 1", .keys = "1" },
 	{ HANDLE("app:redirect(call.device, '4711')"), .outcome = "CallRedirect was refused" },
 	{ ON("CallClosed", HANDLE("")), .outcome = "did not handle a second call" },
 	{ "managers = { 'ccm2' }", .outcome = "at ccm2, where no CTIManager",
@@ -675,7 +526,7 @@ static const struct example advised[] = {
 	  .sample = "c*-killed-idle", .says = "handles ProviderInService" },
 	{ ON("CallClosed", "if e.cause == 'CALLMANAGER_FAILURE' then" HANDLE("") "end"),
 	  .outcome = "stale-call", .sample = "callm*-killed-*", .says = "handles CallClosed" },
-	{ POOL(""), .outcome = "lost-capacity", "5000", .sample = "repeated,c*-killed-idle",
+	{ POOL(LEAKS_6001), .outcome = "lost-capacity", "5000", .sample = "repeated,c*-killed-idle",
 	  .says = "CallObservationEnded" },
 	/* No event is to blame. */
 	{ ON("LineOutOfService", HANDLE("app:hold(call.device)")), .outcome = "not-resumed",
@@ -751,7 +602,7 @@ START_TEST(a_failure_is_shrunk_or_reported_as_not_repeating)
 	json_decref(run_random(ON("ProviderOutOfService", "app:provider_close()"), 3));
 	drill.scenarios = mkdtemp(directory);
 	if (_i)
-		snprintf(application, sizeof(application), APPLICATION, "");
+		drill_behaves("");
 	ck_assert_int_eq(drill_shrink(&drill, run_trials, &err), 0);
 	failures = drill_failures(&drill);
 	group = json_array_get(failures, 0);
@@ -810,52 +661,49 @@ START_TEST(invalid_options_are_input_errors)
 }
 END_TEST
 
-#define EACH(t, array)                                                                             \
-	{                                                                                          \
-#t, (t), scenario_set_up, tear_down, .loop_to = COUNT(array)                       \
-	}
-
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		EACH(exactly_the_expected_rows_fail_or_are_skipped, examples),
 		EACH(the_work_after_a_fault_is_compared_with_the_healthy_run, works),
 		SUITE_CASE_WITH(cal_03_cal_05_ctf_07_required_losses_are_counted_but_not_blamed,
-				scenario_set_up, tear_down),
+				scenario_set_up, drill_tear_down),
 		EACH(apf_03_a_call_that_is_lost_by_closing_fails_the_row, restarts),
 		SUITE_CASE_WITH(
 			ctf_09_a_call_that_timed_out_before_the_application_closed_is_not_blamed,
-			scenario_set_up, tear_down),
+			scenario_set_up, drill_tear_down),
 		SUITE_CASE_WITH(the_call_of_an_application_that_does_not_return_is_lost,
-				scenario_set_up, tear_down),
+				scenario_set_up, drill_tear_down),
 		{ "cal_04_only_a_tapi_application_is_told_to_drop_a_preserved_call",
 		  cal_04_only_a_tapi_application_is_told_to_drop_a_preserved_call, scenario_set_up,
 		  scenario_tear_down, .loop_to = 2 },
-		SUITE_CASE_WITH(a_longer_pause_reveals_a_late_action, scenario_set_up, tear_down),
+		SUITE_CASE_WITH(a_longer_pause_reveals_a_late_action, scenario_set_up,
+				drill_tear_down),
 		SUITE_CASE_WITH(a_slow_first_request_does_not_hide_an_ignored_snapshot,
-				scenario_set_up, tear_down),
+				scenario_set_up, drill_tear_down),
 		SUITE_CASE_WITH(a_ringing_row_without_a_request_on_its_way_is_unknown,
-				scenario_set_up, tear_down),
+				scenario_set_up, drill_tear_down),
 		SUITE_CASE_WITH(a_device_that_is_forgotten_at_a_new_login_is_named, scenario_set_up,
-				tear_down),
+				drill_tear_down),
 		SUITE_CASE_WITH(a_failure_after_an_unplanned_outage_is_unknown, scenario_set_up,
-				tear_down),
+				drill_tear_down),
 		EACH(starts_long_outages_and_leaks_have_rows, rare),
 		EACH(advice_names_only_the_events_that_all_rows_support, advised),
-		SUITE_CASE_WITH(repeated_lines_of_output_are_counted, scenario_set_up, tear_down),
+		SUITE_CASE_WITH(repeated_lines_of_output_are_counted, scenario_set_up,
+				drill_tear_down),
 		SUITE_CASE_WITH(a_correct_application_passes_random_sequences, scenario_set_up,
-				tear_down),
+				drill_tear_down),
 		{ "a_failure_is_shrunk_or_reported_as_not_repeating",
-		  a_failure_is_shrunk_or_reported_as_not_repeating, scenario_set_up, tear_down,
-		  .loop_to = 2 },
+		  a_failure_is_shrunk_or_reported_as_not_repeating, scenario_set_up,
+		  drill_tear_down, .loop_to = 2 },
 		EACH(long_outages_fail_only_for_bugs, outages),
 		{ "only_the_heartbeat_option_shortens_an_outage",
-		  only_the_heartbeat_option_shortens_an_outage, scenario_set_up, tear_down,
+		  only_the_heartbeat_option_shortens_an_outage, scenario_set_up, drill_tear_down,
 		  .loop_to = 2 },
 		SUITE_CASE_WITH(the_times_are_those_of_the_last_fault_that_was_noticed,
-				scenario_set_up, tear_down),
+				scenario_set_up, drill_tear_down),
 		EACH(a_healthy_run_that_fails_says_why, unhealthy),
-		SUITE_CASE_WITH(invalid_options_are_input_errors, scenario_set_up, tear_down),
+		SUITE_CASE_WITH(invalid_options_are_input_errors, scenario_set_up, drill_tear_down),
 	};
 
 	return suite_main(argc, argv, "cluster/test_drill", cases, COUNT(cases));

@@ -13,6 +13,7 @@
 #include "sim/host/host_private.h"
 #include "sim/host/task.h"
 #include "sim/script/fiber.h"
+#include "sim/script/matcher.h"
 
 /* The extension of deadlines makes up for a shorter wait for a processor. */
 #define STALL_NS (2 * PROBE_SETTLE_NS)
@@ -39,6 +40,7 @@ static uint64_t progress_of(const struct probe *p)
 	const struct sim_program *all = sim_host_programs(p->e->host, &n);
 	uint64_t digest = p->view.next * 8 + probe_view_login(&p->view);
 
+	digest = digest * 31 + p->people->changes + p->samplers->changes;
 	for (size_t i = 0; i < n; i++)
 		digest = digest * 31 + 2 * all[i].state +
 			 sim_host_start_pending(p->e->host, &all[i]);
@@ -49,7 +51,7 @@ static bool has_progressed(void *arg)
 {
 	struct probe *p = arg;
 
-	probe_view_update(&p->view);
+	probe_update(p);
 	return progress_of(p) != p->progress;
 }
 
@@ -92,10 +94,10 @@ void probe_tick(struct probe *p)
 	const struct sim_program *app = p->view.program;
 
 	/* The step must first see what the callers have done. */
-	if (!probe_press_keys(p) && !probe_traffic_tick(p))
+	if (!probe_traffic_tick(p))
 		await_progress(p);
 	p->wake_ns = INT64_MAX;
-	probe_view_update(&p->view);
+	probe_update(p);
 	if (p->supervised && app->state == SIM_DOWN && p->e->host->broken == app)
 		sim_host_broken(p->e->host);
 	/* A remote application may connect again. */
@@ -153,6 +155,26 @@ json_t *probe_ms(int64_t ns)
 	return json_integer(ns > 0 ? (ns + 999999) / 1000000 : 0);
 }
 
+void probe_count_loss(struct probe *p, struct probe_call *call, const char *requirement)
+{
+	const json_int_t lost = json_integer_value(json_object_get(p->e->run->probe, "calls_lost"));
+
+	call->at_fault.dependent = false;
+	probe_found(p, "calls_lost", json_integer(lost + 1));
+	probe_found(p, "required_by", requirement ? json_string(requirement) : json_null());
+}
+
+void probe_show(struct probe *p, const char *format, ...)
+{
+	char text[PROBE_TEXT_SIZE];
+	va_list ap;
+
+	va_start(ap, format);
+	vsnprintf(text, sizeof(text), format, ap);
+	va_end(ap);
+	engine_doing(p->e, p->e->run->judged[p->step].line, "learning from", text);
+}
+
 void probe_unchecked(struct probe *p, const char *format, ...)
 {
 	json_t *all = json_object_get(p->e->run->probe, "unchecked");
@@ -192,6 +214,12 @@ const char *probe_refusal_text(const struct probe *p, char text[PROBE_TEXT_SIZE]
 	engine_raise(p->e->L, verdict, "%s", cause);
 }
 
+static bool is_blocked(struct probe *p)
+{
+	probe_inspect(p);
+	return p->inspection.blocked;
+}
+
 void probe_check_load(struct probe *p)
 {
 	/* Deadlines are extended for the load, but the cluster's accept timer is not. */
@@ -204,7 +232,7 @@ void probe_check_load(struct probe *p)
 		snprintf(cause, sizeof(cause),
 			 "The machine is overloaded: a program waited %.1f s for a processor.",
 			 (double)stalled / 1e9);
-	else if (p->view.period.disturbed)
+	else if (p->view.period.disturbed && !is_blocked(p))
 		snprintf(cause, sizeof(cause),
 			 "Contact was lost with a server that had not failed. The machine is "
 			 "overloaded, or the application blocked for two heartbeat intervals of %u "
@@ -216,16 +244,42 @@ void probe_check_load(struct probe *p)
 	end_run(p, SIM_UNKNOWN, "overload", cause);
 }
 
+static void tell_blocked(const struct probe *p, struct sdl_text *text)
+{
+	sdl_text_put(text, "The application has stopped reading events");
+	if (p->inspection.blocked_ns)
+		sdl_text_put(text, ", %.0f s ago", (double)p->inspection.blocked_ns / 1e9);
+	sdl_text_put(text, ". ");
+}
+
+static void count_lost_calls(struct probe *p)
+{
+	for (struct probe_call *call = p->view.calls; call <= p->view.call; call++)
+		if (call->at_fault.dependent && (!probe_call_leg(call) || call->entry->stranded_ns))
+			probe_count_loss(p, call, NULL);
+}
+
 void probe_fail(struct probe *p, enum sim_exit verdict, const char *code, const char *format, ...)
 {
-	char cause[1500] = "";
+	char cause[PROBE_CAUSE_SIZE] = "", symptom[PROBE_CAUSE_SIZE];
+	struct sdl_text text = sdl_text_in(cause, sizeof(cause));
+	const bool blocked = verdict == SIM_FAILED && is_blocked(p);
 	va_list ap;
 
-	if (p->faults > 1)
-		snprintf(cause, sizeof(cause), "After fault %u of the row: ", p->faults);
 	va_start(ap, format);
-	vsnprintf(cause + strlen(cause), sizeof(cause) - strlen(cause), format, ap);
+	vsnprintf(symptom, sizeof(symptom), format, ap);
 	va_end(ap);
+	if (p->faults > 1)
+		sdl_text_put(&text, "After fault %u of the row: ", p->faults);
+	if (blocked)
+		tell_blocked(p, &text);
+	sdl_text_put(&text, "%s", symptom);
+	if (!blocked &&
+	    matcher_in_list("stale-call, lost-capacity, unused-destination", code, NULL))
+		probe_tell_idle_lines(p, &text);
+	probe_tell_errors(p, &text);
+	if (blocked)
+		code = "blocked";
 	if (p->view.program->state == SIM_DOWN && sim_host_remote(p->e->host, p->view.program) &&
 	    probe_view_login(&p->view) == PROBE_LOGGED_OUT) {
 		code = "exited";
@@ -239,8 +293,8 @@ void probe_fail(struct probe *p, enum sim_exit verdict, const char *code, const 
 	if (sim_history_lost(p->e->history, 0))
 		end_run(p, SIM_UNKNOWN, "overload",
 			"Events were overwritten before they were read.");
-	if (verdict == SIM_FAILED && p->interrupted.dependent && !probe_call_leg(p->view.call))
-		probe_found(p, "calls_lost", json_integer(p->lost + 1));
+	if (verdict == SIM_FAILED)
+		count_lost_calls(p);
 	end_run(p, verdict, code, cause);
 }
 
@@ -262,7 +316,7 @@ static struct probe *running(lua_State *L)
 	    e->probe->devices != engine_topology(e)->devices)
 		engine_raise(L, SIM_USAGE,
 			     "add or remove devices, nodes and users before calling probe");
-	probe_view_update(&e->probe->view);
+	probe_update(e->probe);
 	return e->probe;
 }
 
@@ -334,7 +388,6 @@ static const char *const times[] = { "detected_ms", "service_ms" };
 static int do_without(lua_State *L)
 {
 	struct probe *p = running(L);
-	const struct probe_leg *leg;
 
 	for (int i = 2; i <= lua_gettop(L); i++)
 		engine_check_target(L, "kill", luaL_checkstring(L, i));
@@ -343,17 +396,7 @@ static int do_without(lua_State *L)
 	probe_traffic_end(p);
 	if (!p->faulted)
 		p->faulted_ns = probe_now(p);
-	leg = probe_call_leg(p->view.call);
-	p->interrupted.callmanager = leg ? leg->line->callmanager : 0;
-	p->interrupted.connected = leg && leg->connected;
-	p->interrupted.incarnation = p->view.program->incarnation;
-	p->interrupted.dependent = leg && p->work->actions &&
-				   !(leg->connected && leg->line->device->kind == SIM_PHONE);
-	p->interrupted.finished = probe_is_normal(p, p->view.call, false);
-	p->interrupted.unseen = false;
-	p->interrupted.acts_n = p->view.call->acts_n;
 	p->faults += lua_gettop(L) > 1;
-	p->lost = json_integer_value(json_object_get(p->e->run->probe, "calls_lost"));
 	json_object_clear(p->used);
 	probe_found(p, "faulted", json_true());
 	probe_found(p, "heartbeat_s", json_integer(p->view.heartbeat_s));
@@ -368,6 +411,7 @@ static int do_without(lua_State *L)
 	p->view.period.repair = lua_gettop(L) == 1;
 	for (int i = 2; i <= lua_gettop(L); i++)
 		exclude(p, lua_tostring(L, i));
+	probe_interrupt(p);
 	return 0;
 }
 
@@ -420,21 +464,45 @@ static int do_traffic(lua_State *L)
 	return 0;
 }
 
+/* A scenario can ask for a queue without saying how many callers it has. */
+static void assume_queue(struct probe_work *w)
+{
+	if (w->serves || !w->capacity)
+		return;
+	w->serves = w->capacity;
+	w->queue = (unsigned)w->callers_n - w->capacity;
+}
+
 static int do_call(lua_State *L)
 {
-	static const char *const states[] = { "ringing", "connected",	 "redirected",
-					      "queued",	 "simultaneous", NULL };
-	int state = luaL_checkoption(L, 2, NULL, states);
-	bool connected = state == 1;
+	enum { RINGING, CONNECTED, HELD, REDIRECTED, QUEUED, SIMULTANEOUS, INTERRUPTED };
+	static const char *const states[] = { "ringing",     "connected", "held",
+					      "redirected",  "queued",	  "simultaneous",
+					      "interrupted", NULL };
+	const int state = luaL_checkoption(L, 2, NULL, states);
+	const bool connected = state == CONNECTED || state == HELD;
 	struct probe *p = begin_step(L, connected ? "a call is connected" : "a call is offered");
+	bool done = true;
 
-	if (p && state >= 3)
-		probe_begin_burst(p, state == 3);
-	else if (p && state == 2)
+	if (!p) {
+		lua_pushboolean(L, done);
+		return 1;
+	}
+	if (state == QUEUED)
+		assume_queue(p->work);
+	if (state == INTERRUPTED)
+		done = probe_begin_interrupted(p);
+	else if (state == REDIRECTED)
 		probe_begin_redirected(p);
-	else if (p)
+	else if (p->work->serves && (connected || state == QUEUED))
+		probe_begin_crowd(p, state == QUEUED, state == HELD);
+	else if (state == QUEUED || state == SIMULTANEOUS)
+		probe_begin_burst(p);
+	else
 		probe_begin_call(p, connected);
-	return end_step(p);
+	end_step(p);
+	lua_pushboolean(L, done);
+	return 1;
 }
 
 static int do_survives(lua_State *L)
@@ -518,26 +586,35 @@ static int do_works(lua_State *L)
 	return run_step(L, "the application does the same work", probe_check_work);
 }
 
-/* p:hangup() and p:dial(): what the caller does during an outage. */
-static int act_unseen(lua_State *L, void (*act)(struct probe *p))
-{
-	struct probe *p = running(L);
-
-	if (p) {
-		act(p);
-		engine_passed(p->e);
-	}
-	return 0;
-}
-
+/* p:hangup(WHO) and p:dial(WHO): what callers do during an outage. */
 static int do_hangup(lua_State *L)
 {
-	return act_unseen(L, probe_leave_unseen);
+	enum { ALL, SERVED, WAITING };
+	static const char *const choices[] = { "all", "served", "waiting", NULL };
+	const int who = luaL_checkoption(L, 2, "all", choices);
+	struct probe *p = running(L);
+
+	if (!p)
+		return 0;
+	if (who == ALL)
+		probe_hang_up(p);
+	else
+		probe_one_leaves_unseen(p, who == SERVED ? PROBE_DELIVERED : PROBE_WAITING);
+	engine_passed(p->e);
+	return 0;
 }
 
 static int do_dial(lua_State *L)
 {
-	return act_unseen(L, probe_arrive_unseen);
+	static const char *const choices[] = { "alone", "another", NULL };
+	const bool alone = luaL_checkoption(L, 2, "alone", choices) == 0;
+	struct probe *p = running(L);
+
+	if (!p)
+		return 0;
+	probe_arrive_unseen(p, alone);
+	engine_passed(p->e);
+	return 0;
 }
 
 /* p:ctimanager(DEVICE): the one that serves the latest call, or else a line of the device, or any. */
@@ -620,7 +697,7 @@ static int do_probe(lua_State *L)
 	p = e->probe = checked_calloc(1, sizeof(*p));
 	p->e = e;
 	p->wake_ns = INT64_MAX;
-	p->view.call = p->view.calls;
+	p->call = p->view.call = p->view.calls;
 	p->work = p->works;
 	p->used = json_object();
 	p->topology = engine_topology(e);
@@ -637,6 +714,8 @@ static int do_probe(lua_State *L)
 		begin_period(p);
 	}
 	probe_read_options(L, p);
+	if (e->host)
+		probe_callers_begin(p);
 	lua_newtable(L);
 	luaL_setfuncs(L, steps, 0);
 	return 1;
@@ -664,6 +743,7 @@ void probe_end(struct engine *e)
 		json_decref(w->overflow);
 		json_decref(w->uses);
 	}
+	probe_callers_end(e->probe);
 	json_decref(e->probe->used);
 	probe_sample_free(e->probe);
 	probe_view_free(&e->probe->view);

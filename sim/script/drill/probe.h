@@ -3,15 +3,17 @@
  *
  * docs/reference/drill.md describes the functions and the rules. probe.c and probe_options.c have the Lua
  * interface. probe_service.c judges providers and lines, probe_call.c single calls, probe_load.c series
- * of calls, and probe_recover.c the call that a fault interrupts.
- * probe_timers.c derives the deadlines from the cluster's parameters.
- * probe_learn.c and probe_sample.c find out what is normal, and probe_work.c compares.
+ * of calls, probe_crowd.c callers who wait for their turn, and probe_recover.c the calls that a fault
+ * interrupts. The callers and agents are a traffic (probe_caller.c), whose ledger tells who is stranded.
+ * probe_timers.c derives the deadlines from the cluster's parameters. probe_learn.c, probe_sample.c and
+ * probe_learn_crowd.c find out what is normal, and probe_work.c compares.
  * Steps run in the scenario's main function and let time pass with probe_tick. A step that fails does
  * not return. The findings go to run->probe.
  */
 #ifndef SIM_SCRIPT_PROBE_PROBE_H
 #define SIM_SCRIPT_PROBE_PROBE_H
 
+#include "sdl/view/text.h"
 #include "sim/script/engine.h"
 #include "sim/script/drill/probe_limits.h"
 #include "sim/script/drill/probe_view.h"
@@ -22,19 +24,21 @@
 /* An application that opens nothing for this long has finished its startup. */
 #define PROBE_IDLE_NS (5 * PROBE_SECOND)
 /* The time that it gets to finish with a call that the caller has ended. */
-#define PROBE_RELEASE_NS   (PROBE_SECOND / 5)
-#define PROBE_FIRST_KEY_NS (PROBE_SECOND / 2) /* after the call is connected */
+#define PROBE_RELEASE_NS (PROBE_SECOND / 5)
 /* The time that the cluster gets to respond to a request. */
-#define PROBE_MOMENT_NS (PROBE_SECOND / 50)
-#define PROBE_TEXT_SIZE 160
-#define PROBE_STEPS_MAX 16
+#define PROBE_MOMENT_NS	 (PROBE_SECOND / 50)
+#define PROBE_TEXT_SIZE	 160
+#define PROBE_STEPS_MAX	 16
+#define PROBE_CAUSE_SIZE 1500
+/* This many callers wait in the queue at a fault. */
+#define PROBE_QUEUED 3
 
 /*
  * What the application normally does with the calls to one number. A step is an action with its
  * destination or digits, such as "redirect 6001". A set is a JSON object of which only the keys matter.
  */
 struct probe_work {
-	char number[CTI_DN_MAX + 1], keys[PROBE_KEYS_MAX + 1];
+	char number[CTI_DN_MAX + 1], keys[TRAFFIC_KEYS_MAX + 1];
 	const struct sim_device *callers[PROBE_CALLS_MAX]; /* the first places single calls */
 	size_t callers_n;
 	const struct sim_device
@@ -50,10 +54,29 @@ struct probe_work {
 	json_t *uses; /* step: the number of calls within which it must recur; 0 = simultaneous ones */
 	unsigned capacity; /* calls that it takes at once */
 	unsigned repeats;  /* requests per call that only repeat an earlier one */
+	unsigned burst; /* simultaneous calls that check the capacity; 0 = one from each caller */
+
+	/* What becomes of callers who stay on the line. */
+	bool agents;	   /* a person serves them, and not the application */
+	bool doubles;	   /* it sends calls to agents who are busy, or to several in turn */
+	unsigned serves;   /* at once; 0 = not known, so a fault finds a single call */
+	unsigned queue;	   /* further callers who can wait */
+	int64_t answer_ns; /* until a caller gets to an agent who is free */
+	int64_t waits_ns;  /* it is known to keep a caller waiting this long */
 };
 
 /* The interface that the application uses. Python and the JSON bridge have the names of the events. */
 enum probe_api { PROBE_EVENTS, PROBE_LIBCTI, PROBE_JTAPI, PROBE_TAPI, PROBE_APIS };
+
+/* What the application's library has said about it; see probe_inspect.c. */
+struct probe_inspection {
+	bool done;
+	bool blocked; /* it has stopped reading events */
+	bool stale;   /* the failed request was for an object from before a failover */
+	int64_t blocked_ns;
+	/* The last ones since the first fault, with their place in the source; "" = none. */
+	char request_error[400], handler_error[400];
+};
 
 struct probe {
 	struct engine *e;
@@ -73,23 +96,24 @@ struct probe {
 	int64_t reacts_ns; /* from the offer to its first action */
 	int64_t keeps_ns;  /* it is known to keep a connected call this long */
 
-	/* The call that was in progress at the fault. */
+	/* The ledger of `people` has the callers who stay on the line. The others only sample the work. */
+	struct traffic *people, *samplers;
+	struct traffic *placing; /* the one that the next call belongs to */
+	bool agents_rest;	 /* they have answered since the last pause */
+	struct probe_call *call; /* the one that is being judged, or else the latest */
+
+	/* The calls that were in progress at the fault. */
 	struct {
-		unsigned callmanager; /* 0 = the application had none */
+		bool now, ever;	      /* there were some at the last fault, and at any */
+		bool unjudged;	      /* they are only a load */
 		uint64_t incarnation; /* of the application */
-		bool connected;
-		bool dependent;	  /* it needs the application, and the caller has not hung up */
-		bool finished;	  /* the application had done its work on it */
-		bool unseen;	  /* it began or ended during the outage */
-		bool burst;	  /* there were several */
-		uint32_t waiting; /* a bit for each call of a burst that was in a queue */
-		size_t acts_n;
+		unsigned doubled;     /* see probe_doubled */
 	} interrupted;
 	struct {
 		bool on, was_on;
 		bool waiting; /* the callers neither call nor hang up */
 		struct probe_caller {
-			bool calling;
+			struct caller *calling; /* NULL = it has hung up */
 			int64_t due_ns;
 		} callers[PROBE_CALLS_MAX];
 	} traffic;
@@ -97,6 +121,7 @@ struct probe {
 		uint64_t incarnation; /* of the application, when it last handled a call */
 		unsigned excused;     /* calls; see probe_excuses_first_call */
 	} warm;
+	bool needs_keys;   /* the healthy run fails if they have no effect */
 	bool supervised;   /* it may exit, and is then started again */
 	unsigned revivals; /* how often that was done */
 	bool served;	   /* it has been in service */
@@ -109,10 +134,9 @@ struct probe {
 	int64_t wake_ns;   /* the earliest time that a step has asked about since the last tick */
 	uint64_t progress; /* a digest of what had happened when the tick began */
 
-	const char *answered; /* the phone that the probe has answered; NULL = none */
+	struct probe_inspection inspection;
 	bool faulted;
 	unsigned faults;
-	json_int_t lost;	  /* calls, before the last fault or repair */
 	json_int_t earlier_ms[2]; /* the times that were found before it; 0 = none */
 	size_t step;		  /* its place in run->judged */
 	int64_t step_ns;	  /* when it began */
@@ -137,11 +161,15 @@ void probe_check_load(struct probe *p);
 /* Ends the run. code is a stable name for the cause; docs/reference/drill.md lists them. */
 __attribute__((noreturn, format(printf, 4, 5))) void
 probe_fail(struct probe *p, enum sim_exit verdict, const char *code, const char *format, ...);
+/* Tells the progress display what the healthy run is looking at. */
+__attribute__((format(printf, 2, 3))) void probe_show(struct probe *p, const char *format, ...);
 /* Why the clock cannot skip, as a clause; NULL = it can. */
 const char *probe_obstacle(const struct probe *p);
 /* Records a finding, and takes the value. */
 void probe_found(struct probe *p, const char *key, json_t *value);
 json_t *probe_ms(int64_t ns);
+/* requirement: the one that makes the loss unavoidable; NULL = the application is to blame. */
+void probe_count_loss(struct probe *p, struct probe_call *call, const char *requirement);
 /* Adds a sentence to the findings that says what the verdict does not cover. */
 __attribute__((format(printf, 2, 3))) void probe_unchecked(struct probe *p, const char *format,
 							   ...);
@@ -190,7 +218,7 @@ bool probe_is_normal(const struct probe *p, const struct probe_call *call, bool 
 bool probe_is_usual(const struct probe *p, unsigned action);
 /* The number of requests that only repeat a successful one. */
 unsigned probe_repeats(const struct probe_call *call);
-/* Ends the run because the latest call, which the phrase names, was not handled normally. */
+/* Ends the run because p->call, which the phrase names, was not handled normally. */
 [[noreturn]] void probe_fail_work(struct probe *p, const char *phrase, bool busy);
 
 /* ---- probe_timers.c: the longest times that are not the application's fault ----------- */
@@ -236,6 +264,19 @@ void probe_find_api(struct probe *p);
 void probe_report_suspects(struct probe *p, const char *code);
 void probe_report_tolerated(struct probe *p);
 
+/* ---- probe_inspect.c ----------------------------------------------------------------- */
+
+/* Fills in p->inspection, and the finding "stacks". No cluster time passes, except in real time. */
+void probe_inspect(struct probe *p);
+
+/* ---- probe_stranded.c: causes that the events show ----------------------------------- */
+
+/* Ends the run because p->call is still waiting, or has left after waiting in vain. */
+[[noreturn]] void probe_fail_stranded(struct probe *p);
+/* Each of these appends sentences, after a space, or nothing if there is no evidence. */
+void probe_tell_idle_lines(const struct probe *p, struct sdl_text *text);
+void probe_tell_errors(const struct probe *p, struct sdl_text *text);
+
 /* ---- probe_traffic.c ----------------------------------------------------------------- */
 
 /* All callers call and hang up at random, in probe_tick, until the end. */
@@ -250,42 +291,51 @@ void probe_try_start(struct probe *p, int64_t within_ns);
 /* Starts such an application again if it has exited. */
 void probe_revive(struct probe *p);
 
-/* ---- probe_call.c -------------------------------------------------------------------- */
+/* ---- probe_caller.c ------------------------------------------------------------------ */
 
-void probe_key(struct probe *p, const char *phone, const char *key, const char *number);
+void probe_callers_begin(struct probe *p);
+void probe_callers_end(struct probe *p);
+/* Brings the ledgers and the view up to date. */
+void probe_update(struct probe *p);
+void probe_key(struct probe *p, const char *phone, const char *key);
 /* The gateway's caller with that index. NULL if there is no such gateway or channel,
  * or if another gateway is in use. */
 const struct sim_device *probe_gateway_caller(struct probe *p, const char *name, size_t nth);
-/* Like probe_key, for a phone or such a caller. */
-void probe_caller_key(struct probe *p, const struct sim_device *caller, const char *key,
-		      const char *number);
+/* The calls that are placed until probe_hang_up go into the ledger of p->people. */
+void probe_account(struct probe *p);
 /* Places a call, alone or in addition to those in progress. Its caller presses no keys yet. */
 void probe_place(struct probe *p, const struct sim_device *caller, bool alone);
+/* The caller presses the keys of p->work as soon as the call is answered. */
+void probe_give_keys(struct probe *p, struct probe_call *call);
+bool probe_has_keys_left(const struct probe_call *call);
+/* Has the phone that rings answered, if necessary. Returns whether the caller is connected. */
+bool probe_connect(struct probe *p);
+/* Ends one of several calls, without waiting. */
+void probe_end_call(struct probe_call *call);
+void probe_hang_up(struct probe *p);
+/* Waits until the application and its agents are ready for the next call. */
+void probe_rest(struct probe *p);
+/* Hangs up, and then does that. */
+void probe_end_calls(struct probe *p);
+
+/* ---- probe_call.c -------------------------------------------------------------------- */
+
 /* Waits until the latest call is offered, or has been elsewhere for grace_ns. Returns the former. */
 bool probe_await_offer(struct probe *p, int64_t grace_ns);
 /* Places a single call. Returns whether it has reached the application. */
 bool probe_dial(struct probe *p);
-/* Presses the keys that are due. Returns whether there was one. */
-bool probe_press_keys(struct probe *p);
 /* Whether the caller has no key left to press, and nothing has happened on the call for a moment. */
 bool probe_is_quiet(const struct probe *p, const struct probe_call *call);
-/* Whether the application has had enough time for the latest call. */
+/* Whether the application has had enough time for p->call. */
 bool probe_is_over(const struct probe *p, int64_t since_ns);
-/* Returns whether the application has completed its normal actions in time. */
-bool probe_await_actions(struct probe *p, int64_t since_ns);
-/* The same for all of its normal work. It must then do nothing more for watch_ns. */
+/* Returns whether it has done its normal work in time. It must then do nothing more for watch_ns. */
 bool probe_await_work(struct probe *p, int64_t since_ns, int64_t watch_ns, bool busy);
-/* Answers the phone that rings, if necessary. Returns whether the caller is connected. */
-bool probe_connect(struct probe *p);
-void probe_hang_up(struct probe *p);
-/* Hangs up, and waits until the application is ready for the next call. */
-void probe_end_calls(struct probe *p);
+/* Ends the run because a new call, p->call, was not handled. */
+[[noreturn]] void probe_fail_call(struct probe *p);
 /* Places a call and leaves it ringing or connected. */
 void probe_begin_call(struct probe *p, bool connected);
 /* Places a call and leaves it ringing at the second line that it reaches. */
 void probe_begin_redirected(struct probe *p);
-/* Ends one of several calls, without waiting. */
-void probe_end_call(struct probe *p, struct probe_call *call);
 /* Waits in case the application logs in again after a delay. Returns whether it has done so. */
 bool probe_starts_over(struct probe *p, int64_t since_ns);
 /* Whether the application has ended a call that it normally keeps. */
@@ -299,12 +349,51 @@ bool probe_excuses_first_call(struct probe *p);
 /* Places a call, which the application must handle normally, and ends it. */
 void probe_check_call(struct probe *p, int64_t watch_ns);
 
+/* ---- probe_crowd.c ------------------------------------------------------------------- */
+
+enum probe_place {
+	PROBE_AWAY, /* it has left without being served */
+	PROBE_WAITING,
+	PROBE_DELIVERED, /* to an agent or, if there are none, the application has handled it */
+};
+
+enum probe_place probe_place_of(const struct probe *p, const struct probe_call *call);
+/* Of the calls whose callers have not hung up. The first is NULL if there is none. */
+struct probe_call *probe_first_at(struct probe *p, enum probe_place place);
+unsigned probe_count_at(const struct probe *p, enum probe_place place);
+/* A caller of p->work who is not calling and is no agent; NULL = none. */
+const struct sim_device *probe_free_caller(const struct probe *p);
+/* How often agents were offered a call while they had one, or after another agent. */
+unsigned probe_doubled(const struct probe *p);
+/* The time within which a caller must get to an agent who is free. */
+int64_t probe_patience_ns(const struct probe *p);
+/* Adds a caller, and returns whether it is delivered within that time. An agent then answers. */
+bool probe_add_served(struct probe *p, bool first, int64_t patience_ns);
+/* Adds a caller who is expected to wait. */
+void probe_add_waiting(struct probe *p, bool with_keys);
+/* Waits until fewer callers are waiting. Returns whether that has happened within that time. */
+bool probe_await_turn(struct probe *p, int64_t patience_ns);
+/* Waits until the agents whose phones ring have answered. */
+void probe_await_answers(struct probe *p);
+/* Leaves callers at every stage. full: also without a queue, as many as the application serves. */
+void probe_begin_crowd(struct probe *p, bool full, bool holds);
+/* Lets those who are served hang up in turn, until nobody waits. Calls judge for each call just before
+ * it ends. Fails if a caller is stranded. */
+void probe_serve_callers(struct probe *p, void (*judge)(struct probe *p));
+/* Checks that the application serves and queues as many callers as in the healthy run. */
+void probe_check_queue(struct probe *p);
+
 /* ---- probe_recover.c ----------------------------------------------------------------- */
 
-/* Ends the call, or places one, while the application cannot see that. */
-void probe_leave_unseen(struct probe *p);
-void probe_arrive_unseen(struct probe *p);
-/* Waits for service after a fault or repair, and judges and ends the call that was in progress. */
+/* Records the state of the calls. The view must know which servers are to fail, but be from before. */
+void probe_interrupt(struct probe *p);
+/* Ends the first call that is at that place, while the application cannot see that. */
+void probe_one_leaves_unseen(struct probe *p, enum probe_place place);
+/* Places a call in the same way, in place of the others or in addition. */
+void probe_arrive_unseen(struct probe *p, bool alone);
+/* Places a call during which the fault is to come. Returns whether the application has noticed one. */
+bool probe_begin_interrupted(struct probe *p);
+/* Waits for service after a fault or repair, and judges and ends the calls that were in progress. */
 void probe_recover(struct probe *p);
 
 /* ---- probe_load.c -------------------------------------------------------------------- */
@@ -324,12 +413,12 @@ void probe_add_call(struct probe *p, const struct sim_device *caller, bool first
 void probe_await_burst(struct probe *p, int64_t patience_ns,
 		       bool (*served)(const struct probe *p, const struct probe_call *call),
 		       struct probe_burst *b);
-/* The calls that the application has, and has neither connected nor passed on; a bit for each. */
-uint32_t probe_waiting(const struct probe *p);
-/* Ends all other calls. Returns whether the application then takes one of these, in time. */
-bool probe_serves_queue(struct probe *p, uint32_t waiting, int64_t patience_ns);
-/* Places a burst and leaves it in progress. queue: the calls that wait must be taken later. */
-void probe_begin_burst(struct probe *p, bool queue);
+/* Whether the application tried to pass the call on, but the destination was busy. */
+bool probe_is_bounced(const struct probe_call *call);
+/* Places a burst and leaves it in progress. */
+void probe_begin_burst(struct probe *p);
+/* A line or phone that the work needs, but that has no working CallManager; NULL = none. */
+const struct sim_device *probe_missing_need(const struct probe *p);
 /* Adds the steps of the call to p->used. */
 void probe_note_use(struct probe *p, const struct probe_call *call);
 /* Checks the work on every number: with single calls, simultaneous calls and each destination. */
@@ -341,12 +430,23 @@ void probe_learn(struct probe *p);
 /* Fills in phones for simultaneous calls, after the first caller. avoid is a set of numbers. */
 void probe_choose_callers(struct probe *p, const json_t *avoid);
 
+/* ---- probe_learn_crowd.c ------------------------------------------------------------- */
+
+/* Records the requests that have moved the call on, which a fault can cut off. */
+void probe_report_requests(struct probe *p, const struct probe_call *call);
+/* Places a call and stays on the line. Returns whether an agent has answered, and leaves it so. */
+bool probe_find_agents(struct probe *p);
+/* Adds callers to that one, to learn how many the application serves and queues. */
+void probe_learn_crowd(struct probe *p);
+
 /* ---- probe_sample.c ------------------------------------------------------------------ */
 
 /* Starts a new sample with the latest call, which the application has finished with. */
 void probe_sample_begin(struct probe *p);
 /* The set of all numbers to which it has sent calls, in any sample. */
 json_t *probe_sample_destinations(struct probe *p);
+/* Records the devices and numbers that the call has reached. */
+void probe_sample_route(struct probe *p, const struct probe_call *call);
 /* Places single calls until it is clear what varies. Returns false early if one is sent to the caller. */
 bool probe_sample_calls(struct probe *p, bool any_caller);
 /* Places simultaneous calls, and completes p->work. */

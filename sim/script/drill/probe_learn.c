@@ -12,7 +12,7 @@
 
 /* ---- the caller ---------------------------------------------------------------------- */
 
-struct caller {
+struct candidate {
 	const struct sim_device *device;
 	char search_spaces[2 * DB_NAME];
 	int rank;
@@ -36,7 +36,7 @@ static int rank_of(struct probe *p, const struct sim_device *d)
 }
 
 static bool describe_caller(struct probe *p, const struct sim_device *d, const json_t *avoid,
-			    struct caller *c)
+			    struct candidate *c)
 {
 	struct db_error unread;
 	struct db_device row;
@@ -61,18 +61,19 @@ static bool describe_caller(struct probe *p, const struct sim_device *d, const j
 
 static int by_rank(const void *a, const void *b)
 {
-	const struct caller *x = a, *y = b;
+	const struct candidate *x = a, *y = b;
 
 	return x->rank != y->rank ? y->rank - x->rank : strcmp(x->device->name, y->device->name);
 }
 
 /* The best phone for each combination of search spaces. Applications tend to use the first phones. */
-static size_t list_callers(struct probe *p, const json_t *avoid, struct caller callers[CALLERS_MAX])
+static size_t list_callers(struct probe *p, const json_t *avoid,
+			   struct candidate callers[CALLERS_MAX])
 {
 	size_t n = 0;
 
 	for (size_t i = p->topology->devices_n; i-- > 0 && n < CALLERS_MAX;) {
-		struct caller c;
+		struct candidate c;
 		size_t k = 0;
 
 		if (!describe_caller(p, &p->devices[i], avoid, &c))
@@ -88,10 +89,18 @@ static size_t list_callers(struct probe *p, const json_t *avoid, struct caller c
 	return n;
 }
 
+static bool is_listed(const struct probe_work *w, const struct sim_device *d)
+{
+	for (size_t i = 0; i < w->callers_n; i++)
+		if (w->callers[i] == d)
+			return true;
+	return false;
+}
+
 void probe_choose_callers(struct probe *p, const json_t *avoid)
 {
 	struct probe_work *w = p->work;
-	struct caller first = { 0 }, c;
+	struct candidate first = { 0 }, c;
 
 	if (probe_view_is_outside(&p->view, w->callers[0])) {
 		while (w->callers_n < PROBE_CALLS_MAX &&
@@ -101,13 +110,13 @@ void probe_choose_callers(struct probe *p, const json_t *avoid)
 	}
 	describe_caller(p, w->callers[0], NULL, &first);
 	for (size_t i = p->topology->devices_n; i-- > 0 && w->callers_n < PROBE_CALLS_MAX;)
-		if (&p->devices[i] != w->callers[0] &&
+		if (!is_listed(w, &p->devices[i]) &&
 		    describe_caller(p, &p->devices[i], avoid, &c) && c.rank == RANK_BEST &&
 		    !strcmp(c.search_spaces, first.search_spaces))
 			w->callers[w->callers_n++] = c.device;
 }
 
-static bool try_callers(struct probe *p, const struct caller *callers, size_t n)
+static bool try_callers(struct probe *p, const struct candidate *callers, size_t n)
 {
 	for (size_t i = 0; i < n; i++) {
 		p->work->callers[0] = callers[i].device;
@@ -125,7 +134,7 @@ static bool try_callers(struct probe *p, const struct caller *callers, size_t n)
 /* Places a call that reaches the application, from the given phone or one that is no destination. */
 static void reach(struct probe *p, const struct sim_device *given)
 {
-	struct caller callers[CALLERS_MAX] = { { .device = given } };
+	struct candidate callers[CALLERS_MAX] = { { .device = given } };
 	size_t n = given ? 1 : list_callers(p, probe_sample_destinations(p), callers);
 	const struct probe_view *v = &p->view;
 	char refusal[PROBE_TEXT_SIZE];
@@ -243,6 +252,7 @@ static void report_route(struct probe *p, bool connects)
 		json_array_append_new(devices, sim_json_text(call->ringing));
 	json_array_append_new(devices, sim_json_text(call->caller->name));
 	probe_found(p, "devices", devices);
+	probe_found(p, "at_phone", json_boolean(first->device->kind == SIM_PHONE));
 	probe_found(p, "ringing", place_of(first));
 	if (connects)
 		probe_found(p, "connected", place_of(connected));
@@ -289,6 +299,13 @@ static void report_gaps(struct probe *p, bool finishes, bool answers, bool react
 				"The application never finished with a call to %s, so only its "
 				"kinds of action are compared.",
 				w->number);
+	if (p->needs_keys && w->keys[strspn(w->keys, ",")] && answers && !reacts)
+		probe_fail(
+			p, SIM_FAILED, "ignored",
+			"The application took no action after the keys %s on a call to %s, so its "
+			"menu cannot be checked. Correct --keys, raise --pause, or leave the keys "
+			"out.",
+			w->keys, w->number);
 	if (*w->keys && answers && !reacts)
 		probe_unchecked(p,
 				"The application took no action after the keys %s on a call to %s.",
@@ -304,9 +321,10 @@ static void report_gaps(struct probe *p, bool finishes, bool answers, bool react
 static bool learn_work(struct probe *p, bool any_caller)
 {
 	const struct probe_call *call = p->view.call;
-	struct caller others[CALLERS_MAX];
-	bool finishes = watch_call(p), answers = call->connected_ns;
-	bool reacts = call->last_action_ns - call->connected_ns >= PROBE_FIRST_KEY_NS;
+	struct candidate others[CALLERS_MAX];
+	bool finishes = watch_call(p), answers = call->connected_ns, connects;
+	const bool at_phone = call->legs[0].line->device->kind == SIM_PHONE;
+	bool reacts = call->last_action_ns - call->connected_ns >= TRAFFIC_FIRST_KEY_NS;
 
 	if (any_caller && !strcmp(call->destination, call->caller->lines[0].dn)) {
 		json_object_set_new(probe_sample_destinations(p), call->destination, json_true());
@@ -319,9 +337,11 @@ static bool learn_work(struct probe *p, bool any_caller)
 	}
 	p->warm.incarnation = p->view.program->incarnation;
 	learn_call(p);
+	probe_report_requests(p, call);
 	if (finishes)
 		probe_sample_begin(p);
-	report_route(p, probe_connect(p));
+	connects = probe_connect(p);
+	report_route(p, connects);
 	probe_end_calls(p);
 	while (finishes && !probe_sample_calls(p, any_caller)) {
 		if (list_callers(p, probe_sample_destinations(p), others))
@@ -331,6 +351,16 @@ static bool learn_work(struct probe *p, bool any_caller)
 	if (finishes)
 		probe_sample_end(p);
 	report_gaps(p, finishes, answers, reacts);
+	/* The callers of a phone do not depend on the application. */
+	if (!finishes || !p->work->actions || at_phone)
+		return true;
+	if (probe_find_agents(p)) {
+		connects = true;
+		report_route(p, connects);
+	}
+	if (connects)
+		probe_learn_crowd(p);
+	probe_end_calls(p);
 	return true;
 }
 

@@ -33,8 +33,7 @@ void probe_add_call(struct probe *p, const struct sim_device *caller, bool first
 	probe_pause(p, PROBE_MOMENT_NS);
 }
 
-/* The application tried to pass the call on, but the destination was busy. */
-static bool is_bounced(const struct probe_call *call)
+bool probe_is_bounced(const struct probe_call *call)
 {
 	for (const struct probe_act *a = call->acts; a < call->acts + call->acts_n; a++)
 		if (a->result == CTIERR_REDIRECT_CALL_DESTINATION_BUSY ||
@@ -57,7 +56,7 @@ static void sum_up(const struct probe *p,
 	for (const struct probe_call *call = v->calls; call <= v->call; call++, b->placed++)
 		if (served(p, call))
 			good[good_n++] = call;
-		else if (is_bounced(call))
+		else if (probe_is_bounced(call))
 			b->bounced = true;
 		else if (!b->unserved)
 			b->unserved = call;
@@ -103,50 +102,25 @@ void probe_await_burst(struct probe *p, int64_t patience_ns,
 	int64_t began = probe_now(p);
 
 	for (struct probe_call *call = v->calls; call <= v->call; call++)
-		call->keys = p->work->keys;
+		probe_give_keys(p, call);
 	while (is_burst_active(p, began, patience_ns, served))
 		probe_tick(p);
 	sum_up(p, served, b);
 }
 
-/* ---- queues -------------------------------------------------------------------------- */
-
-uint32_t probe_waiting(const struct probe *p)
+static void place_burst(struct probe *p)
 {
-	const struct probe_view *v = &p->view;
-	uint32_t waiting = 0;
+	const size_t n = p->work->burst ? p->work->burst : p->work->callers_n;
 
-	for (const struct probe_call *call = v->calls; call <= v->call; call++)
-		if (probe_call_leg(call) && !call->connected_ns &&
-		    !(call->done & ~(unsigned)PROBE_ACCEPT))
-			waiting |= UINT32_C(1) << (call - v->calls);
-	return waiting;
-}
-
-bool probe_serves_queue(struct probe *p, uint32_t waiting, int64_t patience_ns)
-{
-	struct probe_view *v = &p->view;
-
-	for (struct probe_call *call = v->calls; call <= v->call; call++)
-		if (!(waiting >> (call - v->calls) & 1))
-			probe_end_call(p, call);
-	for (int64_t since = probe_now(p); !probe_expired(p, since, patience_ns); probe_tick(p))
-		for (const struct probe_call *call = v->calls; call <= v->call; call++)
-			if (waiting >> (call - v->calls) & 1 &&
-			    call->done & ~(unsigned)PROBE_ACCEPT)
-				return true;
-	return false;
-}
-
-void probe_begin_burst(struct probe *p, bool queue)
-{
-	for (size_t i = 0; i < p->work->callers_n || !i; i++)
+	for (size_t i = 0; i < n || !i; i++)
 		probe_add_call(p, p->work->callers[i], i == 0);
+}
+
+void probe_begin_burst(struct probe *p)
+{
+	place_burst(p);
 	probe_pause(p, PROBE_RELEASE_NS);
-	p->interrupted.burst = true;
-	p->interrupted.waiting = queue ? probe_waiting(p) : 0;
-	if (queue && !p->interrupted.waiting)
-		probe_unchecked(p, "No call was waiting in the application's queue at the fault.");
+	p->interrupted.unjudged = true;
 }
 
 /* ---- the checks ---------------------------------------------------------------------- */
@@ -200,8 +174,7 @@ static bool try_burst(struct probe *p, struct probe_burst *b)
 	const struct probe_work *w = p->work;
 	bool good = false;
 
-	for (size_t i = 0; i < w->callers_n; i++)
-		probe_add_call(p, w->callers[i], i == 0);
+	place_burst(p);
 	for (int round = 0; round < 2 && !good; round++) {
 		probe_await_burst(p, w->takes_ns + (round ? p->pause_ns / 2 : PROBE_RELEASE_NS),
 				  is_served, b);
@@ -216,39 +189,37 @@ static bool try_burst(struct probe *p, struct probe_burst *b)
 {
 	probe_fail(p, SIM_FAILED, "unused-destination",
 		   "The application no longer does '%s' with %s to %s, as it did in the healthy "
-		   "run. It probably still regards that destination as busy or out of service.",
+		   "run.",
 		   step, calls, p->work->number);
+}
+
+[[noreturn]] static void fail_burst(struct probe *p, const struct probe_burst *b)
+{
+	struct probe_outline o = { .text = "it had to wait" };
+
+	if (first_stray(p)) {
+		p->call = first_stray(p);
+		probe_fail_work(p, "one of several simultaneous calls", true);
+	}
+	if (!is_reduced(p, b))
+		fail_unused(p, first_unused(p, true), "simultaneous calls");
+	if (b->unserved)
+		probe_outline(p, b->unserved, &o);
+	probe_fail(p, SIM_FAILED, "lost-capacity",
+		   "The application takes only %u of the calls to %s at once, but took %u in the "
+		   "healthy run (seen on another call: %s).",
+		   b->peak, p->work->number, p->work->capacity, *o.text ? o.text : "nothing");
 }
 
 /* What is lost stays lost, whereas an application may free a port late or misjudge a race. */
 static void check_capacity(struct probe *p)
 {
 	int64_t began = probe_now(p);
-	struct probe_outline o = { .text = "" };
 	struct probe_burst b;
 
 	for (int tries = 1; !try_burst(p, &b); tries++) {
-		if (tries > 1 && probe_expired(p, p->view.period.served_ns, p->recovery_ns)) {
-			if (first_stray(p)) {
-				p->view.call = first_stray(p);
-				probe_fail_work(p, "one of several simultaneous calls", true);
-			}
-			if (!is_reduced(p, &b))
-				fail_unused(p, first_unused(p, true), "simultaneous calls");
-			if (b.unserved)
-				probe_outline(p, b.unserved, &o);
-			probe_fail(
-				p, SIM_FAILED, "lost-capacity",
-				"The application takes only %u of the calls to %s at once, but "
-				"took "
-				"%u in the healthy run (seen on another call: %s). It has probably "
-				"not freed or resumed a port. Release a call's state however the "
-				"call, or its observation, ends.",
-				b.peak, p->work->number, p->work->capacity,
-				*o.text	     ? o.text
-				: b.unserved ? "nothing"
-					     : "it had to wait");
-		}
+		if (tries > 1 && probe_expired(p, p->view.period.served_ns, p->recovery_ns))
+			fail_burst(p, &b);
 		probe_end_calls(p);
 		probe_pause(p, PROBE_SETTLE_NS);
 		if (p->view.changed_ns > began)
@@ -257,8 +228,7 @@ static void check_capacity(struct probe *p)
 	probe_end_calls(p);
 }
 
-/* A line or phone that the work needs, but that has no working CallManager; NULL = none. */
-static const struct sim_device *first_stranded(const struct probe *p)
+const struct sim_device *probe_missing_need(const struct probe *p)
 {
 	const struct probe_work *w = p->work;
 
@@ -298,16 +268,16 @@ static void check_destinations(struct probe *p)
 static void check_number(struct probe *p)
 {
 	const struct probe_work *w = p->work;
-	const struct sim_device *stranded = first_stranded(p);
+	const struct sim_device *missing = probe_missing_need(p);
 	bool compares = json_object_size(w->forms), first = w == p->works, repeats;
 
-	if (stranded) {
+	if (missing) {
 		if (first)
 			probe_check_call(p, 0);
 		probe_unchecked(p,
 				"The work on %s was not fully checked, because %s had no working "
 				"CallManager.",
-				w->number, stranded->name);
+				w->number, missing->name);
 		return;
 	}
 	repeats = check_single(p, first && compares ? p->pause_ns / 2 : 0);
@@ -318,10 +288,12 @@ static void check_number(struct probe *p)
 		repeats = check_single(p, 0) && repeats;
 	if (compares && repeats)
 		probe_fail(p, SIM_FAILED, "repeated-request",
-			   "The application now repeats requests for each call to %s. It has "
-			   "probably added an observer, or opened a provider, a second time.",
+			   "The application now repeats requests for each call to %s, as it would "
+			   "with a second observer or provider.",
 			   w->number);
 	check_destinations(p);
+	if ((w->queue || (w->agents && !w->doubles)) && (p->interrupted.ever || p->traffic.was_on))
+		probe_check_queue(p);
 }
 
 void probe_check_work(struct probe *p)

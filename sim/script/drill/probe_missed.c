@@ -137,7 +137,7 @@ static struct trail trail_of(const struct probe *p)
 static unsigned suspects_of(const struct probe *p, const struct trail *t, const char *code,
 			    unsigned *certain)
 {
-	const struct probe_call *call = p->view.call;
+	const struct probe_call *call = p->call;
 	const unsigned in_service = t->seen & (PROBE_CLUE(PROVIDER_IN) | PROBE_CLUE(LINE_IN));
 	const unsigned ends = (t->seen & PROBE_CLUE(CALL_LOST)) |
 			      (t->unobserved > 0 ? PROBE_CLUE(UNOBSERVED) : 0);

@@ -12,7 +12,8 @@
 
 #define WORK_OPTIONS                                                                               \
 	"number", "keys", "caller", "callers", "actions", "extras", "takes", "rests", "forms",     \
-		"steps", "overflow", "uses", "capacity", "repeats", "needs"
+		"steps", "overflow", "uses", "capacity", "repeats", "needs", "burst", "agents",    \
+		"doubles", "serves", "queue", "answer", "waits"
 
 static int64_t read_time(lua_State *L, int table, const char *key, int64_t otherwise)
 {
@@ -113,12 +114,14 @@ static void read_uses(lua_State *L, int table, json_t *uses)
 
 static void add_caller(lua_State *L, struct probe *p, struct probe_work *w, const char *name)
 {
-	const struct sim_device *d = sim_topology_device(p->topology, engine_phone(L, name));
+	const struct sim_device *d;
 
 	if (w->callers_n == PROBE_CALLS_MAX)
 		engine_blame(L, name, "probe: give at most %d callers", PROBE_CALLS_MAX);
+	d = sim_topology_device(p->topology, engine_phone(L, name));
 	d = d ? d : probe_gateway_caller(p, name, w->callers_n);
-	if (!d || !d->lines_n)
+	/* The check pass does not know the lines of a phone that the scenario adds. */
+	if (!d || (p->e->host && !d->lines_n))
 		engine_blame(L, name,
 			     "probe: the caller '%s' must be a phone of %s with a line, or a free "
 			     "channel of one gateway",
@@ -142,6 +145,38 @@ static void read_needs(lua_State *L, int table, struct probe *p, struct probe_wo
 	lua_pop(L, 1);
 }
 
+static bool read_flag(lua_State *L, int table, const char *key)
+{
+	const int type = lua_getfield(L, table, key);
+	const bool flag = lua_toboolean(L, -1);
+
+	if (type != LUA_TNIL && type != LUA_TBOOLEAN)
+		engine_blame(L, key, "probe: %s must be true or false", key);
+	lua_pop(L, 1);
+	return flag;
+}
+
+static unsigned read_count(lua_State *L, int table, const char *key)
+{
+	lua_getfield(L, table, key);
+	return pop_count(L, key);
+}
+
+static void read_crowd(lua_State *L, int table, struct probe_work *w)
+{
+	w->agents = read_flag(L, table, "agents");
+	w->doubles = read_flag(L, table, "doubles");
+	w->serves = read_count(L, table, "serves");
+	w->queue = read_count(L, table, "queue");
+	w->answer_ns = read_time(L, table, "answer", 0);
+	w->waits_ns = read_time(L, table, "waits", 0);
+	if (w->queue && !w->serves)
+		engine_blame(L, "queue", "probe: queue also needs serves");
+	if (w->serves + w->queue > w->callers_n)
+		engine_blame(L, "serves", "probe: serves and queue need %u callers",
+			     w->serves + w->queue);
+}
+
 static void read_work(lua_State *L, int table, struct probe *p)
 {
 	const char *number = engine_option_text(L, table, "number");
@@ -157,9 +192,9 @@ static void read_work(lua_State *L, int table, struct probe *p)
 		engine_raise(L, SIM_USAGE, "probe: the number to call is required");
 	if (strlen(number) > CTI_DN_MAX)
 		engine_blame(L, number, "probe: the number is longer than %d digits", CTI_DN_MAX);
-	if (keys && (strlen(keys) > PROBE_KEYS_MAX || keys[strspn(keys, PROBE_KEYS)]))
+	if (keys && (strlen(keys) > TRAFFIC_KEYS_MAX || keys[strspn(keys, TRAFFIC_KEYS)]))
 		engine_blame(L, keys, "probe: keys must be at most %d of the characters %s",
-			     PROBE_KEYS_MAX, PROBE_KEYS);
+			     TRAFFIC_KEYS_MAX, TRAFFIC_KEYS);
 	snprintf(w->number, sizeof(w->number), "%s", number);
 	snprintf(w->keys, sizeof(w->keys), "%s", keys ? keys : "");
 	if (caller)
@@ -177,10 +212,12 @@ static void read_work(lua_State *L, int table, struct probe *p)
 	read_set(L, table, "steps", "\"redirect 6001\"", w->steps);
 	read_set(L, table, "overflow", "\"redirect 1007\"", w->overflow);
 	read_uses(L, table, w->uses);
-	lua_getfield(L, table, "capacity");
-	w->capacity = pop_count(L, "capacity");
-	lua_getfield(L, table, "repeats");
-	w->repeats = pop_count(L, "repeats");
+	w->capacity = read_count(L, table, "capacity");
+	w->repeats = read_count(L, table, "repeats");
+	w->burst = read_count(L, table, "burst");
+	read_crowd(L, table, w);
+	if (w->burst > w->callers_n)
+		engine_blame(L, "burst", "probe: a burst of %u needs that many callers", w->burst);
 	if (w->capacity > w->callers_n)
 		engine_blame(L, "capacity", "probe: a capacity of %u needs that many callers",
 			     w->capacity);
@@ -234,13 +271,15 @@ void probe_read_lines(lua_State *L, struct probe *p, bool by_login)
 
 void probe_read_options(lua_State *L, struct probe *p)
 {
-	static const char *const known[] = { WORK_OPTIONS, "lines", "reacts", "keeps",
-					     "recovery",   "pause", "others", NULL };
+	static const char *const known[] = { WORK_OPTIONS, "lines",	 "reacts",
+					     "keeps",	   "recovery",	 "pause",
+					     "others",	   "needs_keys", NULL };
 
 	lua_settop(L, 2);
 	engine_check_options(L, 2, known);
 	read_work(L, 2, p);
 	p->reacts_ns = read_time(L, 2, "reacts", 0);
+	p->needs_keys = read_flag(L, 2, "needs_keys");
 	p->keeps_ns = read_time(L, 2, "keeps", 0);
 	p->recovery_ns = read_time(L, 2, "recovery", RECOVERY_NS);
 	p->pause_ns = read_time(L, 2, "pause", PAUSE_NS);
@@ -271,11 +310,17 @@ static json_t *names_of(const struct sim_device *const *devices, size_t n)
 json_t *probe_work_json(const struct probe_work *w)
 {
 	char extras[PROBE_TEXT_SIZE];
-
-	return json_pack(
+	json_t *json = json_pack(
 		"{s:o, s:o, s:o, s:O, s:s, s:i, s:i, s:o, s:o}", "forms", list_of(w->forms),
 		"steps", list_of(w->steps), "overflow", list_of(w->overflow), "uses", w->uses,
 		"extras", probe_actions_text(w->extras, extras), "repeats", (int)w->repeats,
 		"capacity", (int)w->capacity, "callers", names_of(w->callers + 1, w->callers_n - 1),
 		"needs", names_of(w->needs, w->needs_n));
+
+	json_object_update_new(json, json_pack("{s:i, s:b, s:b, s:i, s:i, s:o, s:o}", "burst",
+					       (int)w->burst, "agents", w->agents, "doubles",
+					       w->doubles, "serves", (int)w->serves, "queue",
+					       (int)w->queue, "answer_ms", probe_ms(w->answer_ns),
+					       "waits_ms", probe_ms(w->waits_ns)));
+	return json;
 }

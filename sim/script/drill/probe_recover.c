@@ -1,235 +1,371 @@
-/* Judges what becomes of the call that a fault interrupts. */
+/* Judges what becomes of the calls that a fault interrupts. */
 #include "sim/script/drill/probe.h"
 
-/* requirement: the one that makes the loss unavoidable; NULL = the application is to blame. */
-static void count_loss(struct probe *p, const char *requirement)
+#include <sys/param.h>
+
+/* An agent whose phone is ringing answers this long after the fault: after a quick failover, and during
+ * a slow one. */
+#define ANSWER_NS (3 * PROBE_SECOND)
+
+/* ---- the fault ----------------------------------------------------------------------- */
+
+static bool has_several(const struct probe *p)
 {
-	probe_found(p, "calls_lost", json_integer(p->lost + 1));
-	probe_found(p, "required_by", requirement ? json_string(requirement) : json_null());
+	return p->view.call > p->view.calls;
 }
 
-[[noreturn]] static void fail_dropped(struct probe *p)
+static bool is_working(const struct probe *p, unsigned callmanager)
 {
-	count_loss(p, NULL);
-	probe_fail(p, SIM_FAILED, "dropped-call",
-		   "The application disconnected a call that had survived the failover. Calls "
-		   "continue while the provider is out of service (CTF-07).");
+	return callmanager > SDL_NODES_MAX || p->view.callmanagers & PROBE_NODE(callmanager);
+}
+
+static bool keeps_callmanagers(const struct probe *p, const struct probe_call *call)
+{
+	const struct call *model = ledger_call_of(call->traffic->ledger, call->entry);
+
+	for (const struct call_party *party = model ? model->parties : NULL; party;
+	     party = party->next)
+		if (call_party_is_present(party) && party->node && !is_working(p, party->node))
+			return false;
+	return true;
+}
+
+static void interrupt(struct probe *p, struct probe_call *call)
+{
+	const struct probe_leg *leg = probe_call_leg(call);
+	const enum probe_place place = probe_place_of(p, call);
+	const bool at_agent = p->work->agents && place == PROBE_DELIVERED;
+	struct probe_interruption *at = &call->at_fault;
+
+	*at = (struct probe_interruption){
+		.happened = leg || (at_agent && call->entry->stage != STAGE_GONE),
+		.connected = leg && leg->connected,
+		.queued = p->work->queue && has_several(p) && place == PROBE_WAITING,
+		.finished = at_agent || probe_is_normal(p, call, has_several(p)),
+		.acts_n = call->acts_n,
+	};
+	at->dependent = leg && p->work->actions && !at_agent &&
+			!(leg->connected && leg->line->device->kind == SIM_PHONE);
+	if (p->work->serves && (has_several(p) || !leg))
+		at->survives = at->happened && keeps_callmanagers(p, call);
+	else
+		at->survives =
+			leg && leg->line->callmanager && is_working(p, leg->line->callmanager);
+	call->release = NULL;
+	p->interrupted.now |= at->happened;
+}
+
+static void report_stages(struct probe *p)
+{
+	static const char *const names[] = { [STAGE_OFFERED] = "offered",
+					     [STAGE_QUEUED] = "queued",
+					     [STAGE_RINGING] = "ringing",
+					     [STAGE_TALKING] = "talking",
+					     [STAGE_HELD] = "held" };
+	json_t *stages = json_object();
+
+	for (enum caller_stage stage = STAGE_OFFERED; stage <= STAGE_HELD; stage++) {
+		json_int_t n = 0;
+
+		for (const struct probe_call *call = p->view.calls; call <= p->view.call; call++)
+			n += call->dialed_ns && call->entry->stage == stage;
+		if (n)
+			json_object_set_new(stages, names[stage], json_integer(n));
+	}
+	probe_found(p, "stages", stages);
+}
+
+void probe_interrupt(struct probe *p)
+{
+	p->interrupted.now = false;
+	for (struct probe_call *call = p->view.calls; call <= p->view.call; call++)
+		if (call->dialed_ns)
+			interrupt(p, call);
+		else
+			call->at_fault = (struct probe_interruption){};
+	if (p->interrupted.now)
+		report_stages(p);
+	p->interrupted.ever |= p->interrupted.now;
+	p->interrupted.incarnation = p->view.program->incarnation;
+	p->interrupted.doubled = probe_doubled(p);
+	traffic_answer_by(p->people, probe_now(p) + ANSWER_NS);
+}
+
+/* ---- the outage ---------------------------------------------------------------------- */
+
+/* The last caller stays. */
+void probe_one_leaves_unseen(struct probe *p, enum probe_place place)
+{
+	struct probe_call *call = probe_first_at(p, place);
+
+	if (!call || call == p->view.call)
+		return;
+	probe_end_call(call);
+	probe_pause(p, PROBE_RELEASE_NS);
+}
+
+static void place_unseen(struct probe *p, bool alone)
+{
+	probe_account(p);
+	probe_place(p, alone ? p->work->callers[0] : probe_free_caller(p), alone);
+	probe_give_keys(p, p->call);
+	p->call->at_fault = (struct probe_interruption){ .happened = true,
+							 .survives = true,
+							 .unseen = true,
+							 .queued = !alone && p->work->queue,
+							 .dependent = p->work->actions };
+	p->interrupted.ever = true;
+}
+
+void probe_arrive_unseen(struct probe *p, bool alone)
+{
+	if (alone)
+		probe_hang_up(p);
+	else if (!probe_free_caller(p))
+		return;
+	place_unseen(p, alone);
+	probe_pause(p, PROBE_RELEASE_NS);
+}
+
+bool probe_begin_interrupted(struct probe *p)
+{
+	probe_hang_up(p);
+	place_unseen(p, true);
+	p->interrupted.now = true;
+	p->people->answering = p->work->agents;
+	while (!p->view.period.notice &&
+	       !probe_expired(p, MAX(p->call->dialed_ns, p->call->key_ns), probe_patience_ns(p)))
+		probe_tick(p);
+	p->call->at_fault.connected = p->call->connected_ns;
+	p->call->at_fault.finished = probe_place_of(p, p->call) == PROBE_DELIVERED;
+	p->call->at_fault.acts_n = p->call->acts_n;
+	if (p->view.period.notice)
+		return true;
+	probe_hang_up(p);
+	probe_unchecked(p,
+			"The application did not always make the requests that were to be lost.");
+	return false;
+}
+
+/* ---- one call ------------------------------------------------------------------------ */
+
+/* Whether it has waited longer than the healthy run has seen a caller wait. */
+static bool is_overdue(const struct probe *p, const struct probe_call *call)
+{
+	return call->at_fault.queued &&
+	       call->last_action_ns - call->dialed_ns >= p->work->waits_ns * 3 / 4;
+}
+
+static bool is_dropped(const struct probe *p, const struct probe_call *call)
+{
+	const int64_t kept_ns = call->dropped_ns - call->connected_ns;
+
+	if (!call->snapshot_ns || call->dropped_ns < call->snapshot_ns)
+		return false;
+	/* A newcomer may be turned away while there are other callers. */
+	if (call->at_fault.unseen && has_several(p))
+		return false;
+	if (call->at_fault.queued)
+		return !is_overdue(p, call);
+	if (p->work->agents && call->entry->served_ns)
+		return ledger_outcome(call->traffic->ledger, call->entry) == CALLER_DROPPED;
+	if (!call->at_fault.connected)
+		return probe_is_dropped(p);
+	if (kept_ns < p->keeps_ns * 3 / 4 - PROBE_RELEASE_NS)
+		return true;
+	return probe_is_dropped(p) && call->dropped_ns - call->snapshot_ns < PROBE_SETTLE_NS;
+}
+
+/* Whether the application has ended the call, or passed it on, since the fault. */
+static bool is_given_up(const struct probe_call *call)
+{
+	const unsigned ends = PROBE_DROPS | PROBE_TRANSFER | PROBE_PARK;
+
+	for (size_t i = call->at_fault.acts_n; i < call->acts_n; i++)
+		if (call->acts[i].done && call->acts[i].action & ends)
+			return true;
+	return false;
 }
 
 /* The call has left the application, which did not end it or pass it on. */
 static void judge_loss(struct probe *p)
 {
-	const struct probe_view *v = &p->view;
+	struct probe_call *call = p->call;
+	const struct caller *c = call->entry;
+	const int64_t left_ns = c->diverted_ns ? c->diverted_ns : c->ended_ns;
+	const bool released = call->release && (!left_ns || call->release_ns <= left_ns);
+	const bool restarted =
+		probe_is_restarted(p) && p->view.program->incarnation != p->interrupted.incarnation;
 
-	if (!v->period.release ||
-	    (probe_is_restarted(p) && v->program->incarnation != p->interrupted.incarnation)) {
-		count_loss(p, v->period.release ? "APF-03" : "CTF-09");
-		return;
+	if (released && !restarted) {
+		probe_count_loss(p, call, NULL);
+		probe_fail(p, SIM_FAILED, "released-call",
+			   "The application %s, and lost a call that had survived the fault "
+			   "(APF-03). A provider and devices that are left open recover with their "
+			   "calls (CTF-03).",
+			   call->release);
 	}
-	count_loss(p, NULL);
-	probe_fail(p, SIM_FAILED, "released-call",
-		   "The application %s, and lost a call that had survived the fault (APF-03). A "
-		   "provider and devices that are left open recover with their calls (CTF-03).",
-		   v->period.release);
+	if (ledger_outcome(call->traffic->ledger, c) != CALLER_STRANDED)
+		probe_count_loss(p, call, released ? "APF-03" : "CTF-09");
 }
 
-/* What the application does with a connected call unprompted. It may have timers that were never seen. */
-static void judge_continuation(struct probe *p)
+/* The first destination that is not normal. Nobody knows how far an interrupted series of digits has
+ * come, and a menu or queue may repeat its prompt. */
+static const struct probe_step *wrong_step(const struct probe *p, struct probe_outline *o)
 {
-	const struct probe_call *call = p->view.call;
-	int64_t known_ns = call->connected_ns + p->keeps_ns * 3 / 4;
-	const struct probe_step *wrong;
+	const struct probe_interruption *at = &p->call->at_fault;
+
+	probe_outline(p, p->call, o);
+	for (size_t i = 0; (at->connected || at->queued) && i < o->steps_n; i++)
+		if (o->steps[i].action == PROBE_DTMF)
+			o->steps[i] = o->steps[--o->steps_n];
+	return probe_wrong_step(p, o, true);
+}
+
+/* With a call that has lasted longer than any of the sample, it may have timers that were never seen. */
+static bool is_other_work(const struct probe *p, const struct probe_call *call)
+{
+	const struct probe_interruption *at = &call->at_fault;
+	const bool familiar = call->last_action_ns < call->connected_ns + p->keeps_ns * 3 / 4;
 	struct probe_outline o;
+	const struct probe_step *wrong = wrong_step(p, &o);
 
-	while (!p->interrupted.finished && probe_call_leg(call) &&
-	       !probe_is_normal(p, call, true) &&
-	       !probe_expired(p, call->snapshot_ns, p->work->takes_ns + PROBE_SETTLE_NS))
-		probe_tick(p);
-	if (probe_is_normal(p, call, true))
-		return;
-	probe_outline(p, call, &o);
-	wrong = probe_wrong_step(p, &o, true);
-	/* It cannot know how far an interrupted series of digits has come, and may start again. */
-	if (wrong && wrong->action != PROBE_DTMF &&
-	    (probe_is_usual(p, wrong->action) || call->last_action_ns < known_ns))
-		probe_fail_work(p, "the interrupted call", true);
-	if (p->interrupted.finished && call->last_action_ns < known_ns && !p->answered)
-		probe_fail_work(p, "the interrupted call", true);
-	if (!probe_is_handled(p, call) && probe_call_leg(call))
-		probe_unchecked(p,
-				"The application kept the connected call, but did not finish its "
-				"work on it after the failover. That does not fail a row.");
+	if (call->acts_n == at->acts_n || probe_is_normal(p, call, true))
+		return false;
+	if (at->queued)
+		return wrong && !is_overdue(p, call);
+	if (!at->connected)
+		return wrong || (probe_place_of(p, call) == PROBE_DELIVERED && !p->work->agents);
+	if (*p->work->keys && !call->key_ns && is_given_up(call))
+		return false; /* the menu has timed out */
+	if (wrong && (familiar || probe_is_usual(p, wrong->action)))
+		return true;
+	return at->finished && familiar && !call->entry->served_ns;
 }
 
-/* The caller goes on in the menu, unless that has timed out. */
-static void judge_menu(struct probe *p)
+static bool is_lost(const struct probe *p, const struct probe_call *call)
 {
-	struct probe_call *call = p->view.call;
-	const struct probe_step *wrong;
-	struct probe_outline o;
+	const enum probe_place place = probe_place_of(p, call);
 
-	for (size_t i = p->interrupted.acts_n; i < call->acts_n; i++)
-		if (call->acts[i].action & (PROBE_HANGUP | PROBE_TRANSFER | PROBE_PARK)) {
-			probe_unchecked(p, "The application gave the connected call up before the "
-					   "caller could press keys.");
-			return;
-		}
-	call->keys = p->work->keys;
-	if (probe_await_work(p, probe_now(p), 0, true))
-		return;
-	probe_outline(p, call, &o);
-	wrong = probe_wrong_step(p, &o, true);
-	/* A menu may repeat its prompt. */
-	for (size_t i = 0; wrong && wrong->action == PROBE_DTMF && i < o.steps_n; i++)
-		if (o.steps[i].action == PROBE_DTMF) {
-			o.steps[i] = o.steps[--o.steps_n];
-			wrong = probe_wrong_step(p, &o, true);
-		}
-	if (wrong)
-		probe_fail_work(p, "the interrupted call", true);
-	if (!probe_is_handled(p, call))
-		probe_fail(
-			p, SIM_FAILED, "ignored-snapshot",
-			"A call was still connected after the failover, but the application did "
-			"not react to the keys %s as in the healthy run. It must take up the calls "
-			"of the snapshot (CTF-03).",
-			p->work->keys);
+	if (place == PROBE_WAITING || is_given_up(call) || !call->at_fault.dependent)
+		return false;
+	if (place == PROBE_AWAY)
+		return true;
+	return !p->work->agents && call->at_fault.connected && !probe_call_leg(call) &&
+	       (call->release || !call->snapshot_ns);
 }
 
-static void judge_connected(struct probe *p)
+static void check_doubling(struct probe *p)
 {
-	const struct probe_call *call = p->view.call;
-	bool early = call->dropped_ns - call->connected_ns < p->keeps_ns * 3 / 4 - PROBE_RELEASE_NS;
-	bool prompted =
-		probe_is_dropped(p) && call->dropped_ns - call->snapshot_ns < PROBE_SETTLE_NS;
+	const struct ledger *l = p->people->ledger;
 
+	if (p->work->doubles || !p->work->serves || probe_doubled(p) == p->interrupted.doubled)
+		return;
+	for (const struct probe_call *call = p->view.calls; call <= p->view.call; call++)
+		if (call->entry->offered_twice)
+			probe_fail(
+				p, SIM_FAILED, "offered-twice",
+				"After the failover, the application took the call of caller %u "
+				"from an agent and offered it to another. A snapshot also has the "
+				"calls that are already ringing or talking (CTF-03).",
+				call->entry->id);
+	for (const struct ledger_agent *a = l->agents; a; a = a->hh.next)
+		if (a->doubled && a->person == p->work->agents)
+			probe_fail(
+				p, SIM_FAILED, "offered-twice",
+				"After the failover, the application sent a caller to %s, which "
+				"still had a call. It regards as free what the snapshot reports as "
+				"busy (CTF-03).",
+				ledger_label(l, a->name));
+}
+
+/* Judges p->call, which is about to end or has waited too long. */
+static void judge_call(struct probe *p)
+{
+	struct probe_call *call = p->call;
+
+	check_doubling(p);
+	if (!call->at_fault.survives)
+		return;
 	if (call->preserved) {
 		if (!probe_call_leg(call))
-			count_loss(p, "CAL-04");
+			probe_count_loss(p, call, "CAL-04");
 		return;
 	}
-	if (call->snapshot_ns && call->dropped_ns >= call->snapshot_ns && (early || prompted))
-		fail_dropped(p);
-	if (!probe_call_leg(p->view.call) &&
-	    !(call->requested & p->work->actions & (PROBE_HANGUP | PROBE_TRANSFER | PROBE_PARK)) &&
-	    (p->view.period.release || !call->snapshot_ns))
-		judge_loss(p);
-	else if (call->snapshot_ns && json_object_size(p->work->forms) && *p->work->keys)
-		judge_menu(p);
-	else if (call->snapshot_ns && json_object_size(p->work->forms))
-		judge_continuation(p);
-}
-
-static void judge_ringing(struct probe *p)
-{
-	const struct probe_call *call = p->view.call;
-	char normal[PROBE_TEXT_SIZE];
-	struct probe_outline outline;
-	int64_t since_ns = call->snapshot_ns ? call->snapshot_ns : call->offered_ns;
-	bool handled = probe_await_actions(p, since_ns), gone;
-	int64_t needed_ns = call->done & PROBE_ACCEPT ? p->work->takes_ns : p->reacts_ns;
-
-	if (call->snapshot_ns && probe_is_dropped(p))
-		fail_dropped(p);
-	if (handled && probe_await_work(p, since_ns, 0, true))
-		return;
-	probe_outline(p, call, &outline);
-	if (handled || probe_wrong_step(p, &outline, true))
+	if (is_dropped(p, call)) {
+		probe_count_loss(p, call, NULL);
+		probe_fail(p, SIM_FAILED, "dropped-call",
+			   "The application disconnected a call that had survived the failover. "
+			   "Calls continue while the provider is out of service (CTF-07).");
+	}
+	if (json_object_size(p->work->forms) && is_other_work(p, call))
 		probe_fail_work(p, "the interrupted call", true);
-	probe_check_load(p);
-	if (probe_call_leg(p->view.call) && probe_starts_over(p, p->view.changed_ns)) {
-		probe_await_service(p);
-		if (probe_await_actions(p, call->snapshot_ns))
-			return;
-	}
-	gone = !probe_call_leg(p->view.call);
-	if (gone && (p->view.period.release || !call->snapshot_ns ||
-		     call->left_ns - call->snapshot_ns < needed_ns + PROBE_SETTLE_NS)) {
-		judge_loss(p);
-	} else {
-		count_loss(p, NULL);
-		probe_fail(p, SIM_FAILED, "ignored-snapshot",
-			   "A call was still ringing after the failover, but the application did "
-			   "not handle it (expected: %s). It must act on the calls of the snapshot "
-			   "(CTF-03), even if an earlier request for them failed. It may also be "
-			   "blocked in an event handler.",
-			   probe_actions_text(p->work->actions, normal));
-	}
-}
-
-void probe_leave_unseen(struct probe *p)
-{
-	p->interrupted.unseen = true;
-	probe_hang_up(p);
-}
-
-void probe_arrive_unseen(struct probe *p)
-{
-	probe_hang_up(p);
-	probe_place(p, p->work->callers[0], true);
-	p->view.call->keys = p->work->keys;
-	p->interrupted.unseen = true;
-	p->interrupted.dependent = p->work->actions;
-	probe_pause(p, PROBE_RELEASE_NS);
-}
-
-static void judge_arrival(struct probe *p)
-{
-	if (probe_await_offer(p, PROBE_SETTLE_NS))
-		judge_ringing(p);
-	else
+	if (is_lost(p, call))
 		judge_loss(p);
 }
 
-static void judge_queue(struct probe *p)
-{
-	const struct probe_work *w = p->work;
-	uint32_t waiting = p->interrupted.waiting;
+/* ---- all calls ----------------------------------------------------------------------- */
 
-	if (probe_serves_queue(p, waiting, 2 * w->takes_ns + w->rests_ns + p->pause_ns))
-		return;
-	if (!(probe_waiting(p) & waiting)) {
-		judge_loss(p);
-		return;
+/* A phone with a preserved call does not fail over until it hangs up (CMF-14). Returns whether any call
+ * is left. */
+static bool end_lost_calls(struct probe *p)
+{
+	bool left = false;
+
+	for (const struct probe_call *call = p->view.calls; call <= p->view.call; call++)
+		left |= call->dialed_ns && call->at_fault.survives;
+	for (size_t i = (size_t)(p->view.call - p->view.calls) + 1; left && i-- > 0;)
+		if (!p->view.calls[i].at_fault.survives)
+			probe_end_call(&p->view.calls[i]);
+	if (!left)
+		probe_hang_up(p);
+	return left;
+}
+
+static void count_lost_calls(struct probe *p)
+{
+	for (size_t i = (size_t)(p->view.call - p->view.calls) + 1; i-- > 0;) {
+		struct probe_call *call = &p->view.calls[i];
+		const bool talked = call->at_fault.connected || call->entry->served_ns;
+
+		if (call->dialed_ns && call->at_fault.happened && !call->at_fault.survives)
+			probe_count_loss(p, call, talked ? "CAL-05" : "CAL-03");
 	}
-	count_loss(p, NULL);
-	probe_fail(p, SIM_FAILED, "ignored-snapshot",
-		   "Calls were waiting in the application's queue during the failover, but it did "
-		   "not take one when the other calls ended. It must put the calls of the snapshot "
-		   "back into its queue (CTF-03).");
+}
+
+static void judge_calls(struct probe *p)
+{
+	p->people->answering = p->work->agents;
+	for (struct probe_call *call = p->view.calls; call <= p->view.call; call++)
+		probe_give_keys(p, call);
+	/* With a full queue, the application must do nothing. */
+	if (p->work->queue && has_several(p))
+		probe_pause(p, p->work->answer_ns);
+	probe_serve_callers(p, judge_call);
 }
 
 void probe_recover(struct probe *p)
 {
-	unsigned callmanager = p->interrupted.callmanager;
-	bool unseen = p->interrupted.unseen;
-	bool survives = unseen || p->view.callmanagers & PROBE_NODE(callmanager);
+	const bool interrupted = p->interrupted.now || p->view.call->at_fault.unseen;
+	bool left;
 
-	if (callmanager && !survives)
-		count_loss(p, p->interrupted.connected ? "CAL-05" : "CAL-03");
+	if (interrupted)
+		count_lost_calls(p);
 	probe_await_servers(p);
 	probe_await_detection(p);
-	/* A phone with a preserved call does not fail over until it hangs up (CMF-14). */
-	if (!survives)
-		probe_hang_up(p);
+	left = end_lost_calls(p);
 	probe_await_service(p);
-	if (survives && p->interrupted.waiting)
-		judge_queue(p);
-	else if (p->interrupted.burst)
-		probe_hang_up(p);
-	else if (unseen && p->view.call->dialed_ns)
-		judge_arrival(p);
-	else if (survives && !unseen && p->interrupted.connected)
-		judge_connected(p);
-	else if (survives && !unseen)
-		judge_ringing(p);
+	if (left && !p->interrupted.unjudged)
+		judge_calls(p);
 	probe_hang_up(p);
-	/* The application may finish its work on the call before it takes another one. */
-	while ((callmanager || unseen) && !probe_is_normal(p, p->view.call, true) &&
+	p->call = p->view.call;
+	/* The application may finish its work on a call before it takes another one. */
+	while (interrupted && !probe_is_normal(p, p->call, true) &&
 	       !probe_expired(p, p->view.period.served_ns, p->work->takes_ns + PROBE_SETTLE_NS))
 		probe_tick(p);
-	if (callmanager || unseen)
-		probe_pause(p, p->work->rests_ns + PROBE_RELEASE_NS);
-	if (survives)
+	if (interrupted) {
+		probe_pause(p, PROBE_RELEASE_NS);
+		probe_rest(p);
 		probe_await_service(p);
+	}
 }

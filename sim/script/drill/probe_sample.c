@@ -35,9 +35,8 @@ struct probe_sample {
 	struct tally tallies[TALLIES_MAX];
 	size_t tallies_n;
 	unsigned calls;
-	unsigned queues; /* bursts in which a call was served after waiting */
-	bool limited;	 /* a burst has reached the application's limit */
-	bool saturated;	 /* and not only because a destination was busy */
+	bool limited;	/* a burst has reached the application's limit */
+	bool saturated; /* and not only because a destination was busy */
 	bool steady; /* the served calls of each burst overlapped, so that timing did not matter */
 };
 
@@ -75,7 +74,7 @@ static void add_need(struct probe *p, const struct sim_device *device)
 		w->needs[w->needs_n++] = device;
 }
 
-static void note_route(struct probe *p, const struct probe_call *call)
+void probe_sample_route(struct probe *p, const struct probe_call *call)
 {
 	struct probe_sample *s = p->sample;
 	const struct sim_device *phone =
@@ -102,7 +101,7 @@ static void count_call(struct probe *p)
 	struct probe_outline o;
 
 	s->calls++;
-	note_route(p, call);
+	probe_sample_route(p, call);
 	probe_outline(p, call, &o);
 	json_object_set_new(w->forms, o.form, json_true());
 	w->actions &= call->done;
@@ -224,6 +223,7 @@ static bool sample_call(struct probe *p)
 	struct probe_work *w = p->work;
 	char first[PROBE_TEXT_SIZE];
 
+	probe_show(p, "call %u of its sample", p->sample->calls + 1);
 	sim_host_pace_begin(p->e->host, &p->pace);
 	if (probe_dial(p))
 		while (!(probe_is_quiet(p, call) && is_familiar(p, call)) &&
@@ -259,7 +259,7 @@ bool probe_sample_calls(struct probe *p, bool any_caller)
 					!probe_expired(p, began, SAMPLE_NS))) {
 		bool counts = sample_call(p);
 
-		note_route(p, call);
+		probe_sample_route(p, call);
 		if (counts)
 			count_call(p);
 		/* The first call's time may have been reduced too much. The second needs no warm-up. */
@@ -296,12 +296,12 @@ static bool sample_burst(struct probe *p, struct probe_burst *b)
 		if (!i || !is_destination(p, w->callers[i])) {
 			w->callers[placed] = w->callers[i];
 			probe_add_call(p, w->callers[placed++], i == 0);
-			note_route(p, p->view.call);
+			probe_sample_route(p, p->view.call);
 		}
 	w->callers_n = placed;
 	probe_await_burst(p, w->takes_ns + PROBE_SETTLE_NS / 2, is_familiar, b);
 	for (const struct probe_call *call = p->view.calls; call <= p->view.call; call++)
-		note_route(p, call);
+		probe_sample_route(p, call);
 	for (size_t i = 1; i < placed; i++)
 		usable = usable && !is_destination(p, w->callers[i]);
 	return usable;
@@ -327,6 +327,7 @@ static void sample_bursts(struct probe *p)
 	struct probe_sample *s = p->sample;
 	struct probe_work *w = p->work;
 
+	probe_show(p, "simultaneous calls");
 	probe_choose_callers(p, s->destinations);
 	s->steady = true;
 	w->capacity = PROBE_CALLS_MAX;
@@ -340,11 +341,6 @@ static void sample_bursts(struct probe *p)
 			w->callers_n = b.served + BEYOND_LIMIT;
 		s->limited = s->limited || b.limited || b.bounced;
 		s->saturated = s->saturated || b.limited;
-		if (probe_waiting(p))
-			s->queues += probe_serves_queue(p, probe_waiting(p),
-							w->takes_ns + PROBE_SETTLE_NS / 2);
-		else
-			s->queues += b.limited && !b.unserved;
 		s->steady = s->steady && b.peak == b.served;
 		w->capacity = b.peak < w->capacity ? b.peak : w->capacity;
 	}
@@ -433,7 +429,6 @@ void probe_sample_end(struct probe *p)
 		sample_bursts(p);
 	for (unsigned action = 1; action <= PROBE_DATA; action <<= 1)
 		derive_rules(p, action);
-	probe_found(p, "queues", json_boolean(s->queues == BURSTS));
 	probe_found(p, "calls", json_integer(s->calls));
 	probe_found(p, "reached", json_incref(s->lines));
 }

@@ -106,7 +106,7 @@ void probe_fail_exited(struct probe *p)
 		   fate->number || *refusal ? "" : " It must keep running, in the foreground.");
 }
 
-[[noreturn]] static void fail_stranded(struct probe *p)
+[[noreturn]] static void fail_no_backup(struct probe *p)
 {
 	char names[500] = "";
 	struct sdl_text text = sdl_text_in(names, sizeof(names));
@@ -149,7 +149,7 @@ static bool has_no_password(const struct probe *p)
 			   "again.%s " STALE_STATE,
 			   waited, refusal);
 	if (login == PROBE_STRANDED)
-		fail_stranded(p);
+		fail_no_backup(p);
 	if (p->faulted && !p->served)
 		probe_fail(p, SIM_FAILED, "no-start",
 			   "The application was started during an outage, and %s %.0f s after a "
@@ -195,7 +195,7 @@ static bool has_no_password(const struct probe *p)
 	probe_refusal_text(p, refusal);
 	if (login == PROBE_STRANDED ||
 	    (login == PROBE_LOGGED_OUT && v->period.logged_in && !(v->last_list & v->ctimanagers)))
-		fail_stranded(p);
+		fail_no_backup(p);
 	if (login == PROBE_LOGGED_OUT)
 		probe_fail(p, SIM_FAILED, "shut-down",
 			   "The application shut its provider down after %s, and did not log in "
@@ -216,9 +216,7 @@ static bool has_no_password(const struct probe *p)
 			   "The application %s after %s, and did not reopen %s within %g s.%s",
 			   v->period.logged_in ? "logged in again" : "closed a device or line",
 			   notice(p), device, allowed, refusal);
-	probe_fail(p, SIM_FAILED, "stuck",
-		   "%s was still out of service after %g s.%s The application has unregistered it, "
-		   "or is blocked in an event handler.",
+	probe_fail(p, SIM_FAILED, "stuck", "%s is open, but was still out of service after %g s.%s",
 		   device, allowed, refusal);
 }
 

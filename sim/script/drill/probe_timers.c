@@ -61,9 +61,7 @@ int64_t probe_rehoming_ns(const struct probe *p)
 
 int64_t probe_opening_ns(const struct probe *p)
 {
-	return ns(p, PARAM_PROVIDER_OPEN_TIME) +
-	       (int64_t)p->topology->directory_servers_n * ns(p, PARAM_DIRECTORY_SERVER_TIMEOUT) +
-	       (int64_t)p->topology->devices_n * ns(p, PARAM_PROVIDER_OPEN_DEVICE_TIME);
+	return effects_opening_ns(p->topology, &p->params);
 }
 
 json_t *probe_timers_json(const struct probe *p)

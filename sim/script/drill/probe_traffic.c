@@ -11,7 +11,7 @@
 
 static size_t callers_of(const struct probe *p)
 {
-	return p->works->callers_n;
+	return p->works->burst ? p->works->burst : p->works->callers_n;
 }
 
 void probe_traffic_begin(struct probe *p)
@@ -24,7 +24,7 @@ void probe_traffic_begin(struct probe *p)
 		struct probe_caller *c = &p->traffic.callers[i];
 
 		if (p->traffic.on && c->calling)
-			probe_caller_key(p, p->works->callers[i], "hangup", NULL);
+			traffic_hang_up(p->samplers, c->calling);
 		*c = (struct probe_caller){ .due_ns =
 						    probe_now(p) + first_ns + (int64_t)i * gap_ns };
 	}
@@ -44,13 +44,16 @@ bool probe_traffic_tick(struct probe *p)
 		if (!probe_reached(p, c->due_ns))
 			continue;
 		acted = true;
-		c->calling = !c->calling;
-		probe_caller_key(p, w->callers[i], c->calling ? "call" : "hangup",
-				 c->calling ? w->number : NULL);
 		c->due_ns = probe_now(p) + SHORTEST_CALL_NS;
-		if (c->calling)
-			c->due_ns += (int64_t)prng_below(&p->e->random,
-							 (uint64_t)(LONGEST_CALL_NS + w->takes_ns));
+		if (c->calling) {
+			traffic_hang_up(p->samplers, c->calling);
+			c->calling = NULL;
+			continue;
+		}
+		c->calling = traffic_place(p->samplers, w->callers[i]->name,
+					   w->callers[i]->lines->dn, w->number);
+		c->due_ns += (int64_t)prng_below(&p->e->random,
+						 (uint64_t)(LONGEST_CALL_NS + w->takes_ns));
 	}
 	return acted;
 }
@@ -82,7 +85,7 @@ static bool hang_up_at(struct probe *p, const struct sim_program *callmanager)
 
 		any = any || station->calls;
 		if (d && sim_device_simulated(d))
-			probe_key(p, d->name, "hangup", NULL);
+			probe_key(p, d->name, "hangup");
 	}
 	state_destroy(&s);
 	return any;
@@ -122,9 +125,13 @@ void probe_traffic_end(struct probe *p)
 		return;
 	p->traffic.on = false;
 	sim_host_pace_begin(p->e->host, &p->pace);
+	for (size_t i = 0; i < callers_of(p); i++)
+		if (p->traffic.callers[i].calling)
+			traffic_hang_up(p->samplers, p->traffic.callers[i].calling);
 	for (int round = 0; round < HANGUPS; round++) {
 		for (size_t i = 0; i < callers_of(p); i++)
-			probe_caller_key(p, p->works->callers[i], "hangup", NULL);
+			if (!probe_view_is_outside(&p->view, p->works->callers[i]))
+				probe_key(p, p->works->callers[i]->name, "hangup");
 		probe_pause(p, PROBE_RELEASE_NS);
 	}
 	probe_pause(p, p->works->takes_ns);

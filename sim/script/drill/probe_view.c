@@ -11,6 +11,7 @@
 #include "common/msg/messages.h"
 #include "ctimanager/client/client.h"
 #include "sdl/view/fields.h"
+#include "sim/base/hash_table.h"
 #include "sim/host/host_private.h"
 #include "sim/topology/trunk_place.h"
 
@@ -185,6 +186,11 @@ struct probe_line *probe_view_line(struct probe_view *v, const char *device, con
 	return line;
 }
 
+const char *probe_line_number(const struct probe_line *line)
+{
+	return line->name + strlen(line->device->name) + 1;
+}
+
 static struct probe_handle *handle_of(struct probe_view *v, const struct probe_input *in,
 				      uint64_t id)
 {
@@ -290,6 +296,13 @@ unsigned probe_view_home(const struct probe_view *v, const struct sim_device *de
 
 /* ---- events -------------------------------------------------------------------------- */
 
+static void note_failed_request(struct probe_view *v, const struct probe_act *act)
+{
+	for (struct probe_line *line = v->lines; line; line = line->hh.next)
+		if (!line->mishap && !strcmp(probe_line_number(line), act->argument))
+			line->mishap = PROBE_REQUEST_FAILED;
+}
+
 static void on_response(struct probe_view *v, const struct probe_input *in, const Response *m)
 {
 	struct key key;
@@ -314,6 +327,8 @@ static void on_response(struct probe_view *v, const struct probe_input *in, cons
 		act->done = !m->result;
 		if (act->done)
 			r->call->done |= act->action & r->call->requested;
+		else
+			note_failed_request(v, act);
 	}
 	if (r->login && m->result)
 		r->login->open = false;
@@ -358,8 +373,8 @@ static void on_application(struct probe_view *v, const struct probe_input *in, c
 		break;
 	case SIG_DeviceRegister:
 	case SIG_LineOpen:
-		if (in->signal == SIG_DeviceRegister && !v->period.release)
-			probe_view_release(v, "changed the registration of its device");
+		if (in->signal == SIG_DeviceRegister)
+			probe_view_release(v, in, "changed the registration of its device");
 		add_request(v, in, ((const struct cti_request_head *)m)->seq);
 		v->changed_ns = in->ns;
 		break;
@@ -460,21 +475,10 @@ void probe_view_update(struct probe_view *v)
 	sum_up_lines(v);
 }
 
-#define FREE_TABLE(table)                                                                          \
-	do {                                                                                       \
-		typeof(table) entry = (table), next;                                               \
-                                                                                                   \
-		HASH_CLEAR(hh, table);                                                             \
-		for (; entry; entry = next) {                                                      \
-			next = entry->hh.next;                                                     \
-			free(entry);                                                               \
-		}                                                                                  \
-	} while (0)
-
 void probe_view_free(struct probe_view *v)
 {
-	FREE_TABLE(v->lines);
-	FREE_TABLE(v->handles);
-	FREE_TABLE(v->requests);
-	FREE_TABLE(v->phones);
+	SIM_FREE_TABLE(v->lines);
+	SIM_FREE_TABLE(v->handles);
+	SIM_FREE_TABLE(v->requests);
+	SIM_FREE_TABLE(v->phones);
 }

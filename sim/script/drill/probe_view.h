@@ -13,6 +13,7 @@
 #include "sdl/real.h"
 #include "sim/state/history.h"
 #include "sim/topology/topology.h"
+#include "sim/traffic/traffic.h"
 
 #define PROBE_CALLS_MAX	   32 /* at once */
 #define PROBE_LEGS_MAX	   64
@@ -47,6 +48,15 @@ struct probe_provider {
 	uint32_t list; /* the CTIManagers that it may use */
 };
 
+/* What a fault has done to the last call at a line, or to the last attempt to send one there. */
+enum probe_mishap {
+	PROBE_NO_MISHAP,
+	PROBE_CALL_UNSEEN, /* no snapshot has brought it back */
+	PROBE_CALL_SURVIVED,
+	PROBE_CALL_FAILED,
+	PROBE_REQUEST_FAILED,
+};
+
 struct probe_line {
 	const struct sim_device *device;
 	bool wanted;   /* the application must keep it open */
@@ -55,6 +65,7 @@ struct probe_line {
 	bool open;
 	unsigned callmanager, ctimanager; /* through which it is in service; 0 = it is not */
 	uint32_t closed_reason;		  /* if the cluster has closed it */
+	enum probe_mishap mishap;
 	UT_hash_handle hh;
 	char name[]; /* "CTIRP_5000/5000" */
 };
@@ -70,11 +81,24 @@ struct probe_leg {
 /* A request of the application for a probe call. */
 struct probe_act {
 	unsigned action;
+	uint16_t signal;
 	const struct probe_line *line; /* NULL for PROBE_EXTRAS */
 	int64_t at_ns;
 	bool done;
 	uint32_t result;	       /* why it was refused */
 	char argument[CTI_DN_MAX + 1]; /* the destination or the digits */
+};
+
+/* The state in which a fault has found a call. */
+struct probe_interruption {
+	bool happened;
+	bool survives;
+	bool connected; /* with the application */
+	bool queued;	/* it was waiting for its turn */
+	bool dependent; /* it needs the application, and its loss has not been counted */
+	bool finished;	/* the application had done its work on it */
+	bool unseen;	/* it began during the outage */
+	size_t acts_n;
 };
 
 struct probe_call {
@@ -90,7 +114,9 @@ struct probe_call {
 	int64_t released_ns; /* its connected leg ended */
 	unsigned requested, done; /* sets of enum probe_action */
 	bool caller_connected;
-	bool diverted;	 /* since a leg last appeared, it was cleared or rang at a phone */
+	/* What the application has done since the last snapshot that can end the call, as a phrase. */
+	const char *release;
+	int64_t release_ns;
 	bool redirected; /* by any application */
 	char destination[CTI_DN_MAX + 1];
 	const char *ringing; /* the phone that rang last; NULL = none */
@@ -101,8 +127,10 @@ struct probe_call {
 	unsigned channels; /* how often the application was asked for an RTP address */
 
 	/* Set by the owner. */
-	const char *keys; /* that the caller has yet to press; NULL = not yet */
-	int64_t key_ns;	  /* of the last one */
+	struct traffic *traffic;
+	struct caller *entry; /* in its ledger */
+	int64_t key_ns;	      /* of the last one */
+	struct probe_interruption at_fault;
 };
 
 /* What has happened since the last fault or repair. */
@@ -112,8 +140,6 @@ struct probe_period {
 	int64_t served_ns;   /* the last LineInService */
 	const char *notice;  /* what the application was told, as a phrase; NULL = nothing */
 	bool logged_in;
-	/* What it has done that can end the call, since the last snapshot; NULL = nothing. */
-	const char *release;
 	bool throttled; /* a request was refused for lack of resources */
 	bool repair;
 	bool optional;	/* the application need not notice it */
@@ -168,6 +194,7 @@ void probe_view_free(struct probe_view *v);
 
 /* Finds or adds a line; NULL if there is no such device. */
 struct probe_line *probe_view_line(struct probe_view *v, const char *device, const char *dn);
+const char *probe_line_number(const struct probe_line *line);
 /* The latest leg that the application can see; NULL = none. */
 const struct probe_leg *probe_call_leg(const struct probe_call *call);
 /* The last time that the call was offered, got a key, or had a request other than PROBE_EXTRAS. */

@@ -27,10 +27,18 @@ int64_t probe_call_active_ns(const struct probe_call *call)
 
 /* ---- legs ---------------------------------------------------------------------------- */
 
-void probe_view_release(struct probe_view *v, const char *release)
+static void release_call(struct probe_call *call, const struct probe_input *in, const char *release)
 {
-	if (!v->call->diverted)
-		v->period.release = release;
+	if (call->release)
+		return;
+	call->release = release;
+	call->release_ns = in->ns;
+}
+
+void probe_view_release(struct probe_view *v, const struct probe_input *in, const char *release)
+{
+	for (struct probe_call *call = v->calls; call <= v->call; call++)
+		release_call(call, in, release);
 }
 
 void probe_view_close_legs(struct probe_view *v, const struct probe_input *in, uint64_t provider,
@@ -42,8 +50,9 @@ void probe_view_close_legs(struct probe_view *v, const struct probe_input *in, u
 			    cti_handle_provider(l->handle) == provider &&
 			    (!line || l->line == line)) {
 				l->present = false;
-				probe_view_release(v, line ? "closed its device or line"
-							   : "shut its provider down");
+				release_call(call, in,
+					     line ? "closed its device or line"
+						  : "shut its provider down");
 			}
 }
 
@@ -91,6 +100,16 @@ static struct probe_leg *add_leg(struct probe_view *v, const struct probe_input 
 	return &call->legs[call->legs_n++];
 }
 
+static void note_mishap(struct probe_line *line, const struct probe_input *in, const CallEvent *m)
+{
+	if (in->signal == SIG_NewCall)
+		line->mishap = PROBE_NO_MISHAP;
+	else if (in->signal == SIG_ExistingCall)
+		line->mishap = PROBE_CALL_SURVIVED;
+	else if (in->signal == SIG_CallClosed && m->cause == CAUSE_CALL_CALLMANAGER_FAILURE)
+		line->mishap = PROBE_CALL_FAILED;
+}
+
 void probe_view_call_event(struct probe_view *v, const struct probe_input *in, const CallEvent *m)
 {
 	bool appears = in->signal == SIG_NewCall || in->signal == SIG_ExistingCall;
@@ -101,12 +120,9 @@ void probe_view_call_event(struct probe_view *v, const struct probe_input *in, c
 		leg = add_leg(v, in, m, call);
 	if (!leg)
 		return;
-	if (appears) {
-		leg->present = true;
-		call->diverted = false;
-	} else if (in->signal == SIG_CallClosed) {
-		leg->present = false;
-	}
+	if (appears || in->signal == SIG_CallClosed)
+		leg->present = appears;
+	note_mishap(leg->line, in, m);
 	leg->connected = leg->connected || m->state == CTI_CALL_STATE__CONNECTED;
 	call->redirected = call->redirected || m->reason == FEATURE_REASON__REDIRECT;
 	call->preserved = call->preserved || m->cause == CAUSE_CALL_QUIET_CLEAR;
@@ -116,7 +132,7 @@ void probe_view_call_event(struct probe_view *v, const struct probe_input *in, c
 		call->released_ns = leg->present ? 0 : in->ns;
 	if (in->signal == SIG_ExistingCall) {
 		call->snapshot_ns = in->ns;
-		v->period.release = NULL;
+		call->release = NULL;
 	}
 	if (!leg->present)
 		call->left_ns = in->ns;
@@ -128,8 +144,10 @@ void probe_view_call_unobserved(struct probe_view *v, const struct probe_input *
 	struct probe_call *call;
 	struct probe_leg *leg = leg_of(v, in, m->call_handle, &call);
 
-	if (leg)
-		leg->present = false;
+	if (!leg)
+		return;
+	leg->present = false;
+	leg->line->mishap = PROBE_CALL_UNSEEN;
 }
 
 void probe_view_call_channel(struct probe_view *v, const struct probe_input *in,
@@ -202,7 +220,9 @@ static struct probe_call *add_act(struct probe_call *call, const struct probe_ac
 struct probe_call *probe_view_call_request(struct probe_view *v, const struct probe_input *in,
 					   const void *message)
 {
-	struct probe_act act = { .action = action_of(in->signal, false), .at_ns = in->ns };
+	struct probe_act act = { .action = action_of(in->signal, false),
+				 .signal = in->signal,
+				 .at_ns = in->ns };
 	struct probe_call *call = v->call;
 	const struct probe_leg *leg;
 
@@ -247,8 +267,6 @@ static void on_caller(struct probe_call *call, const struct sim_event *e, const 
 		call->routed_ns = e->time_ns;
 	if (connected)
 		call->caller_connected = true;
-	if (failed || e->number == SIG_SipBye || sdl_field_is(m, "state", "OnHook"))
-		call->diverted = true;
 }
 
 void probe_view_call_phone(struct probe_view *v, const struct sim_event *e, const void *m)
@@ -261,8 +279,6 @@ void probe_view_call_phone(struct probe_view *v, const struct sim_event *e, cons
 			on_caller(call, e, m);
 			return;
 		}
-	if (e->number == SIG_SipInvite || sdl_field_is(m, "state", "RingIn")) {
+	if (e->number == SIG_SipInvite || sdl_field_is(m, "state", "RingIn"))
 		v->call->ringing = e->label;
-		v->call->diverted = true;
-	}
 }

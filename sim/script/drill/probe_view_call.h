@@ -13,7 +13,7 @@ struct probe_input {
 };
 
 /* The application has done something that can end its calls; release says what, as a phrase. */
-void probe_view_release(struct probe_view *v, const char *release);
+void probe_view_release(struct probe_view *v, const struct probe_input *in, const char *release);
 /* Closing a line, or all lines of a provider (line = NULL), ends its legs without an event. */
 void probe_view_close_legs(struct probe_view *v, const struct probe_input *in, uint64_t provider,
 			   const struct probe_line *line);

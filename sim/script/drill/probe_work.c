@@ -115,7 +115,7 @@ const char *probe_own_step(const struct probe *p, const struct probe_step *step,
 
 	for (const struct probe_line *line = p->view.lines; line; line = line->hh.next)
 		if (step->action != PROBE_DTMF && line->open &&
-		    !strcmp(line->name + strlen(line->device->name) + 1, number)) {
+		    !strcmp(probe_line_number(line), number)) {
 			snprintf(text, PROBE_TEXT_SIZE, "%.*s%s", (int)(number - step->text),
 				 step->text, kinds[line->device->kind]);
 			return text;
@@ -208,7 +208,7 @@ void probe_fail_work(struct probe *p, const char *phrase, bool busy)
 	const struct probe_step *wrong;
 	struct probe_outline o;
 
-	probe_outline(p, p->view.call, &o);
+	probe_outline(p, p->call, &o);
 	wrong = probe_wrong_step(p, &o, busy);
 	if (wrong)
 		list_alternatives(p->work->steps, wrong->text,
@@ -219,11 +219,10 @@ void probe_fail_work(struct probe *p, const char *phrase, bool busy)
 	}
 	probe_fail(p, SIM_FAILED, "other-work",
 		   "The application handled %s to %s differently than in the healthy run "
-		   "(expected: %s; seen: %s).%s %s",
+		   "(expected: %s; seen: %s).%s%s",
 		   phrase, p->work->number, expected, wrong ? wrong->text : o.text,
 		   probe_refusal_text(p, refusal),
-		   p->faulted ? "Look for state that its recovery changes or loses, and for "
-				"observers that it adds again."
-			      : "No fault had been injected yet, so its work varies in a way that "
+		   p->faulted ? ""
+			      : " No fault had been injected yet, so its work varies in a way that "
 				"the healthy run did not show.");
 }

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "sdl/real.h"
+#include "sim/host/inspection.h"
 #include "sim/tools/bridge/hosts.h"
 #include "sim/topology/topology.h"
 
@@ -101,18 +102,29 @@ static void on_end(int number)
 	told_to_end = number;
 }
 
+static volatile sig_atomic_t told_to_inspect;
+
+static void on_inspect(int number, siginfo_t *info, void *)
+{
+	if (info->si_code == SI_QUEUE)
+		told_to_inspect = number;
+}
+
 /* They come while it waits only. */
 static void end_in_order(sigset_t *waiting)
 {
 	const struct sigaction a = { .sa_handler = on_end };
+	const struct sigaction inspect = { .sa_sigaction = on_inspect, .sa_flags = SA_SIGINFO };
 	sigset_t ends;
 
 	sigemptyset(&ends);
 	sigaddset(&ends, SIGTERM);
 	sigaddset(&ends, SIGINT);
+	sigaddset(&ends, SIM_INSPECT_SIGNAL);
 	sigprocmask(SIG_BLOCK, &ends, waiting);
 	sigaction(SIGTERM, &a, NULL);
 	sigaction(SIGINT, &a, NULL);
+	sigaction(SIM_INSPECT_SIGNAL, &inspect, NULL);
 	signal(SIGPIPE, SIG_IGN); /* told by the stream instead */
 }
 
@@ -124,7 +136,7 @@ static void pause_while_silent(const struct input *in, const sigset_t *waiting)
 {
 	struct pollfd fd = { .fd = in->fd, .events = POLLIN };
 
-	if (in->keepalive_ns && !in->over && !told_to_end &&
+	if (in->keepalive_ns && !in->over && !told_to_end && !told_to_inspect &&
 	    sdl_real_now() - in->heard_ns > in->keepalive_ns)
 		ppoll(&fd, 1, NULL, waiting);
 }
@@ -146,6 +158,9 @@ static int loop(struct bridge *b, struct input *in)
 		int ready;
 
 		bridge_report_unreachable(b);
+		if (told_to_inspect)
+			bridge_inspect(b);
+		told_to_inspect = 0;
 		unread = fflush(b->out) != 0 || ferror(b->out) != 0;
 		if (in->keepalive_ns && !told_to_end && (in->over || unread)) {
 			/* The application has died (APF-05). An error here would hide its own. */
@@ -230,6 +245,7 @@ static int bridge(struct bridge *b, struct input *in, const char *dir, int clust
 		return err->status;
 	}
 	b->asked = json_object();
+	b->run_dir = dir;
 	setvbuf(b->out, output, _IOFBF, sizeof(output));
 	if (in->keepalive_ns) /* otherwise, a full pipe is the only sign of a frozen application */
 		fcntl(fileno(b->out), F_SETPIPE_SZ, 1 << 20);

@@ -40,6 +40,8 @@ struct bridge {
 	const char *address, *certified; /* the values of --remote and --certified, or NULL */
 	char key[CTI_KEY_MAX + 1];	 /* the file with that user's relay key */
 	const char *refusal;		 /* why the current request was not sent, or NULL */
+	const char *run_dir;
+	bool inspected; /* the client has yet to reply */
 };
 
 /* ---- remote.c: a client that is not trusted ------------------------------------------------- */
@@ -69,6 +71,12 @@ bool bridge_handle_read(const char *text, uint64_t *handle);
 /* ---- unreachable.c: a ProviderOpen that no CTIManager answers ------------------------------- */
 /* Reports each one once. */
 void bridge_report_unreachable(struct bridge *b);
+
+/* ---- inspect.c: what the drill asks about the client ---------------------------------------- */
+/* Handles SIM_INSPECT_SIGNAL. */
+void bridge_inspect(struct bridge *b);
+/* Returns whether the line is the client's reply. It gets no response. */
+bool bridge_take_inspection(struct bridge *b, const json_t *line);
 
 /* ---- event.c: what it is told --------------------------------------------------------------- */
 void bridge_event(struct cti *cti, const struct cti_event *event);

@@ -551,6 +551,10 @@ void bridge_request(struct bridge *b, const char *text, size_t len)
 	line = sim_json_parse(text, len, JSON_REJECT_DUPLICATES, &error);
 	r = line ? find(json_string_value(json_object_get(line, "request"))) : NULL;
 	id = json_object_get(line, "id");
+	if (bridge_take_inspection(b, line)) {
+		json_decref(line);
+		return;
+	}
 	if (!json_is_object(line)) {
 		refuse(b, NULL, "this is no JSON object: %s", line ? "{...} is" : error.text);
 	} else if (b->remote && (json_is_array(id) || json_is_object(id) ||

@@ -10,6 +10,7 @@
 #include "sim/base/secret.h"
 #include "sim/host/wine.h"
 #include "sim/topology/nearest.h"
+#include "sim/traffic/traffic.h"
 #include "sim/verb/listen.h"
 
 #define NUMBERS_DEFAULT 8
@@ -33,12 +34,12 @@ static int read_time(const struct sim_command *c, const char *name, const char *
 static int read_keys(struct drill *d, const struct sim_command *c, struct sim_error *err)
 {
 	for (const char *keys; (keys = sim_command_nth(c, "keys", d->keys_n));) {
-		if (!*keys || keys[strspn(keys, PROBE_KEYS)] || strlen(keys) > PROBE_KEYS_MAX)
+		if (!*keys || keys[strspn(keys, TRAFFIC_KEYS)] || strlen(keys) > TRAFFIC_KEYS_MAX)
 			return sim_fail(err, SIM_USAGE,
 					"drill: --keys '%s' must be 1 to %d of the characters 0-9, "
 					"* and #, "
 					"with a comma for a pause, as in --keys 1,42#",
-					keys, PROBE_KEYS_MAX);
+					keys, TRAFFIC_KEYS_MAX);
 		if (d->keys_n == KEYS_MAX)
 			return sim_fail(err, SIM_USAGE, "drill: give --keys at most %d times",
 					KEYS_MAX);
@@ -81,6 +82,10 @@ static int check_mode(const struct drill *d, const struct sim_command *c, struct
 	if (attach && (*d->command || d->password || sim_command_value(c, "clock-rate")))
 		return sim_fail(err, SIM_USAGE,
 				"drill: --attach takes no command, --password or --clock-rate");
+	if (attach && sim_command_value(c, "ctimanagers"))
+		return sim_fail(err, SIM_USAGE,
+				"drill: with --attach, the application has chosen its CTIManagers; "
+				"leave out --ctimanagers");
 	if (!attach && sim_command_value(c, "app"))
 		return sim_fail(err, SIM_USAGE, "drill: --app requires --attach");
 	if (missing)
@@ -131,6 +136,37 @@ static int read_options(struct drill *d, const struct sim_command *c, struct sim
 	return series_read_count(c, "jobs", JOBS_DEFAULT, SERIES_JOBS_MAX, &d->jobs, err);
 }
 
+static int read_ctimanagers(struct drill *d, const char *list, struct sim_error *err)
+{
+	const struct sim_topology *t = d->topology;
+	struct sim_nearest near;
+	size_t n = 0;
+
+	for (size_t length; *(list += strspn(list, ", ")); list += length) {
+		char name[SIM_NAME_SIZE];
+		int node;
+
+		length = strcspn(list, ", ");
+		snprintf(name, sizeof(name), "%.*s", (int)length, list);
+		node = sim_topology_node(t, name);
+		if (!node)
+			return sim_fail(err, SIM_USAGE,
+					"drill: --ctimanagers: there is no node '%s' in %s%s", name,
+					t->name, sim_nearest_node(&near, t, name));
+		if (!t->nodes[node - 1].ctimanager)
+			return sim_fail(err, SIM_USAGE,
+					"drill: --ctimanagers: %s runs no CTIManager", name);
+		if (n == CTI_CTIMANAGERS_MAX)
+			break;
+		d->ctimanagers[n++] = t->nodes[node - 1].name;
+	}
+	if (!n || *list)
+		return sim_fail(err, SIM_USAGE,
+				"drill: --ctimanagers needs 1 to %d nodes, primary first",
+				CTI_CTIMANAGERS_MAX);
+	return 0;
+}
+
 static int read_cluster(struct drill *d, const struct sim_command *c, struct sim_error *err)
 {
 	const char *topology = sim_command_value(c, "topology"),
@@ -160,7 +196,9 @@ static int read_cluster(struct drill *d, const struct sim_command *c, struct sim
 		sim_output_protect(*word);
 	sim_secret_add(d->password);
 	sim_secret_add_from_words(d->command);
-	return 0;
+	return sim_command_value(c, "ctimanagers")
+		       ? read_ctimanagers(d, sim_command_value(c, "ctimanagers"), err)
+		       : 0;
 }
 
 static void list(const struct drill *d)

@@ -40,7 +40,8 @@ enum drill_kind {
 	DRILL_POWER_LOSS,
 	DRILL_WAN_FAILURE,
 	DRILL_OVERLOAD,
-	DRILL_ROLLING_RESTART
+	DRILL_ROLLING_RESTART,
+	DRILL_LOST_REQUEST
 };
 enum drill_target { DRILL_CALLMANAGER, DRILL_CTIMANAGER, DRILL_NODE };
 enum drill_fault { DRILL_KILLED, DRILL_FROZEN, DRILL_PARTITIONED };
@@ -80,8 +81,9 @@ struct drill {
 	const char *const *command; /* ends with NULL */
 	const char *application;    /* Lua statements that define `app` in place of the command */
 	const char *user, *number;
-	const char *password, *caller, *hosts; /* may be NULL */
-	const char *keys[DRILL_OTHERS + 1];    /* each is one way through a menu */
+	const char *password, *caller, *hosts;		  /* may be NULL */
+	const char *ctimanagers[CTI_CTIMANAGERS_MAX + 1]; /* of --ctimanagers; ends with NULL */
+	const char *keys[DRILL_OTHERS + 1];		  /* each is one way through a menu */
 	size_t keys_n;
 	int64_t startup_ms, recovery_ms, pause_ms;
 	int64_t timeout_ms;   /* 0 = none */
@@ -103,6 +105,12 @@ struct drill {
 	bool json, terminal;
 	json_t *last_failed; /* with --last-failed: the rows of the previous drill, with their seeds */
 	json_t *missing_groups; /* sentences; see drill_find_missing_groups */
+
+	struct {
+		unsigned n;
+		const struct sim_device *like; /* they get its pool and search space */
+		bool reach_all;		       /* they get all partitions instead */
+	} added;			       /* phones to call from */
 
 	struct drill_row healthy, *rows;
 	struct drill_row others[DRILL_OTHERS]; /* the healthy runs of further numbers and keys */
@@ -148,6 +156,12 @@ size_t drill_used_nodes(const struct drill *d, const struct drill_row *row,
 /* The names of the nodes that the rolling restart reboots, in order. Returns their number. */
 size_t drill_rolling_order(const struct drill *d, const struct drill_row *row,
 			   const char *nodes[SIM_TOPOLOGY_NODES]);
+
+/* ---- callers.c ----------------------------------------------------------------------- */
+
+/* Adds phones if the healthy run had too few, and returns whether it must therefore be repeated. */
+bool drill_add_callers(struct drill *d);
+void drill_write_callers(const struct drill *d, FILE *f);
 
 /* ---- duration.c ---------------------------------------------------------------------- */
 
@@ -218,6 +232,9 @@ int drill_matrix_label(const struct drill *d, unsigned line, const char **name);
 json_t *drill_finding(const struct drill_row *row, const char *key);
 const char *drill_text(const struct drill_row *row, const char *key);
 long long drill_number(const struct drill_row *row, const char *key);
+
+/* A number of the healthy run's finding "work". */
+long long drill_work(const struct drill_row *healthy, const char *key);
 
 /* A row in words. */
 struct drill_cells {

@@ -93,6 +93,8 @@ static json_t *group_of(const struct drill *d, const struct drill_row *row,
 				  c->code, "cause", sim_json_text(c->cause), "rows", "output",
 				  failed ? last_output(row) : json_string(""));
 
+	json_object_set_new(group, "events", json_string(drill_text(c->explained_by, "events")));
+	json_object_set_new(group, "stacks", json_string(drill_text(c->explained_by, "stacks")));
 	if (row->tried)
 		json_object_set_new(group, "repeats", json_boolean(row->shortest));
 	if (row->kind == DRILL_RANDOM && failed)
@@ -167,6 +169,8 @@ char *drill_failure_text(const json_t *group)
 	FILE *f = checked_memstream(&text, &size);
 
 	fprintf(f, "%s\n", sim_json_string(group, "cause"));
+	if (*sim_json_string(group, "events"))
+		fprintf(f, "%s\n", sim_json_string(group, "events"));
 	if (json_is_object(missed))
 		fprintf(f, "Look at how it handles %s, which %s.\n",
 			sim_json_string(missed, "event"), sim_json_string(missed, "meaning"));

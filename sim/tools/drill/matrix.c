@@ -7,7 +7,7 @@
 #include "common/base/e164.h"
 #include "common/db/db_record.h"
 
-#define DRILL_ROWS 43
+#define DRILL_ROWS 44
 
 static void list_rows(struct drill_row rows[DRILL_ROWS])
 {
@@ -29,6 +29,8 @@ static void list_rows(struct drill_row rows[DRILL_ROWS])
 		  .kind = DRILL_REPEATED },
 		{ "full-load", "The CTIManager is killed during simultaneous calls.",
 		  .kind = DRILL_FAILOVER, .target = DRILL_CTIMANAGER, .state = DRILL_LOADED },
+		{ "lost-request", "The CTIManager is killed at each request for a call in turn.",
+		  .kind = DRILL_LOST_REQUEST, .target = DRILL_CTIMANAGER },
 		{ "start-without-ctimanager",
 		  "The application starts while its first CTIManager is down.", .kind = DRILL_START,
 		  .target = DRILL_CTIMANAGER },
@@ -308,6 +310,12 @@ static void plan_row(const struct drill *d, struct drill_row *row)
 		plan_repeated(d, row);
 	if (row->kind == DRILL_LOGIN)
 		plan_login(d, row);
+	if (row->kind == DRILL_LOST_REQUEST &&
+	    json_array_size(drill_finding(&d->healthy, "requests")))
+		require_backup_ctimanager(d, row);
+	else if (row->kind == DRILL_LOST_REQUEST)
+		strcpy(row->skipped,
+		       "Not applicable: the application makes no request for a call.");
 	if (row->kind == DRILL_ROLLING_RESTART)
 		plan_rolling(d, row);
 	if (row->kind == DRILL_DIRECTORY && needs_directory(d))

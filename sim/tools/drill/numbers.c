@@ -48,6 +48,15 @@ static void add_run(struct drill *d, const char *number, const char *keys)
 	snprintf(row->name, sizeof(row->name), "healthy-%zu", d->others_n + 1);
 }
 
+/* An application that routes calls, or does nothing with those at a phone, only monitors its phones. */
+static bool is_monitored(const struct drill *d, const char *line)
+{
+	const bool controls_phones = json_is_true(drill_finding(&d->healthy, "at_phone")) &&
+				     *drill_text(&d->healthy, "actions");
+
+	return drill_device(d, line)->kind == SIM_PHONE && !controls_phones;
+}
+
 void drill_plan_others(struct drill *d)
 {
 	static const enum sim_kind order[] = { SIM_ROUTE_POINT, SIM_PORT, SIM_PHONE };
@@ -64,7 +73,7 @@ void drill_plan_others(struct drill *d)
 			const char *number = number_of(line);
 
 			if (numbers < d->numbers_max && d->others_n < DRILL_OTHERS &&
-			    drill_device(d, line)->kind == order[k] &&
+			    drill_device(d, line)->kind == order[k] && !is_monitored(d, line) &&
 			    !reaches(&d->healthy, number) && !run_of(d, number)) {
 				add_run(d, number, d->keys[0]);
 				numbers++;
@@ -121,10 +130,11 @@ void drill_unchecked_numbers(const struct drill *d, json_t *sentences)
 
 	explain_failures(d, sentences);
 	for (size_t i = 0; i < json_array_size(lines); i++) {
-		const char *number = number_of(json_string_value(json_array_get(lines, i)));
+		const char *line = json_string_value(json_array_get(lines, i));
+		const char *number = number_of(line);
 
-		if (!run_of(d, number) && !is_covered(d, number, d->others + d->others_n) &&
-		    n++ < NUMBERS_SHOWN)
+		if (!is_monitored(d, line) && !run_of(d, number) &&
+		    !is_covered(d, number, d->others + d->others_n) && n++ < NUMBERS_SHOWN)
 			sdl_text_put(&out, "%s%s", n > 1 ? ", " : "The rows do not call ", number);
 	}
 	if (!n)

@@ -123,6 +123,8 @@ static void put_failure(FILE *f, const struct drill *d, const json_t *group)
 		put_link(f, row, row->name);
 	}
 	fputs("</p>\n", f);
+	if (*sim_json_string(group, "stacks"))
+		xml_put(f, "<p>Its threads:</p><pre>", sim_json_string(group, "stacks"), "</pre>");
 	if (*sim_json_string(group, "output"))
 		xml_put(f, "<p>Last output:</p><pre>", sim_json_string(group, "output"), "</pre>");
 	fputs("</section>\n", f);

@@ -5,6 +5,7 @@
 
 #include "common/base/checked.h"
 #include "sim/base/json_text.h"
+#include "sim/script/matcher.h"
 
 json_t *drill_finding(const struct drill_row *row, const char *key)
 {
@@ -19,6 +20,11 @@ const char *drill_text(const struct drill_row *row, const char *key)
 long long drill_number(const struct drill_row *row, const char *key)
 {
 	return json_integer_value(drill_finding(row, key));
+}
+
+long long drill_work(const struct drill_row *healthy, const char *key)
+{
+	return json_integer_value(json_object_get(drill_finding(healthy, "work"), key));
 }
 
 /* ---- a row --------------------------------------------------------------------------- */
@@ -47,7 +53,7 @@ static const struct drill_row *explaining_row(const struct drill *d, const struc
 {
 	const char *code = drill_text(row, "code");
 
-	if (strcmp(code, "stale-call") != 0 && strcmp(code, "ignored-snapshot") != 0)
+	if (!matcher_in_list("stale-call, ignored-snapshot, stranded", code, NULL))
 		return row;
 	for (const struct drill_row *idle = d->rows; idle < row; idle++)
 		if ((idle->target == row->target || row->target == DRILL_NODE) &&
@@ -117,7 +123,7 @@ static json_t *row_json(const struct drill *d, const struct drill_row *row)
 
 	drill_cells(d, row, &cells);
 	return json_pack(
-		"{s:s, s:s, s:O?, s:O?, s:I, s:O?, s:o, s:s, s:o, s:o, s:s, s:s}", "name",
+		"{s:s, s:s, s:O?, s:O?, s:I, s:O?, s:o, s:s, s:o, s:o, s:s, s:s, s:O?}", "name",
 		row->name, "verdict", cells.verdict, "detected_ms",
 		drill_finding(row, "detected_ms"), "service_ms", drill_finding(row, "service_ms"),
 		"calls_lost", drill_number(row, "calls_lost"), "required_by",
@@ -125,7 +131,7 @@ static json_t *row_json(const struct drill *d, const struct drill_row *row)
 		devices ? json_incref(devices) : json_array(), "code", cells.code, "cause",
 		sim_json_text(cells.cause), "scenario", sim_json_text(row->path ? row->path : ""),
 		"bundle", series_text(&row->result, "bundle"), "log",
-		series_text(&row->result, "log"));
+		series_text(&row->result, "log"), "stages", drill_finding(row, "stages"));
 }
 
 /* The further numbers and keys that the rows check. */

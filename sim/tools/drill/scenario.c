@@ -2,6 +2,7 @@
 #include "sim/tools/drill/drill.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "common/base/shell_text.h"
 #include "common/db/db_record.h"
@@ -9,6 +10,7 @@
 
 #define ITEMS_PER_LINE	 4
 #define FAILOVERS	 5
+#define LOST_REQUESTS	 6
 #define LONG_RECOVERY_MS 75000 /* the application may back off between its attempts */
 #define TARGET_SIZE	 200
 #define APP(d)		 ((d)->app ? (d)->app : "drill")
@@ -41,6 +43,7 @@ static void write_cluster(const struct drill *d, const struct drill_row *row, FI
 			"\t\t[\"Application Heartbeat Maximum Interval\"] = %u,\n",
 			d->heartbeat_s);
 	fputs("\t},\n})\n", f);
+	drill_write_callers(d, f);
 }
 
 static void write_spawn(const struct drill *d, FILE *f)
@@ -51,6 +54,10 @@ static void write_spawn(const struct drill *d, FILE *f)
 	sim_lua_print(f, "\tuser = \"$\",\n", d->user);
 	if (d->password)
 		sim_lua_print(f, "\tpassword = \"$\",\n", d->password);
+	for (const char *const *node = d->ctimanagers; *node; node++) {
+		fputs(node == d->ctimanagers ? "\tctimanagers = {" : "", f);
+		sim_lua_print(f, node[1] ? " \"$\"," : " \"$\" },\n", *node);
+	}
 	fputs("\tenv = { REHOME_JOIN = \"always\"", f);
 	if (d->hosts)
 		sim_lua_print(f, ", REHOME_HOSTS = \"$\"", d->hosts);
@@ -82,6 +89,21 @@ static void write_text(FILE *f, const char *indent, const char *key, const char 
 	sim_lua_print(f, "$ = \"$\",\n", key, text);
 }
 
+static void write_crowd(const struct drill_row *healthy, const char *indent, FILE *f)
+{
+	const json_t *work = drill_finding(healthy, "work");
+
+	if (!drill_work(healthy, "serves"))
+		return;
+	fprintf(f, "%sburst = %lld, serves = %lld, queue = %lld, agents = %s, doubles = %s,\n%s",
+		indent, drill_work(healthy, "burst"), drill_work(healthy, "serves"),
+		drill_work(healthy, "queue"),
+		json_is_true(json_object_get(work, "agents")) ? "true" : "false",
+		json_is_true(json_object_get(work, "doubles")) ? "true" : "false", indent);
+	emit_time(f, "answer = ", drill_work(healthy, "answer_ms"), ",");
+	emit_time(f, " waits = ", drill_work(healthy, "waits_ms"), ",\n");
+}
+
 static void write_work(const struct drill_row *healthy, const char *indent, FILE *f)
 {
 	static const char *const lists[] = {
@@ -104,11 +126,11 @@ static void write_work(const struct drill_row *healthy, const char *indent, FILE
 	}
 	if (json_object_size(uses))
 		fprintf(f, "%s},\n", indent);
-	fprintf(f, "%scapacity = %lld, repeats = %lld,", indent,
-		json_integer_value(json_object_get(work, "capacity")),
-		json_integer_value(json_object_get(work, "repeats")));
+	fprintf(f, "%scapacity = %lld, repeats = %lld,", indent, drill_work(healthy, "capacity"),
+		drill_work(healthy, "repeats"));
 	emit_time(f, " takes = ", drill_number(healthy, "takes_ms"), ",");
 	emit_time(f, " rests = ", drill_number(healthy, "rests_ms"), ",\n");
+	write_crowd(healthy, indent, f);
 }
 
 static void write_behavior(const struct drill *d, FILE *f)
@@ -222,12 +244,17 @@ static void write_failover(const struct drill *d, const struct drill_row *row, F
 	if (row->state == DRILL_RINGING)
 		write_ringing(d, row, f);
 	if (row->state == DRILL_CONNECTED)
-		fputs("p:call \"connected\"\n\n", f);
+		fprintf(f, "p:call \"%s\"\n\n",
+			row->fault == DRILL_PARTITIONED ? "held" : "connected");
 	if (row->state == DRILL_LOADED)
 		fprintf(f, "p:call \"%s\"\n\n",
-			json_is_true(drill_finding(&d->healthy, "queues")) ? "queued"
-									   : "simultaneous");
+			drill_work(&d->healthy, "serves") ? "queued" : "simultaneous");
 	sim_lua_print(f, "p:without \"$\"\n", target);
+	if (row->state == DRILL_LOADED && drill_work(&d->healthy, "serves"))
+		sim_lua_print(f,
+			      "c:freeze \"$\"\np:hangup \"served\"\np:hangup \"waiting\"\n"
+			      "p:dial \"another\"\n",
+			      target);
 	if (row->fault == DRILL_PARTITIONED)
 		write_partition(d, row, node, target, f);
 	else if (row->kind == DRILL_POWER_LOSS)
@@ -240,6 +267,9 @@ static void write_failover(const struct drill *d, const struct drill_row *row, F
 	    row->target != DRILL_CTIMANAGER)
 		sim_lua_print(f, "c:heal(\"$:ctimanager\", \"$:callmanager\")\n", row->ctimanager,
 			      row->callmanager);
+	if (row->state == DRILL_CONNECTED && row->target == DRILL_CTIMANAGER &&
+	    row->fault != DRILL_KILLED && drill_work(&d->healthy, "serves"))
+		fprintf(f, "p:hangup \"%s\"\n", row->fault == DRILL_FROZEN ? "served" : "waiting");
 	fputs("p:recovers()\n", f);
 	if (row->kind == DRILL_POWER_LOSS)
 		sim_lua_print(f,
@@ -424,6 +454,31 @@ static void write_repeated(const struct drill *d, const struct drill_row *row, F
 	fputc('\n', f);
 }
 
+/* The ringing rows lose the first request, so it is left out if there are others. */
+static void write_lost_requests(const struct drill *d, FILE *f)
+{
+	const json_t *requests = drill_finding(&d->healthy, "requests");
+	const size_t n = MIN(json_array_size(requests), LOST_REQUESTS);
+
+	fputs("-- Two processes of a CTIManager handle each request, so nth counts it twice.\n"
+	      "for _, lost in ipairs {\n",
+	      f);
+	for (size_t i = n > 1; i < n; i++) {
+		unsigned nth = 0;
+
+		for (size_t k = 0; k <= i; k++)
+			nth += json_equal(json_array_get(requests, k),
+					  json_array_get(requests, i)) != 0;
+		fprintf(f, "\t{ request = \"%s\", nth = %u },\n",
+			json_string_value(json_array_get(requests, i)), 2 * nth - 1);
+	}
+	fputs("} do\n\tlocal target = p:ctimanager()\n\tp:without(target)\n"
+	      "\tc:at(target, lost.request, \"kill \" .. target, { nth = lost.nth })\n"
+	      "\tif not p:call \"interrupted\" then c:kill(target) end\n\tp:recovers()\n\n"
+	      "\tp:restored()\n\tc:start(target, " DRILL_NO_WAIT ")\n\tp:settles()\nend\n",
+	      f);
+}
+
 static void write_without_ctimanagers(const struct drill *d, FILE *f)
 {
 	const struct sim_topology *t = d->topology;
@@ -538,6 +593,8 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 	sim_lua_print(f, "local p = probe(app, {\n\tnumber = \"$\",\n",
 		      other ? row->number : d->number);
 	write_text(f, "\t", "keys", other ? row->keys : d->keys[0]);
+	if (row->kind == DRILL_HEALTHY && d->keys[0] && (!other || row->number == d->number))
+		fputs("\tneeds_keys = true,\n", f);
 	emit_time(f, "\trecovery = ", recovery_ms(d, row), ",\n");
 	emit_time(f, "\tpause = ", d->pause_ms, ",\n");
 	if (row->kind != DRILL_HEALTHY)
@@ -585,6 +642,9 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 		break;
 	case DRILL_REPEATED:
 		write_repeated(d, row, f);
+		break;
+	case DRILL_LOST_REQUEST:
+		write_lost_requests(d, f);
 		break;
 	case DRILL_WAN_FAILURE:
 		write_wan_failure(d, f);

@@ -15,6 +15,7 @@
 #define SAMPLE_S    0.25
 #define STEADY_S    1.0 /* between two samples of a row that has run for STARTUP_S */
 #define STARTUP_S   3.0
+#define EARLY_ROWS  (size_t)6
 #define WAITING_MAX 5.0 /* threads, on average */
 
 struct batch {
@@ -221,6 +222,17 @@ static int by_length(const void *a, const void *b, void *drill)
 	return x < y ? -1 : 1;
 }
 
+/* So that the first results come soon, every second of the first rows is one of the shortest. */
+static void mix_in_short_rows(struct batch *b)
+{
+	for (size_t i = 0; i < 2 * EARLY_ROWS && i < b->n; i += 2) {
+		struct drill_row *shortest = b->rows[b->n - 1];
+
+		memmove(&b->rows[i + 1], &b->rows[i], (b->n - 1 - i) * sizeof(struct drill_row *));
+		b->rows[i] = shortest;
+	}
+}
+
 /* The restart can leave a lock file that stops all later rows. It joins the others only if some of them
  * must end first, and so have shown that instances do not exclude each other. */
 static bool may_add_restart(const struct batch *b)
@@ -238,8 +250,10 @@ static int run_remaining(struct batch b, struct drill_row *rows, size_t n, const
 	for (struct drill_row *row = rows; row < rows + n; row++)
 		if (is_due(row) && row->kind != DRILL_RESTART)
 			b.rows[b.n++] = row;
-	if (b.jobs > 1)
+	if (b.jobs > 1) {
 		qsort_r(b.rows, b.n, sizeof(struct drill_row *), by_length, b.d);
+		mix_in_short_rows(&b);
+	}
 	for (struct drill_row *row = rows; row < rows + n; row++)
 		if (is_due(row) && row->kind == DRILL_RESTART && may_add_restart(&b))
 			b.rows[b.n++] = row;
@@ -292,7 +306,9 @@ int drill_run(struct drill *d, struct sim_error *err)
 
 	d->began_ns = series_now();
 	drill_show_begin(d);
-	status = run_rows(d, &d->healthy, 1, err);
+	do
+		status = run_rows(d, &d->healthy, 1, err);
+	while (status == 0 && !drill_stopped(d) && drill_add_callers(d));
 	if (d->healthy.result.verdict != SIM_PASSED) {
 		for (size_t i = 0; drill_stopped(d) && i < d->rows_n; i++)
 			give_up(d, &d->rows[i]);

@@ -21,16 +21,29 @@ static void print_steps(const json_t *work, FILE *f)
 	fputs(n ? ")." : ".", f);
 }
 
+static void print_callers(const struct drill_row *healthy, FILE *f)
+{
+	const long long serves = drill_work(healthy, "serves");
+	const long long queued = drill_number(healthy, "queued");
+	const bool full = json_is_true(drill_finding(healthy, "queue_is_full"));
+
+	if (json_is_true(json_object_get(drill_finding(healthy, "work"), "agents")))
+		fprintf(f, " Callers end up with agents, %lld at once.", serves);
+	else if (drill_work(healthy, "capacity"))
+		fprintf(f, " It takes %lld call%s at once.", drill_work(healthy, "capacity"),
+			drill_work(healthy, "capacity") > 1 ? "s" : "");
+	if (queued)
+		fprintf(f, " It queues %s%lld more.", full ? "" : "at least ", queued);
+}
+
 static void print_work(const struct drill_row *healthy, FILE *f)
 {
 	const json_t *work = drill_finding(healthy, "work");
-	long long capacity = json_integer_value(json_object_get(work, "capacity"));
 	const char *actions = drill_text(healthy, "actions");
 
 	fputs(*actions ? actions : "none (it only monitors)", f);
 	print_steps(work, f);
-	if (capacity)
-		fprintf(f, " It takes %lld call%s at once.", capacity, capacity > 1 ? "s" : "");
+	print_callers(healthy, f);
 	fputc('\n', f);
 }
 
@@ -86,6 +99,9 @@ static void print_notes(const struct drill *d, FILE *f)
 		fputs("The application does not seem to run twice at once, so the rows ran one at "
 		      "a time.\n",
 		      f);
+	if (d->added.n)
+		fprintf(f, "The topology has too few phones to call from, so the drill added %u.\n",
+			d->added.n);
 	print_unprotected(d, f);
 }
 

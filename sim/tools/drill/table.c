@@ -2,6 +2,7 @@
 #include "sim/tools/drill/drill.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "common/base/checked.h"
 #include "sdl/view/text.h"
@@ -13,8 +14,10 @@
 #define CHECKING    " checking that"
 #define CELL_WIDTH  11
 #define RUNNING_MAX 8
-#define NAMES_MAX   6			 /* of the rows with one cause */
-#define PROGRESS_NS INT64_C(30000000000) /* between two lines, without a terminal */
+#define NAMES_MAX   6 /* of the rows with one cause */
+/* Without a terminal, the time between two lines grows from the first to the second. */
+#define FIRST_PROGRESS_NS INT64_C(2000000000)
+#define PROGRESS_NS	  INT64_C(30000000000)
 
 void drill_show_begin(const struct drill *d)
 {
@@ -38,21 +41,55 @@ void drill_show_duration(const struct drill *d)
 		d->heartbeat_s ? "" : ", or shorten silent outages with --heartbeat 5s");
 }
 
+/* What the job is doing, without its line number. */
+static const char *step_of(const struct series_job *job, char doing[SIM_DOING_SIZE])
+{
+	const char *step;
+
+	memcpy(doing, job->page->doing, SIM_DOING_SIZE - 1);
+	doing[SIM_DOING_SIZE - 1] = '\0';
+	step = strchr(doing, ':');
+	step = step ? step + 1 : "";
+	return strncmp(step, CHECKING, strlen(CHECKING)) ? step : step + strlen(CHECKING);
+}
+
+static bool is_line_due(const struct drill *d)
+{
+	const int64_t shown_ns = d->shown_ns ? d->shown_ns : d->began_ns;
+	const int64_t gap_ns = MAX(MIN(shown_ns - d->began_ns, PROGRESS_NS), FIRST_PROGRESS_NS);
+
+	return !d->json && series_now() - shown_ns >= gap_ns;
+}
+
+static void tell_progress(const struct drill *d, struct sdl_text *text)
+{
+	const int seconds = (int)((series_now() - d->began_ns) / 1000000000);
+	size_t done = 0;
+
+	sdl_text_put(text, "-- %d:%02d  ", seconds / 60, seconds % 60);
+	if (!d->healthy.device) {
+		for (size_t i = 0; i < d->others_n; i++)
+			done += d->others[i].result.told != NULL;
+		sdl_text_put(text, "healthy run %zu", 1 + MIN(done + 1, d->others_n));
+		return;
+	}
+	for (size_t i = 0; i < d->rows_n; i++)
+		done += d->rows[i].result.told || *d->rows[i].skipped;
+	sdl_text_put(text, "%zu of %zu rows done, %u failed%s%s", done, d->rows_n,
+		     drill_count(d, "failed"), *d->shrinking ? "; " : "", d->shrinking);
+}
+
 void drill_show_progress(struct drill *d, const struct series *s, const struct series_job *jobs)
 {
 	unsigned columns = sim_wrap_columns(), shown = 0;
-	int seconds = (int)((series_now() - d->began_ns) / 1000000000);
-	char line[400];
-	size_t done = 0;
+	char line[400], doing[SIM_DOING_SIZE];
+	struct sdl_text text = sdl_text_in(line, sizeof(line));
 
-	if (!d->terminal &&
-	    (d->json || series_now() - (d->shown_ns ? d->shown_ns : d->began_ns) < PROGRESS_NS))
+	if (!d->terminal && !is_line_due(d))
 		return;
-	for (size_t i = 0; i < d->rows_n; i++)
-		done += d->rows[i].result.told || *d->rows[i].skipped;
-	snprintf(line, sizeof(line), "-- %d:%02d  %zu of %zu rows done, %u failed%s%s",
-		 seconds / 60, seconds % 60, done, d->rows_n, drill_count(d, "failed"),
-		 *d->shrinking ? "; " : "", d->shrinking);
+	tell_progress(d, &text);
+	if (!d->terminal && !d->healthy.device && jobs->pid > 0 && *step_of(jobs, doing))
+		sdl_text_put(&text, ":%s", step_of(jobs, doing));
 	d->shown_ns = series_now();
 	if (!d->terminal) {
 		puts(line);
@@ -62,18 +99,13 @@ void drill_show_progress(struct drill *d, const struct series *s, const struct s
 	show_clear();
 	show_status_line(columns, line);
 	for (const struct series_job *job = jobs; job < jobs + s->jobs; job++) {
-		char doing[SIM_DOING_SIZE] = "";
-		const char *name, *step;
+		const char *name;
 
 		if (job->pid <= 0 || shown++ >= RUNNING_MAX)
 			continue;
-		memcpy(doing, job->page->doing, sizeof(doing) - 1);
-		step = strchr(doing, ':'); /* after the line number */
-		step = step ? step + 1 : "";
-		if (!strncmp(step, CHECKING, strlen(CHECKING)))
-			step += strlen(CHECKING);
 		name = basename(job->result.item->path);
-		snprintf(line, sizeof(line), "   %-33.*s %s", (int)strcspn(name, "."), name, step);
+		snprintf(line, sizeof(line), "   %-33.*s %s", (int)strcspn(name, "."), name,
+			 step_of(job, doing));
 		show_status_line(columns, line);
 	}
 	fflush(stdout);
@@ -98,12 +130,27 @@ static void show_indented(char *text)
 	free(text);
 }
 
+/* The application has written them, so they are cleaned. */
+static void show_lines(const char *heading, const char *indent, const char *output)
+{
+	if (*output)
+		printf("    %s\n", heading);
+	for (size_t length; *output; output += length + (output[length] != '\0')) {
+		char line[400];
+		struct sdl_text text = sdl_text_in(line, sizeof(line));
+
+		length = strcspn(output, "\n");
+		for (size_t i = 0; i < length; i++)
+			sdl_text_put_clean(&text, output[i] == '\t' ? " " : output + i, 1);
+		printf("%s%s\n", indent, length ? line : "");
+	}
+}
+
 static void show_group(const struct drill *d, const json_t *group)
 {
 	const json_t *rows = json_object_get(group, "rows");
 	const char *verdict = sim_json_string(group, "verdict"),
 		   *code = sim_json_string(group, "code");
-	const char *output = sim_json_string(group, "output");
 	const size_t n = json_array_size(rows);
 	char names[400];
 	struct sdl_text text = sdl_text_in(names, sizeof(names));
@@ -118,17 +165,8 @@ static void show_group(const struct drill *d, const json_t *group)
 	if (n > NAMES_MAX)
 		sdl_text_put(&text, " and %zu more", n - NAMES_MAX);
 	show_indented(checked_strdup(names));
-	if (*output)
-		puts("    Last output:");
-	for (size_t length; *output; output += length + (output[length] != '\0')) {
-		char line[400];
-
-		length = strcspn(output, "\n");
-		text = sdl_text_in(line, sizeof(line));
-		for (size_t i = 0; i < length; i++)
-			sdl_text_put_clean(&text, output[i] == '\t' ? " " : output + i, 1);
-		printf("  %s\n", length ? line : "");
-	}
+	show_lines("Its threads:", "      ", sim_json_string(group, "stacks"));
+	show_lines("Last output:", "  ", sim_json_string(group, "output"));
 }
 
 /* Prints the row's result, if there is a row, after `gap` spaces. Returns the gap before the next cell. */

@@ -11,6 +11,7 @@ from weakref import WeakValueDictionary
 from . import events
 from ._channel import Channel, Message
 from ._inbox import Inbox, Received
+from ._inspection import Inspection
 from ._schema import EVENTS, Pattern, decode
 from ._source import EventSource
 from ._test import current
@@ -40,6 +41,7 @@ class Session:
         self.changed = threading.Condition()
         self.history: deque[Received] = deque(maxlen=1000)  # for error messages
         self.inbox = Inbox()
+        self.inspection = Inspection(self.inbox)
         self.sequence = 0
         self.ended = ""  # why no more events will arrive
         self.closed = False  # the end was not a failure of the bridge
@@ -75,6 +77,7 @@ class Session:
         if not pending.done:
             raise BridgeError(f"{name}: {self.ended}")
         if isinstance(pending.result, Exception):
+            self.inspection.failed(pending.result)
             raise pending.result
         return pending.result
 
@@ -114,6 +117,9 @@ class Session:
     def _read(self) -> None:
         try:
             for message in self._channel.messages:
+                if message.get("event") == "Inspect":
+                    self._reply_to_inspection()
+                    continue
                 with self.changed:
                     self._receive(message)
                     self.changed.notify_all()
@@ -121,6 +127,12 @@ class Session:
             self._end(str(error) if isinstance(error, BridgeError)
                       else f"unexpected output from the bridge: {error!r}")
         self._end(self._channel.finish())
+
+    def _reply_to_inspection(self) -> None:
+        with self.changed:
+            reply = self.inspection.reply()
+        with self._channel.sending:
+            self._channel.send(reply, self.timeout)
 
     def _receive(self, message: Message) -> None:
         name = message["event"]

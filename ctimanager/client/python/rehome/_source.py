@@ -72,6 +72,7 @@ class EventSource:
     def drain(self) -> list[Event]:
         """Returns the unread events without waiting, so that `wait_for` sees only newer ones."""
         anything = Pattern(Event, {})
+        self._count_read(anything)
         with self._session.changed:
             return [item.event for item in iter(lambda: self._inbox.take(anything), None)]
 
@@ -81,7 +82,12 @@ class EventSource:
     def _check(self, expected: object) -> None:
         """Raises an error if further waiting is pointless."""
 
+    def _count_read(self, pattern: Pattern) -> None:
+        if self._scope is Event and pattern.kind is Event and not pattern.values:
+            self._session.inspection.reads += 1
+
     def _take(self, pattern: Pattern, timeout: float | None, after: int) -> Received:
+        self._count_read(pattern)
         return self._wait(lambda: self._inbox.take(pattern, after), pattern, timeout)
 
     def _wait(self, probe: Callable[[], T | None], expected: object, timeout: float | None) -> T:

@@ -20,6 +20,7 @@ final class Bridge {
     final Object lock = new Object();
     final Delivery delivery = new Delivery();
     final Waiters waiters = new Waiters(lock, delivery);
+    final Inspection inspection = new Inspection();
     final Set<Pitfall> warned = ConcurrentHashMap.newKeySet();
 
     private final Transport transport;
@@ -171,6 +172,9 @@ final class Bridge {
             // The JSON form of the host list means nothing to a JTAPI user.
             String why = message.text("text").replaceFirst("^ProviderOpen: ctimanagers .*?: ", "");
             respond(message.number("id"), Message.failure("INVALID_PARAMETER", why));
+            break;
+        case "Inspect":
+            transport.send(inspection.reply().line(0));
             break;
         case "RelayError":
             closed("the relay closed the connection: " + message.text("text"));

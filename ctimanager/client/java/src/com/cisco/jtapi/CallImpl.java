@@ -34,6 +34,7 @@ public final class CallImpl extends CallInformation implements CallBase {
     final List<AddressImpl> departed = new ArrayList<>(1);
     volatile int state = IDLE;
     volatile int number;
+    volatile boolean endedByFailover;
     volatile TerminalConnectionImpl consulting;
     String globalCall;
     Update update;
@@ -49,6 +50,11 @@ public final class CallImpl extends CallInformation implements CallBase {
         super(model.provider);
         this.model = model;
         observers = new CallObservers(this);
+    }
+
+    @Override
+    CallImpl owner() {
+        return this;
     }
 
     ConnectionImpl connectionOf(AddressImpl address) {

@@ -75,6 +75,7 @@ final class CallModel {
             legs.mergeStarted(leg, event, true);
             break;
         case "CallObservationEnded":
+            leg.call.endedByFailover = true;
             abandon(leg.call, CiscoCallEv.CAUSE_CTIMANAGER_FAILURE);
             break;
         default:

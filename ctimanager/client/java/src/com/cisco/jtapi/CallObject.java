@@ -24,14 +24,27 @@ abstract class CallObject extends ObjectContainer {
 
     public abstract int getState();
 
+    /** The call that this object is, or is a part of. */
+    abstract CallImpl owner();
+
     /** Checks that the provider is in service and that a precondition holds. */
     final void require(boolean precondition, String otherwise) throws InvalidStateException {
-        provider.requireInService();
-        if (!precondition) {
-            throw new InvalidStateExceptionImpl(this, type, getState(),
-                    CiscoJtapiException.CTIERR_OPERATION_NOT_AVAILABLE_IN_CURRENT_STATE,
-                    otherwise + ": " + this);
+        Inspection inspection = provider.bridge.inspection;
+        try {
+            provider.requireInService();
+        } catch (InvalidStateException e) {
+            throw inspection.refused(e, false);
         }
+        if (precondition) {
+            return;
+        }
+        boolean stale = owner().endedByFailover;
+        if (stale) {
+            provider.warn(Pitfall.OLD_OBJECTS);
+        }
+        throw inspection.refused(new InvalidStateExceptionImpl(this, type, getState(),
+                CiscoJtapiException.CTIERR_OPERATION_NOT_AVAILABLE_IN_CURRENT_STATE,
+                otherwise + ": " + this), stale);
     }
 
     /** Throws the exceptions that all call control methods declare. */

@@ -51,6 +51,11 @@ public class ConnectionImpl extends CallObject implements ConnectionBase {
         }
     }
 
+    @Override
+    CallImpl owner() {
+        return call;
+    }
+
     TerminalConnectionImpl on(Line line) {
         for (TerminalConnectionImpl terminal : terminals) {
             if (terminal.leg.line == line) {

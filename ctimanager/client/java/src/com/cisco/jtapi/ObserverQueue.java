@@ -65,9 +65,12 @@ final class ObserverQueue {
 
     /** Runs a callback. Whatever it throws, the observer still receives the next one. */
     void run(Runnable callback) {
+        Inspection inspection = provider.bridge.inspection;
+        inspection.callbackBegins();
         try {
             callback.run();
         } catch (Throwable e) {
+            inspection.callbackThrew(e);
             if (provider.getCallbackGuardEnabled() && !(e instanceof VirtualMachineError)) {
                 provider.bridge.warn("exception in observer " + observer.getClass().getName());
                 e.printStackTrace();
@@ -76,6 +79,7 @@ final class ObserverQueue {
                 thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
             }
         }
+        inspection.callbackEnds();
         // An interrupt must not reach the next observer that uses this thread.
         Thread.interrupted();
     }

@@ -17,6 +17,8 @@ enum Pitfall {
             + " and handle MediaTermConnDtmfEv"),
     HUNT_MEMBER("observing a member of a hunt list gives inconsistent events unless the feature is"
             + " enabled; call setHuntListFeatureEnabled(true) before getProvider"),
+    OLD_OBJECTS("a Call and its connections stay invalid after CallObservationEndedEv; if the call"
+            + " survives a failover, use the new objects of its CAUSE_SNAPSHOT events"),
     REGISTER_AGAIN("a terminal stays registered if unregister fails, so register may fail too;"
             + " check isRegisteredByThisApp");
 

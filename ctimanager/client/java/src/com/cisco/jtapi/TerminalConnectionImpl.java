@@ -23,6 +23,11 @@ public final class TerminalConnectionImpl extends CallObject implements Terminal
         this.connection = connection;
     }
 
+    @Override
+    CallImpl owner() {
+        return connection.call;
+    }
+
     void moveTo(TerminalState next, EventContext context) {
         TerminalState from = state;
         if (next == TerminalState.DROPPED) {
