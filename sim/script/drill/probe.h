@@ -266,7 +266,7 @@ void probe_report_tolerated(struct probe *p);
 
 /* ---- probe_inspect.c ----------------------------------------------------------------- */
 
-/* Fills in p->inspection, and the finding "stacks". No cluster time passes, except in real time. */
+/* Fills in p->inspection, and the finding "stacks". It asks only once in a run. */
 void probe_inspect(struct probe *p);
 
 /* ---- probe_stranded.c: causes that the events show ----------------------------------- */

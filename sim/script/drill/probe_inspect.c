@@ -6,6 +6,7 @@
 #include "sim/script/drill/probe.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "sim/base/json_text.h"
 #include "sim/host/inspection.h"
@@ -35,9 +36,9 @@ static void read_answer(struct probe *p, const json_t *answer)
 	const json_t *request = json_object_get(answer, "request_error");
 	const int64_t blocked_ns = duration_of(answer, "blocked_ms");
 
+	found->blocked_ns = MAX(found->blocked_ns, blocked_ns);
 	if (blocked_ns >= BLOCKED_NS || json_is_true(json_object_get(answer, "unread"))) {
 		found->blocked = true;
-		found->blocked_ns = blocked_ns;
 		probe_found(p, "stacks", sim_json_text(sim_json_string(answer, "stacks")));
 	}
 	if (!*found->request_error) {
@@ -66,18 +67,27 @@ static bool is_library_blocked(struct probe *p)
 	return !answers;
 }
 
-void probe_inspect(struct probe *p)
+static void ask(struct probe *p)
 {
-	const struct sim_program *app = p->view.program;
-	json_t *answers;
+	json_t *answers = sim_inspect(sim_host_options(p->e->host)->dir, p->view.program->pid);
 
-	if (p->inspection.done || app->pid <= 0 || app->state == SIM_DOWN)
-		return;
-	p->inspection.done = true;
-	answers = sim_inspect(sim_host_options(p->e->host)->dir, app->pid);
 	for (size_t i = 0; i < json_array_size(answers); i++)
 		read_answer(p, json_array_get(answers, i));
 	if (!json_array_size(answers))
 		p->inspection.blocked = is_library_blocked(p);
 	json_decref(answers);
+}
+
+void probe_inspect(struct probe *p)
+{
+	const struct sim_program *app = p->view.program;
+
+	if (p->inspection.done || app->pid <= 0 || app->state == SIM_DOWN)
+		return;
+	p->inspection.done = true;
+	ask(p);
+	if (p->inspection.blocked || !p->inspection.blocked_ns)
+		return;
+	probe_pause(p, BLOCKED_NS);
+	ask(p);
 }

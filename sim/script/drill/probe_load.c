@@ -269,6 +269,8 @@ static void check_number(struct probe *p)
 {
 	const struct probe_work *w = p->work;
 	const struct sim_device *missing = probe_missing_need(p);
+	/* Its capacity is that of the agents, who have to answer for it to show. */
+	const bool tracks_agents = w->agents && w->serves && !w->doubles;
 	bool compares = json_object_size(w->forms), first = w == p->works, repeats;
 
 	if (missing) {
@@ -281,7 +283,7 @@ static void check_number(struct probe *p)
 		return;
 	}
 	repeats = check_single(p, first && compares ? p->pause_ns / 2 : 0);
-	if (w->capacity)
+	if (w->capacity && !tracks_agents)
 		check_capacity(p);
 	/* A repeated request can be the result of a race, but not on every call. */
 	for (int i = 1; compares && i < SINGLE_CALLS && (repeats || i < 2); i++)
@@ -292,7 +294,7 @@ static void check_number(struct probe *p)
 			   "with a second observer or provider.",
 			   w->number);
 	check_destinations(p);
-	if ((w->queue || (w->agents && !w->doubles)) && (p->interrupted.ever || p->traffic.was_on))
+	if (tracks_agents || (w->queue && (p->interrupted.ever || p->traffic.was_on)))
 		probe_check_queue(p);
 }
 

@@ -89,9 +89,8 @@ static enum probe_clue clue_of(const struct sim_event *e)
 	if (clue != PROBE_CLUE_REFUSAL && clue != PROBE_CLUE_CALL_LOST)
 		return clue;
 	m = sdl_fields_unpack(e->number, e->bytes, e->len);
-	if (!m ||
-	    (clue == PROBE_CLUE_REFUSAL ? !((Response *)m)->result
-					: ((CallEvent *)m)->cause == CAUSE_CALL_NORMALCALLCLEARING))
+	if (!m || (clue == PROBE_CLUE_REFUSAL ? !((Response *)m)->result
+					      : !probe_is_lost_by_fault((CallEvent *)m)))
 		clue = PROBE_CLUES;
 	sdl_fields_free(&m);
 	return clue;

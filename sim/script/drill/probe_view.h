@@ -9,6 +9,7 @@
 
 #include <uthash.h>
 
+#include "common/msg/messages.h"
 #include "ctimanager/client/cti.h"
 #include "sdl/real.h"
 #include "sim/state/history.h"
@@ -195,6 +196,7 @@ void probe_view_free(struct probe_view *v);
 /* Finds or adds a line; NULL if there is no such device. */
 struct probe_line *probe_view_line(struct probe_view *v, const char *device, const char *dn);
 const char *probe_line_number(const struct probe_line *line);
+bool probe_is_lost_by_fault(const CallEvent *closed);
 /* The latest leg that the application can see; NULL = none. */
 const struct probe_leg *probe_call_leg(const struct probe_call *call);
 /* The last time that the call was offered, got a key, or had a request other than PROBE_EXTRAS. */

@@ -100,13 +100,20 @@ static struct probe_leg *add_leg(struct probe_view *v, const struct probe_input 
 	return &call->legs[call->legs_n++];
 }
 
+bool probe_is_lost_by_fault(const CallEvent *closed)
+{
+	return closed->cause == CAUSE_CALL_CALLMANAGER_FAILURE ||
+	       closed->cause == CAUSE_CALL_TEMPORARYFAILURE ||
+	       closed->cause == CAUSE_CALL_QUIET_CLEAR;
+}
+
 static void note_mishap(struct probe_line *line, const struct probe_input *in, const CallEvent *m)
 {
 	if (in->signal == SIG_NewCall)
 		line->mishap = PROBE_NO_MISHAP;
 	else if (in->signal == SIG_ExistingCall)
 		line->mishap = PROBE_CALL_SURVIVED;
-	else if (in->signal == SIG_CallClosed && m->cause == CAUSE_CALL_CALLMANAGER_FAILURE)
+	else if (in->signal == SIG_CallClosed && probe_is_lost_by_fault(m))
 		line->mishap = PROBE_CALL_FAILED;
 }
 

@@ -30,6 +30,7 @@ public final class Variant implements ProviderObserver, AddressObserver, CallCon
     private Provider provider;
     private volatile boolean paused;
     private boolean busy;
+    private CallControlConnection offered;
 
     public static void main(String[] args) throws Exception {
         variants = Arrays.asList(args);
@@ -125,6 +126,10 @@ public final class Variant implements ProviderObserver, AddressObserver, CallCon
         if (event.getID() == CallCtlConnOfferedEv.ID) {
             CallControlConnection connection =
                     (CallControlConnection) ((CallCtlConnOfferedEv) event).getConnection();
+            if (snapshot && is("keeps-connection")) {
+                connection = offered;
+            }
+            offered = connection;
             if (busy && is("stays-busy")) {
                 connection.reject();
             } else {
@@ -135,6 +140,8 @@ public final class Variant implements ProviderObserver, AddressObserver, CallCon
             ((TermConnRingingEv) event).getTerminalConnection().answer();
         } else if (event.getID() == TermConnActiveEv.ID && snapshot && is("drops-calls")) {
             ((TermConnActiveEv) event).getTerminalConnection().getConnection().disconnect();
+        } else if (snapshot && is("blocks")) {
+            Thread.sleep(Long.MAX_VALUE);
         } else if (event.getID() == TermConnDroppedEv.ID) {
             // A call that is lost while it is offered never gets here.
             busy = false;
