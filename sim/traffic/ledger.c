@@ -194,6 +194,9 @@ static void arrive(struct ledger *l, struct caller *c, const struct call_party *
 	const bool moves = c->at != p->device->name;
 	const bool answers = p->state == CTI_CALL_STATE__CONNECTED && !c->answered_ns;
 
+	/* An agent who does not answer commonly forwards the call back to the queue. */
+	if (moves && stage <= STAGE_QUEUED && c->at_stage == STAGE_RINGING && !c->ignored)
+		c->diverted_ns = 0;
 	if (moves && stage <= STAGE_QUEUED)
 		ledger_add_device(l, p->device->name);
 	c->at = p->device->name;

@@ -181,7 +181,7 @@ static void tell_event(const struct ledger_event *e, struct sdl_text *text)
 		sdl_text_put(text, "the error %s", cti_error_name(e->result));
 	else if (def->reach == REACH_CTI_REQ)
 		sdl_text_put(text, "its request %s", def->name);
-	else if (e->state)
+	else if (e->state || e->signal == SIG_CallStateChanged)
 		sdl_text_put(text, "%s %s", def->name,
 			     state_enum_name(&cti_call_state__descriptor, (int)e->state));
 	else

@@ -5,6 +5,7 @@ devices = { 'CTIRP_5000', 'CTIP_6001', 'CTIP_6002', 'CTIP_6003', 'CTIP_6004', 'A
 
 local party, promised, down, resting = {}, {}, {}, {} -- by line
 local offered, queue = {}, {} -- the parties at the route point, and the ports whose calls wait
+local sent = {} -- the ports whose calls are on their way to an agent
 
 local function is_agent(dn) return dn:sub(1, 1) == '1' end
 
@@ -51,7 +52,9 @@ local function dispatch()
 	while queue[1] do
 		local agent = take_free(agents)
 		if not agent then return end
-		app:redirect('CTIP_' .. table.remove(queue, 1), agent)
+		local port = table.remove(queue, 1)
+		sent[#sent + 1] = port
+		app:redirect('CTIP_' .. port, agent)
 	end
 end
 
@@ -100,6 +103,7 @@ function handlers.CallClosed(call)
 	if variant.keeps_lost_calls and call.cause == 'CALLMANAGER_FAILURE' and call.dn == '6002' then return end
 	party[call.dn] = nil
 	remove(queue, call.dn)
+	remove(sent, call.dn)
 	if variant.wraps_up and is_agent(call.dn) and call.cause == 'NORMALCALLCLEARING' then
 		resting[call.dn] = true
 		later(2, function() resting[call.dn] = nil dispatch() end)
@@ -110,15 +114,21 @@ end
 function handlers.CallObservationEnded(call)
 	remove(offered, call.calling)
 	remove(queue, call.dn)
+	remove(sent, call.dn)
 	if not (variant.keeps_unseen_calls and is_agent(call.dn)) then party[call.dn] = nil end
 end
 
 function handlers.Response(response)
-	if response.result and response.result ~= 'OK' and not variant.keeps_promises then promised = {} end
+	if response.result == 'SUCCESS' then return end
+	if not variant.keeps_promises then promised = {} end
+	if sent[1] and response.result ~= 'PROVIDER_CLOSED' and not variant.loses_refused_calls then
+		table.insert(queue, 1, table.remove(sent, 1))
+	end
 end
 
 function handlers.LineOutOfService(line)
 	down[line.dn] = true
+	if variant.logs_agents_out then remove(agents, line.dn) end
 	if not variant.keeps_promises then promised = {} end
 end
 

@@ -6,19 +6,28 @@
 
 #include <string.h>
 
-#define TOPOLOGY(phones, more)                                                                     \
-	"return { nodes = { 'ccm1', 'ccm2' }, groups = { a = { 'ccm1', 'ccm2' } }, "               \
-	"pools = { a = 'a' }, phones = { { 'AGENT1', count = 3, dn = '1001' }, " phones " }, "     \
-	"route_points = { { 'CTIRP_5000', dn = '5000' } }, "                                       \
-	"ports = { { 'CTIP_6001', count = 4, dn = '6001' } }, "                                    \
+#define APPLICATION(pool)                                                                          \
+	"route_points = { { 'CTIRP_5000', dn = '5000', " pool " } }, "                             \
+	"ports = { { 'CTIP_6001', count = 4, dn = '6001', " pool " } }, "                          \
 	"users = { ivr = { application = true, password = 'ivr', "                                 \
 	"groups = { 'Standard CTI Enabled' }, devices = { 'CTIRP_5000', 'CTIP_6001', "             \
-	"'CTIP_6002', 'CTIP_6003', 'CTIP_6004', 'AGENT1', 'AGENT2', 'AGENT3' } } }, " more " }"
+	"'CTIP_6002', 'CTIP_6003', 'CTIP_6004', 'AGENT1', 'AGENT2', 'AGENT3' } } }, "
+#define TOPOLOGY(phones, more)                                                                     \
+	"return { nodes = { 'ccm1', 'ccm2' }, groups = { a = { 'ccm1', 'ccm2' } }, "               \
+	"pools = { a = 'a' }, phones = { { 'AGENT1', count = 3, dn = '1001' }, " phones            \
+	" }, " APPLICATION("") more " }"
 #define ENOUGH TOPOLOGY("{ 'CALLER1', count = 9, dn = '2001' }", "")
 #define FEW    TOPOLOGY("{ 'CALLER1', dn = '2001' }", "")
 #define NONE   TOPOLOGY("", "")
 #define GATEWAY                                                                                    \
 	TOPOLOGY("", "gateways = { { 'gw', protocol = 'MGCP', pool = 'a', channels = 23 } }")
+
+#define SPLIT                                                                                      \
+	"return { nodes = { 'ccm1', 'ccm2' }, groups = { a = { 'ccm1', 'ccm2' }, b = { 'ccm2', "   \
+	"'ccm1' } }, "                                                                             \
+	"pools = { a = 'a', b = 'b' }, phones = { { 'AGENT1', count = 3, dn = '1001', pool = 'b' " \
+	"}, "                                                                                      \
+	"{ 'CALLER1', count = 9, dn = '2001', pool = 'a' } }, " APPLICATION("pool = 'a'") " }"
 
 #define CROWDED "*-connected,full-load,lost-request,repeated"
 
@@ -48,7 +57,12 @@ static const struct example examples[] = {
 	{ .behavior = "wraps_up" },
 	{ .behavior = "greets" },
 	{ .behavior = "gives_up" },
+	{ "plain", .cluster = SPLIT, .sample = CROWDED ",agent" },
 	/* Bugs. */
+	{ "loses_refused_calls", .rows = "agent*", "stranded", .cluster = SPLIT,
+	  .sample = "agent,cti*-killed-connected", .says = "CallRedirect failed with" },
+	{ "logs_agents_out", .rows = "*", "not-resumed", .sample = "cti*-killed-*",
+	  .says = "no more calls to 1001, 1002, 1003. The line was out of service" },
 	{ "forgets_queue", .rows = "@(cti|full|lost)*", "ignored-snapshot",
 	  .says = "although the cluster worked and " },
 	{ "forgets_queue", .rows = "*", "ignored-snapshot", .sample = "cti*-killed-connected",
@@ -59,12 +73,12 @@ static const struct example examples[] = {
 	{ "keeps_unseen_calls", .rows = "*-frozen-*", "stranded", .sample = "cti*-connected",
 	  .says = "no more calls to 1001. The last call there ended during the outage" },
 	{ "waits_for_event", .rows = "*", "stranded", .sample = "cti*-frozen-connected",
-	  .says = "moved on only when other callers hung up" },
+	  .says = "moved on only when a new caller arrived" },
 	{ "keeps_promises", .rows = "lost-request", "lost-capacity",
 	  .sample = "lost-request,cti*-killed-connected",
 	  .says = "request to send a call there failed" },
 	{ "keeps_lost_calls", .rows = "callm*", "lost-capacity", .sample = "c*-killed-connected",
-	  .says = "no more calls to 6002. The last call there was lost with its CallManager" },
+	  .says = "The last call there was lost with its CallManager" },
 };
 
 START_TEST(a_row_fails_if_and_only_if_callers_suffer)

@@ -275,7 +275,8 @@ void probe_fail(struct probe *p, enum sim_exit verdict, const char *code, const 
 		tell_blocked(p, &text);
 	sdl_text_put(&text, "%s", symptom);
 	if (!blocked &&
-	    matcher_in_list("stale-call, lost-capacity, unused-destination", code, NULL))
+	    matcher_in_list("not-resumed, stale-call, lost-capacity, unused-destination", code,
+			    NULL))
 		probe_tell_idle_lines(p, &text);
 	probe_tell_errors(p, &text);
 	if (blocked)
@@ -475,12 +476,12 @@ static void assume_queue(struct probe_work *w)
 
 static int do_call(lua_State *L)
 {
-	enum { RINGING, CONNECTED, HELD, REDIRECTED, QUEUED, SIMULTANEOUS, INTERRUPTED };
-	static const char *const states[] = { "ringing",     "connected", "held",
-					      "redirected",  "queued",	  "simultaneous",
-					      "interrupted", NULL };
+	enum { RINGING, CONNECTED, HELD, TALKING, REDIRECTED, QUEUED, SIMULTANEOUS, INTERRUPTED };
+	static const char *const states[] = { "ringing",      "connected",   "held",
+					      "talking",      "redirected",  "queued",
+					      "simultaneous", "interrupted", NULL };
 	const int state = luaL_checkoption(L, 2, NULL, states);
-	const bool connected = state == CONNECTED || state == HELD;
+	const bool connected = state == CONNECTED || state == HELD || state == TALKING;
 	struct probe *p = begin_step(L, connected ? "a call is connected" : "a call is offered");
 	bool done = true;
 
@@ -494,6 +495,8 @@ static int do_call(lua_State *L)
 		done = probe_begin_interrupted(p);
 	else if (state == REDIRECTED)
 		probe_begin_redirected(p);
+	else if (p->work->serves && state == TALKING)
+		probe_fill_agents(p);
 	else if (p->work->serves && (connected || state == QUEUED))
 		probe_begin_crowd(p, state == QUEUED, state == HELD);
 	else if (state == QUEUED || state == SIMULTANEOUS)

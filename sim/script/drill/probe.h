@@ -106,6 +106,7 @@ struct probe {
 	struct {
 		bool now, ever;	      /* there were some at the last fault, and at any */
 		bool unjudged;	      /* they are only a load */
+		bool agents_fail;     /* it may then turn its waiting callers away */
 		uint64_t incarnation; /* of the application */
 		unsigned doubled;     /* see probe_doubled */
 	} interrupted;
@@ -377,6 +378,8 @@ bool probe_await_turn(struct probe *p, int64_t patience_ns);
 void probe_await_answers(struct probe *p);
 /* Leaves callers at every stage. full: also without a queue, as many as the application serves. */
 void probe_begin_crowd(struct probe *p, bool full, bool holds);
+/* Leaves as many callers talking as the application serves. */
+void probe_fill_agents(struct probe *p);
 /* Lets those who are served hang up in turn, until nobody waits. Calls judge for each call just before
  * it ends. Fails if a caller is stranded. */
 void probe_serve_callers(struct probe *p, void (*judge)(struct probe *p));

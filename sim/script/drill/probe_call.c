@@ -85,9 +85,17 @@ static void check_destination(struct probe *p)
 	}
 }
 
+/* Whether the application has taken the call, and passed it to nobody. */
+static bool is_queued(const struct probe *p, const struct probe_call *call)
+{
+	return p->work->queue && call->done && call->entry->stage == STAGE_QUEUED &&
+	       probe_place_of(p, call) == PROBE_WAITING;
+}
+
 void probe_fail_call(struct probe *p)
 {
 	const struct probe_view *v = &p->view;
+	const bool waits = is_queued(p, p->call);
 	char normal[PROBE_TEXT_SIZE], done[PROBE_TEXT_SIZE], refusal[PROBE_TEXT_SIZE], what[600];
 	struct probe_outline outline;
 
@@ -97,10 +105,10 @@ void probe_fail_call(struct probe *p)
 			   "open.",
 			   p->work->number);
 	probe_outline(p, p->call, &outline);
-	if (probe_wrong_step(p, &outline, false))
+	if (probe_wrong_step(p, &outline, waits))
 		probe_fail_work(p, "a call", false);
 	check_destination(p);
-	if (probe_is_handled(p, p->call) && !probe_is_normal(p, p->call, false))
+	if (!waits && probe_is_handled(p, p->call) && !probe_is_normal(p, p->call, false))
 		probe_fail_work(p, "a call", false);
 	snprintf(what, sizeof(what),
 		 "The application did not handle a new call to %s (expected: %s; seen: %s).%s",
@@ -108,6 +116,13 @@ void probe_fail_call(struct probe *p)
 		 p->work->actions ? probe_actions_text(p->work->actions, normal) : "nothing",
 		 p->call->done ? probe_actions_text(p->call->done, done) : "nothing",
 		 probe_refusal_text(p, refusal));
+	if (waits)
+		snprintf(what, sizeof(what),
+			 "The application left a new caller to %s waiting at %s, "
+			 "although it had no other caller.%s",
+			 p->work->number,
+			 ledger_label(p->call->traffic->ledger, p->call->entry->at),
+			 probe_refusal_text(p, refusal));
 	if (!p->faulted)
 		probe_fail(p, SIM_FAILED, "ignored", "%s No fault had been injected yet.", what);
 	if (probe_is_restarted(p))

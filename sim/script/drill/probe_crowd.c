@@ -237,6 +237,12 @@ void probe_begin_crowd(struct probe *p, bool full, bool holds)
 		probe_unchecked(p, "No call was waiting in the application's queue at the fault.");
 }
 
+void probe_fill_agents(struct probe *p)
+{
+	for (unsigned i = 0; i < p->work->serves && (!i || probe_free_caller(p)); i++)
+		probe_add_served(p, i == 0, delivery_ns(p));
+}
+
 /* ---- serving ------------------------------------------------------------------------- */
 
 /* Whether the application could take another caller. */
@@ -327,11 +333,9 @@ static unsigned fill_queue(struct probe *p)
 {
 	const struct probe_work *w = p->work;
 
-	for (unsigned i = 0; i < w->serves + w->queue && (!i || probe_free_caller(p)); i++)
-		if (i < w->serves)
-			probe_add_served(p, i == 0, delivery_ns(p));
-		else
-			probe_add_waiting(p, true);
+	probe_fill_agents(p);
+	for (unsigned i = 0; i < w->queue && probe_free_caller(p); i++)
+		probe_add_waiting(p, true);
 	probe_pause(p, PROBE_RELEASE_NS);
 	return probe_count_at(p, PROBE_WAITING) +
 	       MIN(probe_count_at(p, PROBE_DELIVERED), w->serves);

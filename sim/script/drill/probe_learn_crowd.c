@@ -3,6 +3,8 @@
 
 #include <sys/param.h>
 
+#include "sim/base/json_text.h"
+
 /* For a greeting, or an agent's wrap-up time. */
 #define LINGER_NS (70 * PROBE_SECOND)
 /* A third longer than the time for which a silent CTIManager keeps callers waiting. */
@@ -176,6 +178,36 @@ static void report_wanted_callers(struct probe *p)
 		probe_found(p, "lacks_callers", json_integer(wanted - (unsigned)w->callers_n));
 }
 
+static bool has_leg_at(const struct probe *p, unsigned callmanager)
+{
+	for (const struct probe_call *call = p->view.calls; call <= p->view.call; call++) {
+		if (probe_view_home(&p->view, call->caller) == callmanager)
+			return true;
+		for (const struct probe_leg *leg = call->legs; leg < call->legs + call->legs_n;
+		     leg++)
+			if (leg->line->device->kind != SIM_PHONE &&
+			    leg->line->callmanager == callmanager)
+				return true;
+	}
+	return false;
+}
+
+/* An agent whose CallManager can fail without the callers who wait. */
+static void report_separate_agent(struct probe *p)
+{
+	for (const struct ledger_agent *a = p->people->ledger->agents; a; a = a->hh.next) {
+		const struct sim_device *phone = sim_topology_device(p->topology, a->name);
+		const unsigned home = phone && a->person ? probe_view_home(&p->view, phone) : 0;
+
+		if (home && !has_leg_at(p, home)) {
+			probe_found(p, "agent",
+				    json_pack("{s:o, s:i}", "device", sim_json_text(a->name),
+					      "callmanager", (int)home));
+			return;
+		}
+	}
+}
+
 void probe_learn_crowd(struct probe *p)
 {
 	struct probe_work *w = p->work;
@@ -199,6 +231,8 @@ void probe_learn_crowd(struct probe *p)
 		    json_boolean(limited || turns < MIN(waiting, PROBE_QUEUED)));
 	if (!limited && turns == MIN(waiting, PROBE_QUEUED))
 		report_wanted_callers(p);
+	if (w->queue && w->agents)
+		report_separate_agent(p);
 	if (w->queue)
 		learn_patience(p);
 	else

@@ -75,6 +75,14 @@ static void report_stages(struct probe *p)
 	probe_found(p, "stages", stages);
 }
 
+static bool loses_agents(const struct probe *p)
+{
+	for (const struct probe_phone *phone = p->view.phones; phone; phone = phone->hh.next)
+		if (!phone->node && ledger_agent(p->people->ledger, phone->device->name))
+			return true;
+	return false;
+}
+
 void probe_interrupt(struct probe *p)
 {
 	p->interrupted.now = false;
@@ -87,6 +95,7 @@ void probe_interrupt(struct probe *p)
 		report_stages(p);
 	p->interrupted.ever |= p->interrupted.now;
 	p->interrupted.incarnation = p->view.program->incarnation;
+	p->interrupted.agents_fail = loses_agents(p);
 	p->interrupted.doubled = probe_doubled(p);
 	traffic_answer_by(p->people, probe_now(p) + ANSWER_NS);
 }
@@ -109,11 +118,13 @@ static void place_unseen(struct probe *p, bool alone)
 	probe_account(p);
 	probe_place(p, alone ? p->work->callers[0] : probe_free_caller(p), alone);
 	probe_give_keys(p, p->call);
-	p->call->at_fault = (struct probe_interruption){ .happened = true,
-							 .survives = true,
-							 .unseen = true,
-							 .queued = !alone && p->work->queue,
-							 .dependent = p->work->actions };
+	p->call->at_fault =
+		(struct probe_interruption){ .happened = true,
+					     .survives = true,
+					     .unseen = true,
+					     .queued = p->work->queue &&
+						       (!alone || p->interrupted.agents_fail),
+					     .dependent = p->work->actions };
 	p->interrupted.ever = true;
 }
 
@@ -149,10 +160,11 @@ bool probe_begin_interrupted(struct probe *p)
 
 /* ---- one call ------------------------------------------------------------------------ */
 
-/* Whether it has waited longer than the healthy run has seen a caller wait. */
+/* Whether the application may give a waiting caller up: after longer than the healthy run has seen one
+ * wait, or for lack of agents. */
 static bool is_overdue(const struct probe *p, const struct probe_call *call)
 {
-	return call->at_fault.queued &&
+	return p->interrupted.agents_fail ||
 	       call->last_action_ns - call->dialed_ns >= p->work->waits_ns * 3 / 4;
 }
 
@@ -205,7 +217,11 @@ static void judge_loss(struct probe *p)
 			   "calls (CTF-03).",
 			   call->release);
 	}
-	if (ledger_outcome(call->traffic->ledger, c) != CALLER_STRANDED)
+	if (ledger_outcome(call->traffic->ledger, c) == CALLER_STRANDED)
+		return;
+	if (p->interrupted.agents_fail)
+		probe_count_loss(p, call, "CMF-12");
+	else
 		probe_count_loss(p, call, released ? "APF-03" : "CTF-09");
 }
 
@@ -259,7 +275,10 @@ static void check_doubling(struct probe *p)
 {
 	const struct ledger *l = p->people->ledger;
 
-	if (p->work->doubles || !p->work->serves || probe_doubled(p) == p->interrupted.doubled)
+	/* A call that rang at an agent who has failed is rightly offered again. */
+	if (p->work->doubles || !p->work->serves || p->interrupted.agents_fail)
+		return;
+	if (probe_doubled(p) == p->interrupted.doubled)
 		return;
 	for (const struct probe_call *call = p->view.calls; call <= p->view.call; call++)
 		if (call->entry->offered_twice)
@@ -335,7 +354,6 @@ static void count_lost_calls(struct probe *p)
 
 static void judge_calls(struct probe *p)
 {
-	p->people->answering = p->work->agents;
 	for (struct probe_call *call = p->view.calls; call <= p->view.call; call++)
 		probe_give_keys(p, call);
 	/* With a full queue, the application must do nothing. */
@@ -349,6 +367,7 @@ void probe_recover(struct probe *p)
 	const bool interrupted = p->interrupted.now || p->view.call->at_fault.unseen;
 	bool left;
 
+	p->people->answering = p->work->agents;
 	if (interrupted)
 		count_lost_calls(p);
 	probe_await_servers(p);

@@ -14,6 +14,7 @@
 /* ---- lines that get no more calls ---------------------------------------------------- */
 
 static const char *const mishaps[] = {
+	[PROBE_WAS_OUT] = "The line was out of service, and has returned.",
 	[PROBE_CALL_UNSEEN] =
 		"The last call there ended during the outage, without an event. Only its "
 		"absence from the snapshot shows that the line is free (CTF-03).",
@@ -35,13 +36,25 @@ static bool has_call_at(const struct probe *p, const struct probe_line *line)
 	return false;
 }
 
+/* A port need not get a call while the agents are free. */
+static bool is_idle(const struct probe *p, const struct probe_line *line)
+{
+	const enum sim_kind serving = p->work->agents ? SIM_PHONE : SIM_PORT;
+
+	if (line->device->kind == SIM_ROUTE_POINT ||
+	    !strcmp(probe_line_number(line), p->work->number))
+		return false;
+	if (line->mishap == PROBE_WAS_OUT && (line->device->kind != serving || !p->work->serves))
+		return false;
+	return !has_call_at(p, line);
+}
+
 static unsigned name_lines(const struct probe *p, enum probe_mishap mishap, struct sdl_text *text)
 {
 	unsigned n = 0;
 
 	for (const struct probe_line *line = p->view.lines; line; line = line->hh.next) {
-		if (line->mishap != mishap || line->device->kind == SIM_ROUTE_POINT ||
-		    !strcmp(probe_line_number(line), p->work->number) || has_call_at(p, line))
+		if (line->mishap != mishap || !is_idle(p, line))
 			continue;
 		if (n++ < NAMED_MAX)
 			sdl_text_put(text, "%s%s", n == 1 ? " It sends no more calls to " : ", ",
@@ -55,8 +68,19 @@ static unsigned name_lines(const struct probe *p, enum probe_mishap mishap, stru
 void probe_tell_idle_lines(const struct probe *p, struct sdl_text *text)
 {
 	static const enum probe_mishap order[] = { PROBE_REQUEST_FAILED, PROBE_CALL_UNSEEN,
-						   PROBE_CALL_FAILED, PROBE_CALL_SURVIVED };
+						   PROBE_CALL_FAILED, PROBE_CALL_SURVIVED,
+						   PROBE_WAS_OUT };
 
+	/* One such request can be a race with the snapshot. */
+	if (p->view.ghost_requests > 1) {
+		sdl_text_put(text,
+			     " It still keeps a caller who left during the outage, and has "
+			     "requested %s for "
+			     "that call again and again. Such a call ends without an event, and is "
+			     "only absent from the snapshot (CTF-03).",
+			     p->view.ghost_request);
+		return;
+	}
 	for (size_t i = 0; i < sizeof(order) / sizeof(order[0]); i++)
 		if (name_lines(p, order[i], text)) {
 			sdl_text_put(text, ". %s", mishaps[order[i]]);
@@ -127,32 +151,42 @@ static bool moves_on_when_free(struct probe *p)
 	return probe_first_at(p, PROBE_DELIVERED);
 }
 
-/* These append the cause, and return its code. */
-static const char *explain_queue(struct probe *p, struct probe_call *call, struct sdl_text *text)
+/* Returns false if the application has only forgotten this call. */
+static bool explain_queue(struct probe *p, struct probe_call *call, struct sdl_text *text)
 {
+	char idle[PROBE_CAUSE_SIZE / 2] = "";
+	struct sdl_text lines = sdl_text_in(idle, sizeof(idle));
 	bool newcomer_served;
 
-	if (moves_on_when_free(p) && probe_place_of(p, call) == PROBE_DELIVERED) {
-		sdl_text_put(text, " The queue moved on only when other callers hung up.");
-		probe_tell_idle_lines(p, text);
-		return "stranded";
+	probe_tell_idle_lines(p, &lines);
+	if (!probe_free_caller(p)) {
+		sdl_text_put(text, "%s", idle);
+		return true;
 	}
-	if (!probe_free_caller(p))
-		return "stranded";
 	newcomer_served = probe_add_served(p, false, probe_patience_ns(p));
 	if (probe_place_of(p, call) == PROBE_DELIVERED) {
-		sdl_text_put(text, " The queue moved on only when a new caller arrived.");
-		return "stranded";
+		sdl_text_put(text,
+			     " The queue moved on only when a new caller arrived. The application "
+			     "does not look at it when its lines return to service.");
+		return true;
 	}
-	if (!newcomer_served) {
-		sdl_text_put(text, " A new caller was not served either.");
+	if (newcomer_served) {
+		sdl_text_put(text, " The application serves new callers, but not this one.");
+		return false;
+	}
+	if (p->view.ghost_requests > 1) {
 		probe_tell_idle_lines(p, text);
-		return "stranded";
+		return true;
 	}
-	sdl_text_put(text, " The application serves new callers, but not this one.");
-	return NULL;
+	sdl_text_put(text, "%s", idle);
+	if (moves_on_when_free(p))
+		sdl_text_put(text, " The queue moved on only when other callers hung up.");
+	else
+		sdl_text_put(text, " A new caller was not served either.");
+	return true;
 }
 
+/* Returns the code of the cause. */
 static const char *explain_call(const struct probe *p, const struct probe_call *call,
 				struct sdl_text *text)
 {
@@ -176,18 +210,18 @@ void probe_fail_stranded(struct probe *p)
 	char cause[PROBE_CAUSE_SIZE], events[PROBE_CAUSE_SIZE / 2] = "";
 	struct sdl_text text = sdl_text_in(cause, sizeof(cause));
 	struct sdl_text history = sdl_text_in(events, sizeof(events));
-	const char *code = NULL;
+	const char *code = "stranded";
 
 	tell_caller(p, call, &text);
 	ledger_tell_events(call->entry, &history);
 	if (!call->entry->stranded_ns)
 		probe_count_loss(p, call, NULL);
 	probe_inspect(p);
-	if (p->work->queue && !p->inspection.blocked)
-		code = explain_queue(p, call, &text);
-	if (!code && !p->inspection.blocked)
+	/* An old object explains it all. */
+	if (!p->inspection.blocked &&
+	    (p->inspection.stale || !p->work->queue || !explain_queue(p, call, &text)))
 		code = explain_call(p, call, &text);
 	p->call = call;
 	probe_found(p, "events", json_string(events));
-	probe_fail(p, SIM_FAILED, code ? code : "stranded", "%s", cause);
+	probe_fail(p, SIM_FAILED, code, "%s", cause);
 }

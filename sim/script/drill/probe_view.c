@@ -20,7 +20,7 @@ struct key {
 	uint64_t library, id;
 };
 
-/* Of a line. */
+/* Of a line, or of a call. */
 struct probe_handle {
 	struct key key;
 	uint64_t device_handle;
@@ -191,18 +191,26 @@ const char *probe_line_number(const struct probe_line *line)
 	return line->name + strlen(line->device->name) + 1;
 }
 
-static struct probe_handle *handle_of(struct probe_view *v, const struct probe_input *in,
-				      uint64_t id)
+static struct probe_handle *find_handle(struct probe_handle *table, const struct probe_input *in,
+					uint64_t id)
 {
 	struct key key;
 	struct probe_handle *h;
 
 	set_key(&key, in, id);
-	HASH_FIND(hh, v->handles, &key, sizeof(key), h);
+	HASH_FIND(hh, table, &key, sizeof(key), h);
+	return h;
+}
+
+static struct probe_handle *add_handle(struct probe_handle **table, const struct probe_input *in,
+				       uint64_t id)
+{
+	struct probe_handle *h = find_handle(*table, in, id);
+
 	if (!h) {
 		h = checked_calloc(1, sizeof(*h));
-		h->key = key;
-		HASH_ADD(hh, v->handles, key, sizeof(key), h);
+		set_key(&h->key, in, id);
+		HASH_ADD(hh, *table, key, sizeof(h->key), h);
 	}
 	return h;
 }
@@ -221,13 +229,15 @@ static const char *notice_of(OutOfServiceCause cause)
 
 static void on_line(struct probe_view *v, const struct probe_input *in, const LineEvent *m)
 {
-	struct probe_handle *h = handle_of(v, in, m->line_handle);
+	struct probe_handle *h = add_handle(&v->handles, in, m->line_handle);
 	struct probe_line *line = probe_view_line(v, m->device, m->dn);
 
 	if (!line || h->closed)
 		return;
 	if (in->signal == SIG_LineOutOfService && h->callmanager) {
 		notify(v, in, notice_of(m->cause));
+		if (!line->mishap)
+			line->mishap = PROBE_WAS_OUT;
 		if (m->cause == OUT_OF_SERVICE_CAUSE__CALLMANAGER_FAILURE &&
 		    has(v->callmanagers, h->callmanager))
 			v->period.disturbed = true;
@@ -299,7 +309,8 @@ unsigned probe_view_home(const struct probe_view *v, const struct sim_device *de
 static void note_failed_request(struct probe_view *v, const struct probe_act *act)
 {
 	for (struct probe_line *line = v->lines; line; line = line->hh.next)
-		if (!line->mishap && !strcmp(probe_line_number(line), act->argument))
+		if (line->mishap <= PROBE_WAS_OUT &&
+		    !strcmp(probe_line_number(line), act->argument))
 			line->mishap = PROBE_REQUEST_FAILED;
 }
 
@@ -309,7 +320,7 @@ static void on_response(struct probe_view *v, const struct probe_input *in, cons
 	struct probe_request *r;
 
 	if (m->line_handle && m->device_handle)
-		handle_of(v, in, m->line_handle)->device_handle = m->device_handle;
+		add_handle(&v->handles, in, m->line_handle)->device_handle = m->device_handle;
 	set_key(&key, in, m->seq);
 	HASH_FIND(hh, v->requests, &key, sizeof(key), r);
 	if (!r)
@@ -342,6 +353,15 @@ static void on_request(struct probe_view *v, const struct probe_input *in, const
 {
 	struct probe_call *call = probe_view_call_request(v, in, m);
 
+	if (probe_view_login(v) == PROBE_LOGGED_IN && probe_view_is_call_request(in->signal)) {
+		const struct probe_handle *h = find_handle(
+			v->unobserved, in, ((const struct cti_request_head *)m)->handle);
+
+		if (h && !h->closed) {
+			v->ghost_requests++;
+			v->ghost_request = cti_request_name(in->signal);
+		}
+	}
 	if (call) {
 		struct probe_request *r =
 			add_request(v, in, ((const struct cti_request_head *)m)->seq);
@@ -387,13 +407,17 @@ static void on_application(struct probe_view *v, const struct probe_input *in, c
 	case SIG_LineClosed:
 		on_line(v, in, m);
 		break;
-	case SIG_NewCall:
 	case SIG_ExistingCall:
+		add_handle(&v->unobserved, in, ((const CallEvent *)m)->call_handle)->closed = true;
+		[[fallthrough]];
+	case SIG_NewCall:
 	case SIG_CallStateChanged:
 	case SIG_CallClosed:
 		probe_view_call_event(v, in, m);
 		break;
 	case SIG_CallObservationEnded:
+		add_handle(&v->unobserved, in, ((const CallObservationEnded *)m)->call_handle)
+			->closed = false;
 		probe_view_call_unobserved(v, in, m);
 		break;
 	case SIG_DeviceCallOpenLogicalChannel:
@@ -479,6 +503,7 @@ void probe_view_free(struct probe_view *v)
 {
 	SIM_FREE_TABLE(v->lines);
 	SIM_FREE_TABLE(v->handles);
+	SIM_FREE_TABLE(v->unobserved);
 	SIM_FREE_TABLE(v->requests);
 	SIM_FREE_TABLE(v->phones);
 }

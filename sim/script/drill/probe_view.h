@@ -52,6 +52,7 @@ struct probe_provider {
 /* What a fault has done to the last call at a line, or to the last attempt to send one there. */
 enum probe_mishap {
 	PROBE_NO_MISHAP,
+	PROBE_WAS_OUT,	   /* the line was out of service, and has had no call since */
 	PROBE_CALL_UNSEEN, /* no snapshot has brought it back */
 	PROBE_CALL_SURVIVED,
 	PROBE_CALL_FAILED,
@@ -184,10 +185,14 @@ struct probe_view {
 	char user[CTI_USER_MAX + 1];
 	const char *refused; /* the request that was refused last; NULL = none */
 	uint32_t refusal;
+	/* Requests for calls that ended during an outage. */
+	unsigned ghost_requests;
+	const char *ghost_request; /* the last one */
 
 	size_t next; /* event */
 	struct probe_handle *handles;
 	struct probe_request *requests;
+	struct probe_handle *unobserved; /* calls; closed = a snapshot has brought it back */
 };
 
 void probe_view_update(struct probe_view *v);

@@ -209,6 +209,11 @@ static unsigned action_of(uint16_t signal, bool answered)
 	}
 }
 
+bool probe_view_is_call_request(uint16_t signal)
+{
+	return action_of(signal, false) & ~(unsigned)PROBE_EXTRAS;
+}
+
 static struct probe_call *add_act(struct probe_call *call, const struct probe_act *act,
 				  const void *message)
 {

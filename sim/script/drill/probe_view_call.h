@@ -22,6 +22,7 @@ void probe_view_call_unobserved(struct probe_view *v, const struct probe_input *
 				const CallObservationEnded *m);
 void probe_view_call_channel(struct probe_view *v, const struct probe_input *in,
 			     const MediaEvent *m);
+bool probe_view_is_call_request(uint16_t signal);
 /* Takes any signal. Returns the call whose last act it has become; NULL = none. */
 struct probe_call *probe_view_call_request(struct probe_view *v, const struct probe_input *in,
 					   const void *message);

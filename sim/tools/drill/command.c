@@ -201,6 +201,20 @@ static int read_cluster(struct drill *d, const struct sim_command *c, struct sim
 		       : 0;
 }
 
+static const char *condition_of(const struct drill_row *row)
+{
+	switch (row->kind) {
+	case DRILL_LOGIN:
+		return " (Only if the cluster has device profiles.)";
+	case DRILL_DIRECTORY:
+		return " (Only for an end user, with directory servers.)";
+	case DRILL_AGENTS:
+		return " (Only if their queue has another.)";
+	default:
+		return "";
+	}
+}
+
 static void list(const struct drill *d)
 {
 	json_t *rows = d->json ? json_array() : NULL;
@@ -210,12 +224,7 @@ static void list(const struct drill *d)
 			json_array_append_new(rows, json_pack("{s:s, s:s}", "name", row->name,
 							      "title", row->title));
 		else
-			printf("%-33s  %s%s\n", row->name, row->title,
-			       row->kind == DRILL_LOGIN
-				       ? " (Only if the cluster has device profiles.)"
-			       : row->kind == DRILL_DIRECTORY
-				       ? " (Only for an end user, with directory servers.)"
-				       : "");
+			printf("%-33s  %s%s\n", row->name, row->title, condition_of(row));
 	if (rows)
 		sim_json_print(stdout, rows);
 }

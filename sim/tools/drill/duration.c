@@ -53,6 +53,8 @@ static long long faults_s(const struct drill *d, const struct drill_row *row)
 		return 3 * timer_s(d, "ctimanager") + 2 * return_s + 5 * WORK_S;
 	case DRILL_LOST_REQUEST:
 		return 3 * (timer_s(d, "ctimanager") + WORK_S);
+	case DRILL_AGENTS:
+		return return_s + timer_s(d, "phone");
 	case DRILL_MANY:
 		return DRILL_MANY_FAILOVERS / 2 * (start_s + 4);
 	case DRILL_LONG:

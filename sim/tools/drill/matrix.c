@@ -7,7 +7,7 @@
 #include "common/base/e164.h"
 #include "common/db/db_record.h"
 
-#define DRILL_ROWS 44
+#define DRILL_ROWS 45
 
 static void list_rows(struct drill_row rows[DRILL_ROWS])
 {
@@ -53,6 +53,8 @@ static void list_rows(struct drill_row rows[DRILL_ROWS])
 		  .kind = DRILL_OVERLOAD },
 		{ "rolling-restart", "The publisher, the backups and the primaries reboot in turn.",
 		  .kind = DRILL_ROLLING_RESTART, .target = DRILL_NODE },
+		{ "agent-failover", "The CallManager of the agents is killed, and later frozen.",
+		  .kind = DRILL_AGENTS },
 		{ "directory-outage", "An end user's CTIManager fails while the directory is down.",
 		  .kind = DRILL_DIRECTORY, .target = DRILL_CTIMANAGER },
 	};
@@ -111,13 +113,39 @@ static bool needs_directory(const struct drill *d)
 	return d->topology->directory_servers_n && user && !user->application;
 }
 
+static bool has_several_primaries(const struct sim_topology *t)
+{
+	const char *first = NULL;
+
+	for (size_t i = 0; i < t->devices_n; i++) {
+		const struct sim_group *g = sim_topology_group_of(t, &t->devices[i]);
+
+		if (!g || !g->nodes_n)
+			continue;
+		if (first && strcmp(first, g->nodes[0]) != 0)
+			return true;
+		first = g->nodes[0];
+	}
+	return false;
+}
+
+static bool applies(const struct drill *d, const struct drill_row *row)
+{
+	if (row->kind == DRILL_DIRECTORY)
+		return needs_directory(d);
+	if (row->kind == DRILL_LOGIN)
+		return d->topology->device_profiles_n;
+	if (row->kind == DRILL_AGENTS && d->healthy.result.told)
+		return drill_finding(&d->healthy, "agent");
+	return row->kind != DRILL_AGENTS || has_several_primaries(d->topology);
+}
+
 void drill_narrow(struct drill *d)
 {
 	size_t n = 0;
 
 	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++)
-		if ((row->kind != DRILL_DIRECTORY || needs_directory(d)) &&
-		    (row->kind != DRILL_LOGIN || d->topology->device_profiles_n))
+		if (applies(d, row))
 			d->rows[n++] = *row;
 	d->rows_n = n ? n : d->rows_n;
 }
@@ -290,6 +318,25 @@ static void plan_login(const struct drill *d, struct drill_row *row)
 		require_backup_ctimanager(d, row);
 }
 
+static void plan_agents(const struct drill *d, struct drill_row *row)
+{
+	const char *phone;
+	int node;
+
+	if (json_unpack(drill_finding(&d->healthy, "agent"), "{s:s, s:i}", "device", &phone,
+			"callmanager", &node) < 0) {
+		strcpy(row->skipped, "Not applicable: it needs a queue, and agents on another "
+				     "CallManager than the callers and the queue.");
+		return;
+	}
+	row->callmanager = d->topology->nodes[node - 1].name;
+	if (!drill_callmanagers(d, sim_topology_device(d->topology, phone), row->callmanager))
+		snprintf(row->skipped, sizeof(row->skipped),
+			 "No redundancy in the configuration: %s is the only CallManager of %s "
+			 "(CMF-05).",
+			 row->callmanager, phone);
+}
+
 static void plan_row(const struct drill *d, struct drill_row *row)
 {
 	json_t *place =
@@ -308,6 +355,8 @@ static void plan_row(const struct drill *d, struct drill_row *row)
 	row->ctimanager = d->topology->nodes[ctimanager - 1].name;
 	if (row->kind == DRILL_REPEATED || row->kind == DRILL_MANY)
 		plan_repeated(d, row);
+	if (row->kind == DRILL_AGENTS)
+		plan_agents(d, row);
 	if (row->kind == DRILL_LOGIN)
 		plan_login(d, row);
 	if (row->kind == DRILL_LOST_REQUEST &&
@@ -335,6 +384,7 @@ static void plan_row(const struct drill *d, struct drill_row *row)
 
 void drill_plan(struct drill *d)
 {
+	drill_narrow(d);
 	plan_row(d, &d->healthy);
 	for (struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++) {
 		if ((row->kind == DRILL_REPEATED || row->kind == DRILL_MANY ||

@@ -479,6 +479,32 @@ static void write_lost_requests(const struct drill *d, FILE *f)
 	      f);
 }
 
+static void write_agent_outages(const struct drill_row *row, FILE *f)
+{
+	sim_lua_print(f, "local target = \"$:callmanager\"\n", row->callmanager);
+	fputs("p:call \"connected\"\np:without(target)\nc:kill(target)\np:settles()\n\n"
+	      "p:restored()\nc:start(target, " DRILL_NO_WAIT ")\np:settles()\n\n"
+	      "-- Callers arrive before anybody has noticed.\n"
+	      "p:without(target)\nc:freeze(target)\np:dial()\np:dial \"another\"\np:settles()\n",
+	      f);
+}
+
+/* An application that tracks its agents must find out which of them are busy. */
+static void write_restart(const struct drill *d, const struct drill_row *row, FILE *f)
+{
+	const json_t *work = drill_finding(&d->healthy, "work");
+	const bool busy = json_is_true(json_object_get(work, "agents")) &&
+			  drill_work(&d->healthy, "serves") &&
+			  !json_is_true(json_object_get(work, "doubles"));
+
+	if (busy)
+		fputs("p:call \"talking\"\n", f);
+	fputs("p:without \"app:drill\"\nc:restart \"app:drill\"\n", f);
+	write_start(d, row, f);
+	if (busy)
+		fputs("p:dial \"another\"\np:settles()\n", f);
+}
+
 static void write_without_ctimanagers(const struct drill *d, FILE *f)
 {
 	const struct sim_topology *t = d->topology;
@@ -624,8 +650,10 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 		write_group_down(d, row, f);
 		break;
 	case DRILL_RESTART:
-		fputs("p:without \"app:drill\"\nc:restart \"app:drill\"\n", f);
-		write_start(d, row, f);
+		write_restart(d, row, f);
+		break;
+	case DRILL_AGENTS:
+		write_agent_outages(row, f);
 		break;
 	case DRILL_START:
 	case DRILL_START_IN_OUTAGE:
