@@ -118,7 +118,7 @@ START_TEST(errors_say_what_is_wrong)
 	     "DIRECTORY_LOGIN_FAILED");
 	runs(2, DRILL "--junit out.xml -- sh -c 'echo no license; exit 4'", "exited with status 4");
 	rehome_says("| no license");
-	ck_assert(rehome_wrote("out.xml", "failures=\"1\" errors=\"0\" skipped=\"41\""));
+	ck_assert(rehome_wrote("out.xml", "failures=\"1\" errors=\"0\" skipped=\"42\""));
 }
 END_TEST
 
@@ -164,7 +164,7 @@ START_TEST(an_interrupt_stops_the_clusters_and_lets_the_application_clean_up)
 	ck_assert_int_eq(system("read line <started"), 0);
 	/* Meanwhile, a second drill in the same directory runs out of time. */
 	runs(3, DRILL "--timeout 1ms --json -- sleep 999", "because --timeout expired");
-	rehome_says("\"unknown\": 41");
+	rehome_says("\"unknown\": 42");
 	ck_assert(rehome_wrote("rehome-report/drill-job2/index.html", "--timeout expired"));
 	kill(-(pid_t)strtol(line, NULL, 10), SIGINT);
 	status = pclose(f);

@@ -30,7 +30,6 @@ public final class Variant implements ProviderObserver, AddressObserver, CallCon
     private Provider provider;
     private volatile boolean paused;
     private boolean busy;
-    private CallControlConnection offered;
 
     public static void main(String[] args) throws Exception {
         variants = Arrays.asList(args);
@@ -126,10 +125,6 @@ public final class Variant implements ProviderObserver, AddressObserver, CallCon
         if (event.getID() == CallCtlConnOfferedEv.ID) {
             CallControlConnection connection =
                     (CallControlConnection) ((CallCtlConnOfferedEv) event).getConnection();
-            if (snapshot && is("keeps-connection")) {
-                connection = offered;
-            }
-            offered = connection;
             if (busy && is("stays-busy")) {
                 connection.reject();
             } else {

@@ -75,6 +75,26 @@ def test_checks_do_not_pass_vacuously_and_faults_have_effects(cluster):
         cluster.talk("1001", "4999")
 
 
+@pytest.mark.rehome("four-nodes")
+def test_a_traffic_accounts_for_its_callers(cluster):
+    calls = cluster.traffic("5000", agents={"pool": "agents"}, per_minute=30, talk=3)
+    cluster.advance(6)
+    cluster.kill("sub1:ctimanager")
+    calls.expect_served()
+    calls.stop()
+    ledger = calls.ledger()
+    assert ledger.served >= 3 and ledger.served + ledger.lost + ledger.waiting == len(ledger.callers)
+    assert ledger.callers[0].number == "5550100" and ledger.callers[0].at.startswith("SEP20")
+
+    call = cluster.talk("2024", "5000", answered_by=[str(2001 + i) for i in range(23)])
+    assert call.story.answered_line.startswith("20")
+
+    nowhere = cluster.traffic("4999", per_minute=60)
+    with pytest.raises(rehome.ExpectationFailed, match=r"Caller 1 \(.*\) was refused"):
+        nowhere.expect_served()
+    nowhere.expect_served(accept="refused")
+
+
 @pytest.mark.rehome("gateways")
 def test_a_gateway_places_answers_and_preserves_calls(cluster):
     gateway = cluster.gateway("hq-gw")

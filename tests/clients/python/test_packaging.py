@@ -161,6 +161,15 @@ def test_the_junit_example_passes_and_reports_a_failure(root, build, tmp_path):
                 cluster.run("phone", "1001", "hangup");
                 cluster.phone("1001").waitForState("IDLE");
                 assertEquals("4999", cluster.cdr().get(0).originalCalled);
+
+                RehomeCluster.Traffic calls = cluster.traffic(
+                        "2001", "--from=hq-gw", "--per-minute=12", "--talk=1s", "--answer=1s");
+                calls.expectServed();
+                calls.stop();
+                assertEquals("SEP000000002001", calls.ledger().callers.get(0).at);
+                assertTrue(calls.ledger().count("served") > 0);
+                assertEquals("2002", cluster.talk("1001", "2002", null, java.util.List.of("2002"))
+                        .story().answeredLine);
             }
         }""")
     path = compile_with_example(root, build, tmp_path, "BrokenTest.java", "SlipTest.java",

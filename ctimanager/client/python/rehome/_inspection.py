@@ -12,7 +12,7 @@ from ._inbox import Inbox
 
 PACKAGE = os.path.dirname(__file__)
 # An application that waits only for certain events leaves the others unread for good.
-READS_MIN = 10
+READS_MIN = 3
 FRAMES_MAX = 12
 TEXT_MAX = 8000
 
