@@ -135,7 +135,11 @@ static bool has_backup(const struct effects *all, const struct view *v)
 static struct effect_hindrance while_in_service(struct effects *all, const struct view *v,
 						int64_t now_ns)
 {
-	const struct effect *undetected = blame_view(all, v, v->is.at, false);
+	const struct sim_program *server =
+		sim_host_program_at(all->host, v->is.at, SDL_APP_CALLMANAGER);
+	/* A repair has ended the fault of a server that is still starting. */
+	const bool starting = server && server->state != SIM_READY;
+	const struct effect *undetected = blame_view(all, v, v->is.at, starting);
 	struct effect_hindrance h = {};
 
 	if (undetected)

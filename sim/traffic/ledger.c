@@ -197,6 +197,8 @@ static void arrive(struct ledger *l, struct caller *c, const struct call_party *
 	/* An agent who does not answer commonly forwards the call back to the queue. */
 	if (moves && stage <= STAGE_QUEUED && c->at_stage == STAGE_RINGING && !c->ignored)
 		c->diverted_ns = 0;
+	if (stage == STAGE_RINGING && !c->diverted_ns)
+		l->needs_person = true;
 	if (moves && stage <= STAGE_QUEUED)
 		ledger_add_device(l, p->device->name);
 	c->at = p->device->name;
@@ -237,7 +239,10 @@ static void fail(struct ledger *l, struct caller *c, const struct call *call)
 {
 	const enum caller_end end = end_of(c, call);
 
-	if (end == END_TURNED_AWAY || end == END_HUNG_UP)
+	/* An application may turn callers away for lack of agents. */
+	if (end == END_TURNED_AWAY && caller_is_waiting(l, c) && l->lack.until_ns > c->dialed_ns)
+		c->excuse = (struct ledger_excuse){ l->lack.fault, "CMF-12" };
+	else if (end == END_TURNED_AWAY || end == END_HUNG_UP)
 		c->excuse = (struct ledger_excuse){};
 	else if (!c->excuse.fault && !c->diverted_ns)
 		c->excuse = ledger_excuse(l, c, nullptr, ledger_now(l));
@@ -269,7 +274,7 @@ static void review(struct ledger *l, struct caller *c)
 		c->at_state = CTI_CALL_STATE__IDLE;
 		enter(l, c, c->served_ns ? STAGE_HELD : STAGE_QUEUED, ledger_now(l));
 	}
-	if (caller_is_waiting(l, c) && !c->stranded_ns) {
+	if (!c->served_ns && !c->diverted_ns && !c->stranded_ns) {
 		c->waited_at = c->at;
 		c->waited_state = c->at_state;
 	}

@@ -161,6 +161,10 @@ struct ledger {
 	int64_t looked_ns;
 	bool was_incomplete;
 	bool disturbed; /* by any fault so far */
+	struct {
+		const char *fault;
+		int64_t until_ns; /* INT64_MAX while it lasts */
+	} lack; /* the last time that no agent was free while some were failing over */
 	unsigned answered, kept_unserved;
 	struct ledger_usual {
 		bool known;

@@ -74,6 +74,11 @@ static void on_event(struct ledger *l, const struct sdl_record_entry *entry, con
 	/* What follows its end says nothing about a caller. */
 	if (!c || c->stage == STAGE_GONE)
 		return;
+	/* CallClosed follows them. */
+	if (entry->number == SIG_CallStateChanged &&
+	    (((const CallEvent *)m)->state == CTI_CALL_STATE__DISCONNECTED ||
+	     ((const CallEvent *)m)->state == CTI_CALL_STATE__IDLE))
+		return;
 	event = add(c, entry);
 	if (has_call_state(entry->number))
 		event->state = ((const CallEvent *)m)->state;

@@ -3,7 +3,7 @@
 
 /* One later caller can be ahead by chance. */
 #define OVERTAKEN_MIN 2
-/* An agent is idle once its usual share of the calls would have been this many. */
+/* An agent is idle once both its usual share of the calls and an even share would have been this many. */
 #define MISSED_CALLS_MIN 10
 
 int64_t ledger_served_ns(const struct ledger *l, const struct caller *c)
@@ -29,6 +29,9 @@ static bool is_stranded(const struct ledger *l, const struct caller *c)
 {
 	const bool ignored = c->ignored || c->end == END_IGNORED;
 
+	/* A menu may have led to somebody else, and it is not known how long that takes. */
+	if (c->diverted_ns && c->diverted_ns == c->served_ns && !usual_of(l)->known)
+		return false;
 	if (c->neglect_ns > too_long_ns(l))
 		return true;
 	if (ignored && !c->excuse.fault && c->neglect_ns)
@@ -106,5 +109,6 @@ bool ledger_is_idle(const struct ledger *l, const struct ledger_agent *agent)
 	if (has_neglected(l, agent))
 		return true;
 	return l->disturbed && agent->calls &&
+	       since >= (uint64_t)MISSED_CALLS_MIN * HASH_COUNT(l->agents) &&
 	       agent->calls * since >= (uint64_t)MISSED_CALLS_MIN * agent->calls_of_all;
 }

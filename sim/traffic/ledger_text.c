@@ -75,7 +75,7 @@ void ledger_tell_place(const struct ledger *l, const struct caller *c, struct sd
 	if (c->waited_at)
 		sdl_text_put(text, "%s %s", condition_of(c), ledger_label(l, c->waited_at));
 	else
-		sdl_text_put(text, "in silence after dialing");
+		sdl_text_put(text, "in silence");
 }
 
 static void tell_stranding(const struct ledger *l, const struct caller *c, struct sdl_text *text)
@@ -103,8 +103,11 @@ static void tell_reason(const struct ledger *l, const struct caller *c, struct s
 		sdl_text_put(text, " ");
 		call_step_text(&names, call, reason, text);
 	} else if (!c->call) {
-		sdl_text_put(text, " No CallManager got the call: %s was out of service or full.",
-			     ledger_label(l, c->device));
+		sdl_text_put(text, " No CallManager got the call: %s was out of service%s.",
+			     ledger_label(l, c->device),
+			     sim_topology_device(sim_host_options(l->host)->topology, c->device)
+				     ? ""
+				     : " or full");
 	}
 }
 
@@ -148,7 +151,7 @@ static void tell_outcome(const struct ledger *l, const struct caller *c, struct 
 	case CALLER_ABANDONED:
 		sdl_text_put(text, "gave up after %s, ", waited.text);
 		ledger_tell_place(l, c, text);
-		sdl_text_put(text, ". Nobody was free for long.");
+		sdl_text_put(text, ".");
 		break;
 	case CALLER_DROPPED:
 		sdl_text_put(text, "was dropped while talking with %s.",
@@ -181,7 +184,7 @@ static void tell_event(const struct ledger_event *e, struct sdl_text *text)
 		sdl_text_put(text, "the error %s", cti_error_name(e->result));
 	else if (def->reach == REACH_CTI_REQ)
 		sdl_text_put(text, "its request %s", def->name);
-	else if (e->state || e->signal == SIG_CallStateChanged)
+	else if (e->state)
 		sdl_text_put(text, "%s %s", def->name,
 			     state_enum_name(&cti_call_state__descriptor, (int)e->state));
 	else

@@ -77,12 +77,20 @@ static int64_t ready_ns(const struct ledger *l, const struct ledger_agent *agent
 	return MAX(agent->free_ns, l->working_ns);
 }
 
-static void neglect(struct caller *c, const struct ledger_agent *agent, int64_t since_ns,
-		    int64_t now_ns)
+/* The rest of the cluster can work while a fault has hit this call, or the phone at which it rings. */
+static bool is_hindered(const struct ledger *l, const struct caller *c, int64_t now_ns)
+{
+	if (c->excuse.fault)
+		return true;
+	return c->stage == STAGE_RINGING && effects_hindrance(l->effects, c->at, now_ns).kind;
+}
+
+static void neglect(const struct ledger *l, struct caller *c, const struct ledger_agent *agent,
+		    int64_t since_ns, int64_t now_ns)
 {
 	const int64_t ns = now_ns - MAX(since_ns, c->routed_ns);
 
-	if (!c->routed_ns || ns <= c->neglect_ns)
+	if (!c->routed_ns || ns <= c->neglect_ns || is_hindered(l, c, now_ns))
 		return;
 	c->neglect_ns = ns;
 	c->neglected_by = agent;
@@ -95,7 +103,7 @@ static void end_readiness(struct ledger *l, const struct ledger_agent *agent, in
 
 	for (struct caller *c = since_ns ? l->active : nullptr; c; c = c->next)
 		if (caller_is_waiting(l, c))
-			neglect(c, agent, since_ns, now_ns);
+			neglect(l, c, agent, since_ns, now_ns);
 }
 
 void ledger_agent_changed(struct ledger *l, const struct call_device *device)
@@ -119,11 +127,11 @@ void ledger_end_wait(struct ledger *l, struct caller *c, int64_t now_ns)
 	for (const struct ledger_agent *agent = l->agents; agent; agent = agent->hh.next) {
 		any |= is_awaited(l, agent);
 		if (ready_ns(l, agent))
-			neglect(c, agent, ready_ns(l, agent), now_ns);
+			neglect(l, c, agent, ready_ns(l, agent), now_ns);
 	}
 	/* If nobody has ever answered, nobody is busy. */
 	if (!any && l->working_ns)
-		neglect(c, nullptr, l->working_ns, now_ns);
+		neglect(l, c, nullptr, l->working_ns, now_ns);
 }
 
 /* A queue that is rebuilt after a failover may have another order. */
@@ -133,7 +141,8 @@ static void overtake(struct ledger *l, const struct caller *by)
 		return;
 	for (struct caller *c = l->active; c && c->dialed_ns + LATER_NS < by->dialed_ns;
 	     c = c->next)
-		c->overtaken += caller_is_waiting(l, c) && c->stage <= STAGE_QUEUED;
+		c->overtaken += caller_is_waiting(l, c) &&
+				(c->stage == STAGE_OFFERED || c->stage == STAGE_QUEUED);
 }
 
 /* A greeting, a menu and an agent's wrap-up time all keep a caller waiting while somebody is free. */
@@ -162,8 +171,7 @@ void ledger_answered(struct ledger *l, struct caller *c, struct ledger_agent *ag
 
 /* ---- whether the cluster works ---- */
 
-/* Returns whether the device is hindered. */
-static bool examine(struct ledger *l, const char *device, int64_t now_ns)
+static struct effect_hindrance examine(struct ledger *l, const char *device, int64_t now_ns)
 {
 	const struct effect_hindrance h = effects_hindrance(l->effects, device, now_ns);
 
@@ -172,20 +180,40 @@ static bool examine(struct ledger *l, const char *device, int64_t now_ns)
 	if (h.until_ns)
 		l->look_ns = MIN(l->look_ns, h.until_ns);
 	l->disturbed |= h.kind != EFFECT_UNHINDERED;
-	return h.kind != EFFECT_UNHINDERED;
+	return h;
+}
+
+static void note_lack(struct ledger *l, const char *fault, int64_t now_ns)
+{
+	if (fault) {
+		l->lack.fault = fault;
+		l->lack.until_ns = INT64_MAX;
+	} else {
+		l->lack.until_ns = MIN(l->lack.until_ns, now_ns);
+	}
 }
 
 static void examine_agents(struct ledger *l, int64_t now_ns)
 {
+	const char *fault = nullptr;
+	bool any_free = false;
+
 	for (struct ledger_agent *agent = l->agents; agent; agent = agent->hh.next) {
-		const bool available = !examine(l, agent->name, now_ns) && is_registered(l, agent);
+		const struct effect_hindrance h = examine(l, agent->name, now_ns);
+		const bool available = !h.kind && is_registered(l, agent);
 
 		if (agent->available && !available)
 			end_readiness(l, agent, now_ns);
 		if (!agent->available && available && agent->free_ns)
 			agent->free_ns = now_ns;
 		agent->available = available;
+		if (!agent->person || !is_awaited(l, agent))
+			continue;
+		any_free |= available && agent->free_ns;
+		if (h.kind == EFFECT_FAILOVER && h.part == EFFECT_CALLMANAGER)
+			fault = h.fault;
 	}
+	note_lack(l, any_free ? nullptr : fault, now_ns);
 }
 
 static void stop_working(struct ledger *l, int64_t now_ns)
@@ -214,7 +242,7 @@ void ledger_look(struct ledger *l, int64_t now_ns)
 	l->looked_ns = now_ns;
 	l->look_ns = INT64_MAX;
 	for (const struct ledger_device *d = l->path; d; d = d->hh.next)
-		if (examine(l, d->name, now_ns))
+		if (examine(l, d->name, now_ns).kind)
 			works = false;
 	examine_agents(l, now_ns);
 	if (l->working_ns && !works)

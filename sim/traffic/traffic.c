@@ -118,12 +118,16 @@ static void press_key(struct traffic *t, struct caller *c)
 	schedule_key(t, c, keys->last_ns);
 }
 
-/* How long a caller waits for the call to reach a CallManager. NULL stands for a gateway. */
-static int64_t silence_ns(const struct traffic *t, const struct sim_device *phone)
+/* How long a caller waits for the call to reach a CallManager. */
+static int64_t silence_ns(const struct traffic *t, const char *device)
 {
-	if (!phone)
+	const struct sim_topology *topology = sim_host_options(t->host)->topology;
+	const struct db_gateway *gateway = sim_topology_gateway(topology, device);
+	const struct sim_device *phone = sim_topology_device(topology, device);
+
+	if (gateway && !db_gateway_is_mgcp(gateway))
 		return DIAL_TONE_NS + t->hunting_ns;
-	return DIAL_TONE_NS + (phone->sip ? t->interdigit_ns : 0);
+	return DIAL_TONE_NS + (phone && phone->sip ? t->interdigit_ns : 0);
 }
 
 struct caller *traffic_place(struct traffic *t, const char *device, const char *calling,
@@ -145,7 +149,7 @@ struct caller *traffic_place(struct traffic *t, const char *device, const char *
 	t->keys = sim_grow(t->keys, t->ledger->callers_n, sizeof(*t->keys));
 	c = ledger_dial(t->ledger, device, calling);
 	press(t, device, calling, "call", to);
-	schedule_caller(t, CHORE_DIAL_TONE, c, c->dialed_ns + silence_ns(t, phone));
+	schedule_caller(t, CHORE_DIAL_TONE, c, c->dialed_ns + silence_ns(t, device));
 	if (t->plan.patience_ns)
 		schedule_caller(t, CHORE_GIVE_UP, c, c->dialed_ns + t->plan.patience_ns);
 	return c;
@@ -547,8 +551,6 @@ struct traffic *traffic_start(struct sim_host *host, const struct traffic_plan *
 	t->interdigit_ns = param_ns(&params, PARAM_T302_TIMER);
 	t->hunting_ns = 2 * gateway_timeout_ns(&params, PARAM_H225_CONNECT_TIMEOUT);
 	t->ledger = ledger_new(host, (struct ledger_owner){ on_moved, on_ring, t });
-	if (plan->patience_ns)
-		t->ledger->margin_ns = MIN(t->ledger->margin_ns, plan->patience_ns / 2);
 	LL_APPEND(people->traffic, t);
 	snprintf(purpose, sizeof(purpose), "arrivals %u", t->id);
 	prng_key(&t->random, plan->seed, "traffic", purpose);

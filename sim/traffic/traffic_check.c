@@ -2,6 +2,7 @@
 #include "sim/traffic/traffic.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "sim/base/json_text.h"
 
@@ -51,15 +52,36 @@ static bool has_shown_recovery(const struct traffic *t)
 		return false;
 	if (effects_hindrance(effects, last->device, now_ns).kind == EFFECT_FAILOVER)
 		return false;
-	return !effects_fault_between(effects, last->dialed_ns, now_ns);
+	return !effects_fault_between(effects, last->dialed_ns, now_ns + 1);
 }
 
+/* Until an application has finished with a caller, its answer may only be the greeting of a queue. */
 static const struct caller *first_waiting(const struct ledger *l)
 {
+	const bool undecided = !l->needs_person && l->active && l->active == l->callers[0];
+
 	for (const struct caller *c = l->active; c; c = c->next)
-		if (ledger_outcome(l, c) == CALLER_WAITING)
+		if (undecided || ledger_outcome(l, c) == CALLER_WAITING)
 			return c;
 	return nullptr;
+}
+
+/* A fault that excuses the latest caller has yet to end, or to become a lasting outage. */
+static bool is_last_excused(const struct ledger *l)
+{
+	return l->callers_n && l->callers[l->callers_n - 1]->excuse.fault &&
+	       ledger_outcome(l, l->callers[l->callers_n - 1]) != CALLER_SERVED;
+}
+
+static bool has_missed_fault(const struct traffic *t)
+{
+	const struct ledger *l = t->ledger;
+	int64_t ended_ns = 0;
+
+	for (size_t i = 0; i < l->callers_n; i++)
+		ended_ns = MAX(ended_ns, l->callers[i]->ended_ns);
+	return !l->active &&
+	       effects_fault_between(effects_known(t->host), ended_ns, sim_host_now(t->host) + 1);
 }
 
 /* A stranded caller tells more than the refusals that it may have caused. */
@@ -112,6 +134,10 @@ static struct traffic_result judge(const struct traffic *t, unsigned accepted,
 		sdl_text_put(seen, ", so nothing was tested");
 		return (struct traffic_result){ .verdict = TRAFFIC_FAILED };
 	}
+	if (t->state == TRAFFIC_STOPPED && has_missed_fault(t)) {
+		sdl_text_put(seen, ", but all had left before the last fault");
+		return (struct traffic_result){ .verdict = TRAFFIC_FAILED };
+	}
 	return (struct traffic_result){ .verdict = TRAFFIC_MET };
 }
 
@@ -134,6 +160,11 @@ struct traffic_result traffic_check(struct traffic *t, unsigned accepted, struct
 		return (struct traffic_result){ TRAFFIC_PENDING, waiting };
 	}
 	traffic_resume(t);
+	if (t->state == TRAFFIC_FLOWS && is_last_excused(t->ledger) &&
+	    !find_culprit(t->ledger, accepted)) {
+		sdl_text_put(seen, "no caller has been served since the last fault");
+		return (struct traffic_result){ .verdict = TRAFFIC_PENDING };
+	}
 	return judge(t, accepted, seen);
 }
 

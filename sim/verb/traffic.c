@@ -139,7 +139,8 @@ static int check_callers(const struct sim_call *call, const struct traffic_plan 
 		return 0;
 	return sim_fail(call->err, SIM_USAGE,
 			"traffic: these calls to %s need at least %lld phone%s to call from, but "
-			"%lld can be used; add phones or a gateway, or lower the rate or the talk "
+			"%lld can be used, apart from agents; add phones or a gateway, or lower "
+			"the rate or the talk "
 			"time",
 			plan->to, (long long)needed, needed == 1 ? "" : "s", (long long)phones);
 }
@@ -156,6 +157,10 @@ static int read_plan(const struct sim_call *call, struct traffic_plan *plan, jso
 	    read_time(call, "patience", "2m", &plan->patience_ns) < 0 ||
 	    read_time(call, "answer", "2s", &plan->answer_ns) < 0)
 		return -1;
+	if (plan->answer_ns >= plan->patience_ns)
+		return sim_blame(call->err, "patience",
+				 "traffic: patience must be longer than answer, or no phone is "
+				 "ever answered");
 	plan->alone_ns = plan->talk_ns;
 	if (read_phones(call, "agents", agents) < 0 || read_phones(call, "from", plan->from) < 0)
 		return -1;

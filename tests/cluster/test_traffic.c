@@ -25,8 +25,12 @@
 		"on(app, 'ExistingCall', function(e) if e.dn == '1001' or not " forgets " then "   \
 		"take(e) end end) "                                                                \
 		"local calls = c:traffic { to = '5000', agents = '1001', per_minute = 6, "         \
-		"from = { '1002', '1003', '1004', '1005' }, talk = '40s', patience = '3m' } "      \
+		"from = { '1002', '1003', '1004', '1005', '1006' }, talk = '40s', patience = "     \
+		"'3m' } "                                                                          \
 		"advance '25s' calls:stop() c:kill 'ccm1:ctimanager'\n"
+#define CENTER                                                                                     \
+	"local c = cluster('four-nodes', { races = true })\nlocal calls = c:traffic { to = "       \
+	"'5000', per_minute = 60, agents = { pool = 'agents' }, talk = '8s' } advance '30s' "
 #define LEDGER "local l = calls:ledger() "
 
 static const struct outcome {
@@ -41,8 +45,7 @@ static const struct outcome {
 	{ QUEUE("false") "calls:expect_served() " LEDGER "assert(l.served >= 2 and l.lost == 0)",
 	  nullptr },
 	{ QUEUE("true") "calls:expect_served()",
-	  "was stranded: it was left ringing at CTIRP_5000 for 90.0 s, although the cluster worked "
-	  "and 1001 was free" },
+	  "was stranded: it was left ringing at CTIRP_5000" },
 	{ QUEUE("true") "calls:expect_served { accept = 'forwarded' }", "ExistingCall ACCEPTED" },
 	{ QUEUE("true") "calls:expect_served { accept = 'stranded' }", nullptr },
 	/* Nobody has opened the route point. */
@@ -72,6 +75,19 @@ static const struct outcome {
 	  "for i = 1, 3 do c:kill('sub' .. i .. ':ctimanager') end advance '3m'\n"
 	  "calls:expect_served()",
 	  "was refused" },
+	{ CENTER "c:kill 'sub1:callmanager' advance '1m'\ncalls:expect_served()", nullptr },
+	{ CENTER "c:term 'sub1' c:power_off 'sub1' c:start 'sub1'\ncalls:expect_served()",
+	  nullptr },
+	{ CENTER "c:gateway('pstn-gw'):unplug()\ncalls:expect_served()", "was refused" },
+	{ CENTER "c:kill 'sub1:callmanager' c:kill 'app:center'\ncalls:expect_served()",
+	  "was refused" },
+	{ CENTER "calls:stop() advance '1m' c:kill 'sub1'\ncalls:expect_served()",
+	  "all had left before the last fault" },
+	{ CENTER "c:power_off 'sub2' advance '3m'\ncalls:expect_served()", nullptr },
+	/* An answer of the application is no service if it then sends the call to a phone. */
+	{ "local c = cluster 'four-nodes'\nlocal calls = c:traffic { to = '5000' } "
+	  "c:phones({ pool = 'agents' }):unplug()\ncalls:expect_served()",
+	  "0 served" },
 	/* Each kind of caller and agent. */
 	{ "local c = cluster 'sip-phones'\nlocal calls = c:traffic { to = '1001', from = '1002', "
 	  "talk = '1s' } advance '2m'\ncalls:expect_served()",
@@ -158,6 +174,7 @@ END_TEST
 
 static const char *const mistakes[][2] = {
 	{ "c:traffic {}", "to" },
+	{ "c:traffic { to = '1001', patience = '1s' }", "longer than answer" },
 	{ "c:traffic { to = '1001', per_minute = 0 }", "calls per minute" },
 	{ "c:traffic { to = '1001', per_minute = 600 }", "phones to call from" },
 	{ "c:traffic { to = '1001', keys = '1x' }", "keys '1x'" },
