@@ -431,9 +431,9 @@ static int do_hangup(lua_State *L)
 
 const char *failover_methods(enum sim_subject subject)
 {
-	return subject == SIM_ON_CLUSTER ? "talk traffic why explain node wait_for_apps"
-	       : subject == SIM_ON_PHONE ? "wait_for_state wait_for_node why node"
-					 : "why";
+	if (subject == SIM_ON_CLUSTER)
+		return "talk traffic why explain node wait_for_apps";
+	return subject == SIM_ON_PHONE ? "wait_for_state wait_for_node why node" : "why";
 }
 
 bool failover_has_method(enum sim_subject subject, const char *key)

@@ -343,19 +343,24 @@ void film_calls(struct sim_film *f, struct film_thing *device)
 	free(story);
 }
 
+static const char *state_name(const struct film_call *c)
+{
+	if (c->state == FILM_CALL_PRESERVED)
+		return "PRESERVED";
+	if (c->state == FILM_CALL_UNKNOWN)
+		return "UNKNOWN";
+	return state_enum_name(&cti_call_state__descriptor, c->state);
+}
+
 json_t *film_calls_json(const struct film_value *value)
 {
 	const struct film_call *calls = (const void *)value->bytes;
 	json_t *list = json_array();
 
 	for (const struct film_call *c = calls; c < calls + value->size / sizeof(*c); c++)
-		json_array_append_new(
-			list,
-			json_pack("[o, s, o, o]", json_sprintf("%u|%u", c->gci[0], c->gci[1]),
-				  c->state == FILM_CALL_PRESERVED ? "PRESERVED"
-				  : c->state == FILM_CALL_UNKNOWN
-					  ? "UNKNOWN"
-					  : state_enum_name(&cti_call_state__descriptor, c->state),
-				  sim_json_text(c->line), sim_json_text(c->party)));
+		json_array_append_new(list, json_pack("[o, s, o, o]",
+						      json_sprintf("%u|%u", c->gci[0], c->gci[1]),
+						      state_name(c), sim_json_text(c->line),
+						      sim_json_text(c->party)));
 	return list;
 }

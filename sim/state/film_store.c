@@ -214,12 +214,21 @@ void film_store_free(struct sim_film *f)
 
 static void print_value(FILE *out, const struct film_change *c)
 {
-	char *text = c->thing->kind == FILM_DEVICE  ? film_text_of(film_device_json(c->value))
-		     : c->thing->kind == FILM_CALLS ? film_text_of(film_calls_json(c->value))
-						    : NULL;
+	char *text = NULL;
 
+	if (c->thing->kind == FILM_DEVICE)
+		text = film_text_of(film_device_json(c->value));
+	else if (c->thing->kind == FILM_CALLS)
+		text = film_text_of(film_calls_json(c->value));
 	fprintf(out, ",%s", text ? text : c->value->bytes);
 	free(text);
+}
+
+static void print_causes(FILE *out, const struct film_change *first, const struct film_change *end)
+{
+	for (const struct film_change *c = first; c < end; c++)
+		if (c == first || c->cause != c[-1].cause)
+			fprintf(out, "%s%td,%" PRIu32, c > first ? "," : "", c - first, c->cause);
 }
 
 char *film_print(struct sim_film *f, uint64_t since)
@@ -258,9 +267,7 @@ char *film_print(struct sim_film *f, uint64_t since)
 		last_thing = c->thing->number;
 	}
 	fputs("],\"causes\":[", out);
-	for (const struct film_change *c = first; c < end; c++)
-		if (c == first || c->cause != c[-1].cause)
-			fprintf(out, "%s%td,%" PRIu32, c > first ? "," : "", c - first, c->cause);
+	print_causes(out, first, end);
 	fputs("]}", out);
 	for (const struct film_change *c = first; c < end; c++)
 		if (c->value)

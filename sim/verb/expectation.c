@@ -290,6 +290,26 @@ static int look_route(struct look *l)
 			.text);
 }
 
+static int say_unconnected(struct look *l, const struct state_process *caller,
+			   const struct state_process *callee, bool only_audio)
+{
+	const struct sim_expectation *x = l->x;
+	const char *who = label(l->topology, x->subject);
+	const char *remark = only_audio ? ", without audio" : "";
+
+	if (callee)
+		return say(l, EXPECTATION_PENDING, x->other, "%s is %s and %s is %s%s", who,
+			   state_of(caller),
+			   *x->answerers ? label(l->topology, x->other) : x->wanted,
+			   state_of(callee), remark);
+	if (!only_audio)
+		remark = shown_in(caller, DISPLAY_RINGBACK)
+				 ? "; only a simulated phone with that number is answered for you"
+				 : " after dialing";
+	return say(l, EXPECTATION_PENDING, *x->other ? x->other : x->subject, "%s is %s%s", who,
+		   state_of(caller), remark);
+}
+
 static int look_connected(struct look *l, const struct state_process *caller,
 			  const struct state_process *callee)
 {
@@ -302,17 +322,7 @@ static int look_connected(struct look *l, const struct state_process *caller,
 	if (!a || (callee && !b) || !hears(caller, a, callee) ||
 	    (callee && !hears(callee, b, caller))) {
 		x->step = MIN(x->step, TALK_CONNECT);
-		if (callee)
-			return say(l, EXPECTATION_PENDING, x->other, "%s is %s and %s is %s%s", who,
-				   state_of(caller),
-				   *x->answerers ? label(l->topology, x->other) : x->wanted,
-				   state_of(callee), a && b ? ", without audio" : "");
-		return say(l, EXPECTATION_PENDING, *x->other ? x->other : x->subject, "%s is %s%s",
-			   who, state_of(caller),
-			   a ? ", without audio"
-			   : shown_in(caller, DISPLAY_RINGBACK)
-				   ? "; only a simulated phone with that number is answered for you"
-				   : " after dialing");
+		return say_unconnected(l, caller, callee, a && (!callee || b));
 	}
 	if (x->step != TALK_FLOW)
 		go_to(l, TALK_FLOW);
@@ -404,6 +414,27 @@ static int look_behind_queue(struct look *l, const struct state_process *caller)
 		   who, state_of(caller));
 }
 
+static int look_dialing(struct look *l, const struct state_process *caller)
+{
+	struct sim_expectation *x = l->x;
+
+	if (!is_ready(l, x->subject) || (*x->other && !is_ready(l, x->other))) {
+		x->step = TALK_READY;
+		return 0;
+	}
+	if (x->step == TALK_READY)
+		go_to(l, TALK_DIAL);
+	if (has_lasted(l, l->hold_ns)) {
+		for (const struct state_shown *s = caller->details->shown; s; s = s->next)
+			x->ids[0] = MAX(x->ids[0], s->id);
+		press(l, SIM_ON_PHONE, x->subject, "call", x->wanted);
+		x->key.line = *x->line ? x->line : NULL;
+		go_to(l, TALK_RING);
+		has_lasted(l, l->hold_ns);
+	}
+	return say(l, EXPECTATION_PENDING, x->subject, "there was no time to dial");
+}
+
 static int look_talk(struct look *l)
 {
 	struct sim_expectation *x = l->x;
@@ -411,23 +442,8 @@ static int look_talk(struct look *l)
 	const struct state_process *callee = callee_of(l);
 	const char *who = label(l->topology, x->subject);
 
-	if (x->step <= TALK_DIAL) {
-		if (!is_ready(l, x->subject) || (*x->other && !is_ready(l, x->other))) {
-			x->step = TALK_READY;
-			return 0;
-		}
-		if (x->step == TALK_READY)
-			go_to(l, TALK_DIAL);
-		if (has_lasted(l, l->hold_ns)) {
-			for (const struct state_shown *s = caller->details->shown; s; s = s->next)
-				x->ids[0] = MAX(x->ids[0], s->id);
-			press(l, SIM_ON_PHONE, x->subject, "call", x->wanted);
-			x->key.line = *x->line ? x->line : NULL;
-			go_to(l, TALK_RING);
-			has_lasted(l, l->hold_ns);
-		}
-		return say(l, EXPECTATION_PENDING, x->subject, "there was no time to dial");
-	}
+	if (x->step <= TALK_DIAL)
+		return look_dialing(l, caller);
 	if (!caller)
 		return is_silent(l, x->subject);
 	show_only(caller, x->ids[0] + 1, UINT64_MAX);

@@ -322,6 +322,19 @@ static void count_burst(struct probe *p, unsigned burst)
 	}
 }
 
+static const char *why_unsaturated(const struct probe *p)
+{
+	const struct probe_work *w = p->work;
+
+	if (p->sample->limited && w->capacity)
+		return "the destination of further calls is busy";
+	if (w->capacity == w->callers_n)
+		return "the cluster has no more free phones to call from";
+	if (w->capacity)
+		return "it finishes calls faster than they are placed";
+	return "it did not handle simultaneous calls like single ones";
+}
+
 static void sample_bursts(struct probe *p)
 {
 	struct probe_sample *s = p->sample;
@@ -345,16 +358,11 @@ static void sample_bursts(struct probe *p)
 		w->capacity = b.peak < w->capacity ? b.peak : w->capacity;
 	}
 	if (!s->saturated || !w->capacity)
-		probe_unchecked(
-			p,
-			"Whether the application takes more than %u call%s to %s at once "
-			"is not checked: %s.",
-			w->capacity, w->capacity == 1 ? "" : "s", w->number,
-			s->limited && w->capacity ? "the destination of further calls is busy"
-			: w->capacity == w->callers_n
-				? "the cluster has no more free phones to call from"
-			: w->capacity ? "it finishes calls faster than they are placed"
-				      : "it did not handle simultaneous calls like single ones");
+		probe_unchecked(p,
+				"Whether the application takes more than %u call%s to %s at once "
+				"is not checked: %s.",
+				w->capacity, w->capacity == 1 ? "" : "s", w->number,
+				why_unsaturated(p));
 }
 
 /* ---- the rules ----------------------------------------------------------------------- */

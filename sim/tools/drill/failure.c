@@ -89,6 +89,7 @@ static json_t *group_of(const struct drill *d, const struct drill_row *row,
 			const struct drill_cells *c)
 {
 	const bool failed = !strcmp(c->verdict, "failed");
+	const char *path = row->shortest_path ? row->shortest_path : row->path;
 	json_t *group = json_pack("{s:s, s:s, s:o, s:[], s:o}", "verdict", c->verdict, "code",
 				  c->code, "cause", sim_json_text(c->cause), "rows", "output",
 				  failed ? last_output(row) : json_string(""));
@@ -101,10 +102,7 @@ static json_t *group_of(const struct drill *d, const struct drill_row *row,
 		json_object_set_new(
 			group, "steps",
 			drill_steps_json(d, row, row->shortest ? row->shortest : row->steps));
-	json_object_set_new(group, "scenario",
-			    sim_json_text(row->shortest_path ? row->shortest_path
-					  : row->path	     ? row->path
-							     : ""));
+	json_object_set_new(group, "scenario", sim_json_text(path ? path : ""));
 	return group;
 }
 

@@ -197,8 +197,8 @@ static long rename_devices(struct plan *p, struct db_error *e)
 		if (!text_find(&p->stored, text_id(c->want->type), stored) ||
 		    text_referred(&p->wanted, ADMIN_REF_DEVICE, stored))
 			continue;
-		apply_ledger_list(p->ledger, text_find(&p->stored, text_id(c->want->type), stored),
-				  c->want, TEXT_BIT(0));
+		ledger_list(p->ledger, text_find(&p->stored, text_id(c->want->type), stored),
+			    c->want, TEXT_BIT(0));
 		if (admin_change(p->a,
 				 &(struct admin_object){ .kind = c->want->type->kind,
 							 .text = { stored } },
@@ -340,7 +340,7 @@ static int make_changes(struct plan *p, const char *name, struct sim_error *err)
 	p->total->changed = (size_t)renamed;
 	plan_report(p, true);
 	if ((p->wanted.has_duplicates ? refused(p, err) : write_all(p, err)) ||
-	    apply_ledger_check(p->ledger, name, err))
+	    ledger_check(p->ledger, name, err))
 		return -1;
 	return plan_order_servers(p, &e) || report_logouts(p, true, &e) ||
 			       db_index_references(p->a->db, NULL, &e)
@@ -353,7 +353,7 @@ int text_apply(struct admin *a, const char *name, const char *text, bool prune, 
 {
 	struct plan p = { .a = a,
 			  .prune = prune,
-			  .ledger = apply_ledger_new(a),
+			  .ledger = text_ledger_new(a),
 			  .out = out,
 			  .total = changes,
 			  .progress = sim_progress_on(STDERR_FILENO) };
@@ -368,7 +368,7 @@ int text_apply(struct admin *a, const char *name, const char *text, bool prune, 
 			err,
 			"\nThe objects that are not in the file stay, unless you add --prune.");
 	sim_progress_clear(&p.progress);
-	apply_ledger_destroy(&p.ledger);
+	text_ledger_destroy(&p.ledger);
 	name_list_free(&p.logins);
 	while (p.earlier_n)
 		sim_memory_free(&p.earlier[--p.earlier_n]);

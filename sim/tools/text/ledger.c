@@ -21,7 +21,7 @@ struct entry {
 
 /* The JSON objects serve as hash tables. A row is known by its first column, and is itself an object with
  * a string for each column that is not NULL. */
-struct apply_ledger {
+struct ledger {
 	struct admin *a;
 	sqlite3_session *session;
 	struct entry *entries;
@@ -51,7 +51,7 @@ static const char *text_in(const json_t *row, const char *column)
 	return json_string_value(json_object_get(row, column));
 }
 
-static void check(struct apply_ledger *l, int rc)
+static void check(struct ledger *l, int rc)
 {
 	if (rc && !l->e.code)
 		db_error_set(&l->e, DB_EIO, "Checking the changes: %s.", sqlite3_errstr(rc));
@@ -63,26 +63,26 @@ static int is_watched(void *unused, const char *table)
 	return !text_is_bookkeeping(table, NULL);
 }
 
-struct apply_ledger *apply_ledger_new(struct admin *a)
+struct ledger *text_ledger_new(struct admin *a)
 {
-	struct apply_ledger *l = checked_malloc(sizeof(*l));
+	struct ledger *l = checked_malloc(sizeof(*l));
 
-	*l = (struct apply_ledger){ .a = a,
-				    .may_add = json_object(),
-				    .may_remove = json_object(),
-				    .may_update = json_object(),
-				    .defaults = json_object(),
-				    .gone_or_new = json_object(),
-				    .open = json_array() };
+	*l = (struct ledger){ .a = a,
+			      .may_add = json_object(),
+			      .may_remove = json_object(),
+			      .may_update = json_object(),
+			      .defaults = json_object(),
+			      .gone_or_new = json_object(),
+			      .open = json_array() };
 	check(l, sqlite3session_create(db_sqlite(a->db), "main", &l->session));
 	if (l->session)
 		sqlite3session_table_filter(l->session, is_watched, NULL);
 	return l;
 }
 
-void apply_ledger_destroy(struct apply_ledger **ledger)
+void text_ledger_destroy(struct ledger **ledger)
 {
-	struct apply_ledger *l = *ledger;
+	struct ledger *l = *ledger;
 	json_t *maps[] = { l->may_add,	l->may_remove,	l->may_update,
 			   l->defaults, l->gone_or_new, l->open };
 
@@ -97,7 +97,7 @@ void apply_ledger_destroy(struct apply_ledger **ledger)
 
 /* ---- what the listed changes allow ----------------------------------------------------------- */
 
-static void find(struct apply_ledger *l, const struct text_object *o, char pkid[DB_PKID])
+static void find(struct ledger *l, const struct text_object *o, char pkid[DB_PKID])
 {
 	struct admin_object key = text_key(o);
 
@@ -128,7 +128,7 @@ static json_t *gains(const struct text_object *from, const struct text_object *t
 }
 
 /* Before the change, the rows that it can remove; afterward, those that it can have added. */
-static void allow_part(struct apply_ledger *l, const struct entry *c, const struct text_part *part,
+static void allow_part(struct ledger *l, const struct entry *c, const struct text_part *part,
 		       bool after)
 {
 	const struct text_type *type = (c->want ? c->want : c->have)->type;
@@ -166,7 +166,7 @@ static void allow_part(struct apply_ledger *l, const struct entry *c, const stru
 	json_decref(moved);
 }
 
-static void allow(struct apply_ledger *l, const struct entry *c, bool after)
+static void allow(struct ledger *l, const struct entry *c, bool after)
 {
 	const struct text_type *type = (c->want ? c->want : c->have)->type;
 
@@ -179,8 +179,8 @@ static void allow(struct apply_ledger *l, const struct entry *c, bool after)
 			allow_part(l, c, p, after);
 }
 
-void apply_ledger_list(struct apply_ledger *l, const struct text_object *have,
-		       const struct text_object *want, uint64_t fields)
+void ledger_list(struct ledger *l, const struct text_object *have, const struct text_object *want,
+		 uint64_t fields)
 {
 	struct entry c = { have, want, fields, "" };
 
@@ -203,7 +203,7 @@ void apply_ledger_list(struct apply_ledger *l, const struct text_object *have,
 
 /* ---- what has changed ------------------------------------------------------------------------ */
 
-static json_t *defaults_of(struct apply_ledger *l, const char *table)
+static json_t *defaults_of(struct ledger *l, const char *table)
 {
 	json_t *columns = under(l->defaults, table);
 	sqlite3_stmt *row =
@@ -248,8 +248,7 @@ static json_t *overlay(json_t *row, json_t *columns, sqlite3_changeset_iter *cha
 }
 
 /* An update has only the key and the columns that differ, so the rest is read. */
-static json_t *read_updated(struct apply_ledger *l, const char *table,
-			    sqlite3_changeset_iter *change)
+static json_t *read_updated(struct ledger *l, const char *table, sqlite3_changeset_iter *change)
 {
 	json_t *is = json_object(), *columns = defaults_of(l, table), *usual;
 	const char *keys[4], *column;
@@ -281,7 +280,7 @@ static json_t *read_updated(struct apply_ledger *l, const char *table,
 }
 
 /* Takes the rows; one of them is NULL unless it is an update. */
-static void enter_row(struct apply_ledger *l, const char *table, json_t *was, json_t *is)
+static void enter_row(struct ledger *l, const char *table, json_t *was, json_t *is)
 {
 	const char *id = text_in(is ? is : was,
 				 json_object_iter_key(json_object_iter(defaults_of(l, table))));
@@ -295,7 +294,7 @@ static void enter_row(struct apply_ledger *l, const char *table, json_t *was, js
 						 json_string_nocheck(id), "was", was, "is", is));
 }
 
-static void enter_change(struct apply_ledger *l, sqlite3_changeset_iter *change)
+static void enter_change(struct ledger *l, sqlite3_changeset_iter *change)
 {
 	json_t *columns, *was = NULL, *is = NULL;
 	const char *table;
@@ -319,7 +318,7 @@ static void enter_change(struct apply_ledger *l, sqlite3_changeset_iter *change)
 }
 
 /* An object on which others can depend never comes or goes with another one. */
-static bool follows_another(const struct apply_ledger *l, const char *table, json_t *row)
+static bool follows_another(const struct ledger *l, const char *table, json_t *row)
 {
 	const char *column;
 	json_t *value;
@@ -334,7 +333,7 @@ static bool follows_another(const struct apply_ledger *l, const char *table, jso
 }
 
 /* Closes the added and removed rows that refer to accounted ones. Returns whether there were any. */
-static bool close_followers(struct apply_ledger *l)
+static bool close_followers(struct ledger *l)
 {
 	json_t *open = json_array(), *c;
 	size_t i;
@@ -354,7 +353,7 @@ static bool close_followers(struct apply_ledger *l)
 	return json_array_size(open) < i;
 }
 
-static bool is_unlisted(const struct apply_ledger *l, const json_t *c, const char *column,
+static bool is_unlisted(const struct ledger *l, const json_t *c, const char *column,
 			const char *usual)
 {
 	const char *table = text_in(c, "table");
@@ -369,7 +368,7 @@ static bool is_unlisted(const struct apply_ledger *l, const json_t *c, const cha
 }
 
 /* Writes a line, unless it is an update that is accounted for. Returns whether it has. */
-static bool describe(struct apply_ledger *l, const json_t *c, FILE *out)
+static bool describe(struct ledger *l, const json_t *c, FILE *out)
 {
 	json_t *was = json_object_get(c, "was"), *is = json_object_get(c, "is"), *usual;
 	const char *table = text_in(c, "table"), *column, *own;
@@ -420,7 +419,7 @@ static bool describe(struct apply_ledger *l, const json_t *c, FILE *out)
 	return true;
 }
 
-int apply_ledger_check(struct apply_ledger *l, const char *file, struct sim_error *err)
+int ledger_check(struct ledger *l, const char *file, struct sim_error *err)
 {
 	sqlite3_changeset_iter *change = NULL;
 	size_t unlisted = 0, length;

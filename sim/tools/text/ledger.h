@@ -13,15 +13,15 @@
 
 #include "sim/admin/model/model.h"
 
-struct apply_ledger;
+struct ledger;
 
-/* Call it in a transaction. A failure is kept for apply_ledger_check. */
-struct apply_ledger *apply_ledger_new(struct admin *a);
-void apply_ledger_destroy(struct apply_ledger **ledger);
+/* Call it in a transaction. A failure is kept for ledger_check. */
+struct ledger *text_ledger_new(struct admin *a);
+void text_ledger_destroy(struct ledger **ledger);
 /* Enters a change of these fields, before it is made. Borrows the objects; NULL is as in text_writing. */
-void apply_ledger_list(struct apply_ledger *l, const struct text_object *have,
-		       const struct text_object *want, uint64_t fields);
+void ledger_list(struct ledger *l, const struct text_object *have, const struct text_object *want,
+		 uint64_t fields);
 /* Returns 0, or -1 with a message that names the other changes. */
-int apply_ledger_check(struct apply_ledger *l, const char *file, struct sim_error *err);
+int ledger_check(struct ledger *l, const char *file, struct sim_error *err);
 
 #endif

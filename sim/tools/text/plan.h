@@ -26,7 +26,7 @@ struct plan {
 	/* Of earlier readings of the database, whose objects the ledger refers to. */
 	struct sim_memory *earlier[PLAN_ROUNDS_MAX + 1];
 	size_t earlier_n;
-	struct apply_ledger *ledger;
+	struct ledger *ledger;
 	struct name_list logins; /* of Extension Mobility, before the changes */
 	FILE *out;
 	struct text_changes *total;

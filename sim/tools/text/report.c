@@ -195,7 +195,7 @@ static bool list_changes(struct plan *p)
 		adds |= !c->have;
 		if (c->listed)
 			continue;
-		apply_ledger_list(p->ledger, c->have, c->want, c->fields);
+		ledger_list(p->ledger, c->have, c->want, c->fields);
 		if (c->want) {
 			c->want->listed |= c->have ? c->fields : UINT64_MAX;
 			c->want->printed = false;

@@ -83,7 +83,8 @@ def test_a_traffic_accounts_for_its_callers(cluster):
     calls.expect_served()
     calls.stop()
     ledger = calls.ledger()
-    assert ledger.served >= 3 and ledger.served + ledger.lost + ledger.waiting == len(ledger.callers)
+    assert ledger.served >= 3
+    assert ledger.served + ledger.lost + ledger.waiting == len(ledger.callers)
     assert ledger.callers[0].number == "5550100" and ledger.callers[0].at.startswith("SEP20")
 
     call = cluster.talk("2024", "5000", answered_by=[str(2001 + i) for i in range(23)])

@@ -168,7 +168,7 @@ def test_the_junit_example_passes_and_reports_a_failure(root, build, tmp_path):
                 calls.stop();
                 assertEquals("SEP000000002001", calls.ledger().callers.get(0).at);
                 assertTrue(calls.ledger().count("served") > 0);
-                assertEquals("2002", cluster.talk("1001", "2002", null, java.util.List.of("2002"))
+                assertEquals("2002", cluster.talkThrough("1001", "2002", null, "2002")
                         .story().answeredLine);
             }
         }""")

@@ -7,6 +7,8 @@ import com.cisco.jtapi.extensions.CiscoMediaTerminal;
 import com.cisco.jtapi.extensions.CiscoRouteTerminal;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -102,7 +104,7 @@ public final class CallCenter
 
         List<Connection> connections() {
             Connection[] connections = address.getConnections();
-            return connections == null ? List.of() : List.of(connections);
+            return connections == null ? Collections.emptyList() : Arrays.asList(connections);
         }
 
         boolean isSettling() {
@@ -281,7 +283,7 @@ public final class CallCenter
     private List<Caller> readQueue() {
         Map<Integer, Caller> present = new HashMap<>();
         // During a redirect to a port, a call is on both lines. The port counts.
-        for (List<Line> group : List.of(ports, pilots)) {
+        for (List<Line> group : Arrays.asList(ports, pilots)) {
             for (Line line : group) {
                 for (Connection connection : line.connections()) {
                     int id = ((CiscoCall) connection.getCall()).getCallID().intValue();

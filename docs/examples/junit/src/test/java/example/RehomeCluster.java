@@ -232,8 +232,8 @@ public final class RehomeCluster
      * Calls a queue, presses the keys unless they are null, and answers the first of these phones
      * that rings.
      */
-    public Conversation talk(String caller, String callee, String keys, List<String> answeredBy)
-            throws IOException, InterruptedException {
+    public Conversation talkThrough(String caller, String callee, String keys,
+            String... answeredBy) throws IOException, InterruptedException {
         String queue = "{\"story\":true,\"keys\":" + (keys == null ? null : quote(keys))
                 + ",\"answered_by\":" + quote(String.join(",", answeredBy)) + ",";
         return new Conversation(
