@@ -1,6 +1,7 @@
 /* Functions of glibc and Linux that Emscripten lacks. A Worker has its files to itself, so nothing here can race. */
 #include <errno.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <spawn.h>
 #include <stdio.h>
 #include <sys/epoll.h>
@@ -25,6 +26,11 @@ ssize_t sendfile(int out_fd, int in_fd, off_t *offset, size_t count)
 int epoll_ctl(int epfd, int op, int fd, struct epoll_event *event)
 {
 	return (int)syscall(0, epfd, op, fd, event);
+}
+
+int sigqueue(pid_t pid, int sig, const union sigval val)
+{
+	return (int)syscall(0, pid, sig, val.sival_int);
 }
 
 int getcontext(ucontext_t *ucp)
