@@ -14,7 +14,7 @@ const callerCharts = [];
 /** Milliseconds on the page's clock. @param {Traffic} traffic @param {number} s since its start */
 const callerTime = (traffic, s) => traffic.began_ns / 1e6 - data.zero / 1e3 + s * 1e3;
 
-/** How many callers were on the line, by what became of them. Each counts for at least one sample.
+/** How many callers were on the line, by what became of them. One who is refused listens for a second.
  * @param {Traffic} traffic @param {string[]} outcomes @param {number} toMs */
 function callerSamples(traffic, outcomes, toMs) {
 	const step = toMs / CALLER_SAMPLES;
@@ -22,7 +22,7 @@ function callerSamples(traffic, outcomes, toMs) {
 	for (const caller of traffic.callers) {
 		const column = 1 + outcomes.indexOf(caller.outcome);
 		const first = Math.floor(callerTime(traffic, caller.dialed) / step);
-		const last = Math.floor(callerTime(traffic, caller.dialed + caller.lasted) / step);
+		const last = Math.floor(callerTime(traffic, caller.dialed + Math.max(caller.lasted, 1)) / step);
 		for (let i = Math.max(first, 0); i <= Math.min(last, CALLER_SAMPLES); i++)
 			samples[i][column]++;
 	}

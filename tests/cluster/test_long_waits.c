@@ -14,6 +14,7 @@
 static const char cast[] =
 	"local c = cluster [[ return { nodes = { 'a', 'b' }, groups = { g = { 'a', 'b' } },"
 	" pools = { p = 'g' }, phones = { { 'SEP000000000001', count = 2, dn = '1001' } },"
+	" gateways = { { 'gw', protocol = 'H.323', pool = 'p' } },"
 	" ports = { { 'PORT', dn = '6001' } }, users = { u = { password = 'x',"
 	" groups = { 'Standard CTI Enabled' }, devices = { 'PORT' } } }, parameters = {"
 	" ['Maximum Call Duration Timer'] = 0, ['Media Tick Interval'] = 60000,"
@@ -38,6 +39,11 @@ static const struct wait {
 	[EXPECT_READY] = { "c:freeze 'a:ctimanager' c:app('u', { ctimanagers = { 'a' }, wait = "
 			   "false }) c:wait_for_apps(day)",
 			   "timed out" },
+	[EXPECT_SERVED] = { "local u = c:app('u', { ctimanagers = { 'a' } }) u:open 'PORT' "
+			    "on(u, 'NewCall', function() u:answer 'PORT' end) "
+			    "c:traffic({ to = '6001', from = 'gw', talk = '24h' "
+			    "}):expect_served(day)",
+			    "timed out" },
 	[EXPECTED_KINDS] = { "advance '24h'", NULL },
 	{ "expect(a, 'StationCallState', day)", "timed out" },
 	{ "never(a, 'StationCallState', day)", NULL },

@@ -171,7 +171,7 @@ START_TEST(an_interrupt_stops_the_clusters_and_lets_the_application_clean_up)
 	ck_assert(WIFSIGNALED(status) && WTERMSIG(status) == SIGINT);
 	ck_assert_int_ne(access("started", F_OK), 0);
 	ck_assert_int_eq(rehome_servers(), 0);
-	ck_assert(rehome_wrote("out.xml", "tests=\"42\" failures=\"0\" errors=\"42\""));
+	ck_assert(rehome_wrote("out.xml", "tests=\"43\" failures=\"0\" errors=\"43\""));
 	ck_assert(rehome_wrote("rehome-report/drill/index.html", "the drill was interrupted"));
 	ck_assert_int_eq(access("rehome-report/drill/healthy-real-1/logs/app-drill.log", F_OK), 0);
 }

@@ -86,6 +86,25 @@ START_TEST(a_run_that_no_expectation_failed_says_why_it_did)
 }
 END_TEST
 
+START_TEST(callers_are_charted_and_lead_to_their_stories)
+{
+	char path[200];
+
+	rehome_write("callers.lua", "local c = cluster 'four-nodes'\n"
+				    "local calls = c:traffic { to = '5000', per_minute = 12 }\n"
+				    "advance '20s' c:kill 'app:center' advance '20s'\n"
+				    "calls:expect_served()\n");
+	snprintf(path, sizeof(path), "%s/callers.lua", rehome_place);
+	open_report_of(path, 1);
+	browser_shows(TEXT("#callers .chart") ".includes('kill app:center')");
+	browser_shows("!" TEXT("#callers tbody") ".includes('was served')");
+	browser_click("#callers tbody tr:last-child summary");
+	browser_shows(TEXT("#callers details[open]") ".includes('was not registered')");
+	browser_click("#callers input");
+	browser_shows(TEXT("#callers tbody tr") ".includes('5550100 was served by 20')");
+}
+END_TEST
+
 #define SIGNALS "[...document.querySelectorAll('#ladder-rows .row:not(.fault,.told)')]"
 
 /* Sets a field of the tools as a user does, and waits for what comes of it. */
@@ -316,6 +335,7 @@ int main(int argc, char **argv)
 		CASE(a_run_that_passed_shows_its_verdicts_with_the_text_of_their_clauses),
 		CASE(a_run_that_failed_says_what_was_seen_instead),
 		CASE(a_run_that_no_expectation_failed_says_why_it_did),
+		CASE(callers_are_charted_and_lead_to_their_stories),
 		CASE(signals_are_found_by_node_by_device_and_by_call),
 		CASE(a_fault_is_drawn_on_the_program_that_it_struck),
 		CASE(the_chart_shows_the_counts_at_the_pointer_and_faults_as_text),

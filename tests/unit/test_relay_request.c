@@ -123,6 +123,7 @@ START_TEST(allowed_commands_take_no_unreviewed_text)
 							 " %s.%s", v->name, a->name);
 	}
 	ck_assert_str_eq(found, " report.title report.failure status.review status.hide why.check "
+				"traffic.from traffic.agents traffic.per-minute traffic.keys "
 				"login.profile respond.how");
 }
 END_TEST

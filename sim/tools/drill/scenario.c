@@ -499,7 +499,7 @@ static void write_restart(const struct drill *d, const struct drill_row *row, FI
 
 	if (busy)
 		fputs("p:call \"talking\"\n", f);
-	fputs("p:without \"app:drill\"\nc:restart \"app:drill\"\n", f);
+	fputs("p:without \"app:drill\"\nc:restart(\"app:drill\", " DRILL_NO_WAIT ")\n", f);
 	write_start(d, row, f);
 	if (busy)
 		fputs("p:dial \"another\"\np:settles()\n", f);

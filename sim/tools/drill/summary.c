@@ -28,7 +28,10 @@ static void print_callers(const struct drill_row *healthy, FILE *f)
 	const bool full = json_is_true(drill_finding(healthy, "queue_is_full"));
 
 	if (json_is_true(json_object_get(drill_finding(healthy, "work"), "agents")))
-		fprintf(f, " Callers end up with agents, %lld at once.", serves);
+		fprintf(f, " Callers end up with agents, %lld at once%s.", serves,
+			json_is_true(json_object_get(drill_finding(healthy, "work"), "doubles"))
+				? ", who may be busy"
+				: "");
 	else if (drill_work(healthy, "capacity"))
 		fprintf(f, " It takes %lld call%s at once.", drill_work(healthy, "capacity"),
 			drill_work(healthy, "capacity") > 1 ? "s" : "");
