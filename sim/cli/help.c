@@ -29,6 +29,7 @@ static const struct shared_row {
 	{ "up, down", .help = "Start a cluster, or shut it down." },
 	{ "env, allow", .help = "Print the variables for clients, or let trunks call out." },
 	{ "activate, deactivate", .help = "Turn a service of a node on or off." },
+	{ "start-app, spawn", .help = "Start a CTI application, or your own program as one." },
 	{ "softphone, attendant", .help = "Use a softphone or an attendant console." },
 	{ "freeze, thaw", .help = "Suspend programs." },
 	{ "cut, heal", .help = "Block traffic between two targets." },

@@ -347,8 +347,9 @@ void probe_check_queue(struct probe *p)
 	unsigned taken;
 
 	for (int tries = 1; (taken = fill_queue(p)) < w->serves + w->queue; tries++) {
-		/* Callers who are served quickly leave none waiting. */
-		if (!probe_first_at(p, PROBE_AWAY) && has_room(p))
+		/* Nobody has been turned away or sent to an overflow, so there were too few callers. */
+		if (!probe_first_at(p, PROBE_AWAY) &&
+		    (has_room(p) || probe_count_at(p, PROBE_DELIVERED) == w->serves))
 			break;
 		if (tries > 1 && probe_expired(p, p->view.period.served_ns, p->recovery_ns))
 			probe_fail(p, SIM_FAILED, "lost-capacity",

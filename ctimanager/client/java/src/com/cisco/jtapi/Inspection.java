@@ -17,13 +17,17 @@ final class Inspection {
     private volatile Failure requestError;
     private volatile Failure handlerError;
 
+    /** It does not keep the exception, which can refer to a call that has ended. */
     private static final class Failure {
-        final Throwable thrown;
+        final String text;
+        final StackTraceElement[] frames;
         final boolean stale;
         final long time = System.nanoTime();
 
         Failure(Throwable thrown, boolean stale) {
-            this.thrown = thrown;
+            text = thrown.getClass().getSimpleName().replaceFirst("Impl$", "") + ": "
+                    + thrown.getMessage();
+            frames = thrown.getStackTrace();
             this.stale = stale;
         }
     }
@@ -71,9 +75,8 @@ final class Inspection {
         if (failure == null) {
             return null;
         }
-        String name = failure.thrown.getClass().getSimpleName().replaceFirst("Impl$", "");
-        String text = name + ": " + failure.thrown.getMessage();
-        for (StackTraceElement frame : failure.thrown.getStackTrace()) {
+        String text = failure.text;
+        for (StackTraceElement frame : failure.frames) {
             if (isApplication(frame)) {
                 text += ", in " + frame;
                 break;
