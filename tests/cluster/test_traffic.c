@@ -208,7 +208,7 @@ START_TEST(a_list_of_outcomes_gives_exactly_those)
 		struct sim_error err;
 
 		for (uint64_t n = prng_below(&random, 6); n > 0; n--) {
-			const enum caller_outcome o = 1 + prng_below(&random, CALLER_OUTCOMES - 1);
+			const unsigned o = 1 + (unsigned)prng_below(&random, CALLER_OUTCOMES - 1);
 
 			wanted |= 1U << o;
 			sdl_text_put(&text, "%s%s", ledger_outcome_name(o),

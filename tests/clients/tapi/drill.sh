@@ -25,7 +25,7 @@ bug=(--call 6001 --numbers 0 --recovery 3s --rows)
 
 check example 0 "cannot skip .*under Wine.* take about [0-9]+ s.*redirect, answer, media.* 3 recovered" --call 5000 \
 	--rows ctimanager-killed-ringing,node-killed-connected,application-restart -- ./wrapper &
-check ignores 1 "FAILED: .*still ringing after the failover.*new handle" "${bug[@]}" ctimanager-killed-ringing \
+check ignores 1 "FAILED: .*when the snapshot reported it.*new handle" "${bug[@]}" ctimanager-killed-ringing \
 	-- env BUG=ignores wine good/ivr.exe &
 check closes 1 "FAILED: .*did not reopen.*LINEDEVSTATE_OUTOFSERVICE" "${bug[@]}" callmanager-killed-idle \
 	-- env BUG=closes wine good/ivr.exe &
