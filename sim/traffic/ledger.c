@@ -395,12 +395,13 @@ static void on_end(struct ledger *l, struct call *call)
 static void on_offer(struct ledger *l, const struct call *call, const struct call_step *step)
 {
 	const struct call_device *device = calls_device(ledger_calls(l), step->note->device);
-	const struct call_party *p = device ? device->parties->device_prev : nullptr;
+	const struct call_party *p =
+		device && device->parties ? device->parties->device_prev : nullptr;
 	struct ledger_agent *agent = ledger_agent(l, step->note->device);
 	struct caller *c = ledger_caller_in(l, call);
 	const struct call_step *cause = step;
 
-	if (agent && !agent->free_ns && p != device->parties)
+	if (agent && p && !agent->free_ns && p != device->parties)
 		agent->doubled += call_party_is_present(p->device_prev);
 	if (!c || !p || ledger_is_application(l, p))
 		return;

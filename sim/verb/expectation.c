@@ -667,8 +667,9 @@ static void say_not_in_group(const struct look *l)
 bool sim_expectation_checked(const struct sim_expectation *x, struct sim_checked *checked)
 {
 	if (x->kind == EXPECT_SERVED) {
-		*checked = (struct sim_checked){ .traffic = (unsigned)atoi(x->subject),
-						 .traffic_caller = x->caller };
+		*checked =
+			(struct sim_checked){ .traffic = (unsigned)strtoul(x->subject, nullptr, 10),
+					      .traffic_caller = x->caller };
 		return true;
 	}
 	*checked = (struct sim_checked){ .call = x->call,

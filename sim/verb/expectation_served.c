@@ -11,7 +11,9 @@
 
 struct traffic *sim_expectation_traffic(const struct sim_expectation *x, struct sim_host *host)
 {
-	return strlen(x->subject) < 10 ? traffic_find(host, (unsigned)atoi(x->subject)) : nullptr;
+	return strlen(x->subject) < 10
+		       ? traffic_find(host, (unsigned)strtoul(x->subject, nullptr, 10))
+		       : nullptr;
 }
 
 static bool has_timed_out(struct sim_expectation *x, const struct traffic *t, int64_t slack_ns)

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "common/base/checked.h"
 #include "common/base/e164.h"
@@ -119,7 +120,7 @@ static int check_callers(const struct sim_call *call, const struct traffic_plan 
 			 const json_t *agents)
 {
 	const struct sim_topology *t = sim_host_options(call->host)->topology;
-	const int64_t needed = (plan->answer_ns + plan->talk_ns) / plan->interval_ns + 1;
+	const int64_t needed = (plan->answer_ns + plan->talk_ns) / MAX(plan->interval_ns, 1) + 1;
 	int64_t phones = 0;
 
 	for (size_t i = 0; i < json_array_size(plan->from); i++) {
@@ -268,7 +269,8 @@ static struct traffic *chosen_traffic(const struct sim_call *call)
 	struct traffic *t = traffic_first(call->host);
 
 	if (id)
-		t = strlen(id) < 10 ? traffic_find(call->host, (unsigned)atoi(id)) : nullptr;
+		t = strlen(id) < 10 ? traffic_find(call->host, (unsigned)strtoul(id, nullptr, 10))
+				    : nullptr;
 	while (!id && t && t->next)
 		t = t->next;
 	if (!t)
